@@ -26,28 +26,40 @@ const ALLOWED_IMPORTS = {
   scenarios: { modules: ['core', 'sim', 'sim/format'], packages: ['yaml'], node: false },
   reports: { modules: ['sim', 'sim/format'], packages: ['fast-xml-builder', 'preact'], node: true },
   live: { modules: ['core', 'sim'], packages: ['prom-client'], node: true },
+  // Before `check/experiment`, whose rules replace these.
+  check: {
+    modules: ['sim', 'sim/format', 'programs', 'reports', 'check/experiment', 'runner'],
+    packages: ['esbuild', 'yaml'],
+    node: true,
+  },
+  'check/experiment': { modules: ['sim', 'programs', 'reports'], packages: ['bson'], node: true },
+  exports: { modules: ['core', 'sim', 'programs', 'check/experiment', 'live'], packages: [], node: false },
+  runner: {
+    // `exports`, so that a user's system gets this same code as `lockstep`.
+    modules: ['sim', 'sim/format', 'programs', 'reports', 'exports'],
+    packages: ['bullmq', 'esbuild', 'piscina', 'yaml'],
+    node: true,
+  },
   cli: {
-    // `cli/exports`, so that a system of the user's own gets this very code as `lockstep`.
-    modules: ['sim', 'sim/format', 'programs', 'reports', 'cli/exports', 'live'],
-    packages: ['bullmq', 'cli-progress', 'commander', 'edn-data', 'esbuild', 'piscina', 'yaml'],
+    modules: ['sim', 'sim/format', 'programs', 'reports', 'live', 'runner', 'check'],
+    packages: ['cli-progress', 'commander', 'edn-data', 'esbuild'],
     node: true,
   },
   'dev/bench': {
-    modules: ['core', 'sim', 'sim/format', 'scenarios', 'cli/exports', 'live'],
+    modules: ['core', 'sim', 'sim/format', 'scenarios', 'exports', 'live'],
     packages: ['commander', 'playwright-core', 'seedrandom'],
     node: true,
   },
   gates: {
-    modules: ['sim', 'sim/format', 'programs', 'reports', 'cli'],
+    modules: ['sim', 'sim/format', 'programs', 'reports', 'runner'],
     packages: ['fast-check', 'vitest'],
     node: true,
   },
-  'cli/exports': { modules: ['core', 'sim', 'programs', 'live'], packages: [], node: false },
   examples: { modules: [], packages: ['lockstep'], node: false },
 };
 
 /** The only file outside `scenarios` and `dev/bench` that imports a system: it names the one that runs by default. */
-const DEFAULT_SYSTEM = 'cli/default-system.ts';
+const DEFAULT_SYSTEM = 'runner/system/default-system.ts';
 
 /** Tests can import what they need, but reach that system as the command does, or through what it has for tests. */
 const SYSTEM_IN_TESTS = {
@@ -85,10 +97,12 @@ const NO_SYSTEM = [
 
 /** Where that system is named all the same. */
 const NAMES_SYSTEM = [
+  DEFAULT_SYSTEM,
+  'runner/replay/recorded-trace.ts',
   // Commands and options that are about it alone.
-  ...['check-config.ts', 'compare/*.ts', 'default-system.ts', 'live/*.ts', 'subcommands.ts'],
-  ...['options/examples.ts', 'options/run-or-campaign.ts', 'replay/show-trace.ts'],
-].map((file) => `cli/${file}`);
+  ...['cli/check-config.ts', 'cli/compare/*.ts', 'cli/live/*.ts', 'cli/subcommands.ts'],
+  ...['cli/options/examples.ts', 'cli/options/run-or-campaign.ts', 'cli/replay/show-trace.ts'],
+];
 
 /**
  * @param {import('./dev/lint/allowed-imports.js').AllowedImports} allowed
@@ -133,10 +147,10 @@ export default defineConfig({
     })),
     {
       files: [DEFAULT_SYSTEM],
-      rules: moduleRules({ ...ALLOWED_IMPORTS.cli, modules: ['scenarios'] }),
+      rules: moduleRules({ ...ALLOWED_IMPORTS.runner, modules: ['scenarios'] }),
     },
     {
-      files: ['sim', 'reports', 'cli', 'gates'].flatMap((module) =>
+      files: ['sim', 'reports', 'runner', 'check', 'cli', 'gates'].flatMap((module) =>
         TESTS.map((tests) => `${module}/${tests}`),
       ),
       rules: { 'no-restricted-imports': ['error', { patterns: [SYSTEM_IN_TESTS] }] },
@@ -152,8 +166,8 @@ export default defineConfig({
     },
     // A type that two files need goes below both.
     {
-      files: ['cli/**/*.ts'],
-      excludeFiles: TESTS,
+      files: ['cli/**/*.ts', 'runner/**/*.ts', 'check/**/*.ts'],
+      excludeFiles: [...TESTS, 'check/experiment/**'],
       rules: { 'import/no-cycle': ['error', { ignoreTypes: false }] },
     },
     { files: DETERMINISTIC, excludeFiles: TESTS, rules: determinismRules(SYNTAX) },
@@ -163,9 +177,9 @@ export default defineConfig({
       rules: determinismRules([...SYNTAX, ...NO_SYSTEM]),
     },
     {
-      files: ['reports/**/*.ts', 'cli/**/*.ts', 'gates/**/*.ts'],
+      files: ['reports', 'runner', 'check', 'cli', 'gates'].map((module) => `${module}/**/*.ts`),
       // The page has colours for what nodes are called in most protocols.
-      excludeFiles: [...TESTS, ...NAMES_SYSTEM, 'cli/exports/*.ts', 'reports/page/viewer/colours.ts'],
+      excludeFiles: [...TESTS, ...NAMES_SYSTEM, 'reports/page/viewer/colours.ts'],
       rules: { 'eslint-js/no-restricted-syntax': ['error', ...SYNTAX, ...NO_SYSTEM] },
     },
     {

@@ -20,9 +20,9 @@ function project(
     // What imports the package by its name, as the README's examples do, gets the sources as they are.
     resolve: {
       alias: [
-        { find: /^lockstep$/, replacement: source('cli/exports/index.ts') },
-        { find: /^lockstep\/assert$/, replacement: source('cli/exports/assert.ts') },
-        { find: /^lockstep\/raft$/, replacement: source('cli/exports/raft.ts') },
+        { find: /^lockstep$/, replacement: source('exports/index.ts') },
+        { find: /^lockstep\/assert$/, replacement: source('exports/assert.ts') },
+        { find: /^lockstep\/raft$/, replacement: source('exports/raft.ts') },
         { find: /^lockstep\/vitest$/, replacement: source('gates/index.ts') },
       ],
     },

@@ -1,7 +1,7 @@
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { spawnSync } from 'node:child_process';
-import { ROOT, bundled } from '../cli/bundle.mjs';
+import { ROOT, bundled } from '../dev/bundle/bundle.mjs';
 
 /** `node .ci/campaigns.mjs SCENARIO:SEEDS…` bundles `run-campaigns.ts` as the command is bundled, and runs it. */
 const file = join(ROOT, 'build/campaigns.mjs');

@@ -36,12 +36,12 @@ const LONG_TOOLS = [...SERVERS, ...ALL_DATABASES, 'chromium'];
 const LONG_TESTS = {
   table: ['programs/compatibility/'],
   found: ['dev/found/', 'programs/databases/sqlite/'],
-  benchmarks: ['cli/documents/scripts.'],
+  benchmarks: ['dev/documents/scripts.'],
   search: ['cli/explore/'],
   scenarios: ['scenarios/'],
   balancer: ['live/simulated/haproxy.', 'examples/failover/'],
   live: ['live/'],
-  mongodb: ['programs/databases/mongodb/', 'cli/check/mongodb.'],
+  mongodb: ['programs/databases/mongodb/', 'check/mongodb.'],
   differential: ['postgres', 'mariadb', 'redis'].map(
     (server) => `programs/databases/${server}/differential.`,
   ),

@@ -1,5 +1,5 @@
 import { command } from '../cli/command.ts';
-import { createBackend } from '../cli/create-backend.ts';
+import { createBackend } from '../runner/create-backend.ts';
 import { EXIT } from '../cli/exit-code.ts';
 import { processHost } from '../cli/process-host.ts';
 import { useNeutralLocale } from '../programs/os/locale/neutral-locale.ts';

@@ -11,7 +11,10 @@ const PARTS = [
   { name: 'the simulator', files: /^(sim|format)\// },
   { name: 'ordinary programs', files: /^programs\// },
   { name: 'reports', files: /^reports\// },
-  { name: 'the command and gates', files: /^(cli|gates|exports|rules)\// },
+  { name: 'check', files: /^check\// },
+  { name: 'the runner', files: /^runner\// },
+  { name: 'the command', files: /^cli\// },
+  { name: 'gates and exports', files: /^(gates|exports)\// },
   { name: 'benchmarks, examples, checks', files: /./ },
 ];
 const IS_TEST = /\.test\.ts$|(^|\/)testing\/|^released\//;

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { errorDocumentSchema } from '../reports/testing/document-schemas.ts';
-import { createBackend } from './create-backend.ts';
+import { createBackend } from '../runner/create-backend.ts';
 import { FakeBackend, resultOf } from './testing/fake-backend.ts';
 import { Sandbox } from './testing/sandbox.ts';
 

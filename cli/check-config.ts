@@ -1,9 +1,9 @@
 import type { SettingLine } from '../sim/index.ts';
 import type { ExitCode } from './exit-code.ts';
 import { EXIT } from './exit-code.ts';
-import { notesOf } from './scenario-loader.ts';
+import { notesOf } from '../runner/system/scenario-loader.ts';
 import type { Show } from './output/show.ts';
-import type { SimulationBackend } from './simulation-backend.ts';
+import type { SimulationBackend } from '../runner/backend/simulation-backend.ts';
 import type { Request, Subcommand } from './subcommand.ts';
 import { SHOWING } from './subcommand.ts';
 import { asCalled } from '../reports/index.ts';

@@ -1,19 +1,20 @@
 import { resolve } from 'node:path';
 import { setOutputPaths } from '../programs/runtime/modules/lockstep-output.ts';
-import { CommandError, messageOf } from './command-error.ts';
-import type { ExitCode } from './exit-code.ts';
+import type { SimulationBackend } from '../runner/backend/simulation-backend.ts';
+import { MAX_YAML_BYTES } from '../runner/files/input-file.ts';
+import { receivePipes } from '../runner/files/input-pipe.ts';
+import { CommandError, messageOf } from '../runner/host/command-error.ts';
+import type { CommandHost } from './command-host.ts';
 import { EXIT, exitCodeOf } from './exit-code.ts';
-import type { Host } from './host.ts';
-import { MAX_YAML_BYTES } from './input/input-file.ts';
-import { receivePipes } from './input/input-pipe.ts';
+import type { ExitCode } from './exit-code.ts';
 import { readRequest } from './options/read-request.ts';
 import { Show } from './output/show.ts';
-import type { SimulationBackend } from './simulation-backend.ts';
+import { terminalProgress } from './progress/terminal-progress.ts';
 
 /** Executes the request in the arguments, prints the result, and returns the exit code. Never throws. */
 export async function command(
   argv: readonly string[],
-  host: Host,
+  host: CommandHost,
   backend: SimulationBackend,
 ): Promise<ExitCode> {
   // Until the options are read, only the word --json decides how an error is shown.
@@ -33,7 +34,7 @@ export async function command(
     // Ctrl-C pressed while all this was loading is handled by the launcher, before the work begins.
     await host.yieldNow();
     await receivePipes(inputs, action.mostBytes ?? MAX_YAML_BYTES, host);
-    return await action.execute(request, show, host, backend);
+    return await action.execute(request, show, { ...host, progress: terminalProgress(show, host) }, backend);
   } catch (error) {
     const known =
       error instanceof CommandError

@@ -17,7 +17,7 @@ for (const signal of STOPS) process.on(signal, interrupted);
 setInterval(() => stat('.', () => undefined), 1_000).unref();
 try {
   const [entry = ''] = process.argv.splice(2, 1);
-  const isCheckout = existsSync(new URL('build.mjs', import.meta.url));
+  const isCheckout = existsSync(new URL('../dev/bundle/build.mjs', import.meta.url));
   const program = isCheckout
     ? await fromSources(entry)
     : new URL('../dist/command.mjs', import.meta.url).href;
@@ -32,8 +32,8 @@ try {
 /** @param {string} entry */
 async function fromSources(entry) {
   const [{ bundleOf }, { mutantAskedFor }] = await Promise.all([
-    import('./build.mjs'),
-    import('./mutate.mjs'),
+    import('../dev/bundle/build.mjs'),
+    import('../dev/bundle/mutate.mjs'),
   ]);
   return bundleOf(entry, mutantAskedFor(process.argv.slice(2)));
 }

@@ -1,16 +1,14 @@
-import { listDocument, listReport } from '../reports/index.ts';
+import { asCalled, listDocument, listReport } from '../reports/index.ts';
 import type { Listing } from '../reports/index.ts';
-import type { ExitCode } from './exit-code.ts';
+import { expectMutants } from '../runner/backend/expect-mutants.ts';
+import type { SimulationBackend } from '../runner/backend/simulation-backend.ts';
 import { EXIT } from './exit-code.ts';
-import { expectMutants } from './mutants/expect-mutants.ts';
-import type { Show } from './output/show.ts';
-import type { SimulationBackend } from './simulation-backend.ts';
-import type { Request, Subcommand } from './subcommand.ts';
-import { SHOWING } from './subcommand.ts';
-import { asCalled } from '../reports/index.ts';
+import type { ExitCode } from './exit-code.ts';
 import type { RawOptions } from './options/raw-options.ts';
 import { oneOf, systemValue } from './options/values.ts';
-import { backendFor } from './simulation-backend.ts';
+import type { Show } from './output/show.ts';
+import { SHOWING } from './subcommand.ts';
+import type { Request, Subcommand } from './subcommand.ts';
 
 /** What can be listed. */
 export type ListSubject = 'scenarios' | 'properties' | 'mutants';
@@ -72,7 +70,11 @@ Examples:
 `),
   read: ({ words: [subject], raw }) => listedOf(subject, raw),
   execute: async (request, show, _host, backend) =>
-    list(request, show, request.system === undefined ? backend : await backendFor(request.system, backend)),
+    list(
+      request,
+      show,
+      request.system === undefined ? backend : await backend.backendFor(request.system, null),
+    ),
 };
 
 /** What is listed: of a system of the user's own its properties, where nothing is said. */

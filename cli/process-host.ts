@@ -3,14 +3,15 @@ import { randomInt } from 'node:crypto';
 import { availableParallelism } from 'node:os';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { reasonOf } from './command-error.ts';
-import { threadPool } from './campaign/workers/thread-pool.ts';
-import { checkThreads } from './check/search/check-threads.ts';
+import { reasonOf } from '../runner/host/command-error.ts';
+import { UNKNOWN_CODE } from '../runner/host/host.ts';
+import type { Launched } from '../runner/host/host.ts';
+import type { Interrupt } from '../runner/host/interrupt.ts';
+import { PACKAGE_ROOT } from '../runner/host/package-root.ts';
+import { NO_PROGRESS } from '../runner/host/progress.ts';
+import { piscinaThreads } from '../runner/threads/piscina-threads.ts';
+import type { CommandHost, Output } from './command-host.ts';
 import { EXIT } from './exit-code.ts';
-import { searchThreads } from './explore/search-threads.ts';
-import type { Interrupt } from './interrupt.ts';
-import { UNKNOWN_CODE } from './host.ts';
-import type { Launched, Output, Host } from './host.ts';
 
 declare const __LOCKSTEP_CODE_DIGEST__: string | undefined;
 declare const __LOCKSTEP_PROGRAM_DIGEST__: string | undefined;
@@ -25,7 +26,7 @@ const DRAWN_SEEDS = 1_000_000_000;
  *
  * @param program URL of the program that runs, which its threads are to run, too
  */
-export function processHost(program: string): Host {
+export function processHost(program: string): CommandHost {
   return {
     stdout: outputTo(process.stdout),
     stderr: outputTo(process.stderr),
@@ -37,9 +38,8 @@ export function processHost(program: string): Host {
       typeof __LOCKSTEP_PROGRAM_DIGEST__ === 'string' ? __LOCKSTEP_PROGRAM_DIGEST__ : UNKNOWN_CODE,
     mutant: typeof __LOCKSTEP_MUTANT__ === 'string' ? __LOCKSTEP_MUTANT__ : null,
     launch,
-    startPool: (threads, setup) => threadPool(threads, setup, fileURLToPath(program)),
-    startSearch: (threads, setup) => searchThreads(threads, setup, fileURLToPath(program)),
-    startCheck: (threads, system) => checkThreads(threads, system, fileURLToPath(program)),
+    progress: NO_PROGRESS,
+    startThreads: piscinaThreads(fileURLToPath(program)),
     processors: availableParallelism(),
     clock: () => performance.now(),
     drawSeed: () => randomInt(DRAWN_SEEDS),
@@ -71,8 +71,8 @@ async function ask(question: string): Promise<string | null> {
   return first.done === true ? null : first.value;
 }
 
-/** What starts the command. Bundles are made one folder below the root, as this file is. */
-export const LAUNCHER = fileURLToPath(new URL('../cli/launch.mjs', import.meta.url));
+/** The script that starts the command. */
+export const LAUNCHER = fileURLToPath(new URL('cli/launch.mjs', PACKAGE_ROOT));
 
 /** How long a process may clean up its unfinished files after SIGTERM. */
 const GRACE_MS = 400;

@@ -1,9 +1,9 @@
+import type { SimulationBackend } from '../runner/backend/simulation-backend.ts';
+import type { CommandHost } from './command-host.ts';
 import type { ExitCode } from './exit-code.ts';
-import type { Host } from './host.ts';
 import type { ShowOptions } from './options/command-request.ts';
 import type { RawOptions } from './options/raw-options.ts';
 import type { Show } from './output/show.ts';
-import type { SimulationBackend } from './simulation-backend.ts';
 
 /** What the arguments ask a command for, read and checked. */
 export interface Request extends ShowOptions {
@@ -18,7 +18,12 @@ export interface Action<R extends Request = Request> {
   inputs?(request: R): readonly string[];
   /** How long each of them may be; absent: as long as YAML may. */
   readonly mostBytes?: number;
-  execute(request: R, show: Show, host: Host, backend: SimulationBackend): ExitCode | Promise<ExitCode>;
+  execute(
+    request: R,
+    show: Show,
+    host: CommandHost,
+    backend: SimulationBackend,
+  ): ExitCode | Promise<ExitCode>;
 }
 
 /** What a subcommand was given. */

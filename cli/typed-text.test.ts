@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { createBackend } from './create-backend.ts';
+import { createBackend } from '../runner/create-backend.ts';
 import { FakeBackend } from './testing/fake-backend.ts';
 import { Sandbox } from './testing/sandbox.ts';
 

@@ -3,7 +3,7 @@ import { dirname } from 'node:path';
 import fc from 'fast-check';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { command } from '../cli/command.ts';
-import { createBackend } from '../cli/create-backend.ts';
+import { createBackend } from '../runner/create-backend.ts';
 import { Sandbox } from '../cli/testing/sandbox.ts';
 import { SECOND } from '../sim/index.ts';
 import type { FaultPlan, RunSpec } from '../sim/index.ts';

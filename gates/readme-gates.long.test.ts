@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { block, timeless, transcript } from '../cli/testing/readme.ts';
+import { block, timeless, transcript } from '../dev/documents/testing/readme.ts';
 import { Project } from './testing/project.ts';
 
 describe("the README's gate of one's own", () => {

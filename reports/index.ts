@@ -104,3 +104,5 @@ export type { SearchEnding, SearchReport } from './search/search-report.ts';
 export { searchDocument } from './search/search-report.ts';
 export { searchSummary } from './search/search-summary.ts';
 export { substituteOf } from './text/scenario-title.ts';
+export { formatLeft } from './text/time-left.ts';
+export { fitted } from './text/fitted-line.ts';

@@ -1,12 +1,10 @@
-import type { CampaignSummary, Rerun } from '../../reports/index.ts';
 import {
   campaignDocument,
   campaignSummary,
   campaignTables,
   campaignVerdictLine,
 } from '../../reports/index.ts';
-import type { ExitCode } from '../exit-code.ts';
-import { EXIT } from '../exit-code.ts';
+import type { CampaignSummary, Rerun } from '../../reports/index.ts';
 import type { Show } from '../output/show.ts';
 
 /** Shows a campaign in the form that was asked for. `rerun`: what, beside the seed, makes one of its runs again. */
@@ -16,19 +14,5 @@ export function showCampaign(summary: CampaignSummary, rerun: Rerun, show: Show)
   else {
     const { paint } = show;
     show.result(campaignSummary(summary, rerun, paint), () => campaignTables(summary, rerun, paint));
-  }
-}
-
-/** The exit code of a campaign that was not cut short. */
-export function campaignExitCode({ verdict }: CampaignSummary): ExitCode {
-  switch (verdict) {
-    case 'passed':
-      return EXIT.passed;
-    case 'violated':
-      return EXIT.violated;
-    case 'vacuous':
-      return EXIT.vacuous;
-    case 'interrupted':
-      return EXIT.interrupted;
   }
 }

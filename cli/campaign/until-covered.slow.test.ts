@@ -1,11 +1,11 @@
 import { readdirSync } from 'node:fs';
-import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { campaignDocumentSchema, errorDocumentSchema } from '../../reports/testing/document-schemas.ts';
+import { fakeThreads } from '../../runner/testing/fake-threads.ts';
 import type { RunResult } from '../../sim/index.ts';
-import { fakeWorkerPool } from '../testing/fake-worker-pool.ts';
 import { FakeBackend, exercising, resultOf } from '../testing/fake-backend.ts';
 import { Sandbox } from '../testing/sandbox.ts';
+import fc from 'fast-check';
 
 let sandbox: Sandbox;
 let bench: FakeBackend;
@@ -163,7 +163,7 @@ describe('a campaign until all is covered', () => {
             if (seed === fault && fault > first) throw new Error('this must not be reported');
             return alone(seed);
           };
-          sandbox.startPool = (size, setup) => fakeWorkerPool(size, setup, sandbox.host(), bench, scheduler);
+          sandbox.startThreads = fakeThreads(sandbox.host(), bench, scheduler);
           const many = run('--seeds', '1..40', '--no-shrink', '--json', '--jobs', String(jobs));
           const code = await scheduler.waitFor(many);
           const { seeds, hash, failures } = document();

@@ -1,12 +1,12 @@
 import { Command, CommanderError } from 'commander';
-import { CommandError } from '../command-error.ts';
-import { DEFAULT_SYSTEM, WAYS, compareInSlices } from '../default-system.ts';
+import { CommandError } from '../../runner/host/command-error.ts';
+import { DEFAULT_SYSTEM, WAYS, compareInSlices } from '../../runner/system/default-system.ts';
 import { EXIT, exitCodeOf } from '../exit-code.ts';
-import { interruptible } from '../interrupt.ts';
+import { interruptible } from '../../runner/host/interrupt.ts';
 import { processHost } from '../process-host.ts';
 import { seedRangeValue } from '../options/values.ts';
-import { scenarioNamed } from '../scenario-loader.ts';
-import { inPieces } from '../run/slices.ts';
+import { scenarioNamed } from '../../runner/system/scenario-loader.ts';
+import { inPieces } from '../../runner/host/slices.ts';
 import { comparisonTable } from './comparison-table.ts';
 
 /** `npm run -s compare`: the old way of watching controllers beside the new one, in the same runs. */

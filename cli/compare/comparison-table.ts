@@ -1,5 +1,5 @@
 import { count, duration } from '../../reports/index.ts';
-import type { Compared } from '../default-system.ts';
+import type { Compared } from '../../runner/system/default-system.ts';
 
 const TITLES = ['', 'n', 'p50', 'p99', 'max', 'later than 3 s', 'correct, of all observations'] as const;
 

@@ -1,26 +1,26 @@
-import { asCalled } from '../../reports/index.ts';
+import { asCalled, searchDocument, searchSummary } from '../../reports/index.ts';
+import { explore, searchVerdict } from '../../runner/explore/explore.ts';
+import type { ExploreRequest } from '../../runner/explore/explore.ts';
+import { defaultMemory, memoryValue } from '../../runner/explore/search-memory.ts';
+import { inputsOfRun, isScenarioPath } from '../../runner/files/inputs.ts';
+import { SHIPPED } from '../../runner/files/system-path.ts';
+import { CommandError } from '../../runner/host/command-error.ts';
+import { durationValue } from '../../runner/host/option-values.ts';
+import { DEFAULT_SYSTEM } from '../../runner/system/default-system.ts';
 import type { Bound, SearchBounds } from '../../sim/index.ts';
-import { CommandError } from '../command-error.ts';
-import { scenarioBesideSystem } from '../options/values.ts';
-import { DEFAULT_SYSTEM } from '../default-system.ts';
-import { inputsOfRun, isScenarioPath } from '../input/inputs.ts';
+import { EXIT } from '../exit-code.ts';
 import { jobsOf, outOf } from '../options/raw-options.ts';
 import type { RawOptions } from '../options/raw-options.ts';
 import {
-  durationValue,
   integerValue,
   pathValue,
+  scenarioBesideSystem,
   seedValue,
   systemValue,
   wordListValue,
 } from '../options/values.ts';
-import { backendFor } from '../simulation-backend.ts';
 import { SHOWING } from '../subcommand.ts';
-import type { Given, Subcommand } from '../subcommand.ts';
-import { SHIPPED } from '../system/system-path.ts';
-import { explore } from './explore.ts';
-import type { ExploreRequest } from './explore.ts';
-import { defaultMemory, memoryValue } from './search-memory.ts';
+import type { Given, Request, Subcommand } from '../subcommand.ts';
 
 const DEFAULT_MS = 60_000;
 const MAX_TIMES = 1_000_000;
@@ -28,7 +28,7 @@ const MAX_TIMES = 1_000_000;
 const NAMES = [...DEFAULT_SYSTEM.searched.keys()];
 
 /** The command `explore`. */
-export const EXPLORE: Subcommand<ExploreRequest> = {
+export const EXPLORE: Subcommand<Request & ExploreRequest> = {
   name: 'explore',
   about: 'model-check a system of pure processes: search every order of events',
   options: [
@@ -74,9 +74,12 @@ Exit codes: 0 nothing was found, 1 a property is violated, 4 a property had noth
   inputs: ({ scenario }) => (scenario.startsWith(SHIPPED) ? [] : inputsOfRun({ scenario, config: null })),
   async execute(request, show, host, backend) {
     const { scenario, mutant } = request;
-    const opened = await backendFor(scenario, backend, mutant);
+    const opened = await backend.backendFor(scenario, mutant);
     if (opened === backend) throw notSearched(scenario);
-    return (await explore(request, show, { ...host, mutant }, opened)).code;
+    const report = await explore(request, { ...host, mutant }, opened);
+    if (show.json) show.document(searchDocument(report));
+    else show.lines(searchSummary(report, show.paint).slice(0, show.quiet ? 1 : undefined));
+    return EXIT[searchVerdict(report)];
   },
 };
 

@@ -4,8 +4,8 @@ import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { runDocumentSchema } from '../../reports/testing/document-schemas.ts';
 import { searchDocumentSchema } from '../../reports/testing/search-schema.ts';
-import { createBackend } from '../create-backend.ts';
-import { manual } from '../testing/readme.ts';
+import { createBackend } from '../../runner/create-backend.ts';
+import { manual } from '../../dev/documents/testing/readme.ts';
 import { Sandbox } from '../testing/sandbox.ts';
 
 const PAGE = manual.get('docs/explore.md') ?? '';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { searchDocumentSchema } from '../../reports/testing/search-schema.ts';
 import { LAUNCHER } from '../process-host.ts';
-import { ROOT, manual } from '../testing/readme.ts';
+import { ROOT, manual } from '../../dev/documents/testing/readme.ts';
 
 const out = mkdtempSync(join(tmpdir(), 'lockstep-search-'));
 afterAll(() => {

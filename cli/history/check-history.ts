@@ -1,26 +1,23 @@
-import { COMMAND, counted, duration, shellWord } from '../../reports/index.ts';
-import type { LinearizabilityVerdict, Scalar, ScalarState } from '../../sim/index.ts';
-import { checkInSlices } from '../../sim/index.ts';
-import { CommandError } from '../command-error.ts';
-import type { ExitCode } from '../exit-code.ts';
-import { EXIT } from '../exit-code.ts';
-import { interruptible } from '../interrupt.ts';
-import type { Show } from '../output/show.ts';
-import { inPieces } from '../run/slices.ts';
-import type { Host } from '../host.ts';
-import { historyInSlices } from './history-file.ts';
-import { rulesOf } from './history-models.ts';
-import { initialOption } from './initial-value.ts';
-import { windowDocument, windowReport } from './window-report.ts';
-import type { Request, Subcommand } from '../subcommand.ts';
-import { SHOWING } from '../subcommand.ts';
-import { asCalled } from '../../reports/index.ts';
+import { COMMAND, asCalled, counted, duration, shellWord } from '../../reports/index.ts';
+import { MAX_LINES_BYTES } from '../../runner/files/input-file.ts';
+import { CommandError } from '../../runner/host/command-error.ts';
+import { interruptible } from '../../runner/host/interrupt.ts';
+import { inPieces } from '../../runner/host/slices.ts';
 import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
-import { MAX_LINES_BYTES } from '../input/input-file.ts';
+import { checkInSlices } from '../../sim/index.ts';
+import type { LinearizabilityVerdict, Scalar, ScalarState } from '../../sim/index.ts';
+import type { CommandHost } from '../command-host.ts';
+import { EXIT } from '../exit-code.ts';
+import type { ExitCode } from '../exit-code.ts';
 import { integerValue, pathValue } from '../options/values.ts';
-import { HISTORY_MODELS } from './history-models.ts';
+import type { Show } from '../output/show.ts';
+import { SHOWING } from '../subcommand.ts';
+import type { Request, Subcommand } from '../subcommand.ts';
+import { historyInSlices } from './history-file.ts';
+import { HISTORY_MODELS, rulesOf } from './history-models.ts';
 import type { HistoryModel } from './history-models.ts';
-import { initialValue } from './initial-value.ts';
+import { initialOption, initialValue } from './initial-value.ts';
+import { windowDocument, windowReport } from './window-report.ts';
 
 /** Whether a history of operations is linearizable. */
 export interface CheckHistoryRequest extends Request {
@@ -43,7 +40,11 @@ const EXIT_CODES: Readonly<Record<HistoryVerdict, ExitCode>> = {
 };
 
 /** Says whether a history of operations is linearizable, and if not, which of them no order explains. */
-export async function checkHistory(request: CheckHistoryRequest, show: Show, host: Host): Promise<ExitCode> {
+export async function checkHistory(
+  request: CheckHistoryRequest,
+  show: Show,
+  host: CommandHost,
+): Promise<ExitCode> {
   const { file, model, steps } = request;
   const rules = rulesOf(model, request.initial);
   const { reader, result, ms } = await interruptible(host, async (interrupt) => {

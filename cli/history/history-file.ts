@@ -1,8 +1,8 @@
 import { resolve } from 'node:path';
 import type { Sliced } from '../../sim/index.ts';
-import { CommandError } from '../command-error.ts';
-import { MAX_LINES_BYTES, UnreadableFile, readInputFile } from '../input/input-file.ts';
-import { linesOf } from '../input/input-lines.ts';
+import { CommandError } from '../../runner/host/command-error.ts';
+import { MAX_LINES_BYTES, UnreadableFile, readInputFile } from '../../runner/files/input-file.ts';
+import { linesOf } from '../../runner/files/input-lines.ts';
 import { HistoryFault } from './history-fault.ts';
 import { firstLineOf, formatOf } from './history-format.ts';
 import type { HistoryRules } from './history-models.ts';

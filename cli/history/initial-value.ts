@@ -1,6 +1,6 @@
 import { shellWord } from '../../reports/index.ts';
 import type { Scalar } from '../../sim/index.ts';
-import { CommandError } from '../command-error.ts';
+import { CommandError } from '../../runner/host/command-error.ts';
 
 /** The value of `--initial`: what JSON reads as a number, true, false or null, or nil; anything else is a text. */
 export function initialValue(text: string): Scalar {

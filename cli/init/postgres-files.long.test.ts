@@ -2,8 +2,8 @@ import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import { createBackend } from '../create-backend.ts';
-import { block, timeless, transcript } from '../testing/readme.ts';
+import { createBackend } from '../../runner/create-backend.ts';
+import { block, timeless, transcript } from '../../dev/documents/testing/readme.ts';
 import { Sandbox } from '../testing/sandbox.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));

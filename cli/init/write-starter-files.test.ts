@@ -2,8 +2,8 @@ import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { createBackend } from '../create-backend.ts';
-import { ROOT } from '../testing/readme.ts';
+import { createBackend } from '../../runner/create-backend.ts';
+import { ROOT } from '../../dev/documents/testing/readme.ts';
 import { Sandbox } from '../testing/sandbox.ts';
 
 const SYSTEM = 'lockstep/tickets.ts';

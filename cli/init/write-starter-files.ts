@@ -1,21 +1,21 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
+import { setUpService } from '../../check/setup/set-up-service.ts';
 import { asCalled } from '../../reports/index.ts';
-import { CommandError } from '../command-error.ts';
-import type { ExitCode } from '../exit-code.ts';
+import { writeFileWhole } from '../../runner/files/output-file.ts';
+import { CommandError } from '../../runner/host/command-error.ts';
+import { packageManagerOf } from '../../runner/host/package-manager.ts';
+import type { CommandHost } from '../command-host.ts';
 import { EXIT } from '../exit-code.ts';
-import { writeFileWhole } from '../output/output-file.ts';
+import type { ExitCode } from '../exit-code.ts';
+import { oneOf } from '../options/values.ts';
 import type { Show } from '../output/show.ts';
-import type { Host } from '../host.ts';
-import { packageManagerOf } from '../package-manager.ts';
+import { SHOWING } from '../subcommand.ts';
+import type { Request, Subcommand } from '../subcommand.ts';
 import { POSTGRES_FILES } from './postgres-files.ts';
-import { setUpService } from './service/set-up-service.ts';
 import { STARTER_FILES, workflowFile } from './starter-files.ts';
 import type { StarterFile } from './starter-files.ts';
-import type { Request, Subcommand } from '../subcommand.ts';
-import { SHOWING } from '../subcommand.ts';
-import { oneOf } from '../options/values.ts';
 
 /** What `init` can write. */
 export type InitExample = 'tickets' | 'postgres';
@@ -66,7 +66,7 @@ const EXAMPLES: Readonly<Record<InitExample, Example>> = {
 export function init(
   { example }: { readonly example: InitExample },
   show: Show,
-  { directory }: Host,
+  { directory }: CommandHost,
 ): ExitCode {
   const { system, seeds, remark, needs } = EXAMPLES[example];
   const manager = packageManagerOf(directory);
@@ -125,8 +125,8 @@ function isInstalled(name: string, directory: string): boolean {
   }
 }
 
-async function initService(show: Show, host: Host): Promise<ExitCode> {
-  const { systemFile, guess, port } = await setUpService(show, host);
+async function initService(show: Show, host: CommandHost): Promise<ExitCode> {
+  const { systemFile, guess, port } = await setUpService(host);
   if (show.json)
     show.document({
       schema: 1,

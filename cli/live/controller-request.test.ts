@@ -5,7 +5,7 @@ import { availablePorts } from '../../live/cluster/available-ports.ts';
 import { writeClusterFiles } from '../../live/cluster/cluster-files.ts';
 import { PrometheusMonitor, RunningController } from '../../live/index.ts';
 import { WebClient } from '../../live/testing/web-client.ts';
-import { createBackend } from '../create-backend.ts';
+import { createBackend } from '../../runner/create-backend.ts';
 import { Sandbox } from '../testing/sandbox.ts';
 import { readLocation } from './read-location.ts';
 

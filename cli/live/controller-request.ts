@@ -1,19 +1,19 @@
 import { resolve } from 'node:path';
 import { askOwnController, writeNewFile } from '../../live/index.ts';
-import { CommandError, messageOf, reasonOf } from '../command-error.ts';
+import { asCalled } from '../../reports/index.ts';
+import { CommandError, messageOf, reasonOf } from '../../runner/host/command-error.ts';
+import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
+import type { CommandHost } from '../command-host.ts';
 import { EXIT } from '../exit-code.ts';
 import type { ExitCode } from '../exit-code.ts';
-import type { Host } from '../host.ts';
+import { pathValue } from '../options/values.ts';
 import type { Show } from '../output/show.ts';
+import { SHOWING } from '../subcommand.ts';
+import type { Request, Subcommand } from '../subcommand.ts';
 import { memberTable } from './member-table.ts';
 import type { ShownMember } from './member-table.ts';
 import { readLocation } from './read-location.ts';
 import { recoverCluster } from './recover-cluster.ts';
-import type { Request, Subcommand } from '../subcommand.ts';
-import { SHOWING } from '../subcommand.ts';
-import { asCalled } from '../../reports/index.ts';
-import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
-import { pathValue } from '../options/values.ts';
 
 /** What operators ask a cluster for. */
 export type OperatorCommand =
@@ -57,7 +57,7 @@ const VERBS: Readonly<Record<OperatorCommand, 'none' | 'address' | 'id' | 'id or
 };
 
 /** Passes an operator's request on to a controller on this machine, and shows the answer. */
-export async function askController(request: CtlRequest, show: Show, host: Host): Promise<ExitCode> {
+export async function askController(request: CtlRequest, show: Show, host: CommandHost): Promise<ExitCode> {
   const { config, verb, backup } = request;
   if (verb === 'restore' || verb === 'recover') return recoverCluster(request, show, host);
   const { identity, web } = readLocation(config, host);
@@ -88,7 +88,7 @@ export async function askController(request: CtlRequest, show: Show, host: Host)
   return EXIT.passed;
 }
 
-async function keepBackup(file: string, content: Buffer, show: Show, host: Host): Promise<ExitCode> {
+async function keepBackup(file: string, content: Buffer, show: Show, host: CommandHost): Promise<ExitCode> {
   await writeNewFile(resolve(host.directory, file), content).catch((error: unknown) => {
     const notes = ['A backup does not overwrite files: name a new file in an existing folder.'];
     throw new CommandError('output', `cannot write the backup: ${reasonOf(error)}`, {

@@ -1,10 +1,10 @@
 import { resolve } from 'node:path';
 import type { ControllerPlace, HostAndPort } from '../../live/index.ts';
-import type { ControllerFile } from '../default-system.ts';
-import { readController } from '../default-system.ts';
-import { CommandError } from '../command-error.ts';
-import type { Host } from '../host.ts';
-import { notesOf, refusal, textOf } from '../scenario-loader.ts';
+import { CommandError } from '../../runner/host/command-error.ts';
+import { readController } from '../../runner/system/default-system.ts';
+import type { ControllerFile } from '../../runner/system/default-system.ts';
+import { notesOf, refusal, textOf } from '../../runner/system/scenario-loader.ts';
+import type { CommandHost } from '../command-host.ts';
 
 /** The API that load balancers ask, and that for all the rest. */
 const HEALTH_CHECKS = 'health-checks';
@@ -15,7 +15,7 @@ const FABRIC = 'fabric';
  *
  * @throws {CommandError} of kind `configuration` if it cannot run with that file
  */
-export function readLocation(path: string, { directory, environment }: Host): ControllerPlace {
+export function readLocation(path: string, { directory, environment }: CommandHost): ControllerPlace {
   const text = textOf('configuration', path, resolve(directory, path));
   const reading = readController(path, text, environment);
   if (!('value' in reading)) throw refusal('configuration', path, reading.mistakes);

@@ -7,7 +7,7 @@ import { writeClusterFiles } from '../../live/cluster/cluster-files.ts';
 import { LongCommand } from '../../live/testing/long-command.ts';
 import { WebClient } from '../../live/testing/web-client.ts';
 import { command } from '../command.ts';
-import { createBackend } from '../create-backend.ts';
+import { createBackend } from '../../runner/create-backend.ts';
 import { Sandbox } from '../testing/sandbox.ts';
 
 const settings = ['electionTimeout: 1s', 'heartbeatTimeout: 1s', 'leaderLeaseTimeout: 1s'];

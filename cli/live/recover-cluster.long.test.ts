@@ -4,7 +4,7 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { RunningController, availablePorts, writeClusterFiles } from '../../live/index.ts';
 import { WebClient } from '../../live/testing/web-client.ts';
 import { command } from '../command.ts';
-import { createBackend } from '../create-backend.ts';
+import { createBackend } from '../../runner/create-backend.ts';
 import { Sandbox } from '../testing/sandbox.ts';
 import { readLocation } from './read-location.ts';
 

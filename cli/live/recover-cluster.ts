@@ -2,10 +2,10 @@ import { resolve } from 'node:path';
 import { recoverController } from '../../live/index.ts';
 import type { RecoveryPlan } from '../../live/index.ts';
 import { COMMAND } from '../../reports/index.ts';
-import { CommandError } from '../command-error.ts';
+import { CommandError } from '../../runner/host/command-error.ts';
+import type { CommandHost } from '../command-host.ts';
 import { EXIT } from '../exit-code.ts';
 import type { ExitCode } from '../exit-code.ts';
-import type { Host } from '../host.ts';
 import type { Show } from '../output/show.ts';
 import { readLocation } from './read-location.ts';
 import { startFailure } from './run-controller.ts';
@@ -23,7 +23,7 @@ interface RecoveryRequest {
 export async function recoverCluster(
   { config, backup, isConfirmed }: RecoveryRequest,
   show: Show,
-  host: Host,
+  host: CommandHost,
 ): Promise<ExitCode> {
   const confirm = async ({ text }: RecoveryPlan): Promise<boolean> => {
     for (const line of text.split('\n')) show.aside(line);

@@ -1,23 +1,22 @@
 import { join, resolve } from 'node:path';
 import { MergedTrace, RecordingError, RecordingReplay, readRecording } from '../../live/index.ts';
 import type { StepDifference } from '../../live/index.ts';
-import { COMMAND, shellWord } from '../../reports/index.ts';
+import { COMMAND, asCalled, shellWord } from '../../reports/index.ts';
+import { OutputFile } from '../../runner/files/output-file.ts';
+import { CommandError } from '../../runner/host/command-error.ts';
+import { interruptible } from '../../runner/host/interrupt.ts';
+import type { YieldNow } from '../../runner/host/slices.ts';
+import { RECORDED } from '../../runner/replay/recorded-trace.ts';
+import type { RecordedConfiguration } from '../../runner/replay/recorded-trace.ts';
 import { TRACE_SCHEMA, TraceWriter } from '../../sim/index.ts';
-import { CommandError } from '../command-error.ts';
-import type { ExitCode } from '../exit-code.ts';
+import type { CommandHost } from '../command-host.ts';
 import { EXIT } from '../exit-code.ts';
-import type { Host } from '../host.ts';
-import { interruptible } from '../interrupt.ts';
-import { OutputFile } from '../output/output-file.ts';
-import type { Show } from '../output/show.ts';
-import type { YieldNow } from '../run/slices.ts';
-import { RECORDED } from './recorded-trace.ts';
-import type { RecordedConfiguration } from './recorded-trace.ts';
-import type { Request, Subcommand } from '../subcommand.ts';
-import { SHOWING } from '../subcommand.ts';
-import { asCalled } from '../../reports/index.ts';
+import type { ExitCode } from '../exit-code.ts';
 import { outOf } from '../options/raw-options.ts';
 import { pathValue } from '../options/values.ts';
+import type { Show } from '../output/show.ts';
+import { SHOWING } from '../subcommand.ts';
+import type { Request, Subcommand } from '../subcommand.ts';
 
 /** What running controllers have recorded, once more. */
 export interface ReplayRecordingRequest extends Request {
@@ -44,7 +43,7 @@ interface ReplayedRecording {
 export function replayRecordings(
   { files, trace, out }: ReplayRecordingRequest,
   show: Show,
-  host: Host,
+  host: CommandHost,
 ): Promise<ExitCode> {
   return interruptible(host, async ({ yieldNow }) => {
     const replayed: ReplayedRecording[] = [];
@@ -67,7 +66,7 @@ export function replayRecordings(
   });
 }
 
-async function replayedFile(file: string, host: Host, yieldNow: YieldNow): Promise<ReplayedRecording> {
+async function replayedFile(file: string, host: CommandHost, yieldNow: YieldNow): Promise<ReplayedRecording> {
   const replay = new RecordingReplay();
   let last: ReplayedRecording = { file, name: '', node: 0, starts: 0, steps: 0 };
   return readably(file, async () => {
@@ -105,7 +104,7 @@ function differenceError(
 async function writeTrace(
   path: string,
   recordings: readonly ReplayedRecording[],
-  host: Host,
+  host: CommandHost,
   yieldNow: YieldNow,
 ): Promise<void> {
   const nodes = Object.fromEntries(recordings.map(({ node, name }) => [node, name]));

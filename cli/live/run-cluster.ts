@@ -8,11 +8,11 @@ import { createInterface } from 'node:readline';
 import { availablePorts, writeClusterFiles } from '../../live/index.ts';
 import type { LocalController } from '../../live/index.ts';
 import { COMMAND } from '../../reports/index.ts';
-import { CommandError } from '../command-error.ts';
+import { CommandError } from '../../runner/host/command-error.ts';
+import { interruptible } from '../../runner/host/interrupt.ts';
+import type { CommandHost } from '../command-host.ts';
 import { EXIT } from '../exit-code.ts';
 import type { ExitCode } from '../exit-code.ts';
-import type { Host } from '../host.ts';
-import { interruptible } from '../interrupt.ts';
 import { LAUNCHER } from '../process-host.ts';
 import type { Subcommand } from '../subcommand.ts';
 
@@ -28,7 +28,7 @@ const PORTS: readonly (readonly [web: number, peer: number])[] = [
  *
  * @throws {CommandError} if all of them stop before that
  */
-export function runCluster(host: Host): Promise<ExitCode> {
+export function runCluster(host: CommandHost): Promise<ExitCode> {
   return interruptible(host, async (interrupt) => {
     const folder = await mkdtemp(join(tmpdir(), 'lockstep-cluster-'));
     const ports = await availablePorts(PORTS.flat());
@@ -69,7 +69,7 @@ function allStopped(folder: string): CommandError {
   });
 }
 
-function started(id: string, configuration: string, { stdout }: Host): ChildProcess {
+function started(id: string, configuration: string, { stdout }: CommandHost): ChildProcess {
   const argv = [LAUNCHER, 'sim', 'controller', '--config', configuration];
   const child = spawn(process.execPath, argv, { stdio: ['ignore', 'pipe', 'pipe'] });
   for (const stream of [child.stdout, child.stderr]) {

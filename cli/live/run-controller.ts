@@ -1,14 +1,14 @@
 import { resolve } from 'node:path';
 import { PrometheusMonitor, RunningController, StartError, StateFileError } from '../../live/index.ts';
-import { CommandError } from '../command-error.ts';
+import { asCalled } from '../../reports/index.ts';
+import { CommandError } from '../../runner/host/command-error.ts';
+import { interruptible } from '../../runner/host/interrupt.ts';
+import type { CommandHost } from '../command-host.ts';
 import { EXIT } from '../exit-code.ts';
 import type { ExitCode } from '../exit-code.ts';
-import type { Host } from '../host.ts';
-import { interruptible } from '../interrupt.ts';
-import { readLocation } from './read-location.ts';
-import type { Request, Subcommand } from '../subcommand.ts';
-import { asCalled } from '../../reports/index.ts';
 import { pathValue } from '../options/values.ts';
+import type { Request, Subcommand } from '../subcommand.ts';
+import { readLocation } from './read-location.ts';
 
 /** One controller, on this machine. */
 export interface ControllerRequest extends Request {
@@ -19,7 +19,7 @@ export interface ControllerRequest extends Request {
 }
 
 /** Runs one controller until Ctrl-C or SIGTERM. SIGHUP makes it read its certificates. */
-export function runController({ config, record }: ControllerRequest, host: Host): Promise<ExitCode> {
+export function runController({ config, record }: ControllerRequest, host: CommandHost): Promise<ExitCode> {
   let running: RunningController | undefined;
   const stopListening = host.onHangUp?.(() => void running?.hangUp());
   return interruptible(host, async (interrupt) => {

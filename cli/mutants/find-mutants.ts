@@ -1,26 +1,30 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { COMMAND, mutantsDocument, mutantsReport, mutantsSuite } from '../../reports/index.ts';
+import { COMMAND, asCalled, mutantsDocument, mutantsReport, mutantsSuite } from '../../reports/index.ts';
 import type { JunitSuite, MutantFinding, MutantsSummary } from '../../reports/index.ts';
-import { CommandError } from '../command-error.ts';
-import type { ExitCode } from '../exit-code.ts';
+import { expectMutants } from '../../runner/backend/expect-mutants.ts';
+import type { Mutant } from '../../runner/backend/mutant-catalogue.ts';
+import type { SimulationBackend } from '../../runner/backend/simulation-backend.ts';
+import { CommandError } from '../../runner/host/command-error.ts';
+import { interruptible } from '../../runner/host/interrupt.ts';
+import {
+  hashWithoutBug,
+  hunted,
+  scenarioOption,
+  searchOptions,
+  violatedAnyway,
+} from '../../runner/mutants/hunt.ts';
+import type { CommandHost } from '../command-host.ts';
 import { EXIT } from '../exit-code.ts';
-import { interruptible } from '../interrupt.ts';
-import { progressOf } from '../output/progress.ts';
-import type { Show } from '../output/show.ts';
-import type { Host } from '../host.ts';
-import { backendFor } from '../simulation-backend.ts';
-import type { SimulationBackend } from '../simulation-backend.ts';
-import type { Mutant } from './mutant-catalogue.ts';
-import { expectMutants } from './expect-mutants.ts';
-import { hashWithoutBug, hunted, scenarioOption, searchOptions, violatedAnyway } from './hunt.ts';
-import type { Request, Subcommand } from '../subcommand.ts';
-import { SHOWING } from '../subcommand.ts';
-import { asCalled } from '../../reports/index.ts';
+import type { ExitCode } from '../exit-code.ts';
 import type { JunitOptions } from '../options/command-request.ts';
 import { jobsOf, junitOf } from '../options/raw-options.ts';
 import { seedRangeValue, systemValue, wordListValue } from '../options/values.ts';
+import type { Show } from '../output/show.ts';
+import { workProgress } from '../progress/progress.ts';
+import { SHOWING } from '../subcommand.ts';
+import type { Request, Subcommand } from '../subcommand.ts';
 
 /** How soon known bugs are found. */
 export interface MutantsRequest extends Request, JunitOptions {
@@ -44,17 +48,17 @@ export interface MutantsRequest extends Request, JunitOptions {
 export async function mutants(
   request: MutantsRequest,
   show: Show,
-  host: Host,
+  host: CommandHost,
   backend: SimulationBackend,
 ): Promise<ExitCode> {
   const chosen = expectMutants(request.only, '--only', backend.mutants());
   const out = mkdtempSync(join(tmpdir(), 'lockstep-mutants-'));
   const { from, to, shrink } = request;
   const jobs = request.jobs ?? host.processors;
-  const progress = progressOf(
-    { from: 1, to: chosen.length, forMs: null, quiet: request.quiet },
+  const progress = workProgress(
+    { total: chosen.length, forMs: null, what: 'bugs', atMost: false },
+    { quiet: request.quiet },
     host,
-    'bugs',
   );
   const start = host.clock();
   const elapsed = (): number => host.clock() - start;
@@ -209,6 +213,11 @@ missed. The report then says whether no run reached it, or no property noticed i
   }),
   execute: async (request, show, host, backend) => {
     const { system } = request;
-    return mutants(request, show, host, system === undefined ? backend : await backendFor(system, backend));
+    return mutants(
+      request,
+      show,
+      host,
+      system === undefined ? backend : await backend.backendFor(system, null),
+    );
   },
 };

@@ -1,8 +1,8 @@
 import type { Command } from 'commander';
 import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
-import { CommandError } from '../command-error.ts';
+import { CommandError } from '../../runner/host/command-error.ts';
 import { SUBCOMMANDS } from '../subcommands.ts';
-import { withoutPasswords } from '../campaign/queue/queue-address.ts';
+import { withoutPasswords } from '../../runner/campaign/queue/queue-address.ts';
 
 /** A repeated option is a slip: it is unclear which of the two was meant. */
 export function refuseRepeated(program: Command): void {

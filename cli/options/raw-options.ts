@@ -1,12 +1,8 @@
-import { CommandError } from '../command-error.ts';
+import { DEFAULT_OUT, DEFAULT_SHRINK_MS } from '../../runner/backend/run-request.ts';
+import { CommandError } from '../../runner/host/command-error.ts';
+import { durationValue } from '../../runner/host/option-values.ts';
 import type { ShowOptions } from './command-request.ts';
-import { durationValue, integerValue, pathValue } from './values.ts';
-
-/** Where traces and reports go, from the current directory. */
-export const DEFAULT_OUT = 'reports/out';
-
-/** How long a smaller run is looked for, where nothing is said. */
-const DEFAULT_SHRINK_MS = 60_000;
+import { integerValue, pathValue } from './values.ts';
 
 /** How long it may take to explain a run, where nothing is said. */
 const DEFAULT_EXPLAIN_MS = 30_000;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { CommandError } from '../command-error.ts';
+import { CommandError } from '../../runner/host/command-error.ts';
 import type { Reading } from './read-request.ts';
 import { readRequest } from './read-request.ts';
 

@@ -1,12 +1,14 @@
 import { Command, CommanderError } from 'commander';
 import { COMMAND } from '../../reports/index.ts';
-import { CommandError } from '../command-error.ts';
+import { CommandError } from '../../runner/host/command-error.ts';
+import { CAMPAIGN } from '../campaign/campaign-command.ts';
+import { RUN } from '../run/run-command.ts';
 import type { Action, Request, Subcommand } from '../subcommand.ts';
-import { RUNS, SUBCOMMANDS } from '../subcommands.ts';
+import { SUBCOMMANDS } from '../subcommands.ts';
 import { EXAMPLES } from './examples.ts';
+import { refuseOthers, refuseRepeated, sentence, unknownWord } from './option-errors.ts';
 import { showOf } from './raw-options.ts';
 import type { RawOptions } from './raw-options.ts';
-import { refuseOthers, refuseRepeated, sentence, unknownWord } from './option-errors.ts';
 import { runOptions, runOrCampaign } from './run-or-campaign.ts';
 
 /** What the arguments ask for; or a text to print, if they ask for help or the version. `json`: as a document. */
@@ -86,7 +88,7 @@ function commandLine({ version }: ReadingConditions, take: (asked: Asked) => voi
     const request = runOrCampaign(raw);
     if (words.length > 0 && request.command !== 'campaign')
       throw new CommandError('usage', 'campaign needs --seeds, such as 1..1000, or --for, such as 10m');
-    take({ request, action: RUNS[request.command] });
+    take({ request, action: request.command === 'run' ? RUN : CAMPAIGN });
   });
 
   for (const subcommand of SUBCOMMANDS) add(subcommand, program, take);

@@ -1,17 +1,18 @@
 import { Option } from 'commander';
 import { seedsToConfirm } from '../../reports/index.ts';
-import { DEFAULT_SYSTEM } from '../default-system.ts';
-import { CommandError } from '../command-error.ts';
-import { scenarioBesideSystem } from './values.ts';
-import { queueAddress } from '../campaign/queue/queue-address.ts';
-import { seedsOf, shardValue } from '../campaign/shards/seed-share.ts';
-import { DEFAULT_OUT, explainTimeOf, jobsOf, junitOf, outOf, showOf, shrinkTimeOf } from './raw-options.ts';
+import { DEFAULT_OUT } from '../../runner/backend/run-request.ts';
+import { queueAddress } from '../../runner/campaign/queue/queue-address.ts';
+import { seedsOf, shardValue } from '../../runner/campaign/shards/seed-share.ts';
+import { CommandError } from '../../runner/host/command-error.ts';
+import { durationValue } from '../../runner/host/option-values.ts';
+import { DEFAULT_SYSTEM } from '../../runner/system/default-system.ts';
+import type { CampaignCommand, RunCommand } from './command-request.ts';
+import { explainTimeOf, jobsOf, junitOf, outOf, showOf, shrinkTimeOf } from './raw-options.ts';
 import type { RawOptions } from './raw-options.ts';
-import type { CampaignRequest, RunRequest } from './command-request.ts';
 import {
-  durationValue,
   integerValue,
   pathValue,
+  scenarioBesideSystem,
   seedRangeValue,
   seedValue,
   systemValue,
@@ -91,7 +92,7 @@ export function runOptions(): Option[] {
  *
  * @throws {CommandError} of kind `usage`, if they make no sense or do not go together
  */
-export function runOrCampaign(raw: RawOptions): RunRequest | CampaignRequest {
+export function runOrCampaign(raw: RawOptions): RunCommand | CampaignCommand {
   const options = {
     scenario: scenarioOf(raw),
     nodes: raw.nodes === undefined ? null : integerValue('--nodes', raw.nodes, 1, MAX_NODES),

@@ -1,8 +1,8 @@
+import { CommandError } from '../../runner/host/command-error.ts';
+import { EXPORT_FORMATS } from '../../runner/replay/export-trace.ts';
+import type { ExportFormat } from '../../runner/replay/export-trace.ts';
 import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
 import type { Micros } from '../../sim/index.ts';
-import { CommandError } from '../command-error.ts';
-import { EXPORT_FORMATS } from '../replay/show-request.ts';
-import type { ExportFormat } from '../replay/show-request.ts';
 import type { ShowTraceRequest } from '../replay/show-request.ts';
 import { wordListValue } from './values.ts';
 

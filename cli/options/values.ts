@@ -1,28 +1,9 @@
-import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
-import type { Micros } from '../../sim/index.ts';
-import type { Seed } from '../../reports/index.ts';
 import { MAX_SEED, parseSeed } from '../../reports/index.ts';
-import { CommandError } from '../command-error.ts';
-import { isSystemPath, pathOfModule } from '../system/system-path.ts';
-
-/** Microseconds in each unit that a duration may be written in. */
-const UNITS: Readonly<Record<string, number>> = {
-  us: 1,
-  ms: 1_000,
-  s: 1_000_000,
-  m: 60_000_000,
-  h: 3_600_000_000,
-};
-
-/**
- * White space and invisible characters: a list that was saved on Windows leaves a carriage return behind its last word.
- */
-const UNSEEN_AROUND = /^[\s\p{Cc}\p{Cf}]+|[\s\p{Cc}\p{Cf}]+$/gu;
-
-/** A value without invisible characters around it. */
-function trimmed(text: string): string {
-  return text.replace(UNSEEN_AROUND, '');
-}
+import type { Seed } from '../../reports/index.ts';
+import { isSystemPath, pathOfModule } from '../../runner/files/system-path.ts';
+import { CommandError } from '../../runner/host/command-error.ts';
+import { trimmed } from '../../runner/host/option-values.ts';
+import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
 
 /** The value of `--seed`. */
 export function seedValue(given: string): Seed {
@@ -50,26 +31,6 @@ export function seedRangeValue(text: string): { from: number; to: number } {
   }
   return { from, to };
 }
-
-/** The value of an option that is a length of time. */
-export function durationValue(option: string, text: string): Micros {
-  const match = /^(\d+(?:\.\d+)?)([a-zµ]+)$/i.exec(trimmed(text));
-  const unit = UNITS[match?.[2] ?? ''];
-  const micros = unit === undefined ? NaN : Math.round(Number(match?.[1]) * unit);
-  if (Number.isNaN(micros)) {
-    throw new CommandError(
-      'usage',
-      `${option} takes a duration with its unit, such as 500ms, 90s, 10m or 2h, not '${text}'`,
-    );
-  }
-  if (micros <= 0) throw new CommandError('usage', `${option} must be longer than zero, not '${text}'`);
-  if (micros > MAX_DURATION_MICROS)
-    throw new CommandError('usage', `${option} can be at most 1000h, not '${text}'`);
-  return micros;
-}
-
-/** Far below 2^53, where integers of microseconds end. */
-const MAX_DURATION_MICROS = 1000 * 3_600_000_000;
 
 /** The value of an option that counts something. */
 export function integerValue(option: string, text: string, min: number, max: number): number {

@@ -1,11 +1,11 @@
 import { lstatSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type { JunitSuite } from '../../reports/index.ts';
 import { brokenSuite, emptySuite, junitDocument } from '../../reports/index.ts';
-import { CommandError } from '../command-error.ts';
-import { ProtectedFiles } from '../input/inputs.ts';
-import { OutputFile, writeFileWhole } from './output-file.ts';
-import type { Host } from '../host.ts';
+import type { JunitSuite } from '../../reports/index.ts';
+import { ProtectedFiles } from '../../runner/files/inputs.ts';
+import { OutputFile, writeFileWhole } from '../../runner/files/output-file.ts';
+import { CommandError } from '../../runner/host/command-error.ts';
+import type { CommandHost } from '../command-host.ts';
 
 /**
  * The file of `--junit`. It is written as soon as there is a result, and rewritten when there is more, so that an
@@ -24,7 +24,11 @@ export class JunitFile {
    *
    * @throws {CommandError} of kind `output` if it cannot be written
    */
-  constructor(path: string | null, { directory, version, codeDigest }: Host, inputs: readonly string[] = []) {
+  constructor(
+    path: string | null,
+    { directory, version, codeDigest }: CommandHost,
+    inputs: readonly string[] = [],
+  ) {
     this.path = path === null ? null : resolve(directory, path);
     this.fixed = [
       ['lockstep', version],

@@ -1,9 +1,9 @@
-import type { JunitSuite, Paint } from '../../reports/index.ts';
 import { paintFor, printable, printableInColour } from '../../reports/index.ts';
-import type { CommandError } from '../command-error.ts';
-import { JunitFile } from './junit-file.ts';
+import type { JunitSuite, Paint } from '../../reports/index.ts';
+import type { CommandError } from '../../runner/host/command-error.ts';
+import type { CommandHost, Output } from '../command-host.ts';
 import type { JunitOptions, ShowOptions } from '../options/command-request.ts';
-import type { Output, Host } from '../host.ts';
+import { JunitFile } from './junit-file.ts';
 
 /** Where results go: one JSON document, or lines for people; never both. And a file for CI servers, beside either. */
 export class Show {
@@ -24,7 +24,7 @@ export class Show {
    */
   constructor(
     { json, quiet, verbose = false, junit = null }: ShowOptions & Partial<JunitOptions>,
-    host: Host,
+    host: CommandHost,
     inputs: readonly string[] = [],
   ) {
     const { stdout, stderr, environment } = host;

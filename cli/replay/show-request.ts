@@ -1,11 +1,6 @@
+import type { ExportFormat } from '../../runner/replay/export-trace.ts';
 import type { Micros } from '../../sim/index.ts';
 import type { Request } from '../subcommand.ts';
-
-/** The formats of other tools that a run can be written in. */
-export const EXPORT_FORMATS = ['shiviz', 'perfetto', 'mermaid'] as const;
-
-/** One of {@link EXPORT_FORMATS}. */
-export type ExportFormat = (typeof EXPORT_FORMATS)[number];
 
 /** A trace as a page, or a part of it as text. */
 export interface ShowTraceRequest extends Request {

@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { errorDocumentSchema } from '../../reports/testing/document-schemas.ts';
-import { createBackend } from '../create-backend.ts';
+import { createBackend } from '../../runner/create-backend.ts';
 import { Sandbox } from '../testing/sandbox.ts';
 
 const EXAMPLE = fileURLToPath(new URL('../../examples/lock.ts', import.meta.url));

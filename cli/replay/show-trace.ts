@@ -1,22 +1,20 @@
-import { windowLines } from '../../reports/index.ts';
-import { exported, writeExport } from './export-trace.ts';
-import type { ExitCode } from '../exit-code.ts';
+import { asCalled, windowLines } from '../../reports/index.ts';
+import { openTrace } from '../../runner/backend/expect-mutants.ts';
+import type { SimulationBackend } from '../../runner/backend/simulation-backend.ts';
+import { MAX_LINES_BYTES } from '../../runner/files/input-file.ts';
+import { interruptible } from '../../runner/host/interrupt.ts';
+import { EXPORT_FORMATS, exported, writeExport } from '../../runner/replay/export-trace.ts';
+import { isRecordedConfiguration } from '../../runner/replay/recorded-trace.ts';
+import { readTrace } from '../../runner/replay/trace-file.ts';
+import { eventsOf, repeatedRun, writeTracePage, writtenRun } from '../../runner/replay/trace-page.ts';
+import type { CommandHost } from '../command-host.ts';
 import { EXIT } from '../exit-code.ts';
-import type { Host } from '../host.ts';
-import { interruptible } from '../interrupt.ts';
-import { isRecordedConfiguration } from '../live/recorded-trace.ts';
-import { openTrace } from '../mutants/expect-mutants.ts';
-import type { Show } from '../output/show.ts';
-import type { SimulationBackend } from '../simulation-backend.ts';
-import { readTrace } from './trace-file.ts';
-import { eventsOf, repeatedRun, writeTracePage, writtenRun } from './trace-page.ts';
-import type { Subcommand } from '../subcommand.ts';
-import { SHOWING } from '../subcommand.ts';
-import { EXPORT_FORMATS } from './show-request.ts';
-import { asCalled } from '../../reports/index.ts';
-import { MAX_LINES_BYTES } from '../input/input-file.ts';
+import type { ExitCode } from '../exit-code.ts';
 import { windowOf } from '../options/shown-window.ts';
 import { pathValue } from '../options/values.ts';
+import type { Show } from '../output/show.ts';
+import { SHOWING } from '../subcommand.ts';
+import type { Subcommand } from '../subcommand.ts';
 import type { ShowTraceRequest } from './show-request.ts';
 
 const CHANGED =
@@ -30,7 +28,7 @@ const SCRIPTED = 'Only a script can reproduce this run: the HTML report has mess
 export async function showTrace(
   request: ShowTraceRequest,
   show: Show,
-  host: Host,
+  host: CommandHost,
   backend: Pick<SimulationBackend, 'openTrace' | 'mutants'>,
 ): Promise<ExitCode> {
   return interruptible(host, async ({ yieldNow }) => {

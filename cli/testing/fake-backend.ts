@@ -9,9 +9,9 @@ import {
   violatedResult,
 } from '../../reports/testing/sample.ts';
 import type { RunResult } from '../../sim/index.ts';
-import { CommandError } from '../command-error.ts';
-import type { ExternalInputs } from '../campaign/external-inputs.ts';
-import type { YieldNow } from '../run/slices.ts';
+import { CommandError } from '../../runner/host/command-error.ts';
+import type { ExternalInputs } from '../../runner/backend/external-inputs.ts';
+import type { YieldNow } from '../../runner/host/slices.ts';
 import type {
   Divergence,
   PreparedRun,
@@ -19,7 +19,7 @@ import type {
   Shrinking,
   ShrunkRun,
   SimulationBackend,
-} from '../simulation-backend.ts';
+} from '../../runner/backend/simulation-backend.ts';
 
 /** How far each run is when it lets others have a turn. */
 const MIDDLE = { now: 90_000_000, events: 12_345 };
@@ -44,6 +44,10 @@ export class FakeBackend implements SimulationBackend {
   opened: { nameOrPath: string; changes: ScenarioChanges } | null = null;
   /** Seeds in the order in which they were run, and whether with a trace. */
   readonly runs: { seed: Seed; traced: boolean }[] = [];
+
+  backendFor(): Promise<SimulationBackend> {
+    return Promise.resolve(this);
+  }
 
   scenarios(): ReturnType<SimulationBackend['scenarios']> {
     return [
@@ -77,6 +81,9 @@ export class FakeBackend implements SimulationBackend {
       inputs: () => this.inputs,
       properties: sampleProperties.filter(({ kind }) => !this.unknowing || kind !== 'sometimes'),
       required: this.required,
+      searchable() {
+        throw new Error('a mock scenario cannot be searched');
+      },
       prepare: (seed) => this.prepared(nameOrPath, seed),
       shrink: (seed) => new FakeShrinking(this.shrinks, () => this.prepared(`${nameOrPath}-shrunk`, seed)),
     };
@@ -128,6 +135,8 @@ export class FakeBackend implements SimulationBackend {
       plan: passedReport.plan,
       properties: sampleProperties,
       vocabulary: plainVocabulary,
+      system: { kind: 'built-in' },
+      experiments: null,
       run: async (yieldNow) => {
         await yieldNow(MIDDLE);
         return outcome(false);
@@ -168,6 +177,10 @@ class FakeShrinking implements Shrinking {
   get best(): ShrunkRun | null {
     if (this.attempts === 0 || violatedResult.violation === null) return null;
     return { file: 'name: shrunk\n', violation: violatedResult.violation, prepared: this.smallest() };
+  }
+
+  makeRobust(): Promise<void> {
+    return Promise.resolve();
   }
 
   nearestPass(): Promise<null> {

@@ -1,4 +1,4 @@
-import type { YieldNow } from '../run/slices.ts';
+import type { YieldNow } from '../../runner/host/slices.ts';
 
 /** Without Ctrl-C. */
 export const noInterrupt: YieldNow = () => Promise.resolve();

@@ -1,11 +1,12 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { SimulationBackend } from '../../runner/backend/simulation-backend.ts';
+import type { Launched, StartThreads } from '../../runner/host/host.ts';
+import { NO_PROGRESS } from '../../runner/host/progress.ts';
+import type { CommandHost } from '../command-host.ts';
 import { command } from '../command.ts';
-import type { CampaignSetup, ThreadPool } from '../campaign/workers/worker-pool.ts';
 import type { ExitCode } from '../exit-code.ts';
-import type { Launched, Host } from '../host.ts';
-import type { SimulationBackend } from '../simulation-backend.ts';
 
 /** A machine of the test's own: an empty directory, streams that remember, a clock that goes by steps. */
 export class Sandbox {
@@ -18,10 +19,8 @@ export class Sandbox {
   mutant: string | null = null;
   /** The result of a process that the command starts. */
   launched: (argv: readonly string[]) => Launched = () => ({ code: 0, stdout: '', stderr: '' });
-  /** The worker pool of a campaign with more than one job. */
-  startPool: (threads: number, setup: CampaignSetup) => ThreadPool = () => {
-    throw new Error('this test starts no worker pool');
-  };
+  /** Starts the threads of a command with more than one job. */
+  startThreads: StartThreads | null = null;
   processors = 1;
   drawn = 8_675_309;
   /** How far the clock goes on each time it is read. */
@@ -32,7 +31,7 @@ export class Sandbox {
   private interrupt: (() => void) | null = null;
 
   /** The machine as the command sees it. */
-  host(): Host {
+  host(): CommandHost {
     return {
       stdout: {
         isTerminal: this.isTerminal,
@@ -55,7 +54,8 @@ export class Sandbox {
       programDigest: this.codeDigest,
       mutant: this.mutant,
       launch: (argv) => Promise.resolve(this.launched(argv)),
-      startPool: (threads, setup) => Promise.resolve(this.startPool(threads, setup)),
+      progress: NO_PROGRESS,
+      startThreads: this.startThreads,
       processors: this.processors,
       clock: () => (this.now += this.tickMs),
       drawSeed: () => this.drawn,

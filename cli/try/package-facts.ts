@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { CommandError } from '../command-error.ts';
+import { CommandError } from '../../runner/host/command-error.ts';
 
 /** What the files of an installed package say of it. */
 export interface PackageFacts {

@@ -1,5 +1,5 @@
-import { program } from '../../programs/runtime/program.ts';
 import type { ProgramProcess } from '../../programs/runtime/load-programs.ts';
+import { program } from '../../programs/runtime/program.ts';
 import type { ScriptWorld } from '../../programs/script/script-world.ts';
 import { simulate } from '../../programs/script/simulate.ts';
 import { IMPORTS, asFunctionBody } from './usage.ts';

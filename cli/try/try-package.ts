@@ -1,29 +1,28 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { asCalled } from '../../reports/index.ts';
+import type { SimulationBackend } from '../../runner/backend/simulation-backend.ts';
+import { writeFileWhole } from '../../runner/files/output-file.ts';
+import { CommandError, messageOf } from '../../runner/host/command-error.ts';
 import { propertyIdOf } from '../../sim/index.ts';
-import { campaign } from '../campaign/campaign.ts';
-import { CommandError, messageOf } from '../command-error.ts';
+import { executeCampaign } from '../campaign/campaign-command.ts';
+import type { CommandHost } from '../command-host.ts';
 import type { ExitCode } from '../exit-code.ts';
-import type { Host } from '../host.ts';
-import type { CampaignRequest } from '../options/command-request.ts';
+import type { CampaignCommand } from '../options/command-request.ts';
 import type { RawOptions } from '../options/raw-options.ts';
 import { runOrCampaign } from '../options/run-or-campaign.ts';
 import { oneOf } from '../options/values.ts';
-import { writeFileWhole } from '../output/output-file.ts';
 import type { Show } from '../output/show.ts';
-import { backendFor } from '../simulation-backend.ts';
-import type { SimulationBackend } from '../simulation-backend.ts';
 import { SHOWING } from '../subcommand.ts';
 import type { Request, Subcommand } from '../subcommand.ts';
 import { findUsage } from './find-usage.ts';
 import type { FoundUsage } from './find-usage.ts';
 import { packageFacts } from './package-facts.ts';
 import type { PackageFacts } from './package-facts.ts';
-import { Probe, probeText } from './probe.ts';
-import type { Exported } from './probe.ts';
 import { PACKAGE_KINDS } from './package-kinds.ts';
 import type { Keeps } from './package-kinds.ts';
+import { Probe, probeText } from './probe.ts';
+import type { Exported } from './probe.ts';
 import { asModule } from './usage.ts';
 
 /** A package to write a system around. */
@@ -50,7 +49,7 @@ const KEEPING: Readonly<Record<Keeps, string>> = {
 async function tryPackage(
   request: TryRequest,
   show: Show,
-  host: Host,
+  host: CommandHost,
   backend: SimulationBackend,
 ): Promise<ExitCode> {
   const facts = packageFacts(request.specifier, host.directory);
@@ -84,10 +83,10 @@ async function tryPackage(
     '',
   ]);
   const asked = campaignOf(request.options, system);
-  return campaign(asked, show, host, await backendFor(asked.scenario, backend, null));
+  return executeCampaign(asked, show, host, await backend.backendFor(asked.scenario, null));
 }
 
-function campaignOf(options: RawOptions, system: string): CampaignRequest {
+function campaignOf(options: RawOptions, system: string): CampaignCommand {
   const asked = runOrCampaign({ seeds: DEFAULT_SEEDS, ...options, system, untilFailure: true });
   if (asked.command !== 'campaign') throw new Error('the options describe a single run');
   return asked;
@@ -96,7 +95,7 @@ function campaignOf(options: RawOptions, system: string): CampaignRequest {
 async function usageOf(
   { specifier, pathOptions }: PackageFacts,
   { property, calls }: TryRequest,
-  { directory }: Host,
+  { directory }: CommandHost,
 ): Promise<FoundUsage> {
   // Within the project, where it finds the package.
   const folder = mkdtempSync(join(directory, '.lockstep-'));
@@ -151,7 +150,7 @@ export default defineSystem({
 }
 
 /** Writes the files, unless one of them is there and says something else. */
-function writeNew(files: Readonly<Record<string, string>>, { directory }: Host): void {
+function writeNew(files: Readonly<Record<string, string>>, { directory }: CommandHost): void {
   const all = Object.entries(files).map(([path, text]) => ({ path, text, at: resolve(directory, path) }));
   const taken = all.find(({ at, text }) => existsSync(at) && readFileSync(at, 'utf8') !== text);
   if (taken !== undefined)

@@ -1,4 +1,4 @@
-import { program, runSystem } from '../../cli/exports/index.ts';
+import { program, runSystem } from '../../exports/index.ts';
 import { SECOND, always, defineSystem } from '../../sim/index.ts';
 import type { DefinedSystem, ProcessTypes, PropertyFamily } from '../../sim/index.ts';
 import { MEGABYTE, heapInUse } from './heap.ts';

@@ -104,7 +104,7 @@ export async function ratioSamples(rounds: number, tell: (what: string) => void)
   ]);
   const fleets = await repeated('fleets', async (seed): Promise<Pair> => {
     const { busyShare } = await fromSource<{ busyShare: number }>(
-      'cli/campaign/queue/testing/print-fleet.ts',
+      'runner/campaign/queue/testing/print-fleet.ts',
       JSON.stringify({ ...FLEET, seed }),
     );
     return [busyShare * FLEET.workers, FLEET.workers];

@@ -1,7 +1,7 @@
 import { readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { lockstep } from '../../cli/check/testing/projects.ts';
+import { lockstep } from '../../check/testing/projects.ts';
 import { inRepository } from '../../live/testing/repository.ts';
 import { missingOutput } from './testing/missing-output.ts';
 import { releasedProject, unpacked } from './testing/released-project.ts';

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { afterAll, expect, it } from 'vitest';
 import { command } from '../../cli/command.ts';
-import { createBackend } from '../../cli/create-backend.ts';
+import { createBackend } from '../../runner/create-backend.ts';
 import { commandLine } from '../../live/testing/long-command.ts';
 import { inRepository } from '../../live/testing/repository.ts';
 import { missingOutput } from './testing/missing-output.ts';
@@ -71,10 +71,10 @@ it('the package has every entry point, and the command', () => {
   };
   // What these modules export is compared in `api.ts` and `types.ts`.
   const modules = {
-    '.': 'cli/exports/index',
+    '.': 'exports/index',
     './vitest': 'gates/index',
-    './assert': 'cli/exports/assert',
-    './raft': 'cli/exports/raft',
+    './assert': 'exports/assert',
+    './raft': 'exports/raft',
     './sim/index.ts': 'sim/index',
     './gates/index.ts': 'gates/index',
   };
@@ -82,10 +82,10 @@ it('the package has every entry point, and the command', () => {
   for (const [path, module] of Object.entries(modules)) {
     const [file, name] = [`./dist/${module}.js`, commonJs[path]];
     const require = {
-      types: `./cli/commonjs/${name}.d.cts`,
+      types: `./exports/commonjs/${name}.d.cts`,
       module: file,
       'module-sync': file,
-      default: `./cli/commonjs/${name}.cjs`,
+      default: `./exports/commonjs/${name}.cjs`,
     };
     expect(exports[path]).toEqual({
       ...(name !== undefined && { require }),

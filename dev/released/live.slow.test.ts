@@ -4,7 +4,7 @@ import { createIdentities, restoreMember, startMember } from 'lockstep/raft';
 import type { RecoverySettings } from 'lockstep/raft';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { readLocation } from '../../cli/live/read-location.ts';
-import { createBackend } from '../../cli/create-backend.ts';
+import { createBackend } from '../../runner/create-backend.ts';
 import type { Sandbox } from '../../cli/testing/sandbox.ts';
 import { RunningController, availablePorts, writeClusterFiles } from '../../live/index.ts';
 import { WebClient } from '../../live/testing/web-client.ts';

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { createBackend } from '../../cli/create-backend.ts';
+import { createBackend } from '../../runner/create-backend.ts';
 import type { Sandbox } from '../../cli/testing/sandbox.ts';
 import { MergedTrace, readRecording } from '../../live/index.ts';
 import { releasedProject, releasedText, unpacked } from './testing/released-project.ts';

@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { PEERS, checkPeer } from '../../cli/peer-packages.ts';
+import { PEERS, checkPeer } from '../../runner/host/peer-packages.ts';
 import { SECOND } from '../../sim/index.ts';
 import type { FaultPlan, TimedFault, TimedRequest } from '../../sim/index.ts';
 import { faultOf } from './faults.ts';

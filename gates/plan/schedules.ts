@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { PEERS, checkPeer } from '../../cli/peer-packages.ts';
+import { PEERS, checkPeer } from '../../runner/host/peer-packages.ts';
 import type { Micros, NodeRef, TimedRequest } from '../../sim/index.ts';
 
 /** Options of {@link schedules}. */

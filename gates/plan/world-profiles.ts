@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { PEERS, checkPeer } from '../../cli/peer-packages.ts';
+import { PEERS, checkPeer } from '../../runner/host/peer-packages.ts';
 import { calmerProfiles } from '../shrink/shrink-profile.ts';
 import { shrunkBy } from '../shrink/shrunk-by.ts';
 import { MILLISECOND } from '../../sim/index.ts';

@@ -1,6 +1,6 @@
 import { writeSync } from 'node:fs';
 import * as fc from 'fast-check';
-import { PEERS, checkPeer } from '../../cli/peer-packages.ts';
+import { PEERS, checkPeer } from '../../runner/host/peer-packages.ts';
 import { counted } from '../../reports/index.ts';
 import type { ProcessTypes, RunSpec } from '../../sim/index.ts';
 import { Counterexample } from '../counterexample.ts';

@@ -1,18 +1,18 @@
 import { dirname, resolve } from 'node:path';
-import { setAside } from '../../cli/output/earlier-output.ts';
-import { ProtectedFiles } from '../../cli/input/inputs.ts';
-import { OutputFile, writeFileWhole } from '../../cli/output/output-file.ts';
-import { readTrace } from '../../cli/replay/trace-file.ts';
 import { counted, printable, printableFile } from '../../reports/index.ts';
+import { setAside } from '../../runner/files/earlier-output.ts';
+import { ProtectedFiles } from '../../runner/files/inputs.ts';
+import { OutputFile, writeFileWhole } from '../../runner/files/output-file.ts';
+import { readTrace } from '../../runner/replay/trace-file.ts';
 import type { ProcessTypes, RunSpec } from '../../sim/index.ts';
 import { commandOf } from '../test-location.ts';
 import type { TestLocation } from '../test-location.ts';
 import { filesOf } from './counterexample-files.ts';
-import { gateTrace, replayed } from './gate-trace.ts';
 import { formatJson } from './format-json.ts';
-import { expectSameRun } from './same-run.ts';
+import { gateTrace, replayed } from './gate-trace.ts';
 import { reportedRun } from './reported-run.ts';
 import type { ReportOptions, ReportedRun } from './reported-run.ts';
+import { expectSameRun } from './same-run.ts';
 import type { Shrinkage } from './trial.ts';
 
 /** A counterexample, and which of the runs was the first to fail. */

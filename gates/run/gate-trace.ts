@@ -1,5 +1,5 @@
-import { isTestConfiguration } from '../../cli/replay/trace-of-test.ts';
-import type { TestConfiguration } from '../../cli/replay/trace-of-test.ts';
+import { isTestConfiguration } from '../../runner/replay/trace-of-test.ts';
+import type { TestConfiguration } from '../../runner/replay/trace-of-test.ts';
 import { TRACE_SCHEMA, TraceWriter, replayTrace } from '../../sim/index.ts';
 import type { ProcessTypes, Replay, RunSpec, Trace, TraceHeader } from '../../sim/index.ts';
 import { commandOf } from '../test-location.ts';

@@ -1,4 +1,4 @@
-import { readTrace } from '../../cli/replay/trace-file.ts';
+import { readTrace } from '../../runner/replay/trace-file.ts';
 import type { ProcessTypes, RunResult, RunSpec } from '../../sim/index.ts';
 import { commandOf } from '../test-location.ts';
 import type { TestLocation } from '../test-location.ts';

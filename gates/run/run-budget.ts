@@ -1,5 +1,5 @@
-import { durationValue } from '../../cli/options/values.ts';
-import { shareDone, statusOf } from '../../cli/output/progress.ts';
+import { durationValue } from '../../runner/host/option-values.ts';
+import { shareDone, workStatus } from '../../runner/host/work-status.ts';
 
 /** How much a gate may try. */
 export interface Bounds {
@@ -66,7 +66,7 @@ export class RunBudget {
     const { runs: total, budgetMs: forMs } = this.bounds;
     const share = shareDone({ done, elapsedMs, total, forMs });
     if (share === 1) return null;
-    return statusOf({ done, failures: 0, elapsedMs }, share, { total, what: 'runs', atMost: false });
+    return workStatus({ done, failures: 0, elapsedMs }, share, { total, what: 'runs', atMost: false });
   }
 
   private get elapsedMs(): number {

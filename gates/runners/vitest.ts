@@ -1,6 +1,6 @@
 import * as vitest from 'vitest';
 import type { RunnerTestCase } from 'vitest';
-import { PEERS, checkPeer } from '../../cli/peer-packages.ts';
+import { PEERS, checkPeer } from '../../runner/host/peer-packages.ts';
 import { gateTest } from '../system/system-gate.ts';
 import { testFileOf } from '../test-location.ts';
 import type { TestLocation } from '../test-location.ts';

@@ -1,12 +1,12 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 
-/** Where `cli/build-package.mjs` stores the digest, relative to this module in `dist/`. */
+/** Where `dev/bundle/build-package.mjs` stores the digest, relative to this module in `dist/`. */
 const IN_PACKAGE = new URL('../../code-digest.txt', import.meta.url);
 
 /** The digest of the code that decides a run: the same as that of the command in this package or checkout. */
 export function codeDigest(): string {
   if (existsSync(IN_PACKAGE)) return readFileSync(IN_PACKAGE, 'utf8');
-  const bundler = createRequire(import.meta.url)('../../cli/bundle.mjs') as { codeDigest(): string };
+  const bundler = createRequire(import.meta.url)('../../dev/bundle/bundle.mjs') as { codeDigest(): string };
   return bundler.codeDigest();
 }

@@ -1,12 +1,14 @@
-import { CommandError } from '../../cli/command-error.ts';
-import { EXIT } from '../../cli/exit-code.ts';
 import { withNeutralLocale } from '../../programs/os/locale/neutral-locale.ts';
+import { searchSummary } from '../../reports/index.ts';
+import { CommandError } from '../../runner/host/command-error.ts';
+import { durationValue } from '../../runner/host/option-values.ts';
 import type { DefinedSystem, SearchBounds } from '../../sim/index.ts';
 import { Counterexample } from '../counterexample.ts';
 import { readOverrides } from '../environment-overrides.ts';
 import { directoryOf } from '../run/counterexample-files.ts';
 import { thisTest } from '../runners/vitest.ts';
 import type { TestLocation } from '../test-location.ts';
+import { TestMessage, testHost } from './test-host.ts';
 
 /** Options of {@link explore}, the same as those of the command `explore`. */
 export interface ExploreOptions extends SearchBounds {
@@ -61,21 +63,17 @@ export async function explore(system: DefinedSystem, options: ExploreOptions = {
   }
 }
 
-/** What was reached, or the text of the failure. The command's code is loaded only by tests that search. */
+/** What was reached, or the text of the failure. The runner's code is loaded only by tests that search. */
 async function searched(
   system: DefinedSystem,
   options: ExploreOptions,
   location: TestLocation,
 ): Promise<Explored | string> {
-  const [command, { defaultMemory, memoryValue }, { durationValue }, { Show }, subjects, { testHost }] =
-    await Promise.all([
-      import('../../cli/explore/explore.ts'),
-      import('../../cli/explore/search-memory.ts'),
-      import('../../cli/options/values.ts'),
-      import('../../cli/output/show.ts'),
-      import('./module-of.ts'),
-      import('./test-host.ts'),
-    ]);
+  const [runner, { defaultMemory, memoryValue }, subjects] = await Promise.all([
+    import('../../runner/explore/explore.ts'),
+    import('../../runner/explore/search-memory.ts'),
+    import('./module-of.ts'),
+  ]);
   const { replay } = readOverrides(process.env, () => 1);
   const replayed = replay === null ? null : await subjects.replayOfDefined(system, replay, location);
   if (replayed?.violated === true) return replayed.text;
@@ -89,24 +87,16 @@ async function searched(
     ...bounds
   } = options;
   const subject = await subjects.campaignOfDefined(system, seed, location);
-  const said = { text: '' };
-  const host = testHost(said, subject.gate);
+  const message = new TestMessage();
   const request = {
-    ...{
-      command: 'explore',
-      scenario: subject.scenario,
-      bounds,
-      depth,
-      strategy,
-      seed,
-      properties,
-      reduces: true,
-    },
-    ...{ mutant: null, jobs: 1, json: false, quiet: false, out: directoryOf(location) },
+    ...{ scenario: subject.scenario, bounds, depth, strategy, seed, properties, reduces: true },
+    ...{ mutant: null, jobs: 1, out: directoryOf(location) },
     forMs: durationValue('for', time) / 1000,
     memoryBytes: memory === undefined ? defaultMemory() : memoryValue('memory', memory),
   };
-  const { code, report } = await command.explore(request, new Show(request, host), host, subject);
+  const report = await runner.explore(request, testHost(message, subject.gate), subject);
   const { isComplete, states, depth: reached } = report.progress;
-  return code === EXIT.passed ? { isComplete, states, depth: reached } : said.text.trimEnd();
+  if (runner.searchVerdict(report) === 'passed') return { isComplete, states, depth: reached };
+  message.add(searchSummary(report, message.paint));
+  return message.text();
 }

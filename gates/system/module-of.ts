@@ -1,20 +1,20 @@
 import { basename } from 'node:path';
-import { CommandError } from '../../cli/command-error.ts';
-import { UNKNOWN_CODE } from '../../cli/host.ts';
-import { definingModule } from '../../cli/system/defining-module.ts';
-import type { LoadedSystem } from '../../cli/system/loaded-system.ts';
-import { digestOfModule } from '../../cli/system/module-digest.ts';
-import { stackInFiles } from '../../cli/system/stack-places.ts';
-import type { StackOf } from '../../cli/system/stack-places.ts';
-import { isSystemConfiguration } from '../../cli/system/plain-form.ts';
-import { openSystem, openSystemTrace } from '../../cli/system/system-backend.ts';
-import { readTrace } from '../../cli/replay/trace-file.ts';
 import type { GateCommand, Seed } from '../../reports/index.ts';
+import { CommandError } from '../../runner/host/command-error.ts';
+import { UNKNOWN_CODE } from '../../runner/host/host.ts';
+import { readTrace } from '../../runner/replay/trace-file.ts';
+import { definingModule } from '../../runner/system/defining-module.ts';
+import type { LoadedSystem } from '../../runner/system/loaded-system.ts';
+import { digestOfModule } from '../../runner/system/module-digest.ts';
+import { isSystemConfiguration } from '../../runner/system/plain-form.ts';
+import { stackInFiles } from '../../runner/system/stack-places.ts';
+import type { StackOf } from '../../runner/system/stack-places.ts';
+import { openSystem, openSystemTrace } from '../../runner/system/system-backend.ts';
 import type { DefinedSystem, RunResult } from '../../sim/index.ts';
 import { commandOf } from '../test-location.ts';
 import type { TestLocation } from '../test-location.ts';
-import { replayInTest, runInTest } from './command-in-test.ts';
 import { resultOf } from './defined-subject.ts';
+import { replayInTest, runInTest } from './run-in-test.ts';
 import type { CampaignSubject, Subject } from './subject.ts';
 import { testHost } from './test-host.ts';
 
@@ -31,7 +31,7 @@ export async function reportOfDefined(
   const loaded = module ?? withinTest(system, location, UNKNOWN_CODE);
   const backend = {
     open: (_path: string, changes: Parameters<typeof openSystem>[1]) =>
-      openSystem({ loaded, scenario: null }, changes, testHost({ text: '' })),
+      openSystem({ loaded, scenario: null }, changes, testHost()),
   };
   return runInTest(loaded.path, seed, location, backend, module === null ? byTest(location) : undefined);
 }
@@ -53,7 +53,7 @@ export async function campaignOfDefined(
         { ...module, system, stackOf: eitherOf(stackInFiles, module.stackOf) };
   return {
     scenario: loaded.path,
-    open: (_path, changes) => openSystem({ loaded, scenario: null }, changes, testHost({ text: '' })),
+    open: (_path, changes) => openSystem({ loaded, scenario: null }, changes, testHost()),
     ...(module === null ? { gate: byTest(location) } : {}),
   };
 }
@@ -72,7 +72,7 @@ export function replayOfDefined(
   file: string,
   location: TestLocation,
 ): ReturnType<Subject['replay']> {
-  const host = testHost({ text: '' });
+  const host = testHost();
   const backend = {
     mutants: () => [],
     openTrace(path: string) {

@@ -1,21 +1,22 @@
-import { campaign } from '../../cli/campaign/campaign.ts';
-import { CommandError } from '../../cli/command-error.ts';
-import { EXIT } from '../../cli/exit-code.ts';
-import type { CampaignRequest } from '../../cli/options/command-request.ts';
-import type { OpenScenario, ScenarioChanges } from '../../cli/simulation-backend.ts';
-import { seedsOf } from '../../cli/campaign/shards/seed-share.ts';
-import type { Shard } from '../../cli/campaign/shards/seed-share.ts';
-import { Show } from '../../cli/output/show.ts';
+import { campaignSummary, duration } from '../../reports/index.ts';
+import type { CampaignRequest } from '../../runner/backend/run-request.ts';
+import type { OpenScenario, ScenarioChanges } from '../../runner/backend/simulation-backend.ts';
+import { runCampaign } from '../../runner/campaign/campaign.ts';
+import { seedsOf } from '../../runner/campaign/shards/seed-share.ts';
+import type { Shard } from '../../runner/campaign/shards/seed-share.ts';
+import { shardLine } from '../../runner/campaign/shards/shard-file.ts';
+import { CommandError } from '../../runner/host/command-error.ts';
+import type { Host } from '../../runner/host/host.ts';
 import { directoryOf } from '../run/counterexample-files.ts';
 import { RunBudget } from '../run/run-budget.ts';
 import type { Bounds } from '../run/run-budget.ts';
 import type { TestLocation } from '../test-location.ts';
 import { codeDigest } from './code-digest.ts';
-import { WITHOUT_OPTIONS } from './command-in-test.ts';
+import { DEFAULT_OPTIONS } from './run-in-test.ts';
 import type { GateSeeds } from './seeds-of-gate.ts';
 import type { Subject } from './subject.ts';
 import type { SystemGate } from './system-gate.ts';
-import { testHost } from './test-host.ts';
+import { TestMessage, testHost } from './test-host.ts';
 
 /** Which of a gate's runs are made here. */
 interface GatePart extends Pick<Shard, 'number' | 'of' | 'from'>, Pick<GateSeeds, 'own'> {
@@ -48,10 +49,9 @@ export async function complaintAboutPart(
       throw new CommandError('usage', `exercise names '${unknown}', which is no property of ${all.name}`);
     return { ...all, required: exercise ?? all.required };
   };
-  const said = { text: '' };
+  const message = new TestMessage();
   const { file, test, id = '' } = location;
   const request: CampaignRequest = {
-    command: 'campaign',
     scenario,
     ...seedsOf(shard),
     shard,
@@ -60,37 +60,39 @@ export async function complaintAboutPart(
     jobs: 1,
     resume: false,
     untilCovered: false,
-    ...WITHOUT_OPTIONS,
+    ...DEFAULT_OPTIONS,
     out: directoryOf(location),
   };
   const { from: first, to: last } = request;
   const runBudget = new RunBudget({ runs: Math.max(0, (last ?? first) - first + 1), budgetMs: null });
-  const host = {
-    ...testHost(said, gate),
-    // What is said while it goes on is for people who wait.
-    stderr: {
-      isTerminal: false,
-      stream: null,
-      write(text: string) {
-        console.log(text.trimEnd());
-      },
-    },
+  const machine = testHost(message, gate);
+  const host: Host = {
+    ...machine,
     codeDigest: codeDigest(),
+    // Progress is logged at once, for whoever waits for the test.
     progress: {
-      update({ done }: { readonly done: number }) {
-        const news = runBudget.news(done);
-        if (news !== null) console.log(news);
+      ...machine.progress,
+      shrinkingFailure(seed, property, maxMs) {
+        console.log(`shrinking seed ${seed} (${property}), ${duration(maxMs)} at most`);
       },
-      end: () => undefined,
+      work: () => ({
+        update({ done }) {
+          const news = runBudget.news(done);
+          if (news !== null) console.log(news);
+        },
+        end: () => undefined,
+      }),
     },
   };
   try {
-    const code = await campaign(request, new Show(request, host), host, { open: opened });
-    const text = said.text.trimEnd();
-    if (code === EXIT.violated) return text;
-    // Where the part's file is.
-    console.log(text.slice(text.lastIndexOf('\n') + 1));
-    return null;
+    const { summary, rerun, shardFile } = await runCampaign(request, host, { open: opened });
+    const lastLine = shardFile === null ? '' : shardLine(shard, shardFile);
+    if (summary.verdict !== 'violated') {
+      console.log(lastLine);
+      return null;
+    }
+    message.add([...campaignSummary(summary, rerun, message.paint), '', lastLine]);
+    return message.text();
   } catch (error) {
     if (!(error instanceof CommandError) || error.kind === 'internal') throw error;
     return [error.line(), ...error.notes].join('\n');

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { RACE_SCENARIO, raceSystem } from '../../cli/shrink/testing/race.ts';
+import { RACE_SCENARIO, raceSystem } from '../../runner/shrink/testing/race.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
 import { codeDigest } from './code-digest.ts';
 import { complaintAbout } from './system-gate.ts';

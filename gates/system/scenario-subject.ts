@@ -1,13 +1,13 @@
-import { isSameRun } from '../../cli/run/nondeterminism.ts';
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { createBackend } from '../../cli/create-backend.ts';
-import { isScenarioPath } from '../../cli/input/inputs.ts';
-import { recheck } from '../../cli/shrink/recheck.ts';
-import { backendFor } from '../../cli/simulation-backend.ts';
 import { recheckLines } from '../../reports/index.ts';
+import { createBackend } from '../../runner/create-backend.ts';
+import { isScenarioPath } from '../../runner/files/inputs.ts';
+import { causesOfNondeterminism } from '../../runner/run/execute.ts';
+import { isSameRun } from '../../runner/run/nondeterminism.ts';
+import { recheck } from '../../runner/shrink/recheck.ts';
 import type { TestLocation } from '../test-location.ts';
-import { replayInTest, runInTest } from './command-in-test.ts';
+import { replayInTest, runInTest } from './run-in-test.ts';
 import { yieldNow } from './subject.ts';
 import type { Subject } from './subject.ts';
 import { testHost } from './test-host.ts';
@@ -19,7 +19,7 @@ import { testHost } from './test-host.ts';
  */
 export async function scenarioSubject(named: string, location: TestLocation): Promise<Subject> {
   const nameOrPath = besideTest(named, location) ?? named;
-  const backend = await backendFor(nameOrPath, createBackend(testHost({ text: '' })));
+  const backend = await createBackend(testHost()).backendFor(nameOrPath, null);
   const changes = { nodes: null, durationMicros: null, config: null, properties: null };
   const opened = backend.open(nameOrPath, changes);
   return {
@@ -28,9 +28,9 @@ export async function scenarioSubject(named: string, location: TestLocation): Pr
     run: (seed) => opened.prepare(seed, true).run(yieldNow),
     async repeat(seed, first) {
       const prepared = opened.prepare(seed);
-      if (prepared.repeat !== undefined) return prepared.repeat();
+      if (prepared.system.kind === 'processes') return prepared.system.repeat();
       const { result } = await prepared.run(yieldNow);
-      return { result, causes: isSameRun(first, result) ? [] : ((await prepared.suspects?.()) ?? []) };
+      return { result, causes: isSameRun(first, result) ? [] : await causesOfNondeterminism(prepared) };
     },
     report: (seed) => runInTest(nameOrPath, seed, location, backend),
     async recheck() {

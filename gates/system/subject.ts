@@ -1,4 +1,4 @@
-import type { RepeatedRun, SimulationBackend } from '../../cli/simulation-backend.ts';
+import type { RepeatedRun, SimulationBackend } from '../../runner/backend/simulation-backend.ts';
 import type { GateCommand, RunEvidence, Seed } from '../../reports/index.ts';
 import type { PropertyInfo, RunResult } from '../../sim/index.ts';
 

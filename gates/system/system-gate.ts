@@ -1,5 +1,5 @@
-import { CommandError } from '../../cli/command-error.ts';
-import { differenceOf, isSameRun } from '../../cli/run/nondeterminism.ts';
+import { CommandError } from '../../runner/host/command-error.ts';
+import { differenceOf, isSameRun } from '../../runner/run/nondeterminism.ts';
 import { withNeutralLocale } from '../../programs/os/locale/neutral-locale.ts';
 import { EvidenceTally, counted, neverRuns, nothingTested } from '../../reports/index.ts';
 import { isDefinedSystem } from '../../sim/index.ts';

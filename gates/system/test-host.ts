@@ -1,25 +1,34 @@
-import { UNKNOWN_CODE } from '../../cli/host.ts';
-import type { Host } from '../../cli/host.ts';
-import type { GateCommand } from '../../reports/index.ts';
+import { paintFor, printable, printableInColour } from '../../reports/index.ts';
+import type { GateCommand, Paint } from '../../reports/index.ts';
+import { UNKNOWN_CODE } from '../../runner/host/host.ts';
+import type { Host } from '../../runner/host/host.ts';
+import { NO_PROGRESS } from '../../runner/host/progress.ts';
 import { codeDigest } from './code-digest.ts';
 
-/** What the command says within a test. */
-export interface Said {
-  text: string;
+/** Collects the text of a failing test's message: the runner's notes, and then the report. */
+export class TestMessage {
+  readonly paint: Paint = paintFor({ isTerminal: false, environment: process.env });
+  private readonly lines: string[] = [];
+
+  add(lines: readonly string[] = []): void {
+    this.lines.push(...lines);
+  }
+
+  /** The message, with the control characters of users' texts escaped. */
+  text(): string {
+    const text = this.lines.join('\n');
+    return (this.paint.red('') === '' ? printable(text) : printableInColour(text)).trimEnd();
+  }
 }
 
-/** The machine as the command sees it within a test: what it says is kept for the test's own message. */
-export function testHost(said: Said, gate?: GateCommand): Host {
-  const output = {
-    isTerminal: false,
-    stream: null,
-    write(text: string) {
-      said.text += text;
-    },
-  };
+/** The host of the runner within a test. Notes are added to `message`. `gate` is given if only the test can repeat the runs. */
+export function testHost(message = new TestMessage(), gate?: GateCommand): Host {
   return {
-    stdout: output,
-    stderr: output,
+    progress: {
+      ...NO_PROGRESS,
+      notes: (lines) => message.add(lines),
+      warning: (line) => message.add([line]),
+    },
     environment: process.env,
     directory: process.cwd(),
     version: UNKNOWN_CODE,
@@ -29,7 +38,7 @@ export function testHost(said: Said, gate?: GateCommand): Host {
     mutant: null,
     ...(gate === undefined ? {} : { gate }),
     launch: () => Promise.reject(new Error('a gate starts no processes')),
-    startPool: () => Promise.reject(new Error('a gate starts no threads')),
+    startThreads: null,
     processors: 1,
     clock: () => performance.now(),
     drawSeed: () => Math.floor(Math.random() * 2 ** 31),

@@ -2,9 +2,9 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { complaintAbout } from './system-gate.ts';
-import { always, defineSystem, httpClient, program } from '../../cli/exports/index.ts';
+import { always, defineSystem, httpClient, program } from '../../exports/index.ts';
 import { campaignDocumentSchema, runDocumentSchema } from '../../reports/testing/document-schemas.ts';
-import { createBackend } from '../../cli/create-backend.ts';
+import { createBackend } from '../../runner/create-backend.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
 
 let sandbox: Sandbox;

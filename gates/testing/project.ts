@@ -10,7 +10,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { ROOT } from '../../cli/testing/readme.ts';
+import { ROOT } from '../../dev/documents/testing/readme.ts';
 
 /** What the files of a project need beside themselves. */
 const HOUSE = [

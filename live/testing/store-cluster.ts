@@ -59,7 +59,7 @@ export class StoreCluster {
       // A bundle starts faster than the sources, and its memory holds no compiler.
       await build({
         entryPoints: [inRepository('examples/key-value/store.ts')],
-        alias: { 'lockstep/raft': inRepository('cli/exports/raft.ts') },
+        alias: { 'lockstep/raft': inRepository('exports/raft.ts') },
         outfile: join(cluster.folder, 'store.mjs'),
         bundle: true,
         platform: 'node',

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createBackend } from '../../cli/create-backend.ts';
+import { createBackend } from '../../runner/create-backend.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
 import { noInterrupt } from '../../cli/testing/no-interrupt.ts';
 import { plainVocabulary, vocabularyOf } from '../../reports/index.ts';

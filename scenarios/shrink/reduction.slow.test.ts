@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { RunShrinking } from '../../cli/shrink/run-shrinking.ts';
-import { preparedRun } from '../../cli/run/prepared-run.ts';
+import { RunShrinking } from '../../runner/shrink/run-shrinking.ts';
+import { preparedRun } from '../../runner/run/prepared-run.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
 import { SECOND, run } from '../../sim/index.ts';
 import type { PropertyFamily, RunSpec } from '../../sim/index.ts';

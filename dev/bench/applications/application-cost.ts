@@ -5,7 +5,7 @@ import { createServer } from 'node:net';
 import type { AddressInfo, Socket } from 'node:net';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { SECOND, defineSystem, postgres, program, runSystem } from '../../../cli/exports/index.ts';
+import { SECOND, defineSystem, postgres, program, runSystem } from '../../../exports/index.ts';
 import { APPLICATIONS, APPLICATIONS_FOLDER } from './installed.ts';
 import { descendantsCpuMs } from './tree-cpu.ts';
 

@@ -16,7 +16,10 @@ const MODULES = [
   'cli',
   'dev/bench',
   'gates',
-  'cli/exports',
+  'exports',
+  'runner',
+  'check',
+  'check/experiment',
   'live',
   'live/testing',
 ];
@@ -25,13 +28,13 @@ const MODULES = [
 const TOOLING = [
   ...['.ci', '.gitignore', '.oxfmtrc.json', 'oxlint.config.js', 'package.json', 'package-lock.json'],
   ...['tsconfig.json', 'dev/tsconfig', 'vitest.config.ts'],
-  ...['cli/build-package.mjs', 'cli/build.mjs', 'cli/bundle.mjs', 'cli/launch.mjs'],
+  ...['dev/bundle/build-package.mjs', 'dev/bundle/build.mjs', 'dev/bundle/bundle.mjs', 'cli/launch.mjs'],
   ...[
     'reports/page/viewer-build.json',
     'cli/load-bundle.mjs',
     'cli/lockstep.mjs',
     'cli/source-stacks.mjs',
-    'cli/mutate.mjs',
+    'dev/bundle/mutate.mjs',
     ...MODULES.map((module) => `${module}/tsconfig.json`),
   ],
 ];

@@ -12,10 +12,10 @@ export interface EntryPoint {
 }
 
 export const ENTRY_POINTS: readonly EntryPoint[] = [
-  { specifier: 'lockstep', source: 'cli/exports/index.ts', page: 'api.md' },
+  { specifier: 'lockstep', source: 'exports/index.ts', page: 'api.md' },
   { specifier: 'lockstep/vitest', source: 'gates/index.ts', page: 'api-vitest.md' },
-  { specifier: 'lockstep/assert', source: 'cli/exports/assert.ts', page: 'api-assert.md' },
-  { specifier: 'lockstep/raft', source: 'cli/exports/raft.ts', page: 'api-raft.md' },
+  { specifier: 'lockstep/assert', source: 'exports/assert.ts', page: 'api-assert.md' },
+  { specifier: 'lockstep/raft', source: 'exports/raft.ts', page: 'api-raft.md' },
 ];
 
 /** Types that users only pass on: their members are the simulator's. */

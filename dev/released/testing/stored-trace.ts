@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { createBackend } from '../../../cli/create-backend.ts';
+import { createBackend } from '../../../runner/create-backend.ts';
 import type { Sandbox } from '../../../cli/testing/sandbox.ts';
 import { unpacked } from './released-project.ts';
 

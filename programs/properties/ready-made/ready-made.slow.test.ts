@@ -13,8 +13,8 @@ import {
   oneOwner,
   program,
   runSystem,
-} from '../../../cli/exports/index.ts';
-import type { SystemParts } from '../../../cli/exports/index.ts';
+} from '../../../exports/index.ts';
+import type { SystemParts } from '../../../exports/index.ts';
 import { streams } from '../../../sim/index.ts';
 import type { WorkloadRun } from '../../../sim/index.ts';
 import { RequestTemplate } from './request-template.ts';

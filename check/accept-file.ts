@@ -1,0 +1,67 @@
+import { existsSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { isMap, isSeq, parseDocument } from 'yaml';
+import type { Document } from 'yaml';
+import { CommandError } from '../runner/host/command-error.ts';
+import { writeFileWhole } from '../runner/files/output-file.ts';
+import { textOf } from '../runner/system/scenario-loader.ts';
+
+const KEYS = ['accept', 'ignore', 'prefix'] as const;
+
+/** What a team has decided about the findings of `check`. */
+export interface Accepted {
+  /** Ids of findings that do not fail the check. */
+  readonly accept: readonly string[];
+  /** Tables, and columns as `table.column`, that are not compared. */
+  readonly ignore: readonly string[];
+  /** What the service has before the paths that the tests use; null: it is guessed. */
+  readonly prefix: string | null;
+}
+
+/** The file lies beside the system's module. */
+export function acceptFileOf(system: string): string {
+  return join(dirname(system), 'check.yaml');
+}
+
+/** @throws {CommandError} of kind `configuration` if the file is there, and wrong */
+export function readAcceptFile(file: string, directory: string): Accepted {
+  const values = (documentOf(file, directory).toJS() ?? {}) as Readonly<Record<string, unknown>>;
+  const fault = (message: string): CommandError =>
+    new CommandError('configuration', message, { position: { file } });
+  const unknown = Object.keys(values).find((key) => !KEYS.some((known) => known === key));
+  if (unknown !== undefined) throw fault(`unknown key '${unknown}'; available: ${KEYS.join(', ')}`);
+  const listOf = (key: (typeof KEYS)[number]): readonly string[] => {
+    const list = values[key] ?? [];
+    if (Array.isArray(list) && list.every((item) => typeof item === 'string')) return list;
+    throw fault(`${key} must be a list of strings; put quotes around one that contains ': '`);
+  };
+  const { prefix = null } = values;
+  if (prefix !== null && (typeof prefix !== 'string' || !/^(?:\/[\w.~-]+)+$/.test(prefix)))
+    throw fault('prefix must be a path such as /api/v2');
+  return { accept: listOf('accept'), ignore: listOf('ignore'), prefix };
+}
+
+/** Adds ids to `accept`, and keeps the file's comments. */
+export function addToAcceptFile(file: string, directory: string, ids: readonly string[]): void {
+  const document = documentOf(file, directory);
+  if (!isSeq(document.get('accept', true))) document.set('accept', document.createNode([]));
+  for (const id of ids) document.addIn(['accept'], id);
+  writeFileWhole(resolve(directory, file), document.toString({ lineWidth: 0, singleQuote: true }));
+}
+
+function documentOf(file: string, directory: string): Document {
+  const path = resolve(directory, file);
+  const document: Document = parseDocument(existsSync(path) ? textOf('configuration', file, path) : '');
+  const [error] = document.errors;
+  if (error !== undefined) {
+    const { line = 1, col: column = 1 } = error.linePos?.[0] ?? {};
+    throw new CommandError('configuration', error.message.replace(/ at line \d[^]*/, ''), {
+      position: { file, line, column },
+    });
+  }
+  if (document.toJS() === null) document.contents = document.createNode({});
+  if (isMap(document.contents)) return document;
+  throw new CommandError('configuration', `it must be a map with the keys ${KEYS.join(', ')}`, {
+    position: { file },
+  });
+}

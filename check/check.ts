@@ -1,0 +1,170 @@
+import { existsSync } from 'node:fs';
+import { totalmem } from 'node:os';
+import { resolve } from 'node:path';
+import { isFetch } from '../programs/runtime/requests/requests.ts';
+import { COMMAND, plainPaint } from '../reports/index.ts';
+import { expectWritable } from '../runner/files/output-file.ts';
+import { addStepSummary } from '../runner/files/step-summary.ts';
+import { CommandError } from '../runner/host/command-error.ts';
+import type { Host } from '../runner/host/host.ts';
+import { interruptible } from '../runner/host/interrupt.ts';
+import type { Interrupt } from '../runner/host/interrupt.ts';
+import type { LoadedSystem } from '../runner/system/loaded-system.ts';
+import { isSettling } from '../sim/index.ts';
+import { acceptFileOf, addToAcceptFile, readAcceptFile } from './accept-file.ts';
+import type { Accepted } from './accept-file.ts';
+import { isService, serverNodes } from './experiment/lab/lab-system.ts';
+import { proveFindings, reported } from './proof/prove-findings.ts';
+import { recordTests } from './record/record-tests.ts';
+import { readTestRecording, recordingPathOf } from './record/recording-file.ts';
+import type { TestRecording } from './record/test-recording.ts';
+import { hasData, requestOf, stepsOf } from './recorded-steps.ts';
+import type { CheckReport } from './report/check-report.ts';
+import { checkSummary } from './report/check-summary.ts';
+import { checkThreads, loadChecked, localWorker } from './search/check-threads.ts';
+import { Search } from './search/search.ts';
+import type { CheckShard } from './search/shard.ts';
+import { setUpService } from './setup/set-up-service.ts';
+
+/** What `check` is asked for. */
+export interface CheckRequest {
+  /** The path of the system's module; null: the usual one. */
+  readonly system: string | null;
+  /** The command whose requests are recorded; empty: none. */
+  readonly tests: readonly string[];
+  readonly forMs: number;
+  readonly jobs: number | null;
+  readonly shard: CheckShard | null;
+  readonly out: string;
+  readonly accepts: boolean;
+  readonly keeps: boolean;
+}
+
+/** Where `init` writes a system. */
+export const USUAL_SYSTEM = 'lockstep/system.ts';
+
+/** Each worker runs its own copy of the service and its databases. */
+const BYTES_PER_WORKER = 1.5 * 2 ** 30;
+
+/** Where the requests of a check come from. */
+interface Source {
+  readonly source: CheckReport['source'];
+  readonly recording: TestRecording | null;
+}
+
+/** Finds races and half-finished requests in a service. */
+export async function check(request: CheckRequest, host: Host): Promise<CheckReport> {
+  const path = request.system ?? USUAL_SYSTEM;
+  const accepted = readAcceptFile(acceptFileOf(path), host.directory);
+  expectWritable(resolve(host.directory, request.out));
+  const isNew = request.system === null && !existsSync(resolve(host.directory, path));
+  const loaded = isNew ? (await setUpService(host)).loaded : await loadChecked(path, host);
+  if (!serverNodes(loaded.system).some(isService))
+    throw new CommandError(
+      'system',
+      'check needs a service: a node such as program(…) that listens for HTTP requests',
+      { position: { file: path } },
+    );
+  const { tests } = request;
+  const source: Source =
+    tests.length === 0
+      ? sourceOf(loaded, host)
+      : { source: 'tests', recording: await recordTests(tests, loaded, host) };
+  const found = await interruptible(host, (interrupt) =>
+    searched(request, { loaded, accepted, ...source }, host, interrupt),
+  );
+  const report = request.accepts ? acceptAll(found, host) : found;
+  if (report.findings.length > 0) addStepSummary(checkSummary(report, plainPaint, false), host, [path]);
+  return report;
+}
+
+function sourceOf({ path, flow, system }: LoadedSystem, host: Host): Source {
+  if (flow !== undefined) return { source: 'flow', recording: null };
+  const file = recordingPathOf(resolve(host.directory, path));
+  if (existsSync(file)) return { source: 'recording', recording: readTestRecording(file) };
+  if (Object.values(system.requests ?? {}).some((list) => list.some(isFetch)))
+    return { source: 'requests', recording: null };
+  throw new CommandError('usage', 'check has no requests to try', {
+    notes: [
+      `Record those of your tests with: ${COMMAND} check -- npm test`,
+      `Or export a flow from ${path}: see docs/check.md.`,
+    ],
+  });
+}
+
+async function searched(
+  request: CheckRequest,
+  {
+    loaded,
+    accepted,
+    source,
+    recording,
+  }: Source & { readonly loaded: LoadedSystem; readonly accepted: Accepted },
+  host: Host,
+  interrupt: Interrupt,
+): Promise<CheckReport> {
+  const began = host.clock();
+  const { forMs, jobs, shard, out, keeps } = request;
+  const size = jobs ?? Math.min(host.processors, Math.ceil(totalmem() / BYTES_PER_WORKER));
+  const workers =
+    size > 1 && host.startThreads !== null
+      ? await checkThreads(size, loaded.path, host.startThreads)
+      : localWorker(loaded, host);
+  interrupt.onPress(() => workers.stop());
+  const progress = host.progress.work({ total: null, forMs, what: 'experiments', atMost: false });
+  // Two instances on one machine would need the same port.
+  const allowsTwoInstances = serverNodes(loaded.system)
+    .filter(isService)
+    .every(({ process }) => isSettling(process) && process.machine === undefined);
+  const isStopped = (): boolean => interrupt.pressed();
+  const search = new Search({
+    workers,
+    host,
+    progress,
+    accepted,
+    forMs,
+    shard,
+    allowsTwoInstances,
+    isStopped,
+  });
+  try {
+    search.startsAt = recording?.requests.at(-1)?.time ?? 0;
+    const steps =
+      recording !== null && hasData(recording)
+        ? stepsOf(recording)
+        : await search.runFlow(recording?.requests.map(requestOf) ?? null);
+    await search.run(steps);
+    const { findings, unproven } = await proveFindings(search, { system: loaded.path, out, keeps }, host);
+    const worst = [...search.candidates.values()]
+      .flatMap((all) => all.slice(0, 1))
+      .sort((a, b) => (a.finding.id < b.finding.id ? -1 : 1));
+    const isAccepted = (id: string): boolean => accepted.accept.includes(id);
+    return {
+      ...{ system: loaded.path, source, requests: steps.length, findings, unproven },
+      checkedRoutes: [...search.checked].sort(),
+      unchecked: [...search.unchecked.values()].sort((a, b) => (a.route < b.route ? -1 : 1)),
+      minor: worst.filter(({ finding }) => finding.harm === 0 && !isAccepted(finding.id)).map(reported),
+      accepted: worst.map(({ finding }) => finding.id).filter(isAccepted),
+      acceptFile: acceptFileOf(loaded.path),
+      backgroundTables: search.background,
+      notes: search.lacksSecondInstance
+        ? ['two instances of the service, although it serializes some requests in its own memory']
+        : [],
+      experiments: search.experiments,
+      probes: { done: search.probes, left: search.waiting.length },
+      shard: shard === null ? null : { ...shard, probesElsewhere: search.elsewhere },
+      isInterrupted: interrupt.pressed(),
+      realMs: host.clock() - began,
+    };
+  } finally {
+    progress.end();
+    workers.stop();
+    await workers.close();
+  }
+}
+
+function acceptAll(report: CheckReport, host: Host): CheckReport {
+  const ids = report.findings.map(({ id }) => id);
+  if (ids.length > 0) addToAcceptFile(report.acceptFile, host.directory, ids);
+  return { ...report, findings: [], accepted: [...report.accepted, ...ids] };
+}

@@ -1,0 +1,90 @@
+import { promiseHooks } from 'node:v8';
+import type { Segment } from '../../../programs/os/tcp/segment.ts';
+import { currentProgramOrNull } from '../../../programs/runtime/current.ts';
+import type { SourceLocations } from '../../../programs/runtime/modules/source-locations.ts';
+import type { RunningProgram } from '../../../programs/runtime/running-program.ts';
+import type { Actor } from './actor.ts';
+
+/** Why a program does what it does in a step. */
+export interface Cause {
+  readonly actor: Actor;
+  /** The program that sent the last segment on the way here. */
+  readonly sender: RunningProgram | null;
+  /** The last stack of the user's code on the way here, the innermost line first. */
+  readonly stack: readonly string[];
+}
+
+/** Query builders put dozens of frames between the user's code and the socket. */
+const MAX_FRAMES = 60;
+
+/**
+ * Attributes each step of a program to a request. Segments and timers inherit the cause of the step that made them, and promises settle
+ * within a step. Unlike `AsyncLocalStorage`, this also holds through the callbacks of connection pools.
+ */
+export class Causes {
+  /** Null: background work. */
+  current: Cause | null = null;
+  private readonly ofSegments = new WeakMap<Segment, Cause>();
+  private stopLocating: (() => void) | null = null;
+
+  timerSet(callback: () => void): () => void {
+    const cause = this.current;
+    if (cause === null) return callback;
+    return () => {
+      this.current = cause;
+      callback();
+    };
+  }
+
+  sent(segment: Segment): void {
+    this.locate();
+    if (this.current !== null)
+      this.ofSegments.set(segment, { ...this.current, sender: currentProgramOrNull() });
+  }
+
+  received(segment: Segment): void {
+    this.current = this.ofSegments.get(segment) ?? null;
+  }
+
+  /** Switches the search for source lines, which takes a stack trace for each promise. */
+  findSources(isOn: boolean): void {
+    this.stopLocating?.();
+    this.stopLocating = isOn ? (promiseHooks.onInit(() => this.locate()) as () => void) : null;
+  }
+
+  /** Notes the lines of the user's code that are running, or that await what is running. */
+  locate(): void {
+    if (this.stopLocating === null || this.current === null) return;
+    const sourceLocations = currentProgramOrNull()?.places ?? null;
+    const stack = sourceLocations === null ? [] : ownLines(sourceLocations);
+    if (stack.length > 0) this.current = { ...this.current, stack };
+  }
+}
+
+/** Begins a stack trace. It is no frame of the program, so it stays only if the stack has none. */
+const UNMAPPED = 'Error\n    at unmapped';
+
+function ownLines(sourceLocations: SourceLocations): readonly string[] {
+  const format = Reflect.get(Error, 'prepareStackTrace');
+  const limit = Error.stackTraceLimit;
+  Error.stackTraceLimit = MAX_FRAMES;
+  Error.prepareStackTrace = (_error, frames) =>
+    frames
+      .filter((frame) => frame.getFileName()?.includes('node_modules') === false)
+      .reduce(
+        (stack, frame) =>
+          `${stack}\n    at ${frame.getFileName()}:${frame.getLineNumber()}:${frame.getColumnNumber()}`,
+        UNMAPPED,
+      );
+  try {
+    const error = new Error('called here');
+    sourceLocations.restore(error);
+    const { stack = UNMAPPED } = error;
+    return stack.startsWith(UNMAPPED)
+      ? []
+      : Array.from(stack.matchAll(/^ +at (.*):\d+$/gm), ([, line = '']) => line);
+  } finally {
+    Error.prepareStackTrace = format;
+    Error.stackTraceLimit = limit;
+  }
+}

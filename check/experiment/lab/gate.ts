@@ -1,0 +1,178 @@
+import type { Bytes, FailureCode, Transport, User } from '../../../programs/os/tcp/connection.ts';
+import type { Operation, Protocol, Unit } from '../protocols/protocol.ts';
+import type { Actor, Call } from './actor.ts';
+import type { Cause, Causes } from './causes.ts';
+
+/** What a gate reports to. */
+export interface GateOwner {
+  readonly causes: Causes;
+  /** A call is about to reach the server. Returns it, with the fault to inject. */
+  begin(cause: Cause, operation: Operation): Call;
+  /** The server has replied to it. */
+  end(cause: Cause, call: Call): void;
+  /** The actor's next call waits here. */
+  held(actor: Actor): void;
+  /** An operation that no request has caused. */
+  background(): void;
+  closed(gate: Gate): void;
+}
+
+/** A unit on its way to the server; without one, the end of the client's data. */
+interface Queued {
+  readonly unit: Unit | null;
+  readonly cause: Cause | null;
+}
+
+/** Sits between a server and one of its connections: holds back the calls of a paused request, and breaks the connection. */
+export class Gate implements Transport, User {
+  /** The request whose transaction is open on this connection. */
+  transactionOf: Actor | null = null;
+  private readonly transport: Transport;
+  private readonly protocol: Protocol;
+  private readonly owner: GateOwner;
+  private user: User | null = null;
+  private readonly queue: Queued[] = [];
+  /** Units that the server has yet to reply to. */
+  private readonly pending: { readonly cause: Cause | null; readonly call: Call | null }[] = [];
+  private isClosed = false;
+
+  constructor(transport: Transport, protocol: Protocol, owner: GateOwner) {
+    this.transport = transport;
+    this.protocol = protocol;
+    this.owner = owner;
+  }
+
+  get isHolding(): boolean {
+    return this.queue.length > 0;
+  }
+
+  /** Passes on what may go on. Must be called in a step of the server. */
+  pump(): void {
+    for (let next = this.queue[0]; next !== undefined && !this.isClosed; next = this.queue[0]) {
+      const actor = callerOf(next);
+      // A shared connection keeps its order: a paused request cannot be overtaken on it.
+      if (actor?.isPaused === true && !this.queue.some((each) => callerOf(each)?.isPaused === false)) {
+        this.owner.held(actor);
+        return;
+      }
+      this.queue.shift();
+      this.forward(next);
+    }
+  }
+
+  /** Resets the connection at both ends. Must be called in a step of the server. */
+  cut(): void {
+    if (this.isClosed) return;
+    this.reset();
+    this.user?.failed('ECONNRESET');
+  }
+
+  private forward(queued: Queued): void {
+    const { unit, cause } = queued;
+    const { owner } = this;
+    owner.causes.current = cause;
+    if (unit === null) {
+      this.user?.ended();
+      return;
+    }
+    const { operation } = unit;
+    const isCall = operation !== null && cause !== null && callerOf(queued) !== null;
+    const call = isCall ? owner.begin(cause, operation) : null;
+    if (operation !== null && call === null) owner.background();
+    if (call?.fault === 'break-before') {
+      this.cut();
+      return;
+    }
+    if (unit.hasReply) this.pending.push({ cause, call });
+    else if (call !== null) call.result = '';
+    this.user?.received(unit.bytes);
+  }
+
+  // Towards the server.
+
+  use(user: User): void {
+    this.user = user;
+    this.transport.use(this);
+  }
+
+  write(data: Bytes): boolean {
+    if (this.isClosed) return true;
+    const { causes } = this.owner;
+    const [first] = this.pending;
+    let isLost = false;
+    for (const reply of this.protocol.replies(
+      typeof data === 'string' ? Buffer.from(data, 'latin1') : data,
+    )) {
+      const { cause = null, call = null } = this.pending.shift() ?? {};
+      const isOpenHere = reply.isInTransaction && this.protocol.hasSessions !== true;
+      this.transactionOf = isOpenHere ? (this.transactionOf ?? cause?.actor ?? null) : null;
+      if (call === null || cause === null) continue;
+      this.owner.end(cause, Object.assign(call, reply));
+      isLost ||= call.fault !== null;
+    }
+    // A reply belongs to who has asked, even if another request has unblocked it.
+    if (first !== undefined) causes.current = first.cause;
+    if (!isLost) return this.transport.write(data);
+    this.cut();
+    return true;
+  }
+
+  end(): void {
+    this.transport.end();
+  }
+
+  resume(): void {
+    this.transport.resume();
+  }
+
+  close(): void {
+    this.forget();
+    this.transport.close();
+  }
+
+  reset(): void {
+    this.forget();
+    this.transport.reset();
+  }
+
+  // Towards the client.
+
+  connected(): void {
+    this.user?.connected();
+  }
+
+  received(data: Buffer): boolean {
+    const cause = this.owner.causes.current;
+    for (const unit of this.protocol.split(data)) this.queue.push({ unit, cause });
+    this.pump();
+    return true;
+  }
+
+  ended(): void {
+    this.queue.push({ unit: null, cause: this.owner.causes.current });
+    this.pump();
+  }
+
+  drained(): void {
+    this.user?.drained();
+  }
+
+  failed(code: FailureCode): void {
+    this.forget();
+    this.user?.failed(code);
+  }
+
+  hasRef(): boolean {
+    return this.user?.hasRef() === true;
+  }
+
+  private forget(): void {
+    this.isClosed = true;
+    this.owner.closed(this);
+  }
+}
+
+/** The request that makes a call; null for background work, and for what is no call. */
+function callerOf({ unit, cause }: Queued): Actor | null {
+  return (unit?.operation ?? null) === null || cause === null || cause.actor.isOver ? null : cause.actor;
+}

@@ -1,0 +1,119 @@
+import { MILLISECOND, SECOND } from '../../../sim/index.ts';
+import type { NodeIndex } from '../../../sim/index.ts';
+import type { LogNote } from '../../../programs/node/process/console.ts';
+import { nodeOf } from '../../../programs/os/tcp/addresses.ts';
+import { readableLine } from '../../../programs/runtime/labels/log-lines.ts';
+import { shorten } from '../../../programs/runtime/labels/short-text.ts';
+import type { RunningProgram } from '../../../programs/runtime/running-program.ts';
+import type { EndNote } from '../../../programs/runtime/termination.ts';
+import type { Endpoint } from './http-client.ts';
+import { LabError } from './lab-error.ts';
+import type { Scheduler } from './scheduler.ts';
+import { kill } from './traffic.ts';
+
+const START_TIMEOUT = 120 * SECOND;
+const POLL = 50 * MILLISECOND;
+/** A service that exits this often while it starts will not start. */
+const MAX_FAILED_STARTS = 4;
+const KEPT_LINES = 8;
+
+/** Ends the name of the second instance of a service. */
+export const SECOND_INSTANCE = '-2';
+
+/** The user's programs in a world: finds the service, notices its crashes, and restarts it. */
+export class Services {
+  /** The current start of each. */
+  readonly programs = new Map<NodeIndex, RunningProgram>();
+  /** Why programs have exited since {@link takeCrash}, unless they were killed. */
+  private crashes: string[] = [];
+  /** The nodes that have listened on a port. */
+  private readonly listening = new Set<NodeIndex>();
+  private readonly lines: string[] = [];
+
+  onNote(node: NodeIndex, note: unknown): void {
+    const program = this.programs.get(node);
+    const typedNote = note as LogNote | EndNote | null;
+    if (program === undefined) return;
+    if (typedNote?.kind === 'log') {
+      this.lines.push(`${program.name}: ${readableLine(typedNote.text)}`);
+      if (this.lines.length > KEPT_LINES) this.lines.shift();
+    }
+    if (typedNote?.kind !== 'end' || typedNote.signal !== null || typedNote.exitCode === 0) return;
+    const { error, exitCode } = typedNote;
+    const location = (error?.place ?? null) === null ? '' : ` at ${error?.place}`;
+    const logged = this.lines.at(-1)?.slice(program.name.length + 2);
+    const lastLogSuffix = logged === undefined ? '' : `, after logging "${shorten(logged)}"`;
+    this.crashes.push(
+      error === null ? `exit code ${exitCode}${lastLogSuffix}` : `${shorten(error.message)}${location}`,
+    );
+  }
+
+  /** The first crash since the last call; null if there was none. */
+  takeCrash(): string | null {
+    return this.crashes.splice(0)[0] ?? null;
+  }
+
+  /** Whether a program has exited, or has been restarted and does not listen yet. */
+  get isDown(): boolean {
+    return [...this.programs].some(
+      ([node, program]) => hasExited(program) || (this.listening.has(node) && portOf(program) === null),
+    );
+  }
+
+  /** Where a request goes. `instance`: 1, or 2 for the second instance of that node. */
+  endpoint(scheduler: Scheduler, host: string | undefined, instance = 1): Endpoint {
+    const { kernel } = scheduler.program;
+    const [, name, port = '80'] = /^(.+?)(?::(\d+))?$/.exec(host ?? '') ?? [];
+    const node = name === undefined ? [...this.listening][0] : nodeOf(kernel, name);
+    const program = this.programs.get(node ?? -1);
+    if (node === undefined || node === null) throw new LabError(`the system has no node for ${host}`);
+    const second = instance === 1 ? -1 : kernel.nodes.indexOf(`${kernel.nodes[node]}${SECOND_INSTANCE}`);
+    const own = name === undefined && program !== undefined ? portOf(program) : null;
+    return { node: second < 0 ? node : second, port: own ?? Number(port) };
+  }
+
+  async killAll(scheduler: Scheduler): Promise<void> {
+    for (const program of [...this.programs.values()])
+      if (!program.isGone) await scheduler.runOn(program, () => kill(program));
+  }
+
+  /**
+   * Starts the programs that have exited, and waits until the services listen.
+   *
+   * @throws {LabError} if they do not
+   */
+  async start(scheduler: Scheduler): Promise<void> {
+    const end = scheduler.now + START_TIMEOUT;
+    let restarts = 0;
+    for (;;) {
+      for (const [node, program] of this.programs) if (portOf(program) !== null) this.listening.add(node);
+      if (this.listening.size > 0 && !this.isDown) break;
+      const exited = [...this.programs.values()].filter(hasExited);
+      if (scheduler.now > end || restarts > MAX_FAILED_STARTS) {
+        const crash = this.takeCrash();
+        const why = crash === null ? 'no program listens on a port' : `it exits with ${crash}`;
+        throw new LabError(`the service does not start: ${why}`, this.lines);
+      }
+      if (exited.length > 0) restarts += 1;
+      for (const program of exited)
+        await scheduler.runOn(program, () => {
+          program.termination.startsAgain = true;
+        });
+      await scheduler.sleep(restarts > 1 ? SECOND : POLL);
+    }
+    this.crashes = [];
+  }
+}
+
+function hasExited({ termination }: RunningProgram): boolean {
+  return termination.exitCode !== null && !termination.hasFinished;
+}
+
+/** The port that `PORT` names, or else the first; null if neither the program nor a worker of its cluster listens. */
+function portOf(program: RunningProgram): number | null {
+  const { ports } = program.kernel;
+  const named = Number(program.process.env['PORT']);
+  if (ports.listensOn(named, 'tcp')) return named;
+  const all = [program, ...program.childProcesses.all.map((child) => child.program)];
+  return all.map(({ kernel }) => kernel.ports.first).find((port) => port !== null) ?? null;
+}

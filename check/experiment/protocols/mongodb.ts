@@ -1,0 +1,57 @@
+import {
+  accessOf,
+  endsTransaction,
+  formatCommand,
+  formatResponse,
+} from '../../../programs/databases/mongodb/commands.ts';
+import {
+  MessageReader,
+  expectsResponse,
+  parseMessage,
+} from '../../../programs/databases/mongodb/protocol.ts';
+import type { Document } from '../../../programs/databases/mongodb/protocol.ts';
+import { opaque } from './protocol.ts';
+import type { Operation, Protocol, Reply, Unit } from './protocol.ts';
+import { plainTableName } from './sql.ts';
+
+/** The protocol of MongoDB. A connection has one command at a time. */
+export class MongodbProtocol implements Protocol {
+  readonly hasSessions = true;
+  private readonly requests = new MessageReader();
+  private readonly responses = new MessageReader();
+  private command: Document = {};
+
+  split(data: Buffer): readonly Unit[] {
+    return this.requests.frames(data).map((bytes) => {
+      const command = parseMessage(bytes)?.body;
+      if (command === undefined) return opaque(bytes);
+      this.command = command;
+      return { bytes, operation: operationOf(command), hasReply: expectsResponse(bytes) };
+    });
+  }
+
+  replies(data: Buffer): readonly Reply[] {
+    return this.responses.take(data).map(({ body }) => ({
+      result: formatResponse(body),
+      isError: body['ok'] !== 1 || 'writeErrors' in body,
+      isInTransaction: this.command['autocommit'] === false && !endsTransaction(this.command),
+    }));
+  }
+}
+
+function operationOf(command: Document): Operation | null {
+  const [[name, target] = ['', '']] = Object.entries(command);
+  if (endsTransaction(command)) {
+    const text = name === 'commitTransaction' ? 'commit' : 'rollback';
+    return { text, shape: text, reads: [], writes: [] };
+  }
+  const access = accessOf(command);
+  if (access === null) return null;
+  const tables = [plainTableName(String(target))];
+  return {
+    text: formatCommand(command),
+    shape: `${name} ${String(target)}`,
+    reads: name === 'insert' ? [] : tables,
+    writes: access === 'write' ? tables : [],
+  };
+}

@@ -1,0 +1,145 @@
+import type { Connection } from '../../../programs/databases/sqlite/connection.ts';
+import type { Admin } from '../../../programs/runtime/admin.ts';
+import { program as currentProgram } from '../../../programs/runtime/current.ts';
+import type { RunningProgram } from '../../../programs/runtime/running-program.ts';
+import type { Snapshot, Tables } from '../flow/step.ts';
+import type { Scheduler } from '../lab/scheduler.ts';
+import { MariadbStore } from './mariadb-store.ts';
+import { MockStore } from './mock-store.ts';
+import { MongodbStore } from './mongodb-store.ts';
+import { PostgresStore } from './postgres-store.ts';
+import { RedisStore } from './redis-store.ts';
+import { SqliteStore } from './sqlite-store.ts';
+import type { DataKind, Row, Store } from './store.ts';
+
+/** The rows of one table that an experiment has removed and added. An update is both. */
+export interface TableChange {
+  readonly table: string;
+  readonly kind: DataKind;
+  readonly removed: readonly Row[];
+  readonly added: readonly Row[];
+}
+
+interface Entry {
+  readonly store: Store;
+  readonly node: number;
+}
+
+/** The data of all databases and mocks of a world. */
+export class Stores {
+  /** By node name; for SQLite, with the path of the file. */
+  private readonly entries = new Map<string, Entry>();
+  private readonly programOf: (node: number) => RunningProgram | undefined;
+  /** What each store held when it was first read, and last. */
+  private readonly initial: Record<string, Tables> = {};
+  private readonly latest: Record<string, Tables> = {};
+  /** The last restored snapshot, and how it was read back: the same rows may have another text. */
+  private restored: { readonly from: Snapshot; readonly as: Snapshot } = { from: {}, as: {} };
+
+  constructor(programOf: Stores['programOf']) {
+    this.programOf = programOf;
+  }
+
+  get hasSqlite(): boolean {
+    return [...this.entries.values()].some(({ store }) => store instanceof SqliteStore);
+  }
+
+  add({ name, kernel }: RunningProgram, admin: Admin): void {
+    this.entries.set(name, { store: storeOf(admin, name, () => kernel.milliseconds), node: kernel.self });
+  }
+
+  /** The running program has opened an SQLite database. */
+  addSqlite(connection: Connection, path: string): void {
+    const { name, kernel } = currentProgram();
+    const key = `${name} ${path}`;
+    const store = this.entries.get(key)?.store ?? new SqliteStore(path);
+    if (store instanceof SqliteStore) store.onOpen(connection);
+    this.entries.set(key, { store, node: kernel.self });
+  }
+
+  /** @throws {Error} if a table is locked */
+  async read(scheduler: Scheduler): Promise<Snapshot> {
+    for (const [key, { store, node }] of [...this.entries]) {
+      const program = this.programOf(node);
+      if (program === undefined) continue;
+      this.latest[key] = await scheduler.runOn(program, () => store.read());
+      this.initial[key] ??= this.latest[key];
+    }
+    return { ...this.latest };
+  }
+
+  /**
+   * Restores a snapshot, and returns it as it is read back. What it lacks is as it was at the start.
+   *
+   * @throws {Error} if a table is locked, or its rows do not fit
+   */
+  async restore(scheduler: Scheduler, snapshot: Snapshot): Promise<Snapshot> {
+    const from: Record<string, Tables> = {};
+    for (const [key, { store, node }] of [...this.entries]) {
+      const [program, now] = [this.programOf(node), this.latest[key]];
+      if (program === undefined || now === undefined) continue;
+      const { hasFixedTables } = store;
+      const target = hasFixedTables
+        ? { ...this.initial[key], ...snapshot[key] }
+        : (snapshot[key] ?? this.initial[key] ?? {});
+      const [source, readBack] = [this.restored.from[key], this.restored.as[key]];
+      const tables = Object.keys(hasFixedTables ? now : { ...now, ...target }).filter(
+        (table) =>
+          now[table] !== target[table] &&
+          (source?.[table] !== target[table] || readBack?.[table] !== now[table]),
+      );
+      await scheduler.runOn(program, () => store.write(target, tables));
+      from[key] = target;
+    }
+    this.restored = { from, as: await this.read(scheduler) };
+    return this.restored.as;
+  }
+
+  /** What has changed between two snapshots. */
+  changes(before: Snapshot, after: Snapshot): readonly TableChange[] {
+    const changes = new Map<string, TableChange>();
+    for (const [key, { store }] of this.entries) {
+      for (const table of Object.keys({ ...before[key], ...after[key] })) {
+        const [old = '[]', now = '[]'] = [before[key]?.[table], after[key]?.[table]];
+        if (old === now) continue;
+        const { name, rows } = store.view(table, now);
+        const { removed, added } = difference(store.view(table, old).rows, rows);
+        const known = changes.get(name) ?? { table: name, kind: store.kind, removed: [], added: [] };
+        if (removed.length + added.length > 0)
+          changes.set(name, {
+            ...known,
+            removed: [...known.removed, ...removed],
+            added: [...known.added, ...added],
+          });
+      }
+    }
+    return [...changes.values()];
+  }
+}
+
+function storeOf(admin: Admin, node: string, clock: () => number): Store {
+  switch (admin.kind) {
+    case 'postgres':
+      return new PostgresStore(admin);
+    case 'mariadb':
+      return new MariadbStore(admin);
+    case 'mongodb':
+      return new MongodbStore(admin);
+    case 'redis':
+      return new RedisStore(admin, node, clock);
+    case 'http':
+    case 'smtp':
+      return new MockStore(admin, node);
+  }
+}
+
+/** The difference of two multisets. */
+function difference(before: readonly Row[], after: readonly Row[]): Pick<TableChange, 'removed' | 'added'> {
+  const unmatched = new Map<string, Row[]>();
+  for (const row of before) {
+    const text = JSON.stringify(row);
+    unmatched.set(text, [...(unmatched.get(text) ?? []), row]);
+  }
+  const added = after.filter((row) => unmatched.get(JSON.stringify(row))?.pop() === undefined);
+  return { removed: [...unmatched.values()].flat(), added };
+}

@@ -1,0 +1,144 @@
+import { shortStatements } from '../../../programs/databases/shared/short-statement.ts';
+import { formatStatus } from '../flow/step.ts';
+import type { ActorName, Call, CallFault, CallName, FaultKind } from '../lab/actor.ts';
+import type { Outcome } from '../lab/trial.ts';
+
+/** The kinds of finding. */
+export type FindingKind =
+  | 'race'
+  | 'half-done'
+  | 'repeat'
+  | 'crash'
+  | 'hang'
+  | 'open-transaction'
+  | 'no-recovery';
+
+/** An interleaving: one request is paused after a call while the other runs. Without a call, both are sent at once. */
+export interface Schedule {
+  readonly first: ActorName;
+  readonly pauseAfter: CallName | null;
+}
+
+/** What makes a finding appear. `times`: the fault is injected this often in a row. */
+export type Trigger =
+  | { readonly schedule: Schedule }
+  | { readonly fault: CallFault; readonly times?: number };
+
+/** One line of a comparison: an experiment and its result. */
+export interface ComparedOutcome {
+  /** `in either order` */
+  readonly label: string;
+  /** `201, 409` */
+  readonly responses: string;
+  /** `items.stock is 0`; may be empty. */
+  readonly state: string;
+}
+
+/** A call as reports show it. */
+export interface ReportedCall {
+  readonly by: ActorName;
+  readonly text: string;
+  /** `src/store.ts:41`; null if it is not known. */
+  readonly source: string | null;
+  /** A wait, an error or an injected fault; may be empty. */
+  readonly remark: string;
+  readonly event: number;
+}
+
+/** Something that the service does wrong. */
+export interface CheckFinding {
+  /** Names its cause, and stays the same between checks: `race POST /orders (items)`. */
+  readonly id: string;
+  readonly kind: FindingKind;
+  /** `POST /orders and DELETE /items/:id` */
+  readonly title: string;
+  /** Higher is worse; 0 is minor. */
+  readonly harm: number;
+  readonly expected: readonly ComparedOutcome[];
+  readonly seen: readonly ComparedOutcome[];
+  readonly calls: readonly ReportedCall[];
+  /** Null: the requests in sequence show it. */
+  readonly trigger: Trigger | null;
+}
+
+/** `201, 409`, in the order A, B. */
+export function responsesOf(
+  { statuses }: Pick<Outcome, 'statuses'>,
+  names: readonly ActorName[] = ['A', 'B'],
+): string {
+  return names
+    .flatMap((name) => statuses[name] ?? [])
+    .map(formatStatus)
+    .join(', ');
+}
+
+const FAULTS: Readonly<Record<FaultKind, string>> = {
+  'break-before': 'the connection breaks before this',
+  'break-after': 'the connection breaks before the reply',
+  'kill-after': 'then the service is killed',
+};
+
+const MAX_SHOWN_CALLS = 10;
+const MAX_ERROR_LENGTH = 100;
+
+/** The calls that explain a finding: the wanted ones, those that are remarkable, and the ends of transactions. `others`: further calls of the same code. */
+export function selectReportedCalls(
+  calls: readonly Call[],
+  isWanted: (call: Call) => boolean,
+  others: readonly Call[] = [],
+): readonly ReportedCall[] {
+  const isRemarkable = ({ fault, wasBlocked, isError }: Call): boolean =>
+    fault !== null || wasBlocked || isError;
+  const relevant = calls.filter(
+    (call) => isWanted(call) || isRemarkable(call) || /^(?:commit|rollback)\b/i.test(call.text),
+  );
+  // Of too many, the reads after a request's first write are left out, and then those of a table that it has read already.
+  const without = (
+    list: readonly Call[],
+    isEarlier: (earlier: Call, read: Call) => boolean,
+  ): readonly Call[] =>
+    list.length <= MAX_SHOWN_CALLS
+      ? list
+      : list.filter(
+          (call, at) =>
+            call.writes.length > 0 ||
+            call.reads.length === 0 ||
+            isRemarkable(call) ||
+            !list.slice(0, at).some((earlier) => earlier.by === call.by && isEarlier(earlier, call)),
+        );
+  const fewer = without(
+    without(relevant, ({ writes }) => writes.length > 0),
+    (earlier, { reads }) => earlier.reads.some((table) => reads.includes(table)),
+  );
+  // A line through which different statements pass is in a wrapper around the driver.
+  const isWrapper = (line: string): boolean =>
+    new Set([...calls, ...others].flatMap(({ stack, shape }) => (stack.includes(line) ? [shape] : []))).size >
+    1;
+  return fewer.map(({ by, text, stack, event, fault, wasBlocked, isError, result }) => ({
+    by,
+    text: shortStatements([compact(text)]),
+    source: stack.find((line) => !isWrapper(line)) ?? stack[0] ?? null,
+    event,
+    remark:
+      fault !== null
+        ? FAULTS[fault]
+        : isError
+          ? `fails with ${result?.slice(0, MAX_ERROR_LENGTH)}`
+          : wasBlocked
+            ? 'waits for a lock'
+            : '',
+  }));
+}
+
+/** A statement without what ORMs make long: qualified columns of its only table, and whole UUIDs. */
+function compact(text: string): string {
+  const short = text.replace(/\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{8}([\da-f]{4})\b/gi, '…$1');
+  const qualifier = /\bjoin\b/i.test(text) ? /"\w+"\.(?="\w+"\."\w+")/g : /(?:"\w+"\.)+(?=")/g;
+  return short.replace(qualifier, '');
+}
+
+/** The id of a crash, which is the same for all requests that it strikes. */
+export function crashId(crash: string): string {
+  const cause = crash.replace(/, after logging .*|:\d+:\d+$/s, '').replace(/(?<!exit code )\b\w*\d\w*/g, 'N');
+  return `crash (${cause.slice(0, MAX_ERROR_LENGTH)})`;
+}

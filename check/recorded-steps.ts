@@ -1,0 +1,41 @@
+import { cookiesSetBy } from './experiment/flow/logins.ts';
+import { changedBetween, statusOf } from './experiment/flow/step.ts';
+import type { Snapshot, Step, StepRequest } from './experiment/flow/step.ts';
+import type { RecordedRequest, RecordedState, TestRecording } from './record/test-recording.ts';
+
+/** A recorded request as a check sends it. */
+export function requestOf({ method, path, headers, body }: RecordedRequest): StepRequest {
+  return { method, path, headers, body: Buffer.from(body, 'base64').toString('latin1') };
+}
+
+/** The requests of a recording whose data are known. */
+export function stepsOf({ requests }: TestRecording): readonly Step[] {
+  return requests.flatMap((recorded) => {
+    const { before, after, response, inTransaction, overlaps } = recorded;
+    if (before === null || after === null) return [];
+    const caveat = inTransaction
+      ? 'the test had a transaction open'
+      : overlaps
+        ? 'another request was in progress'
+        : null;
+    return [
+      {
+        request: requestOf(recorded),
+        before: snapshotOf(before),
+        status: statusOf(response.status, Buffer.from(response.body, 'base64').toString()),
+        changed: changedBetween(snapshotOf(before), snapshotOf(after)),
+        cookies: cookiesSetBy([response.headers['set-cookie'] ?? []].flat()),
+        ...(caveat !== null && { caveat }),
+      },
+    ];
+  });
+}
+
+/** Whether a recording has the contents of any database. That of a service with SQLite has none. */
+export function hasData({ requests }: TestRecording): boolean {
+  return requests.some(({ before }) => Object.keys(before ?? {}).length > 0);
+}
+
+function snapshotOf(state: RecordedState): Snapshot {
+  return Object.fromEntries(Object.entries(state).map(([node, { tables }]) => [node, tables]));
+}

@@ -1,0 +1,182 @@
+import type { Subject } from '../experiment/probes/probe.ts';
+import { userOf } from '../experiment/plan/variants.ts';
+import type { FindingKind } from '../experiment/verdict/finding.ts';
+import { shortenContent } from '../../programs/runtime/labels/short-text.ts';
+import { columns, count, counted, duration, replayCommand } from '../../reports/index.ts';
+import type { Paint } from '../../reports/index.ts';
+import { OUT_OF_TIME, verdictOf } from './check-report.ts';
+import type { CheckReport, ProvenFinding, ReportedFinding } from './check-report.ts';
+
+const HEADINGS: Readonly<Record<FindingKind, string>> = {
+  race: 'RACE',
+  'half-done': 'HALF DONE',
+  repeat: 'NOT IDEMPOTENT',
+  crash: 'CRASH',
+  hang: 'HANG',
+  'open-transaction': 'OPEN TRANSACTION',
+  'no-recovery': 'NO RECOVERY',
+};
+
+const SOURCES: Readonly<Record<CheckReport['source'], string>> = {
+  tests: 'of the tests',
+  recording: 'of the last recording',
+  flow: 'of the flow',
+  requests: 'of the system',
+};
+
+/** Without `--verbose`. */
+const MAX_UNCHECKED = 8;
+const MAX_PATH_LENGTH = 70;
+
+function table(rows: readonly (readonly string[])[], paint: Paint): string[] {
+  const layout = (rows[0] ?? []).map(() => ({ title: '', align: 'left' }) as const);
+  return columns(
+    layout,
+    rows.map(([name = '', ...rest]) => [{ text: name, paint: paint.dim }, ...rest]),
+    paint.dim,
+  );
+}
+
+/** One finding: the difference, the requests, the calls that matter, and its files. */
+export function findingLines(finding: ReportedFinding | ProvenFinding, paint: Paint): string[] {
+  const { kind, title, harm, expected, seen, calls, subjects, id } = finding;
+  const heading =
+    harm === 0 ? paint.yellow(`minor ${HEADINGS[kind]}`) : paint.bold(paint.red(HEADINGS[kind]));
+  const isPair = finding.trigger === null || 'schedule' in finding.trigger;
+  const [first, second] = subjects;
+  const requests = [
+    ...(first === undefined ? [] : [['A', requestText(first)]]),
+    ...(isPair
+      ? [['B', second === undefined || first === undefined ? 'the same request' : otherText(second, first)]]
+      : []),
+  ];
+  const statements = calls.flatMap(({ by, text, source, remark }) => [
+    [by, text, source ?? ''],
+    ...(remark === '' ? [] : [['', `↳ ${remark}`, '']]),
+  ]);
+  const files =
+    'files' in finding
+      ? [
+          ...(finding.files.trace === undefined
+            ? []
+            : [['replay', replayCommand(finding.files.trace, undefined)]]),
+          ...(finding.files.page === undefined ? [] : [['html', finding.files.page]]),
+          ['test', finding.files.experiment],
+        ]
+      : [];
+  const parts = [
+    [...expected, ...seen].map(({ label, responses, state }) => [label, responses, state]),
+    requests,
+    statements,
+    [['id', id], ...files],
+  ];
+  return [
+    `${heading}  ${title}`,
+    ...parts.filter((rows) => rows.length > 0).flatMap((rows) => [...table(rows, paint), '']),
+  ];
+}
+
+function requestText({ request: { method, path, body } }: Subject): string {
+  const text = Buffer.from(body, 'latin1').toString();
+  const query = /"query":\s*"((?:mutation|query)\b(?:[^"\\]|\\.){0,300})/.exec(text)?.[1];
+  const isBinary = /[\u0000-\u0008]/.test(body);
+  const content = isBinary
+    ? `(${counted(body.length, 'byte')})`
+    : shortenContent(query?.replace(/\\n/g, ' ').replace(/\\"/g, '"') ?? text);
+  return `${method} ${path.length > MAX_PATH_LENGTH ? `${path.slice(0, MAX_PATH_LENGTH)}…` : path} ${content}`.trim();
+}
+
+function otherText(second: Subject, first: Subject): string {
+  const text =
+    requestText(second) === requestText(first) && second.request.body === first.request.body
+      ? 'the same request'
+      : requestText(second);
+  const users = [first, second].map(({ request }) => userOf(request));
+  return users[0] === users[1] || users.includes('') ? text : `${text}, with other credentials`;
+}
+
+function whyVacuous({ unchecked }: CheckReport): string {
+  if (unchecked.length === 0) return 'no request changes data';
+  return unchecked.some(({ reason }) => reason === OUT_OF_TIME)
+    ? `${OUT_OF_TIME} before any route was checked: raise --for`
+    : 'no route that changes data could be checked';
+}
+
+/** The verdict in one line. */
+export function checkVerdictLine(report: CheckReport, paint: Paint): string {
+  const { findings, checkedRoutes, unchecked } = report;
+  const routes = `${unchecked.length === 0 ? '' : `${count(checkedRoutes.length)} of `}${counted(checkedRoutes.length + unchecked.length, 'route')}`;
+  switch (verdictOf(report)) {
+    case 'violated':
+      return `${paint.bold(paint.red('FAILED'))}  ${counted(findings.length, 'finding')} in ${routes}`;
+    case 'interrupted':
+      return `${paint.bold(paint.yellow('INTERRUPTED'))}  nothing was proven in ${routes}`;
+    case 'vacuous':
+      return `${paint.bold(paint.yellow('NOTHING CHECKED'))}  ${whyVacuous(report)}`;
+    case 'passed':
+      return `${paint.bold(paint.green('PASSED'))}  no new major finding in ${routes}`;
+  }
+}
+
+/** The findings, then the verdict with what was and was not checked. */
+export function checkSummary(report: CheckReport, paint: Paint, isVerbose: boolean): string[] {
+  const { findings, minor, accepted, unproven, unchecked, probes, shard, backgroundTables, acceptFile } =
+    report;
+  const listed = isVerbose ? unchecked : unchecked.slice(0, MAX_UNCHECKED);
+  const notChecked = [
+    ...listed.map(({ route, reason }) => `${route}: ${reason}`),
+    ...(listed.length < unchecked.length
+      ? [`${counted(unchecked.length - listed.length, 'more route')} (--verbose)`]
+      : []),
+    ...(probes.left === 0
+      ? []
+      : [
+          `${count(probes.left)} of ${count(probes.done + probes.left)} combinations, the least promising: raise --for`,
+        ]),
+    ...(backgroundTables.length === 0
+      ? []
+      : [`tables that change without requests: ${backgroundTables.join(', ')}`]),
+    ...report.notes,
+  ];
+  const named = (name: string, texts: readonly string[]): string[][] =>
+    texts.map((text, at) => [at === 0 ? name : '', text]);
+  const rows = [
+    [
+      'tried',
+      `${counted(report.experiments, 'experiment')} with the ${counted(report.requests, 'request')} ${SOURCES[report.source]}, in ${duration(report.realMs)}`,
+    ],
+    ...named(
+      'shard',
+      shard === null
+        ? []
+        : [
+            `${shard.number}/${shard.of}; the others start with ${counted(shard.probesElsewhere, 'combination')}`,
+          ],
+    ),
+    ...named(
+      'minor',
+      minor.length === 0 ? [] : [`${counted(minor.length, 'finding')}${isVerbose ? '' : ' (--verbose)'}`],
+    ),
+    ...named(
+      'accepted',
+      accepted.length === 0 ? [] : [`${counted(accepted.length, 'finding')} in ${acceptFile}`],
+    ),
+    ...named(
+      'unproven',
+      unproven.map(
+        (id) =>
+          `${id}: ${report.isInterrupted ? 'no time was left to prove it' : 'it did not appear again in a new world'}`,
+      ),
+    ),
+    ...named('not checked', notChecked),
+    ...named(
+      'next',
+      findings.length === 0 ? [] : [`fix them, or add their ids to ${acceptFile} with --accept`],
+    ),
+  ];
+  return [
+    ...[...findings, ...(isVerbose ? minor : [])].flatMap((finding) => findingLines(finding, paint)),
+    checkVerdictLine(report, paint),
+    ...table(rows, paint),
+  ];
+}

@@ -1,0 +1,116 @@
+import { FlowRecorder, flowOfRequests } from '../experiment/flow/run-flow.ts';
+import { LabError } from '../experiment/lab/lab-error.ts';
+import type { Lab } from '../experiment/lab/lab.ts';
+import { WarmWorld } from '../experiment/lab/warm-world.ts';
+import { runProbe } from '../experiment/probes/run-probe.ts';
+import { backgroundTables, survey } from '../experiment/probes/survey.ts';
+import type { CheckFinding } from '../experiment/verdict/finding.ts';
+import { MINUTE } from '../../sim/index.ts';
+import type { Host } from '../../runner/host/host.ts';
+import { blamed } from '../../runner/system/blame.ts';
+import type { LoadedSystem } from '../../runner/system/loaded-system.ts';
+import { prove } from '../proof/proof.ts';
+import type { CheckTask, TaskAnswer, Tasks } from './tasks.ts';
+
+/** Virtual time advances between experiments, so recorded tokens would expire in an older world. */
+const MAX_AGE = 10 * MINUTE;
+/** Signatures of webhooks are usually valid for five minutes. */
+const MAX_AGE_FOR_WEBHOOKS = 3 * MINUTE;
+
+type WarmTask = CheckTask<'flow' | 'background' | 'survey' | 'probe'>;
+
+/** Does one task after the other, in a world that it keeps alive. */
+export class CheckWorker {
+  private readonly loaded: LoadedSystem;
+  private readonly host: Host;
+  private readonly isStopped: () => boolean;
+  private current: { readonly world: WarmWorld; readonly key: string } | null = null;
+  private startMs = 0;
+  private experiments = 0;
+  private findings: CheckFinding[] = [];
+
+  constructor(loaded: LoadedSystem, host: Host, isStopped: () => boolean) {
+    this.loaded = loaded;
+    this.host = host;
+    this.isStopped = isStopped;
+  }
+
+  /** @throws {CommandError} if the system cannot be simulated */
+  async run(task: CheckTask): Promise<TaskAnswer> {
+    const end = this.host.clock() + task.forMs;
+    const isWanted = (): boolean => !this.isStopped() && this.host.clock() < end;
+    this.experiments = 0;
+    this.findings = [];
+    const answer = (done: TaskAnswer['done'], failure: TaskAnswer['failure'] = null): TaskAnswer => {
+      if (done === null || task.kind === 'flow') this.close();
+      return { done, failure, findings: this.findings, experiments: this.experiments, startMs: this.startMs };
+    };
+    try {
+      if (task.kind !== 'proof') return answer(await blamed(this.loaded, () => this.inWorld(task, isWanted)));
+      this.close();
+      return answer({ result: await prove(task, this.host, isWanted) });
+    } catch (error) {
+      if (error instanceof LabError) return answer(null, { message: error.message, notes: error.notes });
+      this.close();
+      throw error;
+    }
+  }
+
+  close(): void {
+    this.current?.world.close();
+    this.current = null;
+  }
+
+  private async inWorld(task: WarmTask, isWanted: () => boolean): Promise<TaskAnswer['done']> {
+    const options = {
+      startsAt: task.startsAt,
+      instances: task.kind === 'probe' ? (task.probe.instances ?? 1) : 1,
+    };
+    const key = JSON.stringify(options);
+    const requests = task.kind === 'probe' ? task.probe.subjects : task.kind === 'survey' ? [task.step] : [];
+    const maxAge = requests.some((each) => each?.request.isWebhook === true) ? MAX_AGE_FOR_WEBHOOKS : MAX_AGE;
+    if (this.current?.key !== key || this.current.world.age > maxAge) {
+      this.close();
+      const start = this.host.clock();
+      this.current = { world: await WarmWorld.create(this.loaded.system, options), key };
+      const started = await this.current.world.run(
+        (lab) => lab.waitUntilReady().then(() => lab.read()),
+        isWanted,
+      );
+      if (started === null) return null;
+      this.startMs = this.host.clock() - start;
+    }
+    const used: { lab?: Lab } = {};
+    try {
+      return await this.current.world.run((lab) => {
+        used.lab = lab;
+        lab.experiments = 0;
+        return this.perform(task, lab);
+      }, isWanted);
+    } finally {
+      this.experiments += used.lab?.experiments ?? 0;
+    }
+  }
+
+  private async perform(task: WarmTask, lab: Lab): Promise<Tasks[WarmTask['kind']]['result']> {
+    switch (task.kind) {
+      case 'flow': {
+        const recorder = new FlowRecorder(lab);
+        const { flow, system } = this.loaded;
+        for (const request of task.requests ?? []) await recorder.send(request);
+        if (task.requests === null) await recorder.run(flow ?? flowOfRequests(system.requests ?? {}));
+        return { steps: recorder.steps, endsAt: Math.ceil(lab.scheduler.program.kernel.milliseconds) };
+      }
+      case 'background':
+        return backgroundTables(lab, task.state);
+      case 'survey':
+        return survey(lab, task.step, task.ignore);
+      case 'probe':
+        return runProbe(lab, task.probe, {
+          found: (finding) => this.findings.push(finding) > 0,
+          wantsSources: false,
+          known: task.known,
+        });
+    }
+  }
+}

@@ -1,0 +1,58 @@
+import { stripVTControlCharacters } from 'node:util';
+import { isProgram } from '../../programs/runtime/load-programs.ts';
+import { withNeutralLocale } from '../../programs/os/locale/neutral-locale.ts';
+import { runToEnd } from '../../programs/runtime/settle.ts';
+import type { EndNote } from '../../programs/runtime/termination.ts';
+import { Logs } from '../../programs/script/logs.ts';
+import { SECOND, createWorld } from '../../sim/index.ts';
+import type { DefinedSystem, NodeIndex } from '../../sim/index.ts';
+import { messageOf } from '../../runner/host/command-error.ts';
+
+const START_MICROS = 20 * SECOND;
+const SHOWN_LINES = 12;
+
+/** The port on which the service listens; or why it does not, with the end of its log. */
+export type FirstStart =
+  | { readonly port: number }
+  | { readonly port: null; readonly problem: string; readonly log: readonly string[] };
+
+/** Runs a loaded system without faults and requests, and looks at its first program. */
+export function startOnce(system: DefinedSystem): Promise<FirstStart> {
+  return withNeutralLocale(async () => {
+    const { plan, ...input } = system.generate('start', START_MICROS);
+    const span = { chaos: START_MICROS, recovery: 0 };
+    const spec = system.build({ ...input, span, plan: { ...plan, faults: [], requests: [] } }, true);
+    const service = spec.system.nodes.findIndex(({ process }) => 'call' in process);
+    const process = spec.system.nodes[service]?.process;
+    if (process === undefined || !isProgram(process))
+      return { port: null, problem: 'the system has no program', log: [] };
+    const logs = new Logs();
+    let port = null as number | null;
+    const onStep = (node: NodeIndex, _before: unknown, state: unknown): void => {
+      if (node === service) port ??= process.habits(state).port ?? null;
+    };
+    let end = null as EndNote | null;
+    const onNote = (node: NodeIndex, note: unknown): void => {
+      // Only its first life: the others repeat it.
+      if (node !== service || end !== null) return;
+      logs.onNote(node, note);
+      if ((note as Partial<EndNote>).kind === 'end') end = note as EndNote;
+    };
+    const world = createWorld({ ...spec, properties: [], watch: () => ({ onNote, onStep }) });
+    const failed = (problem: string): FirstStart => {
+      const log = logs
+        .of(service)
+        .flatMap((text) => stripVTControlCharacters(text).split('\n'))
+        .filter((line) => !/^\s*(?:at |$)/.test(line));
+      return { port: null, problem, log: log.slice(-SHOWN_LINES) };
+    };
+    try {
+      await runToEnd(world);
+    } catch (error) {
+      return failed(messageOf(error));
+    }
+    if (port !== null) return { port };
+    if (end === null) return failed(`it listens on no port after ${START_MICROS / SECOND} s`);
+    return failed(`it exits with code ${end.exitCode}${end.error === null ? '' : `: ${end.error.message}`}`);
+  });
+}

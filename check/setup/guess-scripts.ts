@@ -1,0 +1,145 @@
+import { existsSync, readdirSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { ProgramError } from '../../programs/runtime/program-error.ts';
+import { resolveStart } from '../../programs/runtime/start/start-command.ts';
+import { CommandError } from '../../runner/host/command-error.ts';
+import { readProjectFile } from '../project/text-file.ts';
+import type { Guess } from './guess.ts';
+
+/** The scripts of a `package.json`, by name. */
+export type Scripts = ReadonlyMap<string, string>;
+
+const START_SCRIPTS = ['start', 'dev', 'start:dev', 'develop', 'serve', 'start:prod'];
+const MIGRATE_SCRIPT =
+  /^(?:(?:db|database|prisma|knex|typeorm|sequelize|drizzle)[:_-])?migrat(?:e|ions?)(?:[:_-](?:run|up|latest|deploy|apply|db))?$/;
+const PREPARES_DATA = /migrat|seed/;
+/** Prisma downloads its engine and dbmate is statically linked, so their SQL files are used instead. */
+const UNUSABLE = /\b(?:prisma|dbmate|docker|generate|revert|rollback|undo)\b/;
+const LACKS_DIRECTION = /\bnode-pg-migrate(?!.*\sup\b)/;
+const SEED_SCRIPT =
+  /^(?:(?:db|database)[:_-])?seed(?::(?:run|up|all))?(?::(?!.*(?:document|mongo|undo|create))[\w:]+)?$/;
+const SQL_FOLDERS = [
+  'prisma/migrations',
+  'db/migrations',
+  'supabase',
+  'drizzle',
+  'migrations',
+  'database/migrations',
+];
+const SQL_FILES = [
+  'schema.sql',
+  'db/schema.sql',
+  'database/schema.sql',
+  'sql/schema.sql',
+  'init.sql',
+  'db/init.sql',
+];
+
+const commandOf = (script: string): string => (script === 'start' ? 'npm start' : `npm run ${script}`);
+
+/** The first usual script that starts a Node program. Sources go before a build, which may be outdated. */
+export function guessStart(directory: string, scripts: Scripts): string {
+  const problems: string[] = [];
+  const commands = [
+    ...START_SCRIPTS.filter((name) => scripts.has(name)).map(commandOf),
+    ...commandsInShellScripts(directory, scripts).filter((command) => !PREPARES_DATA.test(command)),
+    'node .',
+    'node server.js',
+    'node server.ts',
+  ];
+  const starts = commands.flatMap((command) => {
+    try {
+      return [{ command, file: relative(directory, resolveStart(command, directory).file) }];
+    } catch (error) {
+      if (!(error instanceof ProgramError)) throw error;
+      if (command.startsWith('npm')) problems.push(error.message);
+      return [];
+    }
+  });
+  const fromScripts = starts.filter(({ command }) => command.startsWith('npm'));
+  const best = fromScripts.find(({ file }) => !/^(?:dist|build|out)\//.test(file)) ?? starts[0];
+  if (best !== undefined) return best.command;
+  throw new CommandError(
+    'usage',
+    `no script of package.json leads to a Node program that can be started (looked for ${START_SCRIPTS.join(', ')})`,
+    {
+      notes: [
+        ...problems,
+        'Run this in the folder of the service, after installing its packages.',
+        'If it starts in another way, add a script such as "serve": "node server.js", or write lockstep/system.ts: see docs/programs.md.',
+      ],
+    },
+  );
+}
+
+/** What creates the tables. `initialSql`: what the Compose file gives to the database. */
+export function guessTables(
+  directory: string,
+  scripts: Scripts,
+  initialSql: readonly string[],
+): Pick<Guess, 'schema' | 'migrate' | 'missing'> {
+  const names = [...scripts.keys()];
+  const isUsable = (name: string): boolean => !UNUSABLE.test(scripts.get(name) ?? '');
+  const script = names.find((name) => MIGRATE_SCRIPT.test(name) && isUsable(name));
+  const migration =
+    script === undefined
+      ? commandsInShellScripts(directory, scripts).find(
+          (line) => line.includes('migrat') && !UNUSABLE.test(line),
+        )
+      : commandOf(script) + (LACKS_DIRECTION.test(scripts.get(script) ?? '') ? ' up' : '');
+  const hasSql = (folder: string): boolean =>
+    filesIn(join(directory, folder), true).some((name) => name.endsWith('.sql'));
+  const found = SQL_FOLDERS.find(hasSql) ?? SQL_FILES.find((file) => existsSync(join(directory, file)));
+  const schema = migration !== undefined ? [] : found === undefined ? initialSql : [found];
+  const commands = migration === undefined ? [] : [migration];
+  if (commands.length + schema.length === 0)
+    return {
+      schema,
+      migrate: null,
+      missing: [
+        'No migrations were found. Unless the service creates its tables, give db the option migrate or schema.',
+      ],
+    };
+  // Tests that need no seed may fail with one, so it only counts if the project's automation runs it.
+  const seeds = names.filter((name) => SEED_SCRIPT.test(name) && isUsable(name));
+  const automation = automationOf(directory);
+  const seed = seeds.find((name) => automation.includes(name));
+  if (seed !== undefined) commands.push(commandOf(seed));
+  const unused = seed === undefined ? seeds.slice(0, 1) : [];
+  return {
+    schema,
+    migrate: commands.length === 0 ? null : commands.join(' && '),
+    missing: unused.map((name) => `If the tests need the rows of '${commandOf(name)}', add it to migrate.`),
+  };
+}
+
+/** The Node commands in the shell scripts that start the service, whichever branch they are in. */
+function commandsInShellScripts(directory: string, scripts: Scripts): readonly string[] {
+  return START_SCRIPTS.flatMap((name) => scripts.get(name)?.match(/[\w./-]+\.sh\b/g) ?? [])
+    .flatMap((file) => (readProjectFile(join(directory, file)) ?? '').split(/[\n|;&]/))
+    .flatMap((line) => /^(?:exec )?((?:node|npx|tsx|ts-node|nodemon) [^$]*)$/.exec(line.trim())?.[1] ?? []);
+}
+
+/** The words of the project's workflows and shell scripts. */
+function automationOf(directory: string): readonly string[] {
+  const workflows = join(directory, '.github/workflows');
+  const files = [
+    ...filesIn(workflows).map((name) => join(workflows, name)),
+    ...filesIn(directory)
+      .filter((name) => name.endsWith('.sh'))
+      .map((name) => join(directory, name)),
+  ];
+  return files.flatMap((file) =>
+    [...(readProjectFile(file) ?? '').matchAll(/\b(?:run|yarn|pnpm) +(?:run +)?([\w:-]+)/g)].map(
+      ([, name = '']) => name,
+    ),
+  );
+}
+
+function filesIn(folder: string, recursive = false): readonly string[] {
+  try {
+    return readdirSync(folder, { recursive, encoding: 'utf8' });
+  } catch {
+    return [];
+  }
+}

@@ -1,0 +1,206 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import fc from 'fast-check';
+import { afterAll, expect, it } from 'vitest';
+import { portsOfServers } from '../project/server-ports.ts';
+import { guessService } from './guess-service.ts';
+import { guessOverrides } from './guess-variables.ts';
+import { systemText } from './system-text.ts';
+
+const root = mkdtempSync(join(tmpdir(), 'lockstep-guess-'));
+afterAll(() => rmSync(root, { recursive: true }));
+
+function project(
+  scripts: object,
+  packages: readonly string[],
+  files: Readonly<Record<string, string>>,
+): string {
+  const directory = mkdtempSync(join(root, 'p'));
+  const dependencies = Object.fromEntries(packages.map((name) => [name, '*']));
+  const all = { 'package.json': JSON.stringify({ scripts, dependencies }), 'src/main.ts': '', ...files };
+  for (const [path, text] of Object.entries(all)) {
+    mkdirSync(dirname(join(directory, path)), { recursive: true });
+    writeFileSync(join(directory, path), text);
+  }
+  return directory;
+}
+
+const COMPOSE = `services:
+  db: { image: 'postgres:16-alpine', ports: ['127.0.0.1:\${HOST_PORT:-5433}:5432'] }
+  queue: { image: rabbitmq }
+`;
+
+it('writes a system from scripts, the example env file and the Compose file', () => {
+  const scripts = {
+    start: 'node dist/main.js',
+    dev: 'tsx watch src/main.ts',
+    'migration:revert': 'tool revert',
+    'migration:run': 'tool run',
+    seed: 'tool seed',
+  };
+  const directory = project(scripts, ['pg', 'nodemailer'], {
+    'dist/main.js': '',
+    '.env': 'DB_PORT=6543',
+    '.env.example':
+      'PORT=8000\nDB_HOST=localhost\nDB_PORT=5433\nDB_SSL=true\nMAIL_HOST=maildev\nMAIL_CLIENT_PORT=1080\nJWT_SECRET=\nSTRIPE_SECRET=',
+    'compose.yaml': COMPOSE,
+    '.github/workflows/ci.yml': 'run: npm run seed',
+  });
+  const guess = guessService(directory);
+  expect(systemText(guess))
+    .toBe(`import { defineSystem, httpClient, postgres, program, smtpService } from 'lockstep';
+
+const envFile = '.env.example';
+// The name of a node is its host name. Recorded tests get these variables too.
+const env = {
+  DB_HOST: 'db',
+  DB_PORT: '5432',
+  DB_SSL: 'false',
+  JWT_SECRET: 'jwt_secret-is-only-for-lockstep-0123456789',
+  MAIL_HOST: 'mail',
+};
+
+export default defineSystem({
+  nodes: {
+    db: postgres({ migrate: { command: 'npm run migration:run && npm run seed', envFile, env } }),
+    mail: smtpService(),
+    // Remove \`restart\` if a crash should fail the run, also while a database is down.
+    service: program('npm run dev', { envFile, env, restart: '1s' }),
+    client: httpClient(),
+  },
+  requests: { client: [{ url: 'http://service:8000/' }] },
+});
+`);
+  expect(guess.missing).toEqual([
+    'compose.yaml has the service queue (rabbitmq), for which the system has no node.',
+  ]);
+  expect([...portsOfServers(directory, {}, 'postgres')]).toEqual(
+    expect.arrayContaining([
+      [5433, 'postgres'],
+      [6543, 'postgres'],
+    ]),
+  );
+});
+
+it('takes the variables from the sources if there is no env file, and the SQL files of Prisma', () => {
+  const directory = project({ start: 'tsx src/main.ts', migrate: 'prisma migrate deploy' }, ['mysql2'], {
+    'src/main.ts': "process.env.DATABASE_URL, process.env['REGION']",
+    'prisma/migrations/1_init/migration.sql': '',
+  });
+  expect(guessService(directory)).toMatchObject({
+    servers: ['mariadb'],
+    env: { DATABASE_URL: 'mysql://app:app@db:3306/app' },
+    schema: ['prisma/migrations'],
+    migrate: null,
+    missing: [expect.stringContaining('also read REGION')],
+  });
+});
+
+it.each([
+  [
+    'postgresql://ann:p%40ss@example.com:6543/shop?sslmode=require&schema=a',
+    'postgres://ann:p%40ss@db:5432/shop?schema=a',
+  ],
+  ['postgres://${USER}@localhost', 'postgres://ann@db:5432/app'],
+  ['rediss://:secret@cache:6380/1', 'redis://:secret@redis:6379/1'],
+])('points %s at the node', (URL, expected) => {
+  expect(guessOverrides({ URL, USER: 'ann' }, ['postgres', 'redis'], 'postgres')['URL']).toBe(expected);
+});
+
+it('takes variables and ports from the Compose file if there is no env file', () => {
+  const files = {
+    'compose.yml': `${COMPOSE}  api: { build: ., environment: [REDIS_HOST=cache, REGION=a=b] }`,
+  };
+  const guess = guessService(project({ start: 'tsx src/main.ts' }, ['pg', 'redis'], files));
+  expect(guess.env).toMatchObject({ REDIS_HOST: 'redis', REGION: 'a=b' });
+  expect(systemText(guess)).toContain('db: postgres({ localhost: 5433 }),\n    redis: redis(),');
+});
+
+it('takes the addresses that the env file lacks from the Compose file', () => {
+  const files = {
+    '.env.example': 'DB_USER=ann',
+    'compose.yml': `${COMPOSE}  api: { build: ., environment: [DB_HOST=postgres, DB_USER=bob, NODE_ENV=production] }`,
+  };
+  expect(guessService(project({ start: 'tsx src/main.ts' }, ['pg'], files)).env).toEqual({ DB_HOST: 'db' });
+});
+
+it('adds the variables of the Compose file for development to those of the main one', () => {
+  const files = {
+    '.env.example': 'DB_USER=ann',
+    'compose.yml': `${COMPOSE}  api: { build: ., environment: [DB_HOST=postgres, DB_NAME=main] }`,
+    'compose.dev.yml': 'services: { api: { environment: { DB_NAME: shop } } }',
+    'compose.prod.yml': 'services: { api: { environment: { DB_PASSWORD: secret } } }',
+  };
+  expect(guessService(project({ start: 'tsx src/main.ts' }, ['pg'], files)).env).toEqual({
+    DB_HOST: 'db',
+    DB_NAME: 'shop',
+  });
+});
+
+it('finds the service and its migration in the shell script that starts it', () => {
+  const files = {
+    'migrate.js': '',
+    'lib/server.js': '',
+    'bin/start.sh':
+      '# node old.js\r\nnode migrate.js up\r\nif [ -n "$DEV" ]; then\r\n  exec node lib/server.js | npx pino-pretty\r\nfi',
+  };
+  expect(guessService(project({ start: 'sh bin/start.sh' }, ['pg'], files))).toMatchObject({
+    start: 'node lib/server.js',
+    migrate: 'node migrate.js up',
+  });
+});
+
+it('takes the name of the database from the variable that has it', () => {
+  const files = { '.env.example': 'CAN_DROP_DATABASE=0\n  \nMYSQL_DATABASE=shop' };
+  expect(guessService(project({ start: 'tsx src/main.ts' }, ['mysql2'], files)).database).toBe('shop');
+});
+
+it.each([
+  ['node-pg-migrate -m sql', 'npm run migrate up'],
+  ['node-pg-migrate up -m sql', 'npm run migrate'],
+])('migrates up with %s', (migrate, expected) => {
+  expect(guessService(project({ start: 'tsx src/main.ts', migrate }, ['pg'], {})).migrate).toBe(expected);
+});
+
+it.each(['server.js', 'server.ts'])('starts %s if there is no start script', (file) => {
+  expect(guessService(project({}, [], { [file]: '' })).start).toBe(`node ${file}`);
+});
+
+it('says why no script starts a service', () => {
+  expect(() => guessService(project({ start: 'node dist/main.js' }, [], {}))).toThrow(
+    'no script of package.json leads to a Node program',
+  );
+});
+
+it('keeps any value a string in the written module, and accepts any env file and Compose file', () => {
+  const directory = project({ start: 'tsx src/main.ts' }, ['pg'], {});
+  const text = fc.string({
+    unit: fc.oneof(
+      fc.constantFrom("'", '"', '\\', '\n', '${', '}', ': ', '=', '*', '- '),
+      fc.string({ maxLength: 3 }),
+    ),
+  });
+  const property = fc.property(text, fc.nat(COMPOSE.length), (value, at) => {
+    writeFileSync(join(directory, '.env.example'), `DB_HOST=${value}\n${value}`);
+    writeFileSync(join(directory, 'compose.yaml'), COMPOSE.slice(0, at) + value + COMPOSE.slice(at));
+    const [, literal = ''] =
+      /^ {2}A: '(.*)',$/m.exec(systemText({ ...guessService(directory), env: { A: value } })) ?? [];
+    expect(literal.replace(/\\(.)/g, (_, escaped: string) => (escaped === 'n' ? '\n' : escaped))).toBe(value);
+    expect(literal.replace(/\\./g, '')).not.toContain("'");
+  });
+  fc.assert(property, { seed: 1, numRuns: 60 });
+});
+
+it('adds MongoDB, and finds it on localhost if no variable names it', () => {
+  const scripts = { start: 'node src/main.ts' };
+  const url = 'mongodb+srv://ann:secret@cluster.example/shop?replicaSet=atlas';
+  const named = guessService(project(scripts, ['mongoose'], { '.env.example': `DB=${url}` }));
+  expect(named).toMatchObject({ servers: ['mongodb'], env: { DB: 'mongodb://mongo:27017/shop' } });
+  expect(systemText(named)).toContain('mongo: mongodb(),');
+  const login = { '.env.example': 'MONGO_USER=ann\nMONGO_PASSWORD=secret' };
+  expect(systemText(guessService(project(scripts, ['mongodb'], login)))).toContain(
+    "mongo: mongodb({ users: { 'ann': 'secret' }, localhost: 27017 }),",
+  );
+  expect(guessService(project(scripts, ['mongoose', 'pg'], {})).servers).toEqual(['postgres']);
+});

@@ -1,0 +1,32 @@
+import type { Variables } from '../project/env-file.ts';
+import type { ServerRole } from '../project/server-variables.ts';
+
+/** What a project's files say about its service. Paths are from the project's folder. */
+export interface Guess {
+  readonly start: string;
+  readonly port: number;
+  readonly envFiles: readonly string[];
+  /** The variables that differ from those of the files. */
+  readonly env: Variables;
+  readonly servers: readonly ServerRole[];
+  /** For servers that no variable names, the port on which the code may expect them. */
+  readonly localhost: Readonly<Partial<Record<ServerRole, number>>>;
+  /** The name of the SQL database. */
+  readonly database: string;
+  /** The MongoDB user and password, if variables of their own name them. */
+  readonly mongoLogin: readonly [user: string, password: string] | null;
+  /** SQL files and folders. */
+  readonly schema: readonly string[];
+  readonly migrate: string | null;
+  /** What the user may have to add. Each is a sentence. */
+  readonly missing: readonly string[];
+}
+
+/** The node, and so the host name, of each server. */
+export const NODE_NAMES: Readonly<Record<ServerRole, string>> = {
+  postgres: 'db',
+  mariadb: 'db',
+  mongodb: 'mongo',
+  redis: 'redis',
+  mail: 'mail',
+};

@@ -1,1 +1,0 @@
-module.exports = { __esModule: true, ...require('./native-require.cjs')('../../dist/cli/exports/index.js') };

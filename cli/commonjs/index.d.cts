@@ -1,1 +1,0 @@
-export * from '../../dist/cli/exports/index.js';

@@ -1,0 +1,112 @@
+import { SingleBar } from 'cli-progress';
+import type { Options } from 'cli-progress';
+import { formatLeft } from '../../reports/index.ts';
+import { NO_METER } from '../../runner/host/progress.ts';
+import type { Progress, WorkDone, WorkPlan } from '../../runner/host/progress.ts';
+import { shareDone, workStatus } from '../../runner/host/work-status.ts';
+import type { CommandHost, Output } from '../command-host.ts';
+import type { ShowOptions } from '../options/command-request.ts';
+
+/** After this long without an update, the display counts the time left down on its own. */
+const TICK_MS = 1000;
+
+/** How often a line tells of the progress where there is no terminal. */
+const LINE_MS = 30_000;
+
+/** Now and then a line, for logs. */
+function inLines(host: CommandHost, { what, ...plan }: WorkPlan): Progress {
+  let toldAt = host.clock();
+  return {
+    update(work) {
+      if (host.clock() - toldAt < LINE_MS) return;
+      toldAt = host.clock();
+      const share = shareDone({ ...work, total: plan.total, forMs: plan.forMs });
+      host.stderr.write(`${workStatus(work, share, { what, ...plan })}\n`);
+    },
+    end: () => undefined,
+  };
+}
+
+/** A progress bar if stderr is a terminal, otherwise a line now and then; nothing with --quiet, or beside a document. */
+export function workProgress(
+  { forMs, ...words }: WorkPlan,
+  request: Pick<ShowOptions, 'quiet'> & Partial<Pick<ShowOptions, 'json'>>,
+  host: CommandHost,
+): Progress {
+  const { stderr, environment } = host;
+  const { stream } = stderr;
+  const { total, what } = words;
+  if (request.quiet) return NO_METER;
+  if (!stderr.isTerminal || stream === null || environment['TERM'] === 'dumb')
+    return request.json === false ? inLines(host, { ...words, forMs }) : NO_METER;
+  const bar = new SingleBar(barOptions(stream));
+  const asked = total === null ? what : `${total} ${what}`;
+  bar.start(100, 0, {
+    status: `${asked}, ${forMs === null ? 'time left not known yet' : formatLeft(forMs)}`,
+  });
+  let latest: { readonly work: WorkDone; readonly at: number; readonly endMs: number } | null = null;
+  const show = (work: WorkDone, share: number): void => {
+    bar.update(Math.min(100, share * 100), { status: workStatus(work, share, words, statusWidth(stream)) });
+  };
+  const ticking = setInterval(() => {
+    if (latest === null) return;
+    const elapsedMs = latest.work.elapsedMs + host.clock() - latest.at;
+    show({ ...latest.work, elapsedMs }, Math.min(1, elapsedMs / latest.endMs));
+  }, TICK_MS);
+  ticking.unref();
+  let ended = false;
+  return {
+    update(work) {
+      const share = shareDone({ ...work, total, forMs });
+      latest = share > 0 ? { work, at: host.clock(), endMs: work.elapsedMs / share } : null;
+      show(work, share);
+    },
+    end() {
+      if (ended) return;
+      ended = true;
+      clearInterval(ticking);
+      bar.stop();
+    },
+  };
+}
+
+/** Widest bar, and its share of a narrow terminal. */
+const BAR_WIDTH = 24;
+const BAR_SHARE = 1 / 5;
+
+/** How every bar looks. */
+export function barOptions(stream: NodeJS.WritableStream): Options {
+  return {
+    stream,
+    format: '  {bar} {status}',
+    barCompleteChar: '█',
+    barIncompleteChar: '░',
+    barsize: barWidth(stream),
+    hideCursor: true,
+    clearOnComplete: true,
+    gracefulExit: false,
+    fps: 5,
+  };
+}
+
+/** How wide the words beside a bar can be, so that the line is not cut off. */
+export function statusWidth(stream: NodeJS.WritableStream): number {
+  return widthOf(stream) - barWidth(stream) - 4;
+}
+
+function barWidth(stream: NodeJS.WritableStream): number {
+  return Math.min(BAR_WIDTH, Math.floor(widthOf(stream) * BAR_SHARE));
+}
+
+function widthOf(stream: NodeJS.WritableStream): number {
+  const { columns } = stream as { readonly columns?: number };
+  return columns === undefined || columns <= 0 ? 80 : columns;
+}
+
+/** The stream on which a progress bar can be drawn; null if stderr is no terminal, or `--quiet` was given. */
+export function barStream(
+  { quiet }: Pick<ShowOptions, 'quiet'>,
+  { stderr, environment }: CommandHost,
+): Output['stream'] {
+  return stderr.isTerminal && !quiet && environment['TERM'] !== 'dumb' ? stderr.stream : null;
+}

@@ -1,0 +1,31 @@
+import { duration, printable } from '../../reports/index.ts';
+import type { ProgressListener } from '../../runner/host/progress.ts';
+import type { CommandHost } from '../command-host.ts';
+import type { Show } from '../output/show.ts';
+import { workProgress } from './progress.ts';
+import { runProgress } from './run-progress.ts';
+import { searchProgress } from './search-progress.ts';
+import { explanationProgress, shrinkProgress } from './shrink-progress.ts';
+
+/** Shows the runner's progress: notes with the result, and bars or occasional lines on stderr. */
+export function terminalProgress(show: Show, host: CommandHost): ProgressListener {
+  const toStderr = (line: string): void => host.stderr.write(`${printable(line)}\n`);
+  return {
+    notes: (lines) => show.notes(lines),
+    status(line) {
+      if (!show.quiet) toStderr(line);
+    },
+    warning: toStderr,
+    seedDrawn: (seed) => show.aside(`seed ${seed} (random)`),
+    shrinkingFailure(seed, property, maxMs) {
+      // Without a progress bar, it would look as if nothing happened.
+      if (!host.stderr.isTerminal && !show.quiet && !show.json)
+        toStderr(`shrinking seed ${seed} (${property}), ${duration(maxMs)} at most`);
+    },
+    run: (what) => runProgress(what, show, host),
+    shrinking: (maxMs) => shrinkProgress(maxMs, show, host),
+    explanation: (maxMs) => explanationProgress(maxMs, show, host),
+    work: (plan) => workProgress(plan, show, host),
+    search: (maxMs) => searchProgress(maxMs, show, host),
+  };
+}

@@ -1,0 +1,266 @@
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { STARTER_FILES } from '../../cli/init/starter-files.ts';
+import { readRequest } from '../../cli/options/read-request.ts';
+import { createBackend } from '../../runner/create-backend.ts';
+import { commandsOf } from './testing/page-commands.ts';
+import { ROOT, block, manual, readme, timeless, transcript } from './testing/readme.ts';
+import { Sandbox } from '../../cli/testing/sandbox.ts';
+
+const PAGES = new Map([['README.md', readme], ...manual]);
+
+/**
+ * Commands that start processes of their own, need a run that has failed, or go on until they are stopped, and a system with a
+ * database; tests of theirs run them.
+ */
+const PARSED_ONLY = new Set([
+  ...['ctl', 'cluster', 'controller', 'merge', 'mutants', 'replay-recording', 'try', 'why', 'worker'],
+  'lockstep/system.ts',
+  'check',
+  'service',
+]);
+
+/** The anchors of a page's headings, as GitHub makes them. */
+function anchorsOf(page: string): readonly string[] {
+  const prose = page.replace(/^```[^]*?^```/gm, '');
+  return [...prose.matchAll(/^#+ (.*)$/gm)].map(([, heading = '']) => {
+    return heading
+      .toLowerCase()
+      .replace(/[^\p{L}\p{N} _-]/gu, '')
+      .replaceAll(' ', '-');
+  });
+}
+
+/** The links of a page that lead nowhere. */
+function brokenLinks(path: string, page: string): readonly string[] {
+  return [...page.matchAll(/\]\((?!https?:)([^)\s]*)\)/g)].flatMap(([, link = '']) => {
+    const [file = '', anchor] = link.split('#');
+    const target = file === '' ? path : join(dirname(path), file);
+    if (!existsSync(join(ROOT, target))) return [`${path}: ${link}`];
+    const there = PAGES.get(target);
+    return anchor === undefined || there === undefined || anchorsOf(there).includes(anchor)
+      ? []
+      : [`${path}: ${link}`];
+  });
+}
+
+/**
+ * Commands that are no runs of Lockstep, and what runs them: a file, and a text in it. Where they need a registry or take
+ * minutes, that is a step of `.ci/run`.
+ */
+const RUN_BY: Readonly<Record<string, readonly [file: string, text: string]>> = {
+  'npm init -y': ['.ci/package.mjs', "['init', "],
+  'npm pkg set type=module': ['.ci/package.mjs', "['pkg', 'set', 'type=module']"],
+  'npm install --save-dev CHECKOUT/lockstep-0.1.0.tgz': ['.ci/package.mjs', "['install', "],
+  'npm install --save-dev bullmq pg': [
+    'runner/campaign/queue/queue-server.ts',
+    'npm install --save-dev ${names',
+  ],
+  'npm install --save-dev bullmq ioredis': ['.ci/package.mjs', 'npm install --save-dev bullmq ioredis'],
+  'npm install --save-dev vitest fast-check@4': ['.ci/package.mjs', "'fast-check', "],
+  ...Object.fromEntries(
+    ['npm install pg', 'cp reports/out/tickets-43/scenario.yaml lockstep/tickets-43.yaml'].map((command) => [
+      command,
+      ['dev/documents/tutorials.long.test.ts', "if (language === 'sh') output = runCommands(text)"],
+    ]),
+  ),
+  'npx vitest run dev/reference --update': ['dev/reference/api.test.ts', 'toMatchFileSnapshot'],
+  'npm ci': ['.ci/gate.mjs', "'npm ci'"],
+  'npm pack': ['.ci/package.mjs', "['pack', "],
+  'npm test': ['.ci/jobs.mjs', 'npm test'],
+  'npm run check': ['.ci/jobs.mjs', 'npm run format:check'],
+  'npm run format': ['.ci/jobs.mjs', 'npm run format'],
+  'npm run lint -- core/raft': ['.ci/jobs.mjs', 'npm run lint'],
+  'npm run test:slow': ['.ci/jobs.mjs', 'npm run test:slow'],
+  '.ci/run --list': ['dev/ci/queue.slow.test.ts', "'--list'"],
+  '.ci/run --long': ['dev/ci/queue.slow.test.ts', "'--long'"],
+  '.ci/run types lint': ['dev/ci/gate.long.test.ts', "'types', 'lint'"],
+  '.ci/run install fresh-chaos': ['.github/workflows/ci.yml', '.ci/run install'],
+  '.ci/run applications': ['.ci/jobs.mjs', "name: 'applications'"],
+  '.ci/run': ['.ci/run', '#!'],
+  'docs/examples/gate.sh commit': ['dev/documents/gate-script.slow.test.ts', "'commit'"],
+  'docs/examples/gate.sh night': ['dev/documents/gate-script.slow.test.ts', "'night'"],
+  'npx tsx ring-seeds.ts': ['.ci/package.mjs', "['tsx', 'ring-seeds.ts']"],
+  'npm install --save-dev tsx': ['.ci/package.mjs', "'tsx', "],
+  ...Object.fromEntries(
+    ['keys.ts', 'store.ts a', 'store.ts b', 'store.ts c'].map((file) => [
+      `npx tsx ${file}`,
+      ['examples/key-value/store.slow.test.ts', `run('${file.split(' ')[0] ?? ''}'`],
+    ]),
+  ),
+  'npx tsx recover.ts a': ['examples/key-value/recover.long.test.ts', "new URL('recover.ts'"],
+  'curl -X PUT -d hello localhost:8001/greeting': ['examples/key-value/store.slow.test.ts', "method: 'PUT'"],
+  'curl localhost:8002/greeting': ['examples/key-value/store.slow.test.ts', 'await ask(killed, key)'],
+  'curl localhost:8003': ['examples/key-value/store.slow.test.ts', "await ask(killed, '')"],
+  'npx vitest run': ['gates/system/system-gate.long.test.ts', 'npx vitest run '],
+  'LOCKSTEP_SHARD=3/16 LOCKSTEP_GATE_RUNS=16000 npx vitest run': [
+    'gates/system/system-gate.long.test.ts',
+    'LOCKSTEP_SHARD=1/1 LOCKSTEP_GATE_RUNS=4 npx vitest run',
+  ],
+  'npx vitest run ring.test.ts': ['gates/readme-gates.long.test.ts', 'npx vitest run ring.test.ts'],
+  'npx vitest run scenarios/regressions': ['scenarios/regressions/regressions.slow.test.ts', 'describe'],
+  '.ci/run live': ['.ci/jobs.mjs', "name: 'live'"],
+  'npx vitest run --project long programs/compatibility --update': [
+    '.ci/jobs.mjs',
+    'npx vitest run --project long',
+  ],
+  'npm run bench': ['dev/documents/scripts.long.test.ts', 'npm run bench'],
+  'npm run bench -- --bugs': ['dev/documents/scripts.long.test.ts', 'npm run bench'],
+  'npm run bench -- --history': ['dev/documents/scripts.long.test.ts', 'npm run bench'],
+  'npm run bench -- --programs': ['dev/documents/scripts.long.test.ts', 'npm run bench'],
+  'npm run bench -- --ratios': ['dev/documents/scripts.long.test.ts', 'npm run bench'],
+  'npm run bench -- --live': ['dev/documents/scripts.long.test.ts', 'npm run bench'],
+  'npm run bench -- --large-state': ['dev/documents/scripts.long.test.ts', 'npm run bench'],
+  'npm run bench -- --pages': ['dev/documents/scripts.long.test.ts', 'npm run bench'],
+  'npm run bench -- --failovers': [
+    'cli/live/haproxy.long.test.ts',
+    "leaderFalls(cluster, load, 'kill', KILLS)",
+  ],
+  'npm run -s compare': ['dev/documents/scripts.long.test.ts', 'npm run -s compare'],
+};
+
+/** The same command with one short run, so that it takes a moment. */
+function shortened(argv: readonly string[]): string[] {
+  if (/^(?:list|check-|replay|show|init|--help)/.test(argv[0] ?? '')) return [...argv];
+  if (argv[0] === 'explain') return [...argv, '--duration', '1s'];
+  if (argv[0] === 'explore')
+    return argv.includes('--depth') ? argv.with(argv.indexOf('--depth') + 1, '3') : [...argv, '--depth', '5'];
+  const short = argv.flatMap((word, at) => {
+    const before = argv[at - 1];
+    if ([word, before].some((each) => ['--for', '--duration', '--jobs', '--until-sure'].includes(each ?? '')))
+      return [];
+    if (word === '--until-covered' || word === '--no-shrink') return [];
+    if (before === '--shard') return ['1/1'];
+    return before === '--seeds' ? [word.replace(/^(\d+)\.\..*/, '$1..$1')] : [word];
+  });
+  if (!short.includes('--seeds') && !short.includes('--seed')) short.push('--seeds', '1..1');
+  return [...short, '--duration', '1s', '--no-shrink', ...(short.includes('--seeds') ? ['--jobs', '1'] : [])];
+}
+
+/** A file that `init` writes. */
+const starter = (name: string): string | undefined => STARTER_FILES.find(({ path }) => path === name)?.text;
+
+/** What a command reads must be there: the file of a page, or something of its kind. */
+async function provide(sandbox: Sandbox, argv: readonly string[], page: string): Promise<void> {
+  const write = (path: string, text: string): void => {
+    mkdirSync(dirname(join(sandbox.directory, path)), { recursive: true });
+    writeFileSync(join(sandbox.directory, path), text);
+  };
+  for (const word of argv) {
+    const name = word.replace(/^\.\//, '');
+    if (existsSync(join(sandbox.directory, name)) || !/\.(?:ts|yaml|jsonl)$/.test(name)) continue;
+    if (name.endsWith('/trace.jsonl')) {
+      await sandbox.run(
+        createBackend(sandbox.host()),
+        ...['--scenario', 'calm', '--seed', '1', '--duration', '1s', '--trace'],
+      );
+      write(name, readFileSync(join(sandbox.directory, 'reports/out/calm-1/trace.jsonl'), 'utf8'));
+    } else if (starter(name) !== undefined) {
+      write(name, starter(name) ?? '');
+    } else if (existsSync(join(ROOT, name))) {
+      write(name, readFileSync(join(ROOT, name), 'utf8'));
+    } else if (name.endsWith('/scenario.yaml')) {
+      write(name, 'name: shrunk\nsummary: a run that was shrunk\n');
+    } else if (argv.includes('--config') || argv.includes('check-config')) {
+      write(name, readFileSync(join(ROOT, 'docs/examples/articles.yaml'), 'utf8'));
+    } else {
+      const source = [page, ...PAGES.values()].find((each) => hasFile(each, name, argv.includes('--system')));
+      if (source === undefined) throw new Error(`no page has ${name}`);
+      // With all files of that page, for it may use them.
+      for (const [, file = ''] of source.matchAll(/<!-- file: (\S+) -->/g)) write(file, block(file, source));
+    }
+  }
+}
+
+/** Whether a page has a file of this name, which is a system if it has to be. */
+function hasFile(page: string, name: string, isSystem: boolean): boolean {
+  if (!page.includes(`<!-- file: ${name} -->`)) return false;
+  return !isSystem || block(name, page).includes('defineSystem(');
+}
+
+/** What stands for a name of the reader's own. */
+const PLACEHOLDERS: Readonly<Record<string, string>> = {
+  'replay FILE': 'replay reports/out/calm-1/trace.jsonl',
+  'show FILE': 'show reports/out/calm-1/trace.jsonl',
+  '--scenario FILE': '--scenario ./scenarios/calm.yaml',
+  '--scenario NAME': '--scenario calm',
+};
+
+describe('the README and the manual', () => {
+  it('link to pages and headings that exist', () => {
+    expect([...PAGES].flatMap(([path, page]) => brokenLinks(path, page))).toEqual([]);
+  });
+
+  it('name files and folders that exist', () => {
+    const paths = [...PAGES.values()].flatMap((page) =>
+      [
+        ...page.matchAll(
+          /`((?:core|sim|scenarios|reports|programs|live|runner|check|exports|cli|gates|dev|docs|examples|\.ci)\/[\w./-]*)`/g,
+        ),
+      ].map(([, path = '']) => path),
+    );
+    const missing = paths.filter((path) => !existsSync(join(ROOT, path)));
+    expect(missing.filter((path) => !path.startsWith('reports/out'))).toEqual([]);
+  });
+
+  it('name no commit', () => {
+    const commit = /\b(?=[a-f]*\d)(?=\d*[a-f])[\da-f]{7,40}\b/g;
+    const named = [...PAGES].flatMap(([path, page]) => {
+      // The hash of a run is not one, nor is the digest of a simulator. A link may pin another repository.
+      return [...page.replace(/(hash|simulator:) [\da-f]{16}|\/tree\/[\da-f]{40}/g, '').matchAll(commit)].map(
+        ([hash]) => `${path}: ${hash}`,
+      );
+    });
+    expect(named).toEqual([]);
+  });
+
+  const commands = new Map(
+    [...PAGES.values()].flatMap((page) => commandsOf(page).lockstep.map((command) => [command, page])),
+  );
+
+  it.each([...commands])('show a command that runs: %s', async (command, page) => {
+    const argv = command.replace(/\S+ (?:FILE|NAME)\b/, (words) => PLACEHOLDERS[words] ?? words).split(/\s+/);
+    expect(() => readRequest(argv, { version: '0', colours: false })).not.toThrow();
+    if (argv.some((word) => PARSED_ONLY.has(word)) || argv.includes('--queue')) return;
+    const sandbox = new Sandbox();
+    // The launcher puts the bug into the code. Here it is enough that there is one of that name.
+    const mutant = argv[argv.indexOf('--mutant') + 1] ?? '';
+    if (argv.includes('--mutant')) {
+      expect(existsSync(join(ROOT, `scenarios/mutants/${mutant}.json`))).toBe(true);
+      sandbox.mutant = mutant;
+    }
+    await provide(sandbox, argv, page);
+    const code = await sandbox.run(createBackend(sandbox.host()), ...shortened(argv));
+    // A moment's run exercises little. A history that is not linearizable is a page's example, and so is a server with a bug.
+    const isExample = ['check-history', 'explore'].includes(argv[0] ?? '') || argv.includes('./system.ts');
+    expect(isExample ? [0, 1, 4] : [0, 4], sandbox.stderr).toContain(code);
+    sandbox.remove();
+  });
+
+  it('show no other command than those that are run elsewhere', () => {
+    const shown = new Set([...PAGES.values()].flatMap((page) => commandsOf(page).others));
+    expect([...shown].toSorted()).toEqual(Object.keys(RUN_BY).toSorted());
+    for (const [command, [file, text]] of Object.entries(RUN_BY))
+      expect(readFileSync(join(ROOT, file), 'utf8').includes(text), `${command} in ${file}`).toBe(true);
+  });
+
+  it('have an ordinary server whose bug is found', async () => {
+    const sandbox = new Sandbox();
+    for (const file of ['server.ts', 'system.ts']) writeFileSync(join(sandbox.directory, file), block(file));
+    const argv = ['--system', './system.ts', '--seed', '1', '--no-shrink'];
+    expect(await sandbox.run(createBackend(sandbox.host()), ...argv)).toBe(1);
+    expect(sandbox.stdout).toContain('VIOLATED  no-ticket-is-given-twice');
+    sandbox.remove();
+  });
+
+  it('show what is wrong with a history', async () => {
+    const sandbox = new Sandbox();
+    writeFileSync(join(sandbox.directory, 'history.jsonl'), block('history.jsonl'));
+    const bench = createBackend(sandbox.host());
+    expect(await sandbox.run(bench, 'check-history', 'history.jsonl', '--model', 'register')).toBe(1);
+    const shown = transcript('check-history');
+    expect(timeless(sandbox.stdout).slice(0, shown.length)).toEqual(shown);
+    sandbox.remove();
+  });
+});

@@ -1,0 +1,222 @@
+import { spawnSync } from 'node:child_process';
+import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { build } from 'esbuild';
+import ts from 'typescript6';
+import { parse } from 'yaml';
+import { describe, expect, it } from 'vitest';
+import { campaignDocumentSchema } from '../../reports/testing/document-schemas.ts';
+import { brokenTypedRules } from '../lint/testing/lint.ts';
+import { createBackend } from '../../runner/create-backend.ts';
+import { ROOT, block, manual, pages, timeless, transcript } from './testing/readme.ts';
+import { Sandbox } from '../../cli/testing/sandbox.ts';
+
+/** What the compiler says of the README's files where they belong, in the strictness of their modules. */
+function complaints(files: readonly string[]): string[] {
+  const { options } = ts.parseJsonConfigFileContent(
+    {
+      extends: './dev/tsconfig/base.json',
+      compilerOptions: {
+        ...{ composite: false, declaration: false, emitDeclarationOnly: false, noEmit: true },
+        types: ['node'],
+      },
+      files: [],
+    },
+    ts.sys,
+    ROOT,
+  );
+  // A checkout has no folder `lockstep`, and the compiler resolves no import in one that is missing.
+  const texts = new Map(files.map((file) => [join(ROOT, file.replace(/^lockstep\//, '')), block(file)]));
+  const host = ts.createCompilerHost(options);
+  const fromDisk = host.getSourceFile.bind(host);
+  host.fileExists = (path) => texts.has(path) || ts.sys.fileExists(path);
+  host.getSourceFile = (path, languageVersion, onError, fresh) => {
+    const text = texts.get(path);
+    return text === undefined
+      ? fromDisk(path, languageVersion, onError, fresh)
+      : ts.createSourceFile(path, text, languageVersion);
+  };
+  const program = ts.createProgram([...texts.keys()], options, host);
+  return [...texts.keys()].flatMap((path) => {
+    const source = program.getSourceFile(path);
+    const found = [...program.getSyntacticDiagnostics(source), ...program.getSemanticDiagnostics(source)];
+    return found.map(({ messageText }) => `${path}: ${ts.flattenDiagnosticMessageText(messageText, ' ')}`);
+  });
+}
+
+const debugging = manual.get('docs/debugging.md') ?? '';
+const protocolTutorial = manual.get('docs/test-a-protocol.md') ?? '';
+
+/** The property that the failure violates which is to be debugged, and the seed that it is shown for. */
+const [, violated = '', shownSeed = ''] = /^VIOLATED {2}(\S+) {2}\S+, seed (\d+)$/m.exec(debugging) ?? [];
+
+describe('the README and the manual', () => {
+  it('show a run as it is', async () => {
+    const sandbox = new Sandbox();
+    expect(await sandbox.run(createBackend(sandbox.host()), '--seed', '42')).toBe(0);
+    expect(transcript('npm run sim -- --seed 42')).toEqual(timeless(sandbox.stdout));
+    sandbox.remove();
+  });
+
+  it('show why clients waited as it is told', async () => {
+    const sandbox = new Sandbox();
+    sandbox.tickMs = 0;
+    expect(
+      await sandbox.run(createBackend(sandbox.host()), 'explain', '--scenario', 'swarm', '--seed', '1'),
+    ).toBe(0);
+    expect(transcript('npx lockstep explain --scenario swarm --seed 1')).toEqual(timeless(sandbox.stdout));
+    sandbox.remove();
+  });
+
+  it('have examples that compile where they belong', () => {
+    const files = [
+      ...['ring.ts', 'ring-seeds.ts', 'ring.test.ts', 'history.ts'],
+      ...['lockstep/tickets.ts', 'lockstep/tickets.test.ts', 'unique-tickets.ts'],
+      'scenarios/properties/log-size.ts',
+    ];
+    expect(complaints(files)).toEqual([]);
+  });
+
+  it('have examples that pass the lint where they are to be saved', async () => {
+    const files = ['ring.ts', 'ring-seeds.ts', 'ring.test.ts'];
+    const broken = await Promise.all(files.map((file) => brokenTypedRules(file, block(file))));
+    expect(broken).toEqual([[], [], []]);
+  });
+
+  it('break something in a line that is there once, and the failure is found and reported as shown', async () => {
+    const [, file = '', before = '', after = ''] =
+      /<!-- change: (\S+) -->\n\n```diff\n-(.*)\n\+(.*)\n```/.exec(debugging) ?? [];
+    const whole = readFileSync(join(ROOT, file), 'utf8');
+    expect(whole.split(`${before}\n`)).toHaveLength(2);
+    const sandbox = new Sandbox();
+    const bundle = join(sandbox.directory, 'build/broken.mjs');
+    // The command reads its scenarios from the package that it lies in.
+    for (const part of ['package.json', 'scenarios']) {
+      symlinkSync(join(ROOT, part), join(sandbox.directory, part));
+    }
+    await build({
+      entryPoints: [join(ROOT, 'cli/main.ts')],
+      outfile: bundle,
+      bundle: true,
+      platform: 'node',
+      format: 'esm',
+      banner: {
+        js: "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);",
+      },
+      plugins: [
+        {
+          name: 'break',
+          setup(broken) {
+            // Outside of the checkout there are no sources to make the viewer from.
+            broken.onLoad({ filter: /viewer-code\.ts$/ }, () => {
+              return { contents: "export const viewerCode = async () => '';", loader: 'ts' };
+            });
+            broken.onLoad({ filter: new RegExp(`${file.replaceAll('.', '\\.')}$`) }, () => {
+              return { contents: whole.replace(before, after), loader: 'ts' };
+            });
+          },
+        },
+      ],
+    });
+    // Threads need packages beside the bundle, and there are none.
+    const argv = [
+      bundle,
+      ...['--scenario', 'swarm'],
+      '--seeds',
+      '1..24',
+      '--jobs',
+      '1',
+      '--properties',
+      violated,
+      '--no-shrink',
+      '--json',
+    ];
+    const { stdout, stderr, status } = spawnSync(process.execPath, argv, {
+      cwd: sandbox.directory,
+      encoding: 'utf8',
+    });
+    expect(stderr).toBe('');
+    expect(status).toBe(1);
+    const { failures } = campaignDocumentSchema.parse(JSON.parse(stdout));
+    expect(failures.map(({ seed }) => String(seed))).toContain(shownSeed);
+    const report = spawnSync(
+      process.execPath,
+      [bundle, '--seed', shownSeed, '--scenario', 'swarm', '--no-shrink'],
+      {
+        cwd: sandbox.directory,
+        encoding: 'utf8',
+      },
+    );
+    expect(transcript('failure')).toEqual(timeless(report.stdout));
+    sandbox.remove();
+  });
+
+  it('have an example of another protocol whose bug is found as shown', async () => {
+    const { outputFiles } = await build({
+      stdin: { contents: block('ring-seeds.ts'), resolveDir: ROOT, loader: 'ts' },
+      plugins: [
+        {
+          name: 'beside it',
+          setup(beside) {
+            beside.onResolve({ filter: /^\.\/ring\.js$/ }, () => ({ path: 'ring.ts', namespace: 'readme' }));
+            beside.onLoad({ filter: /./, namespace: 'readme' }, () => {
+              return { contents: block('ring.ts'), resolveDir: ROOT, loader: 'ts' };
+            });
+          },
+        },
+      ],
+      bundle: true,
+      platform: 'node',
+      write: false,
+    });
+    const { stdout } = spawnSync(process.execPath, ['-'], {
+      input: outputFiles[0]?.text ?? '',
+      encoding: 'utf8',
+    });
+    expect(stdout).toMatch(/^seed \d+: [abc] and [abc] hold the token\. /);
+    expect(pages).toContain(stdout.trim());
+  });
+
+  it('have a system whose bug is found, shrunk and fixed as shown', async () => {
+    const sandbox = new Sandbox();
+    const bench = createBackend(sandbox.host());
+    const write = (path: string, text: string): void => {
+      writeFileSync(join(sandbox.directory, path), text);
+    };
+    const system = block('lockstep/tickets.ts');
+    const campaign = ['--system', 'lockstep/tickets.ts', '--seeds', '1..100', '--jobs', '1'];
+    expect(await sandbox.run(bench, 'init')).toBe(0);
+    expect(await sandbox.run(bench, ...campaign)).toBe(1);
+    const shown = transcript('npx lockstep --system lockstep/tickets.ts --seeds 1..100');
+    expect(timeless(sandbox.stdout).join('\n')).toContain(shown.join('\n'));
+    const shrunk = readFileSync(join(sandbox.directory, 'reports/out/tickets-43/scenario.yaml'), 'utf8');
+    const documented = block('reports/out/tickets-43/scenario.yaml').replace(
+      /(?<=simulator: )\w+/,
+      sandbox.codeDigest,
+    );
+    expect(parse(documented)).toEqual(parse(shrunk));
+
+    const [, before = '', save = '', after = ''] =
+      /<!-- change: lockstep\/tickets.ts -->\n\n```diff\n-(.*)\n (.*)\n\+(.*)\n```/.exec(protocolTutorial) ??
+      [];
+    expect(system.split(`${before}\n${save}\n`)).toHaveLength(2);
+    write('lockstep/tickets.ts', system.replace(`${before}\n${save}`, `${save}\n${after}`));
+    expect(await sandbox.run(bench, 'replay', 'reports/out/tickets-43/shrunk/trace.jsonl')).toBe(0);
+    expect(await sandbox.run(bench, ...campaign)).toBe(0);
+    sandbox.remove();
+  });
+
+  it('have a monitor that finds the same bug', async () => {
+    const sandbox = new Sandbox();
+    const system = block('lockstep/tickets.ts')
+      .replace("from 'lockstep';", "from 'lockstep';\nimport { uniqueTickets } from './unique-tickets.ts';")
+      .replace('properties: [', 'properties: [uniqueTickets,');
+    writeFileSync(join(sandbox.directory, 'tickets.ts'), system);
+    writeFileSync(join(sandbox.directory, 'unique-tickets.ts'), block('unique-tickets.ts'));
+    const bench = createBackend(sandbox.host());
+    const argv = ['--system', './tickets.ts', '--seeds', '1..100', '--jobs', '1', '--no-shrink'];
+    expect(await sandbox.run(bench, ...argv)).toBe(1);
+    expect(sandbox.stdout).toContain('tickets-are-unique');
+    sandbox.remove();
+  });
+});

@@ -1,0 +1,1 @@
+module.exports = { __esModule: true, ...require('./native-require.cjs')('../../dist/exports/index.js') };

@@ -1,0 +1,59 @@
+import { runSummary } from '../../reports/index.ts';
+import type { GateCommand, Paint, Seed } from '../../reports/index.ts';
+import { DEFAULT_SHRINK_MS } from '../../runner/backend/run-request.ts';
+import type { RunRequest } from '../../runner/backend/run-request.ts';
+import type { SimulationBackend } from '../../runner/backend/simulation-backend.ts';
+import { replayTrace } from '../../runner/replay/replay-trace.ts';
+import { failureMessage, runSeed } from '../../runner/seed/run-seed.ts';
+import type { SeedResult } from '../../runner/seed/run-seed.ts';
+import { directoryOf } from '../run/counterexample-files.ts';
+import type { TestLocation } from '../test-location.ts';
+import type { Subject } from './subject.ts';
+import { TestMessage, testHost } from './test-host.ts';
+
+/** The options of a run that a gate does not change. */
+export const DEFAULT_OPTIONS = {
+  nodes: null,
+  durationMicros: null,
+  config: null,
+  properties: null,
+  mutant: null,
+  shrinkMs: DEFAULT_SHRINK_MS,
+} as const;
+
+/** Runs and shrinks a failing seed, writes its files into the test's folder, and returns the test's message. */
+export async function runInTest(
+  scenario: string,
+  seed: Seed,
+  location: TestLocation,
+  backend: Pick<SimulationBackend, 'open'>,
+  gate?: GateCommand,
+): Promise<string> {
+  const message = new TestMessage();
+  const request: RunRequest = {
+    ...DEFAULT_OPTIONS,
+    scenario,
+    seed,
+    out: directoryOf(location),
+    trace: false,
+    detail: 'unexpected-waits',
+  };
+  message.add(reportLines(await runSeed(request, testHost(message, gate), backend), message.paint));
+  return message.text();
+}
+
+/** Replays a trace, and returns its verdict and report. */
+export async function replayInTest(
+  file: string,
+  backend: Pick<SimulationBackend, 'openTrace' | 'mutants'>,
+  gate?: GateCommand,
+): ReturnType<Subject['replay']> {
+  const message = new TestMessage();
+  const replayed = await replayTrace({ file, mutant: null }, testHost(message, gate), backend);
+  message.add([replayed.comparison, '', ...reportLines(replayed, message.paint)]);
+  return { violated: replayed.context !== null, text: message.text() };
+}
+
+function reportLines({ report, context }: SeedResult, paint: Paint): readonly string[] {
+  return context === null ? runSummary(report, paint) : failureMessage(report, context, paint);
+}

@@ -1,0 +1,91 @@
+import { COMMAND } from '../../reports/index.ts';
+import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
+import { CommandError } from '../host/command-error.ts';
+import type { Host } from '../host/host.ts';
+import type { Mutant } from './mutant-catalogue.ts';
+import type { RunOptions } from './run-request.ts';
+import type { OpenTrace, SimulationBackend } from './simulation-backend.ts';
+
+/**
+ * The known bugs that are named; all for null.
+ *
+ * @throws {CommandError} of kind `usage` if there is none of a name, or none at all: an installed package has no sources to
+ *   put them into
+ */
+export function expectMutants<M extends Pick<Mutant, 'id'>>(
+  ids: readonly string[] | null,
+  option: string,
+  all: readonly M[],
+): readonly M[] {
+  if (all.length === 0) {
+    throw new CommandError('usage', `${option}: there are no known bugs here`, {
+      notes: [
+        'Your own system names their folder in knownBugs.',
+        "Those of Lockstep's own cluster change its sources, which an installed package does not have: clone the repository.",
+      ],
+    });
+  }
+  if (ids === null) return all;
+  return ids.map((id) => {
+    const known = all.find((mutant) => mutant.id === id);
+    if (known !== undefined) return known;
+    const nearest = nearestWord(
+      id,
+      all.map((mutant) => mutant.id),
+    );
+    const hint = nearest === null ? `see ${COMMAND} list mutants` : `did you mean ${nearest}?`;
+    throw new CommandError('usage', `${option}: there is no mutant '${id}'; ${hint}`);
+  });
+}
+
+/**
+ * Opens the trace of a request, with the known bug that it names.
+ *
+ * @throws {CommandError} as {@link SimulationBackend.openTrace} does, or if the bug is not in the code
+ */
+export async function openTrace(
+  { file, mutant }: { readonly file: string; readonly mutant: string | null },
+  yieldNow: () => Promise<void>,
+  host: Host,
+  backend: Pick<SimulationBackend, 'openTrace' | 'mutants'>,
+): Promise<OpenTrace> {
+  const trace = await backend.openTrace(file, yieldNow, mutant);
+  if (trace.mutant === undefined) expectBundledWith(mutant, host, backend);
+  return trace;
+}
+
+/**
+ * Sees that this very program has the bug in it that was asked for: what is bundled is decided before the options are read.
+ *
+ * @throws {CommandError} of kind `usage` if there is no such bug, `internal` if it is not in here
+ */
+export function expectBundledWith(
+  id: string | null,
+  { mutant }: Host,
+  backend: Pick<SimulationBackend, 'mutants'>,
+): void {
+  if (id === null) return;
+  expectMutants([id], '--mutant', backend.mutants());
+  if (mutant !== id) {
+    throw new CommandError(
+      'internal',
+      `this program was built ${mutant === null ? 'without a mutant' : `with the mutant ${mutant}`}, not with ${id}`,
+    );
+  }
+}
+
+/**
+ * Returns the backend of the system that a request names, and a host that says which known bug its code has.
+ *
+ * @throws {CommandError} if the system cannot be loaded, or the known bug does not exist
+ */
+export async function openSystemOf<H extends Host>(
+  { scenario, mutant, upgradeFrom }: Pick<RunOptions, 'scenario' | 'mutant' | 'upgradeFrom'>,
+  host: H,
+  builtIn: SimulationBackend,
+): Promise<{ readonly backend: SimulationBackend; readonly host: H }> {
+  const backend = await builtIn.backendFor(scenario, mutant, upgradeFrom);
+  if (backend !== builtIn && mutant !== null) return { backend, host: { ...host, mutant } };
+  expectBundledWith(mutant, host, builtIn);
+  return { backend, host };
+}

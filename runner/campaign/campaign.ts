@@ -1,0 +1,221 @@
+import { resolve } from 'node:path';
+import {
+  CampaignTally,
+  MAX_SEED,
+  STALE_CAMPAIGN_NOTE,
+  campaignSummary,
+  counted,
+  plainPaint,
+  substituteOf,
+} from '../../reports/index.ts';
+import type { CampaignFrame, CampaignSummary, Rerun } from '../../reports/index.ts';
+import { GatheredInputs } from '../backend/external-inputs.ts';
+import type { CampaignRequest } from '../backend/run-request.ts';
+import type { ScenarioChanges, SimulationBackend } from '../backend/simulation-backend.ts';
+import { inputsOfRun } from '../files/inputs.ts';
+import { expectWritable } from '../files/output-file.ts';
+import { addStepSummary } from '../files/step-summary.ts';
+import { CommandError } from '../host/command-error.ts';
+import type { Host } from '../host/host.ts';
+import { interruptible } from '../host/interrupt.ts';
+import type { Interrupt } from '../host/interrupt.ts';
+import { rerunOptions } from '../run/rerun-options.ts';
+import { writeCampaignPage } from './campaign-page-file.ts';
+import { CampaignRecord } from './record/campaign-record.ts';
+import type { CampaignProgressFile } from './record/progress-file.ts';
+import type { CampaignCourse, RunSource } from './run-source.ts';
+import { identityOf, writeShard } from './shards/shard-file.ts';
+import { runsByThreads } from './workers/runs-by-threads.ts';
+import type { CampaignSetup } from './workers/worker-pool.ts';
+
+/** The summary of a campaign, and the options that repeat one of its runs. */
+export interface CampaignOutcome {
+  readonly summary: CampaignSummary;
+  readonly rerun: Rerun;
+}
+
+/** The result of a campaign. */
+export interface CampaignResult extends CampaignOutcome {
+  /** Whether Ctrl-C ended the campaign before its last run. */
+  readonly isCutShort: boolean;
+  /** The path of the record from which a campaign that was cut short resumes; null if there is none. */
+  readonly record: string | null;
+  /** The path of the shard file; null unless the campaign is a complete shard. */
+  readonly shardFile: string | null;
+}
+
+/** Receives the results of a campaign early, so that an error or Ctrl-C does not lose them. */
+export interface CampaignListener {
+  /** Called when all runs are counted, before the failures are shrunk. */
+  counted?(outcome: CampaignOutcome): void;
+  /** Called before an error is thrown, with the results so far. */
+  failed?(outcome: CampaignOutcome): void;
+}
+
+/**
+ * One run for each seed of a range, or as many as the time allows. Ctrl-C ends it with what is known by then. Whatever makes the runs,
+ * and however many there are at a time, what comes of it is the same.
+ */
+export function runCampaign(
+  request: CampaignRequest,
+  host: Host,
+  backend: Pick<SimulationBackend, 'open'>,
+  listener: CampaignListener = {},
+  sourceFor = (course: CampaignCourse): Promise<RunSource> => runsByThreads(course, backend),
+): Promise<CampaignResult> {
+  // Listens from the start: a campaign that is stopped early still has a result, if an empty one.
+  return interruptible(host, (interrupt) => executed(request, host, backend, listener, sourceFor, interrupt));
+}
+
+async function executed(
+  request: CampaignRequest,
+  host: Host,
+  backend: Pick<SimulationBackend, 'open'>,
+  listener: CampaignListener,
+  sourceFor: (course: CampaignCourse) => Promise<RunSource>,
+  interrupt: Interrupt,
+): Promise<CampaignResult> {
+  const scenario = backend.open(request.scenario, request);
+  host.progress.notes(scenario.notes);
+  if (scenario.stale !== undefined && request.gate === undefined) host.progress.notes(STALE_CAMPAIGN_NOTE);
+  expectWritable(resolve(host.directory, request.out));
+  const { from, to, shard } = request;
+  const frame: CampaignFrame = {
+    scenario: scenario.name,
+    ...substituteOf(scenario),
+    from,
+    to,
+    properties: scenario.properties,
+    // One part of a campaign need not have seen everything.
+    required: shard === undefined ? scenario.required : [],
+    isPart: shard !== undefined,
+    untilCovered: request.untilCovered,
+    untilFailure: request.untilFailure === true,
+  };
+  expectSomethingToCover(request, new CampaignTally(frame));
+  const record = new CampaignRecord(request, scenario, host);
+  const before = earlier(record, request, host);
+  const tally = before === null ? new CampaignTally(frame) : CampaignTally.from(frame, before.state);
+  if (request.resume || tally.runs > 0) host.progress.notes([resumption(record, tally, from)]);
+  const inputs = new GatheredInputs(request.scenario, before?.inputs);
+  /** Of the runs so far, if the parts of the campaign are added up later. */
+  const hashes = shard === undefined ? undefined : [...(before?.hashes ?? [])];
+  const also = (): Pick<CampaignProgressFile, 'hashes' | 'inputs'> => ({
+    ...(hashes === undefined ? {} : { hashes }),
+    inputs: inputs.all,
+  });
+  const start = host.clock() - (before?.elapsedMs ?? 0);
+  const elapsed = (): number => host.clock() - start;
+  const enough = (): boolean =>
+    (request.untilCovered && tally.coverage.missing.length === 0) ||
+    (request.untilFailure === true && tally.failures > 0);
+  const progress = host.progress.work({
+    total: to === null ? null : to - from + 1,
+    forMs: request.forMs,
+    what: 'runs',
+    atMost: request.untilCovered || request.untilFailure === true,
+  });
+  const rerun = host.gate ?? rerunOptions(request);
+  const setup: CampaignSetup = {
+    scenario: request.scenario,
+    changes: changesOf(request),
+    digest: scenario.digest,
+    ...(request.mutant !== null && { mutant: request.mutant }),
+    ...(request.upgradeFrom !== undefined && { upgradeFrom: request.upgradeFrom }),
+    out: request.out,
+    rerun,
+  };
+  const source = await sourceFor({
+    ...{ request, scenario, setup, tally, inputs, progress, host, interrupt, elapsed, enough },
+    ...{
+      seeds: { from: from + tally.runs, to: to ?? MAX_SEED },
+      ...(hashes === undefined ? {} : { hashes }),
+    },
+    keep: () => record.keep(tally, elapsed(), also()),
+    close: () => {
+      record.close(tally, elapsed(), also());
+    },
+  });
+  try {
+    const slowest = await source.count().catch((error: unknown) => {
+      progress.end();
+      // The error ends the campaign; what the runs before it have shown is not lost.
+      listener.failed?.({ summary: tally.summary(elapsed(), 'broken-off'), rerun });
+      throw error;
+    });
+    progress.end();
+    // Ctrl-C during the very last run cuts nothing short.
+    const cut = interrupt.pressed() && !enough() && (to === null || tally.runs < to - from + 1);
+    if (!cut) record.remove();
+    else if (tally.runs > 0) record.write(tally, elapsed(), also());
+    const made = tally.summary(elapsed(), cut ? 'interrupted' : 'ended');
+    listener.counted?.({ summary: made, rerun });
+    let summary = await source.explained(made).catch((error: unknown) => {
+      listener.failed?.({ summary: made, rerun });
+      throw error;
+    });
+    const inputFiles = inputsOfRun(request);
+    if (request.page === true) {
+      const place = { out: request.out, inputs: inputFiles };
+      summary = { ...summary, page: writeCampaignPage(summary, scenario, slowest, rerun, place, host) };
+    }
+    addStepSummary(campaignSummary(summary, rerun, plainPaint), host, inputFiles);
+    let shardFile: string | null = null;
+    if (shard !== undefined && hashes !== undefined && !cut) {
+      const state = { ...tally.state(), failures: { ...tally.state().failures, kept: summary.failures } };
+      const known = identityOf({ ...request, shard }, scenario, host);
+      const content = {
+        ...known,
+        ...{ rerun, elapsedMs: elapsed(), state, hashes, slowest, inputs: inputs.all },
+      };
+      shardFile = writeShard(content, request.out, host);
+    }
+    return { summary, rerun, isCutShort: cut, record: cut && record.exists ? record.shown : null, shardFile };
+  } finally {
+    await source.close();
+  }
+}
+
+/** How far this very campaign had come, if it is to go on; null if it begins anew. Workers keep what they have made, so theirs does. */
+function earlier(
+  record: CampaignRecord,
+  { resume, queue }: CampaignRequest,
+  host: Host,
+): CampaignProgressFile | null {
+  if (resume && queue === undefined) return record.read();
+  if (!record.exists) return null;
+  let why = 'the progress of an earlier run of this campaign';
+  if (queue !== undefined) {
+    try {
+      return record.read();
+    } catch (error) {
+      if (!(error instanceof CommandError)) throw error;
+      why = `${error.message.replace(/^--resume: /, '')}; its results`;
+    }
+  }
+  // A user who forgets --resume must not lose hours of work.
+  host.progress.notes([`starting over: ${why} is kept in ${String(record.setAside())}`]);
+  return null;
+}
+
+/** Without any state to see, a campaign for coverage would never end. */
+function expectSomethingToCover(
+  { untilCovered, scenario }: CampaignRequest,
+  { coverage }: CampaignTally,
+): void {
+  if (!untilCovered || coverage.wanted > 0) return;
+  throw new CommandError(
+    'usage',
+    `--until-covered: ${scenario} has no required property and no coverage state`,
+  );
+}
+
+function resumption(record: CampaignRecord, tally: CampaignTally, from: number): string {
+  return tally.runs === 0
+    ? `nothing to resume at ${record.shown}: starting at seed ${from}`
+    : `resuming after ${counted(tally.runs, 'run')} with seed ${from + tally.runs} (${record.shown})`;
+}
+
+function changesOf({ nodes, durationMicros, config, properties }: CampaignRequest): ScenarioChanges {
+  return { nodes, durationMicros, config, properties };
+}

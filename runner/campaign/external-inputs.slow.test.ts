@@ -1,0 +1,108 @@
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { Sandbox } from '../../cli/testing/sandbox.ts';
+import type { SimulationBackend } from '../backend/simulation-backend.ts';
+import { createBackend } from '../create-backend.ts';
+
+const LOCK = readFileSync(fileURLToPath(new URL('../../examples/lock.ts', import.meta.url)), 'utf8');
+
+let sandbox: Sandbox;
+
+beforeEach(() => {
+  sandbox = new Sandbox();
+  write('repaired.txt', 'yes');
+  vi.stubEnv('REPAIRED', 'yes');
+});
+afterEach(() => {
+  sandbox.remove();
+  vi.unstubAllEnvs();
+});
+
+const run = (...argv: string[]): Promise<number> => sandbox.run(createBackend(sandbox.host()), ...argv);
+const write = (name: string, text: string): void => {
+  writeFileSync(join(sandbox.directory, name), text);
+};
+/** The lock service, which has its bug unless an expression is true. */
+const lockUnless = (repaired: string, opening = ''): void => {
+  write('lock.ts', `${opening}\n${LOCK.replace('saves: false', `saves: ${repaired}`)}`);
+};
+const part = (number: number, ...options: string[]): Promise<number> =>
+  run(
+    ...['--system', './lock.ts', '--seeds', '1..20', '--jobs', '1', '--no-shrink'],
+    ...['--shard', `${number}/2`, '--out', 'parts', ...options],
+  );
+
+/** The command's own backend; Ctrl-C is pressed when the run of a seed begins. */
+function pressesCtrlC(atSeed: number): SimulationBackend {
+  const backend = createBackend(sandbox.host());
+  return {
+    ...backend,
+    async backendFor(path) {
+      const own = await backend.backendFor(path, null);
+      const open: SimulationBackend['open'] = (...choice) => {
+        const opened = own.open(...choice);
+        return {
+          ...opened,
+          prepare(seed, quick) {
+            if (seed === atSeed) sandbox.pressCtrlC();
+            return opened.prepare(seed, quick);
+          },
+        };
+      };
+      return { ...own, open };
+    },
+  };
+}
+
+describe('what a system reads besides its modules', () => {
+  const readsFile = "import { readFileSync } from 'node:fs';";
+  const besideModule = `${readsFile} const repaired = readFileSync(new URL('repaired.txt', import.meta.url), 'utf8');`;
+
+  it.each([
+    ['the variable REPAIRED', "process.env.REPAIRED === 'yes'", ''],
+    ['the file repaired.txt', "repaired === 'yes'", besideModule],
+  ])('is the same for all parts of a campaign, or merge names it: %s', async (name, repaired, opening) => {
+    lockUnless(repaired, opening);
+    expect(await part(1)).toBe(0);
+    expect(await part(2)).toBe(0);
+    expect(await run('merge', 'parts')).toBe(0);
+    vi.stubEnv('REPAIRED', 'no');
+    write('repaired.txt', 'no');
+    expect(await part(1)).toBe(1);
+    expect(await run('merge', 'parts')).toBe(2);
+    expect(sandbox.stderr).toContain(`${name}, which the system reads, differed between them`);
+  });
+
+  it('counts when it is read during a run, too', async () => {
+    const lookedUp = LOCK.replace(/\n {4}step\(([^)]*)\) \{/, "$&\n      void process.env['REPAIRED'];");
+    expect(lookedUp).not.toBe(LOCK);
+    write('lock.ts', lookedUp);
+    await part(1);
+    vi.stubEnv('REPAIRED', 'no');
+    await part(2);
+    expect(await run('merge', 'parts')).toBe(2);
+    expect(sandbox.stderr).toContain('the variable REPAIRED, which the system reads');
+  });
+
+  it('does not count when a package reads it', async () => {
+    const folder = join(sandbox.directory, 'node_modules/settings');
+    mkdirSync(folder, { recursive: true });
+    writeFileSync(join(folder, 'index.js'), 'module.exports = process.env.REPAIRED;');
+    lockUnless('true', "import settings from 'settings'; void settings;");
+    await part(1);
+    vi.stubEnv('REPAIRED', 'no');
+    await part(2);
+    expect(await run('merge', 'parts')).toBe(0);
+  });
+
+  it('is the same before and after --resume', async () => {
+    lockUnless("process.env.REPAIRED === 'yes'");
+    const campaign = ['--system', './lock.ts', '--seeds', '1..20', '--jobs', '1'];
+    expect(await sandbox.run(pressesCtrlC(5), ...campaign)).toBe(130);
+    vi.stubEnv('REPAIRED', 'no');
+    expect(await run(...campaign, '--resume')).toBe(2);
+    expect(sandbox.stderr).toContain('the variable REPAIRED, which ./lock.ts reads, has changed');
+  });
+});

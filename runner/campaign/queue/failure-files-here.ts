@@ -1,0 +1,81 @@
+import type { CampaignFailure, CampaignSummary } from '../../../reports/index.ts';
+import { signatureOf } from '../../../sim/index.ts';
+import { CommandError } from '../../host/command-error.ts';
+import { deservesFiles } from '../../run/failure-files.ts';
+import type { Host } from '../../host/host.ts';
+import type { Interrupt } from '../../host/interrupt.ts';
+import type { SimulationBackend } from '../../backend/simulation-backend.ts';
+import { singleThreadPool } from '../workers/single-thread-pool.ts';
+import type { CampaignSetup, WorkerPool } from '../workers/worker-pool.ts';
+
+/**
+ * The campaign, with the trace and the report of each failure that deserves them, on this machine: workers elsewhere have only told
+ * of them. Ctrl-C leaves the others without.
+ *
+ * @throws {CommandError} of kind `nondeterminism` if a failure comes out differently here
+ */
+export async function withFailureFiles(
+  summary: CampaignSummary,
+  setup: CampaignSetup,
+  host: Host,
+  backend: SimulationBackend,
+  interrupt: Interrupt,
+): Promise<CampaignSummary> {
+  const wanted = deserving(summary.failures);
+  if (wanted.size === 0) return summary;
+  const pool = singleThreadPool(setup, host, backend, interrupt);
+  const failures: CampaignFailure[] = [];
+  for (const failure of summary.failures)
+    failures.push(
+      wanted.has(failure) && !interrupt.pressed() ? await withFiles(failure, setup, pool) : failure,
+    );
+  return { ...summary, failures };
+}
+
+async function withFiles(
+  failure: CampaignFailure,
+  { scenario }: CampaignSetup,
+  pool: WorkerPool,
+): Promise<CampaignFailure> {
+  const { seed, events } = failure;
+  if (typeof seed !== 'number') return failure;
+  const { runs, fault } = await pool.runs({ from: seed, to: seed });
+  if (fault?.kind === 'interrupted') return failure;
+  if (fault !== null) throw fault;
+  const [run] = runs;
+  const { violation = null, events: eventsHere = 0 } = run?.result ?? {};
+  if (run === undefined || violation === null || eventsHere !== events)
+    throw new CommandError(
+      'nondeterminism',
+      `seed ${seed} of ${scenario} gave different results on two machines: violated after ${events} events on a worker, and ${violation === null ? 'passed' : 'violated'} after ${eventsHere} here`,
+    );
+  try {
+    const { chain, ...files } = await pool.files(run);
+    return { ...failure, files, ...(chain === undefined ? {} : { chain }) };
+  } catch (error) {
+    if (error instanceof CommandError && error.kind === 'interrupted') return failure;
+    throw error;
+  }
+}
+
+/** Those that a campaign on one machine would have written to files. */
+function deserving(failures: readonly CampaignFailure[]): ReadonlySet<CampaignFailure> {
+  const failuresOf = new Map<string, number>();
+  const kindsOf = new Map<string, Set<string>>();
+  const before = {
+    failuresOf: (property: string): number => failuresOf.get(property) ?? 0,
+    newKindOf(violation: CampaignFailure['violation']): number | null {
+      const kinds = kindsOf.get(violation.property);
+      return kinds?.has(signatureOf(violation)) === true ? null : (kinds?.size ?? 0);
+    },
+  };
+  const wanted = new Set<CampaignFailure>();
+  for (const failure of failures) {
+    const { violation } = failure;
+    const { property } = violation;
+    if (deservesFiles(violation, before) && failure.files.trace === undefined) wanted.add(failure);
+    failuresOf.set(property, before.failuresOf(property) + 1);
+    kindsOf.set(property, (kindsOf.get(property) ?? new Set()).add(signatureOf(violation)));
+  }
+  return wanted;
+}

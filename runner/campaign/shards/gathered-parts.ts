@@ -1,0 +1,87 @@
+import { CommandError } from '../../host/command-error.ts';
+import { differingInput } from '../../backend/external-inputs.ts';
+import type { ShardContent } from './shard-file.ts';
+
+/** A file of a part, as given, and what it says. */
+export interface NamedPart {
+  readonly file: string;
+  readonly content: ShardContent;
+}
+
+/** All parts of one campaign. */
+export interface GatheredCampaign {
+  /** The gate that made the runs; null: the command did. No two campaigns have the same. */
+  readonly gate: string | null;
+  /** In the order of their seeds. */
+  readonly parts: readonly [ShardContent, ...ShardContent[]];
+}
+
+/**
+ * Finds out which parts belong together: those of the same gate, and those of the command.
+ *
+ * @throws {CommandError} of kind `usage` if one is missing, is there twice, or belongs to another campaign
+ */
+export function gathered(parts: readonly NamedPart[]): readonly GatheredCampaign[] {
+  const byGate = new Map<string, [NamedPart, ...NamedPart[]]>();
+  for (const part of parts) {
+    const { gate } = part.content;
+    const key = gate === undefined ? '' : `${gate.name}\n${gate.id}`;
+    const others = byGate.get(key);
+    if (others === undefined) byGate.set(key, [part]);
+    else others.push(part);
+  }
+  if (byGate.size === 0) throw new CommandError('usage', 'merge takes the files that --shard has written');
+  const times = new Map<string, number>();
+  // A shell gives the files of gates in the order of their names, and that order is kept.
+  return [...byGate.values()].map((found) => {
+    const { gate } = found[0].content;
+    if (gate === undefined) return { gate: null, parts: inOrder(found, '') };
+    const before = times.get(gate.name) ?? 0;
+    times.set(gate.name, before + 1);
+    const name = before === 0 ? gate.name : `${gate.name} (${before + 1})`;
+    return { gate: name, parts: inOrder(found, `${name}: `) };
+  });
+}
+
+function inOrder(parts: readonly [NamedPart, ...NamedPart[]], opening: string): GatheredCampaign['parts'] {
+  const [first] = parts;
+  const { of } = first.content.shard;
+  const found = new Map<number, NamedPart>();
+  for (const part of parts) {
+    const difference = differenceOf(first.content, part.content);
+    if (difference !== null)
+      throw new CommandError(
+        'usage',
+        `${part.file} and ${first.file} belong to different campaigns: ${difference}`,
+      );
+    const { number } = part.content.shard;
+    const other = found.get(number);
+    if (other !== undefined)
+      throw new CommandError(
+        'usage',
+        `shard ${number} of ${of} is given twice: ${other.file} and ${part.file}`,
+      );
+    found.set(number, part);
+  }
+  const numbers = Array.from({ length: of }, (_, i) => i + 1);
+  const missing = numbers.filter((number) => !found.has(number));
+  if (missing.length > 0) {
+    const named = missing.slice(0, 10).join(', ') + (missing.length > 10 ? ', …' : '');
+    throw new CommandError('usage', `${opening}${missing.length} of ${of} shards are missing: ${named}`);
+  }
+  const sorted = [...parts].sort((a, b) => a.content.shard.number - b.content.shard.number);
+  return sorted.map(({ content }) => content) as [ShardContent, ...ShardContent[]];
+}
+
+/** Why two parts do not fit together; null if they do. */
+function differenceOf(one: ShardContent, other: ShardContent): string | null {
+  if (one.shard.of !== other.shard.of)
+    return `one campaign has ${other.shard.of} shards, the other ${one.shard.of}`;
+  if (one.code !== other.code) return 'they were written by different builds of Lockstep';
+  const option = Object.keys(one.options).find((name) => one.options[name] !== other.options[name]);
+  if (option !== undefined)
+    return `${option} was ${other.options[option] ?? 'not given'} for one, and ${one.options[option] ?? 'not given'} for the other`;
+  if (one.scenario !== other.scenario) return 'the scenario or the system has changed between them';
+  const input = differingInput(one.inputs ?? {}, other.inputs ?? {});
+  return input === null ? null : `${input}, which the system reads, differed between them`;
+}

@@ -1,0 +1,90 @@
+import { fileURLToPath } from 'node:url';
+import { objectiveProperties } from '../sim/index.ts';
+import type { Trace } from '../sim/index.ts';
+import { readMutants } from './backend/mutant-catalogue.ts';
+import type { OpenTrace, SimulationBackend } from './backend/simulation-backend.ts';
+import { CommandError } from './host/command-error.ts';
+import type { Host } from './host/host.ts';
+import { PACKAGE_ROOT } from './host/package-root.ts';
+import { inPieces } from './host/slices.ts';
+import { isRecordedConfiguration, openRecordedTrace } from './replay/recorded-trace.ts';
+import { expectUneditedHeader } from './replay/replayed-run.ts';
+import { isScriptConfiguration, openScriptTrace } from './replay/script-trace.ts';
+import { traceInSlices } from './replay/trace-file.ts';
+import { isTestConfiguration, testOnly } from './replay/trace-of-test.ts';
+import { defaultScenario } from './system/default-scenario.ts';
+import { DEFAULT_SYSTEM } from './system/default-system.ts';
+import { loadSystem } from './system/load-system.ts';
+import { isSystemConfiguration } from './system/plain-form.ts';
+import type { SystemConfiguration } from './system/plain-form.ts';
+import { configurationIn, notesOf, scenarioNamed } from './system/scenario-loader.ts';
+import { backendFor, openSystem, openSystemTrace } from './system/system-backend.ts';
+
+/** The backend of Lockstep: the system that comes with it, and those that users define. */
+export function createBackend(host: Host): SimulationBackend {
+  const { loaded, form, catalogue, properties } = DEFAULT_SYSTEM;
+  const { knownBugs } = loaded.system;
+  const bench: SimulationBackend = {
+    backendFor: (nameOrPath, mutant, upgradeFrom) => backendFor(nameOrPath, mutant, bench, host, upgradeFrom),
+    scenarios: () => catalogue.list(),
+    // With all that scenarios can promise clients.
+    properties: () => [...properties, ...objectiveProperties()],
+    mutants: () =>
+      knownBugs === undefined
+        ? []
+        : readMutants(fileURLToPath(new URL(knownBugs.folder, PACKAGE_ROOT)), knownBugs.families),
+    open(nameOrPath, changes) {
+      const isDefault = nameOrPath === catalogue.standard;
+      const mutant = host.mutant === null ? undefined : bench.mutants().find(({ id }) => id === host.mutant);
+      const { scenario, notes, ...named } = isDefault
+        ? defaultScenario(changes, mutant, fileURLToPath(PACKAGE_ROOT))
+        : { scenario: scenarioNamed(nameOrPath, form, catalogue, host.directory), notes: [] };
+      if (changes.config === null)
+        return { ...openSystem({ loaded, scenario, ...named }, changes, host), notes };
+      const { value, ignored = [] } = configurationIn(changes.config, form, host, (configuration, ...file) =>
+        configuration.applied(scenario, ...file),
+      );
+      const opened = openSystem({ loaded, scenario: value, ...named }, changes, host);
+      // The default guarantees what it exercises for its own settings; others may promise no bound, for instance.
+      const required = isDefault ? (changes.properties ?? []) : opened.required;
+      return { ...opened, required, notes: [...notes, ...notesOf(changes.config, ignored)] };
+    },
+    checkConfiguration(path) {
+      const { value, ignored = [] } = configurationIn(path, form, host, (configuration, ...file) =>
+        configuration.settingsOf(...file),
+      );
+      return { ...value, ignored };
+    },
+    async openTrace(path, yieldNow, mutant = null) {
+      const trace = await inPieces(traceInSlices(path, host.directory), yieldNow);
+      const { configuration } = trace.header;
+      if (isTestConfiguration(configuration)) throw testOnly(configuration, path);
+      if (isRecordedConfiguration(configuration)) return openRecordedTrace(trace, configuration, path);
+      if (isScriptConfiguration(configuration)) return openScriptTrace(trace, configuration, path);
+      return isSystemConfiguration(configuration)
+        ? openTraceOfModule(trace, configuration, path, mutant, host)
+        : openSystemTrace(trace, loaded, path, host);
+    },
+  };
+  return bench;
+}
+
+/** Opens the trace of a user's system: its module is loaded from where it was, as it is now. */
+async function openTraceOfModule(
+  trace: Trace,
+  { module, moduleDigest, upgradeFrom }: SystemConfiguration,
+  file: string,
+  mutant: string | null,
+  host: Host,
+): Promise<OpenTrace> {
+  expectUneditedHeader(trace, file);
+  const from = upgradeFrom === undefined ? undefined : { ref: upgradeFrom, host };
+  const loaded = await loadSystem(module, host.directory, mutant, from).catch((error: unknown) => {
+    const note = `${file} is the trace of a run of ${module}, relative to the directory where it was recorded.`;
+    throw error instanceof CommandError ? error.withNote(note) : error;
+  });
+  return openSystemTrace(trace, loaded, file, host, {
+    ...(mutant !== null && loaded.isShipped !== true && { mutant }),
+    ...(loaded.digest !== moduleDigest && { changed: module }),
+  });
+}

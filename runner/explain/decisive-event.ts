@@ -1,0 +1,89 @@
+import { describeEvent, substituteOf, whyCommand } from '../../reports/index.ts';
+import type { DecisiveEvent, DescribedEvent } from '../../reports/index.ts';
+import { DecisiveEventSearch, SECOND } from '../../sim/index.ts';
+import type { Trace, Violation } from '../../sim/index.ts';
+import { openTrace } from '../backend/expect-mutants.ts';
+import type { TraceAnalysis } from '../backend/run-request.ts';
+import type { PreparedRun, SimulationBackend } from '../backend/simulation-backend.ts';
+import { CommandError } from '../host/command-error.ts';
+import type { Host } from '../host/host.ts';
+import { interruptible } from '../host/interrupt.ts';
+import type { YieldNow } from '../host/slices.ts';
+import { inTime, limited } from '../host/time-limit.ts';
+import { readTrace } from '../replay/trace-file.ts';
+import { sameRun, writeTracePage } from '../replay/trace-page.ts';
+import { isSystemConfiguration } from '../system/plain-form.ts';
+
+/** How long after the time of the violation a continuation may still fail: other delays can be longer. */
+const LATER = 10 * SECOND;
+
+/** Names the event of a failed run with which its failure became likely. */
+export async function findDecisiveEvent(
+  request: TraceAnalysis,
+  host: Host,
+  backend: Pick<SimulationBackend, 'openTrace' | 'mutants'>,
+): Promise<{ readonly found: DecisiveEvent; readonly curve: DecisiveEventSearch['curve'] }> {
+  return interruptible(host, async ({ yieldNow }) => {
+    const { file, mutant } = request;
+    const opened = await openTrace(request, () => yieldNow({ now: 0, events: 0 }), host, backend);
+    const trace = readTrace(file, host.directory);
+    const { violation } = trace.footer;
+    if (violation === null)
+      throw new CommandError('trace', 'this run violates nothing, so there is nothing to explain', {
+        position: { file },
+      });
+    const { configuration } = trace.header;
+    if (isSystemConfiguration(configuration) && configuration.order !== undefined)
+      throw new CommandError('trace', 'all steps of this run are fixed, so nothing in it is random', {
+        position: { file },
+      });
+    const run = await sameRun(file, trace, opened, yieldNow);
+    const { prepared } = opened;
+    const start = host.clock();
+    const inItsTime = limited(() => host.clock(), request.forMs, yieldNow);
+    const search = await searched(prepared, violation, inItsTime);
+    const realMs = host.clock() - start;
+    const [before, after] = search.rise;
+    const describe = (n: number): DescribedEvent => describeEvent(eventOf(trace, n), prepared.vocabulary);
+    const { curve } = search;
+    const page = request.page ? await writeTracePage(request, opened, run, host, curve) : null;
+    const found: DecisiveEvent = {
+      scenario: prepared.scenario,
+      ...substituteOf(prepared),
+      seed: prepared.seed,
+      property: violation.property,
+      last: violation.event,
+      isCertain: search.isCertain,
+      events: { first: describe(before.after + 1), last: describe(after.after) },
+      rise: [before, after],
+      runs: curve.reduce((sum, { runs }) => sum + runs, 0),
+      realMs,
+      ...(page === null ? { next: whyCommand(file, mutant ?? undefined) } : { page: page.path }),
+    };
+    return { found, curve };
+  });
+}
+
+async function searched(
+  prepared: PreparedRun,
+  violation: Violation,
+  yieldNow: YieldNow,
+): Promise<DecisiveEventSearch> {
+  const search = new DecisiveEventSearch(violation.event);
+  const until = violation.atMicros + LATER;
+  await inTime(async () => {
+    for (let after = search.next; after !== null; after = search.next) {
+      // The same seeds after each event: then the shares differ by what the event changes, and less by chance.
+      const branch = { after, seed: `continuation ${search.runsAfterNext}`, until };
+      search.tell(await prepared.continued(branch, violation, yieldNow));
+      await yieldNow({ now: 0, events: 0 });
+    }
+  }, undefined);
+  return search;
+}
+
+function eventOf({ events }: Trace, n: number): Parameters<typeof describeEvent>[0] {
+  const event = events.at(n - 1);
+  if (event === undefined) throw new Error(`the trace has no event ${n}`);
+  return event;
+}

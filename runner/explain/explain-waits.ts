@@ -1,0 +1,130 @@
+import { substituteOf } from '../../reports/index.ts';
+import type { ExplainedPart, ExplainedWait, Explanation, OpenWait } from '../../reports/index.ts';
+import { formatFault } from '../../sim/format/text/fault.ts';
+import { Explainer } from '../../sim/index.ts';
+import type { Cause, Disturbance, Part, TrialOutcome } from '../../sim/index.ts';
+import type { PreparedRun } from '../backend/simulation-backend.ts';
+import type { Host } from '../host/host.ts';
+import type { Interrupt } from '../host/interrupt.ts';
+import { metered } from '../host/progress.ts';
+import type { YieldNow } from '../host/slices.ts';
+import { inTime, limited } from '../host/time-limit.ts';
+
+/** The command to explain a run is not worth a longer wait: most are looked at in a hundredth of this. */
+const LOOK_MS = 10_000;
+
+/** How long the search may take, and what it is told meanwhile. */
+interface Course {
+  readonly forMs: number;
+  readonly host: Pick<Host, 'clock'>;
+  /** Ctrl-C ends the search, and what is known stays. */
+  readonly interrupt: Pick<Interrupt, 'pressed'>;
+  /** Is told how much of the time has passed. */
+  readonly yieldNow: YieldNow;
+}
+
+/** Makes runs that differ from this one until it is known why its clients waited, or time is up. */
+export async function explainWaits(prepared: PreparedRun, course: Course): Promise<Explanation> {
+  const { scenario, seed } = prepared;
+  const { explainer, runs, realMs, ending } = await searched(prepared, course, (each) => each.search());
+  const { usual, disturbances, causes } = explainer;
+  const names = disturbances.length > 0 ? (prepared.experiments?.names() ?? []) : [];
+  const named = <W extends Disturbance>(wait: W): Omit<W, 'clients'> & OpenWait => {
+    return { ...wait, clients: wait.clients.map((client) => names[client] ?? '') };
+  };
+  return {
+    scenario,
+    ...substituteOf(prepared),
+    seed,
+    usual,
+    waits: disturbances.flatMap((time) => {
+      const cause = causes.get(time);
+      return cause === undefined ? [] : [explainedWait(named(cause), prepared)];
+    }),
+    open: disturbances.filter((time) => !causes.has(time)).map(named),
+    runs,
+    realMs,
+    ending,
+  };
+}
+
+/** Calls {@link explainWaits} for at most `forMs` milliseconds, and reports its progress to the host. */
+export function explainWithProgress(
+  prepared: PreparedRun,
+  forMs: number,
+  host: Host,
+  interrupt: Pick<Interrupt, 'pressed'>,
+): Promise<Explanation> {
+  const meter = host.progress.run('explaining');
+  const yieldNow = metered(meter, () => host.yieldNow());
+  return explainWaits(prepared, { forMs, host, interrupt, yieldNow }).finally(() => meter.end());
+}
+
+/** Whether clients waited longer than without faults. `known`: how the run came out; null: it has to be made again. */
+export async function isDisturbed(
+  prepared: PreparedRun,
+  known: TrialOutcome | null,
+  course: Omit<Course, 'forMs'>,
+): Promise<boolean> {
+  let isSo = false;
+  await searched(prepared, { ...course, forMs: LOOK_MS }, function* (explainer) {
+    isSo = yield* explainer.look(known);
+  });
+  return isSo;
+}
+
+async function searched(
+  { experiments }: PreparedRun,
+  { forMs, host, interrupt, yieldNow }: Course,
+  begin: (explainer: Explainer) => ReturnType<Explainer['search']>,
+): Promise<Pick<Explanation, 'runs' | 'realMs' | 'ending'> & { readonly explainer: Explainer }> {
+  if (experiments === null) throw new Error('this run cannot be varied');
+  const explainer = new Explainer(experiments, experiments.terms);
+  const start = host.clock();
+  const passed = (): number => host.clock() - start;
+  const search = begin(explainer);
+  let runs = 0;
+  const turn = limited(
+    () => (interrupt.pressed() ? Infinity : host.clock()),
+    forMs,
+    (reach) => yieldNow({ ...reach, share: passed() / forMs }),
+  );
+  const isComplete = await inTime(async () => {
+    let longestMs = 0;
+    for (let round = search.next(); round.done !== true; runs += 1) {
+      // A short run gives nobody a turn. One that could not end in time is not begun.
+      await turn({ now: 0, events: 0 });
+      const begun = passed();
+      if (begun + longestMs > forMs) return false;
+      round = search.next(await experiments.make(round.value, turn));
+      longestMs = Math.max(longestMs, passed() - begun);
+    }
+    return true;
+  }, false);
+  const ending = isComplete ? 'complete' : interrupt.pressed() ? 'interrupted' : 'time';
+  return { explainer, runs, realMs: passed(), ending };
+}
+
+function explainedWait(
+  { parts, roles, remedies, ...cause }: Omit<Cause, 'clients'> & OpenWait,
+  prepared: PreparedRun,
+): ExplainedWait {
+  return {
+    ...cause,
+    parts: parts.map((part, n) => ({
+      ...explainedPart(part, prepared),
+      ...(Object.keys(roles[n] ?? {}).length > 0 && { roles: roles[n] ?? {} }),
+    })),
+    remedies: remedies.map(({ input: _input, ...setting }) => setting),
+  };
+}
+
+function explainedPart({ kind, position, at }: Part, { plan, vocabulary }: PreparedRun): ExplainedPart {
+  if (kind === 'fault') {
+    const planned = plan.faults[position];
+    if (planned === undefined) throw new Error(`the plan has no fault ${position}`);
+    return { at, position, fault: planned.fault, words: formatFault(planned.fault) };
+  }
+  const request: unknown = plan.requests[position]?.body;
+  return { at, position, request, words: vocabulary.payload(request) };
+}

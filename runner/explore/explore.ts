@@ -1,0 +1,125 @@
+import { basename, join, resolve } from 'node:path';
+import { scenarioCommand } from '../../reports/index.ts';
+import type { SearchReport, Seed } from '../../reports/index.ts';
+import { boundsOf, complaintAboutBounds, missedBy } from '../../sim/index.ts';
+import type { EventOrder, SearchBounds } from '../../sim/index.ts';
+import type { Searchable, SimulationBackend } from '../backend/simulation-backend.ts';
+import { ProtectedFiles, inputsOfRun } from '../files/inputs.ts';
+import { writeFileWhole } from '../files/output-file.ts';
+import { CommandError } from '../host/command-error.ts';
+import type { Host } from '../host/host.ts';
+import { interruptible } from '../host/interrupt.ts';
+import { execute, expectSameWhenReloaded } from '../run/execute.ts';
+import { runSearch } from './run-search.ts';
+import type { SearchOptions } from './run-search.ts';
+import { withTightHeaps } from './search-memory.ts';
+import { coverageOfSeeds, failedSeed } from './seed-checks.ts';
+
+/** A search of every order of events. */
+export interface ExploreRequest extends Omit<SearchOptions, 'bounds'> {
+  /** The path of a module or of a scenario's file, or the name of a system that ships. */
+  readonly scenario: string;
+  /** Those that replace the system's own. */
+  readonly bounds: SearchBounds;
+  /** Decides the walks, and the settings that the scenario leaves open. */
+  readonly seed: Seed;
+  readonly properties: readonly string[] | null;
+  readonly mutant: string | null;
+  readonly out: string;
+}
+
+/** Searches every order of events within the bounds. If one violates a property, its files are written. */
+export async function explore(
+  request: ExploreRequest,
+  host: Host,
+  backend: Pick<SimulationBackend, 'open'>,
+): Promise<SearchReport> {
+  const { scenario, seed, mutant, properties } = request;
+  const changes = { nodes: null, durationMicros: null, config: null, properties };
+  const opened = backend.open(scenario, changes);
+  const searchable = opened.searchable(seed);
+  const { subject, unchecked } = searchable;
+  const timers = [...new Set(subject.nodes.flatMap(({ process }) => process.timers))];
+  const problem = complaintAboutBounds(request.bounds, timers);
+  if (problem !== null) throw new CommandError('usage', problem);
+  if (subject.invariants.length === 0 && properties?.includes('no-crash') !== true)
+    throw new CommandError(
+      'usage',
+      `explore checks the invariants defined with always(), and ${properties === null ? `${opened.name} has` : '--properties names'} none`,
+    );
+  const bounds = boundsOf(subject, request.bounds);
+  if (bounds.crashes === 0 && (request.bounds.crashes ?? 0) !== 0)
+    throw new CommandError(
+      'usage',
+      `no node of ${opened.name} can crash: its faults or its atMost rule that out`,
+    );
+  const searched = { scenario, changes, mutant, seed, digest: opened.digest };
+  const meter = host.progress.search(request.forMs);
+  const made = await interruptible(host, (interrupt) =>
+    withTightHeaps(() => runSearch({ ...request, bounds }, { searchable, searched, host, interrupt, meter })),
+  ).finally(() => meter.end());
+  const { found } = made.progress;
+  const checked = subject.invariants.map(({ id }) => id);
+  const isOver = found !== null || made.ending === 'interrupted';
+  const failed = isOver
+    ? null
+    : await failedSeed(backend.open(scenario, { ...changes, properties: checked }), request, host);
+  return {
+    ...{ scenario: opened.name, seed, bounds, memoryBytes: request.memoryBytes, ...made },
+    isNarrowed: subject.defaults.within !== undefined,
+    checked,
+    failedSeed: failed,
+    neverReached:
+      isOver || failed !== null
+        ? null
+        : missedBy(made.reached, await coverageOfSeeds(opened, subject, host), subject),
+    unchecked: unchecked.map(({ id }) => id),
+    failure:
+      found === null
+        ? null
+        : await writeFailure(found.order, searchable, { ...request, name: opened.name }, host),
+  };
+}
+
+/** The verdict of a search. It is vacuous if an invariant never had anything to check. */
+export function searchVerdict({
+  progress,
+  failedSeed,
+  ending,
+}: SearchReport): 'passed' | 'violated' | 'interrupted' | 'vacuous' {
+  if (progress.found !== null || failedSeed !== null) return 'violated';
+  if (ending === 'interrupted') return 'interrupted';
+  return progress.neverExercised.length > 0 ? 'vacuous' : 'passed';
+}
+
+/** Has the world run an order, and writes its scenario file, trace, report and page. */
+async function writeFailure(
+  order: EventOrder,
+  searchable: Searchable,
+  { name, scenario, seed, mutant, out }: ExploreRequest & { readonly name: string },
+  host: Host,
+): Promise<SearchReport['failure']> {
+  const directory = join(out, `${name}-explored`);
+  const absolute = resolve(host.directory, directory);
+  const inputs = new ProtectedFiles(inputsOfRun({ scenario, config: null }), host.directory);
+  const { prepared, file: text } = searchable.failure(order, absolute);
+  const file = join(directory, basename(inputs.spared(join(absolute, 'scenario.yaml'))));
+  const rerun = ['--scenario', file, ...(mutant === null ? [] : ['--mutant', mutant])];
+  const { report, context } = await execute(() => prepared, {
+    ...{ host, inputs, out, directory, seed, rerun, scenario: prepared.scenario },
+    trace: true,
+    watched: false,
+    yieldNow: () => host.yieldNow(),
+    wantsFiles: () => true,
+  });
+  if (context === null) throw new Error('the order of events that was found violates no property');
+  // The search has used the modules for a long time: what processes keep in them may be all that makes this order fail.
+  await expectSameWhenReloaded({ scenario: name, seed, rerun, host }, report.result, prepared);
+  // Only now: what an earlier search has left in the folder was set aside with the trace.
+  writeFileWhole(resolve(host.directory, file), text);
+  return {
+    report: host.gate === undefined ? { ...report, rerun: scenarioCommand(rerun) } : report,
+    context,
+    file,
+  };
+}

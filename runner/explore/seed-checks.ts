@@ -1,0 +1,61 @@
+import { runCommand } from '../../reports/index.ts';
+import type { SearchReport } from '../../reports/index.ts';
+import { CoverageSet } from '../../sim/index.ts';
+import type { Coverage, SearchSubject } from '../../sim/index.ts';
+import type { Host } from '../host/host.ts';
+import type { YieldNow } from '../host/slices.ts';
+import { inTime, limited } from '../host/time-limit.ts';
+import type { OpenScenario } from '../backend/simulation-backend.ts';
+import { isSystemPath } from '../files/system-path.ts';
+
+/* Runs of seeds after a search that has found nothing. They show what lies beyond its bounds, or what a search cannot see. */
+
+/** Seeds per check, and its time limit. */
+const [SEEDS, SEEDS_MS] = [10, 1000];
+
+/** The seeds of one check while there is time, with the `yieldNow` that ends a run at the limit. */
+function* seedsInTime(host: Host): Generator<readonly [number, YieldNow]> {
+  const start = host.clock();
+  const yieldNow = limited(
+    () => host.clock(),
+    SEEDS_MS,
+    () => host.yieldNow(),
+  );
+  for (let seed = 1; seed <= SEEDS && host.clock() - start < SEEDS_MS; seed += 1) yield [seed, yieldNow];
+}
+
+/** The first seed that violates an invariant. */
+export async function failedSeed(
+  opened: OpenScenario,
+  { scenario, mutant }: { readonly scenario: string; readonly mutant: string | null },
+  host: Host,
+): Promise<SearchReport['failedSeed']> {
+  const rerun = [
+    isSystemPath(scenario) ? '--system' : '--scenario',
+    scenario,
+    ...(mutant === null ? [] : ['--mutant', mutant]),
+  ];
+  for (const [seed, yieldNow] of seedsInTime(host)) {
+    const violation =
+      (await inTime(() => opened.prepare(seed, true).run(yieldNow), null))?.result.violation ?? null;
+    if (violation !== null)
+      return {
+        seed,
+        property: violation.property,
+        rerun: host.gate === undefined ? runCommand(seed, rerun) : null,
+      };
+  }
+  return null;
+}
+
+/** What occurs in the runs of seeds. */
+export async function coverageOfSeeds(
+  opened: OpenScenario,
+  subject: SearchSubject,
+  host: Host,
+): Promise<Coverage> {
+  const covered = new CoverageSet(subject);
+  for (const [seed, yieldNow] of seedsInTime(host))
+    await inTime(() => opened.searchable(seed).watchRun(covered.watch, yieldNow), undefined);
+  return covered.coverage;
+}

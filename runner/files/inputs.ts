@@ -1,0 +1,73 @@
+import { realpathSync, statSync } from 'node:fs';
+import { join, parse, resolve, sep } from 'node:path';
+import { DEFAULT_SYSTEM } from '../system/default-system.ts';
+import { isSystemPath } from './system-path.ts';
+
+/** What a run is made from, as given. */
+interface RunInputs {
+  /** Name or path. */
+  readonly scenario: string;
+  /** Path of a controller's configuration. */
+  readonly config: string | null;
+}
+
+/** Whether a scenario, or a system, is named by the path of its file, and not by its name in the catalogue. */
+export function isScenarioPath(nameOrPath: string): boolean {
+  return nameOrPath.includes('/') || /\.ya?ml(\.txt)?$/i.test(nameOrPath) || isSystemPath(nameOrPath);
+}
+
+/** The files that a run is made from, as paths from the current directory. */
+export function inputsOfRun({ scenario, config }: RunInputs): readonly string[] {
+  const file = isScenarioPath(scenario) ? scenario : DEFAULT_SYSTEM.catalogue.pathOf(scenario);
+  return config === null ? [file] : [file, config];
+}
+
+/** The files that no output may replace, whatever path leads to them. */
+export class ProtectedFiles {
+  private readonly paths: readonly string[];
+  private readonly identities: ReadonlySet<string>;
+
+  /** `files`: those that there are; relative paths start from `directory`. */
+  constructor(files: readonly string[], directory: string) {
+    const present = files.map((file) => resolve(directory, file)).filter(isFile);
+    this.paths = present.map((file) => realpathSync(file));
+    this.identities = new Set(present.flatMap((file) => identityOf(file) ?? []));
+  }
+
+  /** Whether a path leads to one of them: by another spelling, a link or a hard link, too. */
+  has(path: string): boolean {
+    const identity = identityOf(path);
+    return identity !== null && this.identities.has(identity);
+  }
+
+  /** Whether a path leads to one of them, or to a directory that holds one. */
+  isWithin(path: string): boolean {
+    if (this.has(path)) return true;
+    if (identityOf(path) === null) return false;
+    const directory = realpathSync(path) + sep;
+    return this.paths.some((file) => file.startsWith(directory));
+  }
+
+  /** The path; if it leads to one of them, the next that leads to none: `scenario-2.yaml`. */
+  spared(path: string): string {
+    const { dir, name, ext } = parse(path);
+    let free = path;
+    for (let next = 2; this.has(free); next += 1) free = join(dir, `${name}-${next}${ext}`);
+    return free;
+  }
+}
+
+/** The identity of a file (device and inode); null if there is none. */
+function identityOf(path: string): string | null {
+  try {
+    const { dev, ino } = statSync(path, { bigint: true });
+    return `${dev}:${ino}`;
+  } catch {
+    return null;
+  }
+}
+
+/** Whether it is a file: what comes through a pipe cannot be replaced. */
+function isFile(path: string): boolean {
+  return identityOf(path) !== null && statSync(path).isFile();
+}

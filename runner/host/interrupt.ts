@@ -1,0 +1,52 @@
+import { count, duration } from '../../reports/index.ts';
+import { CommandError } from './command-error.ts';
+import type { YieldNow, RunPosition } from './slices.ts';
+import type { Host } from './host.ts';
+
+/** Listens for Ctrl-C while something lasts. */
+export interface Interrupt {
+  /** Whether Ctrl-C was pressed. */
+  pressed(): boolean;
+  /** Calls `action` as soon as it is pressed; at once if it was. */
+  onPress(action: () => void): void;
+  /** Lets Ctrl-C be noticed; throws a {@link CommandError} of kind `interrupted` if it was pressed. */
+  readonly yieldNow: YieldNow;
+}
+
+/** Listens for Ctrl-C until `stopListening` is called. */
+export function listenForInterrupt(host: Host): Interrupt & { readonly stopListening: () => void } {
+  let pressed = false;
+  const actions: (() => void)[] = [];
+  const stopListening = host.onInterrupt(() => {
+    pressed = true;
+    for (const action of actions) action();
+  });
+  return {
+    stopListening,
+    pressed: () => pressed,
+    onPress(action) {
+      if (pressed) action();
+      else actions.push(action);
+    },
+    yieldNow: async (reach) => {
+      await host.yieldNow();
+      if (pressed) throw interruptedAt(reach);
+    },
+  };
+}
+
+/** Listens for Ctrl-C while `work` lasts. */
+export async function interruptible<T>(host: Host, work: (interrupt: Interrupt) => Promise<T>): Promise<T> {
+  const interrupt = listenForInterrupt(host);
+  try {
+    return await work(interrupt);
+  } finally {
+    interrupt.stopListening();
+  }
+}
+
+/** What is said of a run that was stopped: how far it was. */
+export function interruptedAt({ now, events }: RunPosition): CommandError {
+  const far = `${duration(now / 1000)} of virtual time and ${count(events)} events`;
+  return new CommandError('interrupted', `interrupted after ${far}: there is no verdict`);
+}

@@ -1,0 +1,41 @@
+import type { Micros } from '../../sim/index.ts';
+import { CommandError } from './command-error.ts';
+
+/** Microseconds in each unit that a duration may be written in. */
+const UNITS: Readonly<Record<string, number>> = {
+  us: 1,
+  ms: 1_000,
+  s: 1_000_000,
+  m: 60_000_000,
+  h: 3_600_000_000,
+};
+
+/**
+ * White space and invisible characters: a list that was saved on Windows leaves a carriage return behind its last word.
+ */
+const UNSEEN_AROUND = /^[\s\p{Cc}\p{Cf}]+|[\s\p{Cc}\p{Cf}]+$/gu;
+
+/** A value without invisible characters around it. */
+export function trimmed(text: string): string {
+  return text.replace(UNSEEN_AROUND, '');
+}
+
+/** The value of an option that is a length of time. */
+export function durationValue(option: string, text: string): Micros {
+  const match = /^(\d+(?:\.\d+)?)([a-zµ]+)$/i.exec(trimmed(text));
+  const unit = UNITS[match?.[2] ?? ''];
+  const micros = unit === undefined ? NaN : Math.round(Number(match?.[1]) * unit);
+  if (Number.isNaN(micros)) {
+    throw new CommandError(
+      'usage',
+      `${option} takes a duration with its unit, such as 500ms, 90s, 10m or 2h, not '${text}'`,
+    );
+  }
+  if (micros <= 0) throw new CommandError('usage', `${option} must be longer than zero, not '${text}'`);
+  if (micros > MAX_DURATION_MICROS)
+    throw new CommandError('usage', `${option} can be at most 1000h, not '${text}'`);
+  return micros;
+}
+
+/** Far below 2^53, where integers of microseconds end. */
+const MAX_DURATION_MICROS = 1000 * 3_600_000_000;

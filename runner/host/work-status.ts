@@ -1,0 +1,50 @@
+import { counted, duration, fitted, formatLeft, formatStates, rough } from '../../reports/index.ts';
+import type { WorkDone, WorkPlan } from './progress.ts';
+
+/** How much of the work is done, from 0 to 1, by whichever bound comes first. */
+export function shareDone(work: {
+  readonly done: number;
+  readonly elapsedMs: number;
+  readonly total: number | null;
+  readonly forMs: number | null;
+}): number {
+  const { done, elapsedMs, total, forMs } = work;
+  return Math.min(1, Math.max(total === null ? 0 : done / total, forMs === null ? 0 : elapsedMs / forMs));
+}
+
+/** Failed properties named in the bar; the terminal is not wide. */
+const PROPERTIES_NAMED = 2;
+
+/** The part of a plan that the status line shows. */
+export type WorkLabels = Omit<WorkPlan, 'forMs'>;
+
+/**
+ * Done, rate, failures and time left, in words; and of campaigns the virtual time, what has failed, and what was seen. Where
+ * that is wider than `width`, what matters least is left out.
+ */
+export function workStatus(work: WorkDone, share: number, words: WorkLabels, width = Infinity): string {
+  const { done, failures, elapsedMs, workers, virtualMs = 0, failuresBy = [], statesSeen } = work;
+  const { total, what, atMost } = words;
+  const failed = failures === 0 ? 'no failures' : failures === 1 ? '1 failure' : `${failures} failures`;
+  const left = share > 0 ? formatLeft((elapsedMs * (1 - share)) / share) : '';
+  const seen = statesSeen === undefined || statesSeen.states === 0 ? '' : formatStates(statesSeen);
+  return fitted(
+    [
+      { text: total === null ? `${done} ${what}` : `${done} of ${total} ${what}`, rank: 1 },
+      { text: `${rough(done / Math.max(elapsedMs / 1000, 0.001))}/s`, rank: 4 },
+      { text: workers === undefined ? '' : counted(workers, 'worker'), rank: 3 },
+      { text: virtualMs > 0 ? `${duration(virtualMs)} of virtual time` : '', rank: 5 },
+      { text: `${failed}${named(failuresBy)}`, short: failed, rank: 2 },
+      { text: seen, rank: 3 },
+      { text: left === '' || !atMost ? left : `at most ${left}`, short: left, rank: 0 },
+    ],
+    width,
+  );
+}
+
+function named(failuresBy: readonly (readonly [property: string, failures: number])[]): string {
+  if (failuresBy.length === 0) return '';
+  const shown = failuresBy.slice(0, PROPERTIES_NAMED).map(([property, times]) => `${property} ${times}`);
+  const more = failuresBy.length - shown.length;
+  return ` (${[...shown, ...(more === 0 ? [] : [`${more} more`])].join(', ')})`;
+}

@@ -1,0 +1,176 @@
+import {
+  COMMAND,
+  FailureTimeline,
+  evidenceIn,
+  replayRunCommand,
+  shellWord,
+  substituteOf,
+} from '../../reports/index.ts';
+import type { FailureContext, RunReport, Seed } from '../../reports/index.ts';
+import { SpecError, isShrunk } from '../../sim/index.ts';
+import type { RunResult } from '../../sim/index.ts';
+import { openTrace } from '../backend/expect-mutants.ts';
+import type { TraceRequest } from '../backend/run-request.ts';
+import type { Divergence, OpenTrace, Replayed, SimulationBackend } from '../backend/simulation-backend.ts';
+import { CommandError, messageOf } from '../host/command-error.ts';
+import { UNKNOWN_CODE } from '../host/host.ts';
+import type { Host } from '../host/host.ts';
+import { listenForInterrupt } from '../host/interrupt.ts';
+import { metered } from '../host/progress.ts';
+import type { YieldNow } from '../host/slices.ts';
+import type { ExecutedRun } from '../run/execute.ts';
+
+/** The result of a replay. */
+export interface ReplayResult extends Pick<ExecutedRun, 'report' | 'context'> {
+  /** A sentence that says whether the run matched the trace, and whether the code has changed since. */
+  readonly comparison: string;
+}
+
+/**
+ * Repeats the run of a trace, and compares each event with its line. `onOpened` is called when the trace has been read.
+ *
+ * @throws {CommandError} of kind `divergence` if the run differs although the code is the same, or `trace` if the file is invalid
+ */
+export async function replayTrace(
+  request: TraceRequest,
+  host: Host,
+  backend: Pick<SimulationBackend, 'openTrace' | 'mutants'>,
+  onOpened: (scenario: string, seed: Seed) => void = () => undefined,
+): Promise<ReplayResult> {
+  const interrupt = listenForInterrupt(host);
+  const meter = host.progress.run('replaying');
+  try {
+    const yieldNow = metered(meter, interrupt.yieldNow);
+    const trace = await openTrace(request, () => yieldNow({ now: 0, events: 0 }), host, backend);
+    onOpened(trace.prepared.scenario, trace.prepared.seed);
+    return await replayOpened(trace, request, host, yieldNow);
+  } finally {
+    meter.end();
+    interrupt.stopListening();
+  }
+}
+
+async function replayOpened(
+  trace: OpenTrace,
+  request: TraceRequest,
+  host: Host,
+  yieldNow: YieldNow,
+): Promise<ReplayResult> {
+  const { file } = request;
+  const start = host.clock();
+  const replayed = await guarded(file, () => trace.replay(yieldNow));
+  const realMs = host.clock() - start;
+  const { divergence, result } = replayed;
+  const sameCode =
+    isKnown(trace, host.codeDigest) && trace.codeDigest === host.codeDigest && trace.changed === undefined;
+  // Other code may well take another way; but a header that was edited is no word of any code.
+  if (divergence !== null && (sameCode || divergence.line === 1)) throw divergenceError(file, divergence);
+
+  const { prepared } = trace;
+  const report: RunReport = {
+    scenario: prepared.scenario,
+    ...substituteOf(prepared),
+    seed: prepared.seed,
+    nodes: prepared.nodes,
+    clients: prepared.clients,
+    ...(prepared.clientNodes !== undefined && { clientNodes: prepared.clientNodes }),
+    ...(prepared.nodeNoun !== undefined && { nodeNoun: prepared.nodeNoun }),
+    plan: prepared.plan,
+    properties: prepared.properties,
+    result,
+    realMs,
+    rerun: null,
+    ...(host.gate === undefined ? {} : { replay: replayRunCommand(file, host.gate) }),
+    files: { trace: file },
+    ...(request.mutant !== null && { mutant: request.mutant }),
+    ...evidenceIn(replayed),
+    ...(replayed.operator === undefined ? {} : { operator: replayed.operator }),
+    ...(replayed.account === undefined ? {} : { account: replayed.account }),
+  };
+  const context = await contextOf(file, trace, result, yieldNow);
+  return { report, context, comparison: comparisonOf(replayed, trace, host.codeDigest) };
+}
+
+/** Whether a change of the code can be detected: tests run without a digest of the code. */
+function isKnown({ codeDigest }: OpenTrace, ours: string): boolean {
+  return codeDigest !== UNKNOWN_CODE && ours !== UNKNOWN_CODE;
+}
+
+function comparisonOf({ divergence }: Replayed, trace: OpenTrace, ours: string): string {
+  const { codeDigest: theirs, changed } = trace;
+  const known = isKnown(trace, ours);
+  if (changed === undefined && (known ? theirs === ours : divergence === null))
+    return 'Reproduced: every event matches the trace.';
+  const other =
+    changed === undefined
+      ? !known
+        ? 'The code has changed since the trace was written.'
+        : `The trace was written by other code or with another --mutant (digest ${theirs}; this is ${ours}).`
+      : `The code has changed since the trace was written: ${changed} or a file that it uses is different now.`;
+  if (divergence === null) return `${other} Every event still matches the trace.`;
+  const event = divergence.event === null ? '' : `, event ${divergence.event}`;
+  return `${other} Its plan was run again: the run diverges at line ${divergence.line} of the trace${event}. Current verdict:`;
+}
+
+function divergenceError(file: string, { line, event, expected, seen }: Divergence): CommandError {
+  const where = event === null ? `line ${line}` : `event ${event}`;
+  return new CommandError('divergence', `the run diverges from the trace at ${where}`, {
+    position: { file, line },
+    notes: [
+      `  in the trace  ${expected}`,
+      `  in this run   ${seen}`,
+      ...(event === null
+        ? []
+        : ['For programs, use the version of Node that wrote the trace. Other causes: docs/determinism.md.']),
+    ],
+  });
+}
+
+/** What led to a reproduced violation: the run is made a third time, with every event recorded. */
+async function contextOf(
+  file: string,
+  { prepared }: OpenTrace,
+  { violation }: RunResult,
+  yieldNow: YieldNow,
+): Promise<FailureContext | null> {
+  if (violation === null) return null;
+  const timeline = new FailureTimeline(prepared.vocabulary);
+  const { nodeStates, witnesses, steps, losses, next } = await guarded(file, () =>
+    prepared.trace(
+      () => undefined,
+      (event) => {
+        timeline.add(event);
+      },
+      yieldNow,
+    ),
+  );
+  return timeline.context(violation, nodeStates, {
+    isShrunk: isShrunk(prepared.scenario),
+    witnesses,
+    steps,
+    losses,
+    next,
+  });
+}
+
+async function guarded<T>(file: string, action: () => Promise<T>): Promise<T> {
+  try {
+    return await action();
+  } catch (error) {
+    if (error instanceof CommandError) throw error;
+    if (error instanceof SpecError) {
+      const position = { file, line: 1 };
+      throw new CommandError('trace', `the trace header describes an invalid run: ${error.message}`, {
+        position,
+      });
+    }
+    throw new CommandError(
+      'internal',
+      `internal error in Lockstep, in the replay of ${file}: ${messageOf(error)}`,
+      {
+        cause: error,
+        notes: [`Reproduce it with: ${COMMAND} replay ${shellWord(file)}`],
+      },
+    );
+  }
+}

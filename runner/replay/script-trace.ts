@@ -1,0 +1,57 @@
+import { programLabels } from '../../programs/runtime/labels/labels.ts';
+import { shellWord, vocabularyOf } from '../../reports/index.ts';
+import type { Trace } from '../../sim/index.ts';
+import type { OpenTrace, PreparedRun } from '../backend/simulation-backend.ts';
+import { CommandError } from '../host/command-error.ts';
+import { expectUneditedHeader } from './replayed-run.ts';
+
+/** What the header of a trace holds that a failed `simulate` has written. */
+export interface ScriptConfiguration {
+  readonly system: 'script';
+  /** The line that asked for the run: `lock.test.ts:12`. Older traces do not have it. */
+  readonly place?: string;
+}
+
+/** Whether a header's configuration is that of a script. */
+export function isScriptConfiguration(value: unknown): value is ScriptConfiguration {
+  return typeof value === 'object' && value !== null && 'system' in value && value.system === 'script';
+}
+
+/** Opens the trace of a script. It can be shown, but only the script can make the run again: the error says how. */
+export function openScriptTrace(trace: Trace, { place }: ScriptConfiguration, file: string): OpenTrace {
+  expectUneditedHeader(trace, file);
+  const { scenario, seed, plan, codeDigest } = trace.header;
+  const names = new Set<unknown>();
+  for (let at = 0; at < trace.events.count; at += 1) {
+    const event = trace.events.at(at);
+    if (event?.e === 'start') names.add(event['node']);
+  }
+  const refuse = (): Promise<never> =>
+    Promise.reject(
+      new CommandError('trace', 'this run comes from a script, which reproduces it', {
+        position: { file },
+        notes: [`Run the script again, its seed is ${JSON.stringify(seed)}: ${commandOf(place)}`],
+      }),
+    );
+  const prepared: PreparedRun = {
+    scenario,
+    seed,
+    nodes: names.size,
+    clients: 0,
+    plan,
+    properties: [],
+    vocabulary: vocabularyOf(programLabels),
+    system: { kind: 'built-in' },
+    experiments: null,
+    run: refuse,
+    trace: refuse,
+    continued: refuse,
+  };
+  return { prepared, codeDigest, isRepeatable: false, replay: refuse };
+}
+
+/** How the script is run again: most are tests of vitest. */
+function commandOf(place = 'the one that reported this file'): string {
+  const [, test] = /^(.*\.(?:test|spec)\.\w+):\d+$/.exec(place) ?? [];
+  return test === undefined ? place : `npx vitest run ${shellWord(test)}`;
+}

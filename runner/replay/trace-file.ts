@@ -1,0 +1,35 @@
+import { resolve } from 'node:path';
+import { TraceError, atOnce, parseInSlices } from '../../sim/index.ts';
+import type { Sliced, Trace, TraceText } from '../../sim/index.ts';
+import { CommandError } from '../host/command-error.ts';
+import { MAX_LINES_BYTES, UnreadableFile, readInputFile } from '../files/input-file.ts';
+import { linesOf } from '../files/input-lines.ts';
+
+/**
+ * Reads a trace from its file.
+ *
+ * @throws {CommandError} of kind `trace`, with line and column if the file is there
+ */
+export function readTrace(path: string, directory: string): Trace {
+  return atOnce(traceInSlices(path, directory));
+}
+
+/** {@link readTrace} in pieces, for a caller who has other things to do meanwhile. */
+export function* traceInSlices(path: string, directory: string): Sliced<Trace> {
+  let text: TraceText;
+  try {
+    text = linesOf(readInputFile(resolve(directory, path), MAX_LINES_BYTES));
+  } catch (error) {
+    if (!(error instanceof UnreadableFile)) throw error;
+    const position = { file: path };
+    throw new CommandError('trace', `cannot read the trace: ${error.message}`, { position });
+  }
+  try {
+    return yield* parseInSlices(text);
+  } catch (error) {
+    if (!(error instanceof TraceError)) throw error;
+    const { line, column, expected, found } = error;
+    const position = { file: path, line, column };
+    throw new CommandError('trace', `found ${found}, expected ${expected}`, { position });
+  }
+}

@@ -1,0 +1,138 @@
+import { resolve } from 'node:path';
+import {
+  FailureTimeline,
+  RunRecorder,
+  evidenceIn,
+  pageFile,
+  pageRunOf,
+  replayCommand,
+  replayRunCommand,
+} from '../../reports/index.ts';
+import type { KnownOfViolation, PageRun, PagedRun, RecordedRun } from '../../reports/index.ts';
+import { SpecError, isShrunk } from '../../sim/index.ts';
+import type { Trace, TraceEvent } from '../../sim/index.ts';
+import type { TraceRequest } from '../backend/run-request.ts';
+import type { OpenTrace } from '../backend/simulation-backend.ts';
+import { writeFileWhole } from '../files/output-file.ts';
+import { CommandError } from '../host/command-error.ts';
+import type { Host } from '../host/host.ts';
+import type { YieldNow } from '../host/slices.ts';
+import { viewerCode } from '../run/viewer-code.ts';
+import { besideTrace } from './beside-trace.ts';
+
+/** Events are handed over in pieces, so that Ctrl-C is noticed in between. */
+const PIECE = 2_000;
+
+/** A run as a page can show it. */
+export interface ShownRun {
+  readonly result: PagedRun['result'];
+  readonly recorded: RecordedRun;
+  readonly timeline: FailureTimeline;
+  /** What repeating the run has told of its violation. Absent: it was not repeated. */
+  readonly known?: KnownOfViolation;
+  /** What was observed beside the verdict. Absent: it was not repeated. */
+  readonly observed?: Pick<PagedRun, 'findings' | 'account' | 'service' | 'attempts' | 'latency'>;
+}
+
+/** A page that was written. */
+export interface TracePage {
+  /** From the current directory. */
+  readonly path: string;
+  /** The command that replays the trace. */
+  readonly replay: string;
+}
+
+/** Writes the page of a trace beside it. `curve`: how likely the failure was along the run, if that is known. */
+export async function writeTracePage(
+  { file, mutant }: TraceRequest,
+  { prepared }: OpenTrace,
+  { result, recorded, timeline, known, observed }: ShownRun,
+  host: Host,
+  curve?: PageRun['curve'],
+): Promise<TracePage> {
+  const replay =
+    host.gate === undefined ? replayCommand(file, mutant ?? undefined) : replayRunCommand(file, host.gate);
+  const { violation } = result;
+  const context =
+    violation === null
+      ? null
+      : timeline.context(violation, [], { isShrunk: isShrunk(prepared.scenario), ...known });
+  const run = pageRunOf(
+    { ...prepared, ...observed, result, files: {}, rerun: null, replay },
+    context,
+    'found',
+  );
+  const path = besideTrace(file, 'html', host.directory);
+  const text = pageFile(await viewerCode(), curve === undefined ? run : { ...run, curve }, recorded);
+  writeFileWhole(resolve(host.directory, path), text);
+  return { path, replay };
+}
+
+/** Makes the run of a trace again, for its states; null if it comes out differently, or cannot be made any more. */
+export async function repeatedRun(
+  { footer }: Trace,
+  { prepared }: OpenTrace,
+  yieldNow: YieldNow,
+): Promise<ShownRun | null> {
+  const timeline = new FailureTimeline(prepared.vocabulary);
+  const onEvent = (event: TraceEvent): void => {
+    timeline.add(event);
+  };
+  try {
+    const outcome = await prepared.trace(() => undefined, onEvent, yieldNow, true);
+    const { result, recorded, witnesses, steps, losses, next, account } = outcome;
+    const isSame = result.hash === footer.hash && result.events === footer.events;
+    const known = { witnesses, steps, losses, next };
+    const observed = { ...evidenceIn(outcome), ...(account && { account }) };
+    return isSame && recorded !== undefined ? { result, recorded, timeline, known, observed } : null;
+  } catch (error) {
+    const isOther = error instanceof SpecError || (error instanceof CommandError && error.kind === 'system');
+    if (isOther) return null;
+    throw error;
+  }
+}
+
+/**
+ * The same, where nothing can be said without it.
+ *
+ * @throws {CommandError} of kind `divergence` if there is none
+ */
+export async function sameRun(
+  file: string,
+  trace: Trace,
+  opened: OpenTrace,
+  yieldNow: YieldNow,
+): Promise<ShownRun> {
+  const run = await repeatedRun(trace, opened, yieldNow);
+  if (run !== null) return run;
+  const message = 'the run diverges from the trace: the code has changed since it was written';
+  throw new CommandError('divergence', message, { position: { file } });
+}
+
+/** The events as the trace has them: without any states. */
+export async function writtenRun(
+  trace: Trace,
+  { prepared }: OpenTrace,
+  yieldNow: YieldNow,
+): Promise<ShownRun> {
+  const timeline = new FailureTimeline(prepared.vocabulary);
+  const recorder = new RunRecorder({}, prepared.vocabulary);
+  let virtualMicros = 0;
+  for (const event of eventsOf(trace)) {
+    timeline.add(event);
+    recorder.event(event);
+    virtualMicros = event.t;
+    if (event.n % PIECE === 0) await yieldNow({ now: event.t, events: event.n });
+  }
+  const { verdict, hash, violation, measures } = trace.footer;
+  const result = { verdict, hash, violation, measures, virtualMicros, properties: [], waitingFor: null };
+  return { result, recorded: recorder.finish(), timeline };
+}
+
+/** The events of a trace, in order. */
+export function* eventsOf({ events }: Trace): Generator<TraceEvent> {
+  for (let i = 0; i < events.count; i += 1) {
+    const event = events.at(i);
+    if (event !== undefined) yield event;
+  }
+}

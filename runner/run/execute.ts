@@ -1,0 +1,328 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+import type {
+  FailureFiles,
+  FailureContext,
+  NearestPass,
+  Rerun,
+  RunFiles,
+  RunReport,
+  Seed,
+} from '../../reports/index.ts';
+import {
+  evidenceIn,
+  FailureTimeline,
+  failureReport,
+  pageFile,
+  pageRunOf,
+  plainPaint,
+  replayRunCommand,
+  runCommand,
+  runDirectory,
+  withRun,
+  substituteOf,
+  printableFile,
+} from '../../reports/index.ts';
+import type { RunResult, TraceEvent, Violation } from '../../sim/index.ts';
+import { SpecError, isShrunk } from '../../sim/index.ts';
+import { CommandError, messageOf } from '../host/command-error.ts';
+import { setAside } from '../files/earlier-output.ts';
+import type { ProtectedFiles } from '../files/inputs.ts';
+import { differenceOf, isSameRun } from './nondeterminism.ts';
+import { OutputFile, writeFileWhole } from '../files/output-file.ts';
+import type { YieldNow } from '../host/slices.ts';
+import type { Host } from '../host/host.ts';
+import type { Outcome, PreparedRun, TracedOutcome } from '../backend/simulation-backend.ts';
+import { viewerCode } from './viewer-code.ts';
+
+/** A finished run, with its report. */
+export interface ExecutedRun {
+  readonly prepared: PreparedRun;
+  readonly report: RunReport;
+  readonly observations: Outcome['observations'];
+  /** What clients waited for, up to the planned end of the run. Absent: that is not known. */
+  readonly waits?: Outcome['waits'];
+  /** What led to the violation; null if there was none, or its files were not wanted, or Ctrl-C came before them. */
+  readonly context: FailureContext | null;
+}
+
+/** Which run is made, and where its files go. */
+export interface Execution {
+  readonly host: Host;
+  readonly scenario: string;
+  readonly seed: Seed;
+  /** The options that, beside the seed, make this run again. */
+  readonly rerun: Rerun;
+  /** What no file of the run may replace. */
+  readonly inputs: ProtectedFiles;
+  /** Output directory, as given. */
+  readonly out: string;
+  /** Where its files go instead of a directory of {@link Execution.out} that is named after scenario and seed. */
+  readonly directory?: string;
+  /** Whether a trace is written even if nothing is violated. */
+  readonly trace: boolean;
+  /** Whether a page is written, too, even if nothing is violated; absent: it is not. */
+  readonly page?: boolean;
+  /** The page that shows the run that this one was made from by shrinking: this one is added to it. Absent: it gets its own. */
+  readonly joins?: string;
+  /** Where a run that passes departs from this one. Absent: none is known. */
+  readonly nearestPass?: NearestPass;
+  /** How long it may take to explain a violation. Absent: half a minute. */
+  readonly explainMs?: number;
+  /** Whether the report includes what operators would have seen. */
+  readonly watched: boolean;
+  /** Lets Ctrl-C be noticed, while the run lasts. */
+  readonly yieldNow: YieldNow;
+  /** Whether a violation is worth a trace and a report. */
+  wantsFiles(violation: Violation): boolean;
+}
+
+/**
+ * Executes a run. A run that violates a property is repeated to find what led to the violation: it must come out the
+ * same.
+ *
+ * @throws {CommandError} of kind `internal` for a fault in Lockstep, `nondeterminism`, `output`, or `interrupted` if
+ *   Ctrl-C came before the verdict
+ */
+export async function execute(prepare: () => PreparedRun, execution: Execution): Promise<ExecutedRun> {
+  const { host } = execution;
+  const prepared = await guarded(execution, () => Promise.resolve(prepare()));
+  const start = host.clock();
+  const traced = execution.trace ? await tracedRun(prepared, execution) : null;
+  const outcome: Outcome =
+    traced ?? (await guarded(execution, () => prepared.run(execution.yieldNow, execution.watched)));
+  const realMs = host.clock() - start;
+  const { result, observations } = outcome;
+  const report = { ...reportOf(prepared, outcome, realMs, execution), files: traced?.files ?? {} };
+  if (result.violation === null || !execution.wantsFiles(result.violation)) {
+    const page = execution.page === true ? await writePage(report, null, traced, execution) : {};
+    const files = { ...report.files, ...page };
+    const waits = result.violation === null ? outcome.waits : undefined;
+    return { prepared, report: { ...report, files }, observations, waits, context: null };
+  }
+  try {
+    return { prepared, ...(await writeFailureFiles(report, prepared, execution, traced)), observations };
+  } catch (error) {
+    if (!(error instanceof CommandError) || error.kind !== 'interrupted') throw error;
+    return { prepared, report, observations, context: null };
+  }
+}
+
+/**
+ * Repeats a run that violated a property, to find what led to the violation: it must come out the same.
+ *
+ * @throws {CommandError} as {@link execute} does
+ */
+export async function repeatWithFiles(
+  prepare: () => PreparedRun,
+  { result, realMs }: Pick<RunReport, 'result' | 'realMs'>,
+  execution: Execution,
+): Promise<FailureFiles> {
+  const prepared = await guarded(execution, () => Promise.resolve(prepare()));
+  const before = reportOf(prepared, { result }, realMs, execution);
+  const { report, context } = await writeFailureFiles(before, prepared, execution, null);
+  return { ...report.files, chain: context.chain };
+}
+
+function reportOf(
+  prepared: PreparedRun,
+  outcome: Omit<Outcome, 'observations'>,
+  realMs: number,
+  execution: Execution,
+): RunReport {
+  const { mutant } = execution.host;
+  const { result, operator, account } = outcome;
+  return {
+    scenario: prepared.scenario,
+    ...substituteOf(prepared),
+    seed: prepared.seed,
+    nodes: prepared.nodes,
+    clients: prepared.clients,
+    ...(prepared.clientNodes !== undefined && { clientNodes: prepared.clientNodes }),
+    ...(prepared.nodeNoun !== undefined && { nodeNoun: prepared.nodeNoun }),
+    plan: prepared.plan,
+    properties: prepared.properties,
+    result,
+    realMs,
+    rerun: rerunCommand(execution),
+    files: {},
+    ...evidenceIn(outcome),
+    ...(mutant === null ? {} : { mutant }),
+    ...(operator === undefined ? {} : { operator }),
+    ...(account === undefined ? {} : { account }),
+  };
+}
+
+/** Writes trace and report of a run that violated a property; repeats the run if it has no trace yet. */
+async function writeFailureFiles(
+  report: RunReport,
+  prepared: PreparedRun,
+  execution: Execution,
+  traced: TracedRun | null,
+): Promise<{ report: RunReport; context: FailureContext }> {
+  const { violation } = report.result;
+  if (violation === null) throw new Error(`nothing was violated by seed ${execution.seed}`);
+  try {
+    const failed = traced ?? (await tracedRun(prepared, execution, report.result));
+    const context = failed.timeline.context(violation, failed.nodeStates, {
+      isShrunk: isShrunk(prepared.scenario),
+      witnesses: failed.witnesses,
+      steps: failed.steps,
+      losses: failed.losses,
+      next: failed.next,
+    });
+    const path = fileOf(prepared, execution, 'report.txt');
+    const { gate } = execution.host;
+    const replay = gate === undefined ? undefined : replayRunCommand(failed.files.trace, gate);
+    const whole = {
+      // A campaign keeps only the result of each run, so the findings come from the traced rerun.
+      ...reportOf(prepared, failed, report.realMs, execution),
+      ...report,
+      files: { ...failed.files, report: path },
+      ...(replay === undefined ? {} : { replay }),
+    };
+    const text = printableFile(failureReport(whole, context, plainPaint));
+    writeFileWhole(resolve(execution.host.directory, path), text);
+    const files = { ...whole.files, ...(await writePage(whole, context, failed, execution)) };
+    return { report: { ...whole, files }, context };
+  } catch (error) {
+    if (!(error instanceof CommandError) || error.kind !== 'output') throw error;
+    // The verdict must not be lost with its files.
+    const found = `Seed ${execution.seed} of ${execution.scenario} violated ${violation.property}: ${violation.message}`;
+    const notes = [found, `Run it again with: ${rerunCommand(execution)}`];
+    throw new CommandError('output', error.message, { notes, cause: error });
+  }
+}
+
+/** Writes the page of a run whose states were recorded, or adds it to the page of the run that it was made from. */
+async function writePage(
+  report: RunReport,
+  context: FailureContext | null,
+  traced: TracedRun | null,
+  execution: Execution,
+): Promise<Pick<RunFiles, 'page'>> {
+  if (traced?.recorded === undefined) return {};
+  const { recorded } = traced;
+  const { host, joins, nearestPass } = execution;
+  const page = joins ?? fileOf(report, execution, 'report.html');
+  const path = resolve(host.directory, page);
+  const paged = pageRunOf(report, context, joins === undefined ? 'found' : 'shrunk');
+  const run = nearestPass === undefined ? paged : { ...paged, nearestPass };
+  const text =
+    joins === undefined || !existsSync(path)
+      ? pageFile(await viewerCode(), run, recorded)
+      : withRun(readFileSync(path, 'utf8'), run, recorded);
+  writeFileWhole(path, text);
+  return { page };
+}
+
+/** Where a file of the run goes, as a path from the current directory. */
+function fileOf(
+  { scenario, seed }: Pick<RunReport, 'scenario' | 'seed'>,
+  execution: Execution,
+  name: string,
+): string {
+  const { out, directory = join(out, runDirectory(scenario, seed)), inputs, host } = execution;
+  const free = inputs.spared(resolve(host.directory, directory, name));
+  return join(directory, basename(free));
+}
+
+/** The command that makes the same run again. */
+export function rerunCommand({ seed, rerun, host }: Pick<Execution, 'seed' | 'rerun' | 'host'>): string {
+  return runCommand(seed, host.gate ?? rerun);
+}
+
+interface TracedRun extends TracedOutcome {
+  readonly files: { readonly trace: string };
+  readonly timeline: FailureTimeline;
+}
+
+/** Makes a run with its trace written; where it was made before, it must come out the same. */
+async function tracedRun(
+  prepared: PreparedRun,
+  execution: Execution,
+  before?: RunResult,
+): Promise<TracedRun> {
+  const path = fileOf(prepared, execution, 'trace.jsonl');
+  const file = new OutputFile(resolve(execution.host.directory, path));
+  try {
+    const timeline = new FailureTimeline(prepared.vocabulary);
+    const onLine = (line: string): void => {
+      file.write(`${line}\n`);
+    };
+    const onEvent = (event: TraceEvent): void => {
+      timeline.add(event);
+    };
+    const outcome = await guarded(execution, () =>
+      prepared.trace(onLine, onEvent, execution.yieldNow, true, execution.explainMs),
+    );
+    if (before !== undefined) {
+      await expectSame(execution, before, outcome.result, () => causesOfNondeterminism(prepared));
+      await expectSameWhenReloaded(execution, before, prepared);
+    }
+    setAside(dirname(resolve(execution.host.directory, path)), execution.inputs);
+    file.finish();
+    return { ...outcome, files: { trace: path }, timeline };
+  } catch (error) {
+    file.abandon();
+    throw error;
+  }
+}
+
+/** @throws {CommandError} of kind `nondeterminism` with the causes if the run came out differently when it was made again */
+export async function expectSame(
+  execution: Pick<Execution, 'scenario' | 'seed' | 'rerun' | 'host'>,
+  first: RunResult,
+  second: RunResult,
+  causes: () => readonly string[] | Promise<readonly string[]>,
+): Promise<void> {
+  if (isSameRun(first, second)) return;
+  const { scenario, seed } = execution;
+  throw new CommandError('nondeterminism', differenceOf(`seed ${seed} of ${scenario}`, first, second), {
+    notes: [...(await causes()), `Run it again with: ${rerunCommand(execution)}`],
+  });
+}
+
+/** Describes why two runs of one seed may have differed, as far as the kind of system allows. */
+export async function causesOfNondeterminism({ system }: PreparedRun): Promise<readonly string[]> {
+  switch (system.kind) {
+    case 'built-in':
+      return [];
+    case 'processes':
+      return system.repeat().causes;
+    case 'programs':
+      return system.causesOfDifference();
+  }
+}
+
+/**
+ * Repeats a failed run with a newly loaded module. Data that earlier runs have left in module-level variables can cause a violation
+ * every time, although the run passes on its own.
+ *
+ * @throws {CommandError} as {@link expectSame} does
+ */
+export async function expectSameWhenReloaded(
+  execution: Pick<Execution, 'scenario' | 'seed' | 'rerun' | 'host'>,
+  first: RunResult,
+  { system }: PreparedRun,
+): Promise<void> {
+  const alone = system.kind === 'processes' ? system.repeatReloaded() : null;
+  if (alone !== null) await expectSame(execution, first, alone.result, () => alone.causes);
+}
+
+/** Turns whatever the simulator throws into a fault of Lockstep that says how to make it happen again. */
+async function guarded<T>(execution: Execution, action: () => Promise<T>): Promise<T> {
+  try {
+    return await action();
+  } catch (error) {
+    if (error instanceof CommandError) throw error;
+    const { scenario, seed } = execution;
+    if (error instanceof SpecError)
+      throw new CommandError('scenario', `${scenario} cannot be run: ${error.message}`);
+    throw new CommandError(
+      'internal',
+      `internal error in Lockstep, in seed ${seed} of ${scenario}: ${messageOf(error)}`,
+      { cause: error, notes: [`Reproduce it with: ${rerunCommand(execution)}`] },
+    );
+  }
+}

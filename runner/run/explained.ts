@@ -1,0 +1,51 @@
+import type { NeededLoss, NeededSteps, ReportedEvents, Witness } from '../../reports/index.ts';
+import { isShrunk } from '../../sim/index.ts';
+import type { ProcessTypes, SystemRun, TraceEvent, Violation } from '../../sim/index.ts';
+import { neededLosses } from './needed-losses.ts';
+import { neededSteps } from './needed-steps.ts';
+import { nextChange } from './next-change.ts';
+import type { YieldNow } from '../host/slices.ts';
+import { OutOfTime, inTime } from '../host/time-limit.ts';
+import { witnessesOf } from './witnesses.ts';
+
+/** What is found out about a violation by repeating its run. */
+export interface Explained {
+  /** The events that made the nodes what the violation says they are, the last one among them. */
+  readonly witnesses: readonly Witness[];
+  /** Of a shrunk run: the events of all steps that the violation needs. Null: they are not known. */
+  readonly steps: NeededSteps | null;
+  /** Of a shrunk run: the messages that had to be lost by chance. */
+  readonly losses: readonly NeededLoss[];
+  /** What has come too late to keep the violation away; null: nothing is known to. */
+  readonly next: TraceEvent | null;
+}
+
+/** Explains a violation. `last`: the last event of its run. What `yieldNow` leaves no time for is not known. */
+export async function explained<T extends ProcessTypes>(
+  run: Pick<SystemRun<T>, 'scenario' | 'spec'>,
+  violation: Violation,
+  { reported, last }: { readonly reported: ReportedEvents<T>; readonly last: TraceEvent | null },
+  yieldNow: YieldNow,
+): Promise<Explained> {
+  let isOver = false;
+  const inItsTime: YieldNow = async (reach) => {
+    await yieldNow(reach).catch((error: unknown) => {
+      isOver ||= error instanceof OutOfTime;
+      throw error;
+    });
+  };
+  const found = <Part>(search: (until: YieldNow) => Promise<Part>, instead: Part): Promise<Part> =>
+    isOver ? Promise.resolve(instead) : inTime(() => search(inItsTime), instead);
+  const seen = await found((until) => witnessesOf(run, violation, until), []);
+  const changeOf = (event: number): string | null => reported.stateChange(event);
+  const isSmall = isShrunk(run.scenario);
+  const needed = isSmall ? await found((until) => neededSteps(run, violation, seen, until), null) : null;
+  const makers = reported.makersOf(violation).filter((event) => needed?.includes(event) ?? true);
+  const events = new Set([...seen, ...makers, violation.event]);
+  return {
+    witnesses: [...events].map((event) => ({ event, change: changeOf(event) })),
+    steps: needed === null ? null : { events: needed, changeOf },
+    losses: isSmall ? await found((until) => neededLosses(run, violation, until), []) : [],
+    next: await found((until) => nextChange(run, violation, last, until), null),
+  };
+}

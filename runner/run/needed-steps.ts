@@ -1,0 +1,66 @@
+import { BranchedRun, ChosenSteps, fewestNeeded } from '../../sim/index.ts';
+import type { ProcessTypes, RunSpec, SystemRun, Violation, World } from '../../sim/index.ts';
+import type { YieldNow } from '../host/slices.ts';
+import { inSlices } from './run-world.ts';
+
+/** Most events of a run that is repeated so often, and of all its repetitions together: a few seconds at the most. */
+const MAX_EVENTS = 5_000;
+const MAX_REPEATED = 1_000_000;
+
+/**
+ * The numbers of the events that a violation needs: with no other steps of the nodes, the run is violated at the same time in the
+ * same way. `known`: events that have made the nodes what the violation says they are, and belong to it in any case. Null: the run
+ * is too long, or has programs, or time alone has shown the violation.
+ */
+export async function neededSteps<T extends ProcessTypes>(
+  run: Pick<SystemRun<T>, 'spec'>,
+  violation: Violation,
+  known: readonly number[],
+  yieldNow: YieldNow,
+): Promise<readonly number[] | null> {
+  if (violation.event > MAX_EVENTS) return null;
+  const { order, system } = run.spec();
+  if (order !== undefined) {
+    // What is left of a given order has no step to spare. The first starts are none of them.
+    const isOwn = (name: string): boolean => order.find(({ node }) => node === name)?.kind !== 'start';
+    const own = system.nodes.filter(({ autostart, name }) => autostart && isOwn(name));
+    const starts = Math.min(own.length, violation.event - 1);
+    return Array.from({ length: violation.event - starts }, (_, at) => starts + at + 1);
+  }
+  const specOf = (): RunSpec<T> => {
+    const spec = run.spec();
+    const families = spec.families.filter(({ properties }) =>
+      properties.some(({ id }) => id === violation.property),
+    );
+    return { ...spec, families, properties: [violation.property] };
+  };
+  let repeated = 0;
+  const isViolated = async (world: World<T>): Promise<boolean> => {
+    const branch = { after: Infinity, seed: '', until: violation.atMicros };
+    await inSlices(new BranchedRun(world, branch), yieldNow);
+    const result = world.result();
+    repeated += result.events;
+    return isSame(result.violation, violation);
+  };
+  const chosen = new ChosenSteps<T>(run.spec().seed);
+  const whole = chosen.whole(specOf());
+  if (whole === null || !(await isViolated(whole))) return null;
+  if (chosen.seen.at(-1)?.event !== violation.event) return null;
+  const always = new Set([...known, violation.event]);
+  const given = chosen.seen.filter(({ event }) => always.has(event));
+  const search = fewestNeeded(chosen.seen.filter(({ event }) => !always.has(event)));
+  let round = search.next();
+  while (round.done !== true) {
+    if (repeated > MAX_REPEATED) return null;
+    const keys = new Set([...given, ...round.value].map(({ key }) => key));
+    const happened = new Set<string>();
+    const isEnough = await isViolated(chosen.some(specOf(), keys, happened));
+    round = search.next(isEnough && given.every(({ key }) => happened.has(key)));
+  }
+  return [...given, ...round.value].map(({ event }) => event).sort((a, b) => a - b);
+}
+
+function isSame(found: Violation | null, wanted: Violation): boolean {
+  const parts = ['property', 'message', 'expected', 'seen', 'atMicros'] as const;
+  return found !== null && parts.every((part) => found[part] === wanted[part]);
+}

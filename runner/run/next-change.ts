@@ -1,0 +1,48 @@
+import type { FileAction } from '../../programs/os/disk/file-action.ts';
+import { canBeSame, usedBy } from '../../reports/index.ts';
+import { SECOND, createWorld } from '../../sim/index.ts';
+import type { ProcessTypes, SystemRun, TraceEvent, Violation } from '../../sim/index.ts';
+import type { YieldNow } from '../host/slices.ts';
+import { inSlices } from './run-world.ts';
+
+/** Programs rarely put off longer what they have promised. */
+const MAX_WAIT = 10 * SECOND;
+
+/**
+ * What comes too late, or never: the next change, after a violation, of what its last step has read, such as a file. The run goes on
+ * for that as if nothing had been violated. Null: the last step has read nothing that the run has ever changed.
+ */
+export async function nextChange<T extends ProcessTypes>(
+  run: Pick<SystemRun<T>, 'spec'>,
+  { event: last, atMicros }: Violation,
+  lastStep: TraceEvent | null,
+  yieldNow: YieldNow,
+): Promise<TraceEvent | null> {
+  const read = lastStep?.n === last ? usedBy(lastStep, 'reads') : [];
+  if (lastStep === null || read.length === 0) return null;
+  const { node } = lastStep;
+  const changed = new Set<string>();
+  let found: TraceEvent | null = null;
+  const spec = run.spec();
+  const until = atMicros + MAX_WAIT;
+  const world = createWorld({
+    ...spec,
+    families: [],
+    properties: [],
+    span: { ...spec.span, chaos: Math.max(spec.span.chaos, until) },
+    trace: {
+      event(event) {
+        if (event['node'] !== node) return true;
+        const changes = usedBy(event, 'changes');
+        if (event.n <= last) for (const what of changes) changed.add(what);
+        else if (changes.some((what) => read.some((each) => canBeSame(each, what)))) found = event;
+        return found === null;
+      },
+    },
+  });
+  await inSlices(world, yieldNow);
+  const file = read.findLast((what) => changed.has(what));
+  if (found !== null || file === undefined) return found;
+  const did = { kind: 'keep', file } satisfies FileAction;
+  return { n: last + 1, t: until, e: 'timer', node, effects: [{ since: last }, { did, changes: [file] }] };
+}

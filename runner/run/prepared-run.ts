@@ -1,0 +1,97 @@
+import {
+  ReportedEvents,
+  RunRecorder,
+  finalNodeStates,
+  vocabularyOf,
+  substituteOf,
+} from '../../reports/index.ts';
+import { BranchedRun, TRACE_SCHEMA, createWorld, isSettling, kindOfFailure } from '../../sim/index.ts';
+import type { ProcessTypes, SystemRun, TraceEvent, TraceHeader } from '../../sim/index.ts';
+import type { PreparedRun } from '../backend/simulation-backend.ts';
+import type { Host } from '../host/host.ts';
+import { limited } from '../host/time-limit.ts';
+import { explained } from './explained.ts';
+import { recorded } from './recorded-run.ts';
+import { inSlices, runWorld, untracedRun } from './run-world.ts';
+import type { Guard } from './run-world.ts';
+
+/** Most runs are explained within a second, but those of servers can take as long each as all of these. */
+const MAX_EXPLANATION_MS = 30_000;
+
+/** A run of a system, ready to be started. */
+export function preparedRun<T extends ProcessTypes>(
+  run: SystemRun<T>,
+  host: Host,
+  guarded: Guard = (action) => action(),
+): PreparedRun {
+  const { scenario, seed, plan, properties, words } = run;
+  const { nodes } = run.spec().system;
+  const members = nodes.filter(({ group }) => group === 'member').length;
+  const clientNodes = nodes.filter(
+    ({ group, process }) => group === 'member' && isSettling(process) && process.isClient === true,
+  ).length;
+  return {
+    scenario,
+    ...substituteOf(run),
+    seed,
+    nodes: members,
+    ...(clientNodes > 0 && { clientNodes }),
+    ...(run.nodeNoun !== undefined && { nodeNoun: run.nodeNoun }),
+    clients: run.clients ?? nodes.length - members,
+    plan,
+    properties,
+    vocabulary: vocabularyOf(words),
+    system: { kind: 'built-in' },
+    experiments: null,
+    run: untracedRun(run, guarded),
+    trace: (onLine, onEvent, yieldNow, records = false, explainMs = MAX_EXPLANATION_MS) =>
+      guarded(async () => {
+        const header = headerOf(run, host);
+        const reported = new ReportedEvents<T>(words);
+        const recorder = records ? new RunRecorder<T>(words) : null;
+        const watches = recorder === null ? [reported.watch] : [reported.watch, recorder.watch];
+        let last: TraceEvent | null = null;
+        const tell = (event: TraceEvent): void => {
+          const shown = reported.reported(event);
+          recorder?.event(shown);
+          onEvent(shown);
+          last = shown;
+        };
+        const { world, outcome } = await recorded(run.spec(), header, onLine, tell, (spec) =>
+          runWorld(run, spec, true, yieldNow, ...watches),
+        );
+        const { violation } = outcome.result;
+        const inItsTime = limited(() => host.clock(), explainMs, yieldNow);
+        return {
+          ...outcome,
+          nodeStates: finalNodeStates(world.view, violation, words),
+          ...(violation === null
+            ? { witnesses: [], steps: null, losses: [], next: null }
+            : await explained(run, violation, { reported, last }, inItsTime)),
+          ...(recorder === null ? {} : { recorded: recorder.finish() }),
+        };
+      }),
+    continued: (branch, violation, yieldNow) =>
+      guarded(async () => {
+        const spec = run.spec();
+        const world = createWorld(spec);
+        await inSlices(new BranchedRun(world, branch), yieldNow);
+        const found = world.result().violation;
+        return found !== null && kindOfFailure(found, spec) === kindOfFailure(violation, spec);
+      }),
+  };
+}
+
+function headerOf<T extends ProcessTypes>(run: SystemRun<T>, { version, codeDigest }: Host): TraceHeader {
+  const { scenario, seed, plan, configuration } = run;
+  return {
+    schema: TRACE_SCHEMA,
+    lockstep: version,
+    scenario,
+    ...substituteOf(run),
+    seed,
+    plan,
+    configuration,
+    codeDigest,
+  };
+}

@@ -1,0 +1,73 @@
+import { RunDriver } from '../../programs/runtime/settle.ts';
+import type { UnsettledRun } from '../../programs/runtime/settle.ts';
+import { createWorld } from '../../sim/index.ts';
+import type { ProcessTypes, RunSpec, SystemRun, Watch, World } from '../../sim/index.ts';
+import type { Outcome, PreparedRun } from '../backend/simulation-backend.ts';
+import type { RunPosition, YieldNow } from '../host/slices.ts';
+
+/** A run that is executed event by event. */
+interface Steps extends UnsettledRun {
+  readonly view: RunPosition;
+}
+
+/**
+ * Events handled without a pause: hundredths of a second, also where each of them is compared or written to a trace.
+ */
+const SLICE_EVENTS = 1_024;
+
+/**
+ * Carries a run out to its end, letting others have a turn now and then, so that Ctrl-C is noticed. `shareOf`: how much of the
+ * run it is to have come so far.
+ */
+export async function inSlices(
+  world: Steps,
+  yieldNow: YieldNow,
+  shareOf?: (reach: RunPosition) => number,
+): Promise<void> {
+  const settling = new RunDriver(world);
+  const { hasPrograms = false } = world;
+  try {
+    for (;;) {
+      let left = SLICE_EVENTS;
+      for (; left > 0 && !hasPrograms && !world.unsettled; left -= 1) if (!world.step()) return;
+      if ((hasPrograms || world.unsettled) && !(await settling.advance(left))) return;
+      const { now, events } = world.view;
+      const reach = { now, events };
+      await yieldNow(shareOf === undefined ? reach : { ...reach, share: Math.min(1, shareOf(reach)) });
+    }
+  } finally {
+    settling.end();
+  }
+}
+
+/** Runs code of a system, and attributes its errors to the system or to Lockstep. */
+export type Guard = <R>(action: () => Promise<R>) => Promise<R>;
+
+/** A world whose run is over, and its outcome. */
+export interface FinishedRun<T extends ProcessTypes> {
+  readonly world: World<T>;
+  readonly outcome: Outcome;
+}
+
+/** Returns the `run` function of a prepared run. */
+export function untracedRun<T extends ProcessTypes>(run: SystemRun<T>, guarded: Guard): PreparedRun['run'] {
+  return (yieldNow, watched = false) =>
+    guarded(async () => (await runWorld(run, run.spec(), watched, yieldNow)).outcome);
+}
+
+/** Creates the world of a run and steps it to its end. `whole`: whether the observers also collect what operators would see. */
+export async function runWorld<T extends ProcessTypes>(
+  run: SystemRun<T>,
+  spec: RunSpec<T>,
+  whole: boolean,
+  yieldNow: YieldNow,
+  ...watches: readonly Watch<T>[]
+): Promise<FinishedRun<T>> {
+  const observer = run.observe?.(whole);
+  const world = createWorld({ ...spec, watch: [...(observer?.watches ?? []), ...watches] });
+  const { chaos, recovery } = spec.span;
+  await inSlices(world, yieldNow, ({ now }) => now / (chaos + recovery));
+  const result = world.result();
+  const outcome = { result, observations: world.observations(), ...observer?.findings(result) };
+  return { world, outcome };
+}

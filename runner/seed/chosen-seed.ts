@@ -1,0 +1,17 @@
+import type { Seed } from '../../reports/index.ts';
+import type { RunRequest } from '../backend/run-request.ts';
+import type { OpenScenario } from '../backend/simulation-backend.ts';
+import type { Host } from '../host/host.ts';
+
+/** The seed of a run: the one that was given, otherwise the scenario's own, otherwise a drawn one, which is told. */
+export function chosenSeed(
+  { seed }: Pick<RunRequest, 'seed'>,
+  { seeds = [] }: Pick<OpenScenario, 'seeds'>,
+  host: Pick<Host, 'drawSeed' | 'progress'>,
+): Seed {
+  const own = seed ?? (seeds.length === 1 ? seeds[0] : undefined);
+  if (own !== undefined) return own;
+  const drawn = host.drawSeed();
+  host.progress.seedDrawn(drawn);
+  return drawn;
+}

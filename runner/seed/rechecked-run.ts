@@ -1,0 +1,31 @@
+import { recheckLines } from '../../reports/index.ts';
+import type { OpenScenario } from '../backend/simulation-backend.ts';
+import { execute } from '../run/execute.ts';
+import type { ExecutedRun, Execution } from '../run/execute.ts';
+import { isOwnSeed, recheck } from '../shrink/recheck.ts';
+
+/** The run that gives the verdict. */
+interface RecheckedRun extends ExecutedRun {
+  /** Present if it is not the requested run: the scenario that it is a run of. */
+  readonly varied?: OpenScenario;
+}
+
+/**
+ * If the run `own` is a stale stored failure and has passed, the verdict is that of the first variation that fails.
+ * The same command finds that variation again.
+ */
+export async function recheckedRun(
+  own: ExecutedRun,
+  scenario: OpenScenario,
+  execution: Execution,
+): Promise<RecheckedRun> {
+  const { seed } = execution;
+  const { stale } = scenario;
+  if (stale === undefined || own.report.result.violation !== null || !isOwnSeed(scenario, seed)) return own;
+  const report = await recheck(stale, (position) => execution.yieldNow({ ...position, share: 0 }));
+  execution.host.progress.notes(recheckLines(report));
+  if (!report.reproduced) return { ...own, report: { ...own.report, recheck: report } };
+  const { varied } = stale;
+  const failed = await execute(() => varied.prepare(report.runs), execution);
+  return { ...failed, report: { ...failed.report, recheck: report }, varied };
+}

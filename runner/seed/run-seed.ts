@@ -1,0 +1,145 @@
+import { resolve } from 'node:path';
+import {
+  campaignCommand,
+  failureSummary,
+  nextAfterRun,
+  plainPaint,
+  shrunkFirstSummary,
+} from '../../reports/index.ts';
+import type { FailureContext, Paint, RunReport, Seed } from '../../reports/index.ts';
+import { isShrunk } from '../../sim/index.ts';
+import { DEFAULT_OUT } from '../backend/run-request.ts';
+import type { RunRequest } from '../backend/run-request.ts';
+import type { OpenScenario, SimulationBackend } from '../backend/simulation-backend.ts';
+import { waitsAfterRun } from '../explain/after-run.ts';
+import { ProtectedFiles, inputsOfRun } from '../files/inputs.ts';
+import { expectWritable } from '../files/output-file.ts';
+import { addStepSummary } from '../files/step-summary.ts';
+import { CommandError } from '../host/command-error.ts';
+import type { Host } from '../host/host.ts';
+import { listenForInterrupt } from '../host/interrupt.ts';
+import { metered } from '../host/progress.ts';
+import { execute, rerunCommand } from '../run/execute.ts';
+import type { ExecutedRun, Execution } from '../run/execute.ts';
+import { rerunOptions } from '../run/rerun-options.ts';
+import { isToBeShrunk, shrinkFailure } from '../shrink/shrink-failure.ts';
+import { chosenSeed } from './chosen-seed.ts';
+import { recheckedRun } from './rechecked-run.ts';
+
+/** A run with its report, and the shrunk run if there is one. */
+export type SeedResult = Pick<ExecutedRun, 'report' | 'context'>;
+
+/** Receives what is known of a run before {@link runSeed} returns or throws. */
+export interface SeedListener {
+  /** Called when the scenario is open and the seed is chosen. */
+  started?(scenario: string, seed: Seed): void;
+  /** Called as soon as there is a verdict. */
+  executed?(result: SeedResult): void;
+  /** Called with the report of a failed run before it is shrunk, which can take a minute. */
+  shrinking?(result: SeedResult): void;
+}
+
+/**
+ * Runs a scenario with one seed. If a property is violated, it writes the trace and the reports, and shrinks the run.
+ *
+ * @throws {CommandError} if there is no verdict, or the files cannot be written
+ */
+export async function runSeed(
+  request: RunRequest,
+  host: Host,
+  backend: Pick<SimulationBackend, 'open'>,
+  listener: SeedListener = {},
+): Promise<SeedResult> {
+  const scenario = backend.open(request.scenario, request);
+  host.progress.notes(scenario.notes);
+  // Most runs pass and write nothing: unless files are requested, a read-only folder will do.
+  if (request.trace || request.page === true || request.out !== DEFAULT_OUT) {
+    expectWritable(resolve(host.directory, request.out));
+  }
+  const rerun = rerunOptions(request);
+  const seed = chosenSeed(request, scenario, host);
+  host.progress.notes(notesOnSeed(seed, request, scenario, rerun));
+  listener.started?.(scenario.name, seed);
+
+  const interrupt = listenForInterrupt(host);
+  try {
+    const meter = host.progress.run(`${scenario.name}, seed ${seed}`);
+    const execution: Execution = {
+      host,
+      inputs: new ProtectedFiles(inputsOfRun(request), host.directory),
+      out: request.out,
+      trace: request.trace || request.page === true,
+      page: request.page === true,
+      watched: request.detail !== 'verdict',
+      yieldNow: metered(meter, interrupt.yieldNow),
+      wantsFiles: () => true,
+      scenario: scenario.name,
+      seed,
+      rerun,
+    };
+    const found = await execute(() => scenario.prepare(seed), execution)
+      .then((own) => recheckedRun(own, scenario, execution))
+      .finally(() => meter.end());
+    const { context, prepared } = found;
+    const { violation } = found.report.result;
+    listener.executed?.(found);
+    if (violation !== null && context === null) {
+      const message = `interrupted before the report of seed ${seed} of ${scenario.name} was written, which violated ${violation.property}: ${violation.message}`;
+      throw new CommandError('interrupted', message, {
+        notes: [`Run it again with: ${rerunCommand({ seed, rerun, host })}`],
+      });
+    }
+    const report = { ...found.report, ...(await waitsAfterRun(found, request, host, interrupt)) };
+
+    // A stale file is shrunk again, so that there is one to replace it.
+    const shrinksAgain = request.shrinksAgain === true || found.varied !== undefined;
+    let result: SeedResult;
+    if (violation === null || !isToBeShrunk({ ...request, shrinksAgain }, scenario)) {
+      const next = nextAfterRun(report, rerun);
+      const alreadyShrunk = request.shrinkMs > 0 && isShrunk(scenario.name);
+      const { required } = scenario;
+      result = {
+        report: { ...report, required, ...(next !== undefined && { next }), alreadyShrunk },
+        context,
+      };
+    } else {
+      listener.shrinking?.({ report, context });
+      const shrunk = await shrinkFailure(
+        { prepared, violation },
+        found.varied ?? scenario,
+        request,
+        host,
+        interrupt,
+      );
+      result = { report: shrunk === null ? report : { ...report, shrunk }, context };
+    }
+    if (context !== null)
+      addStepSummary(failureMessage(result.report, context, plainPaint), host, inputsOfRun(request));
+    return result;
+  } finally {
+    interrupt.stopListening();
+  }
+}
+
+/** Formats a failure as a whole, for a reader who has not seen it before shrinking: the shrunk run comes first if there is one. */
+export function failureMessage(report: RunReport, context: FailureContext, paint: Paint): readonly string[] {
+  return report.shrunk === undefined
+    ? failureSummary(report, context, paint)
+    : shrunkFirstSummary(report, report.shrunk, paint);
+}
+
+function notesOnSeed(
+  seed: Seed,
+  request: RunRequest,
+  { seeds = [] }: OpenScenario,
+  rerun: readonly string[],
+): string[] {
+  const notes: string[] = [];
+  if (request.seed === null && seeds.length > 1) {
+    const others = campaignCommand(1, Number(seeds.at(-1)), rerun);
+    notes.push(`the scenario failed with a seed that its file does not record; to find it: ${others}`);
+  }
+  if (/^\d+\.\.\d+$/.test(String(seed)))
+    notes.push(`one run with the seed '${seed}'; for a campaign, write --seeds ${seed}`);
+  return notes;
+}

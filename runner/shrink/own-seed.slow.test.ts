@@ -1,0 +1,42 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { releasedText } from '../../dev/released/testing/released-project.ts';
+import { createBackend } from '../create-backend.ts';
+import { Sandbox } from '../../cli/testing/sandbox.ts';
+
+const SHRUNK = './reports/out/tickets-37/scenario.yaml';
+
+it('an older file of programs still fails where it ends before the answer that is wrong', async () => {
+  const sandbox = new Sandbox();
+  for (const file of ['server.ts', 'server-system.ts'])
+    writeFileSync(join(sandbox.directory, file), releasedText(file));
+  const text = releasedText('stored/server/scenario.yaml')
+    .replace('../../', './')
+    .replace('duration: 5s', 'duration: 4.101s');
+  writeFileSync(join(sandbox.directory, 'old.yaml'), text);
+  const backend = createBackend(sandbox.host());
+  const argv = ['--scenario', './old.yaml', '--seeds', '1..5', '--jobs', '1', '--no-shrink'];
+  expect(await sandbox.run(backend, ...argv)).toBe(1);
+  writeFileSync(join(sandbox.directory, 'old.yaml'), `${text}seed: 1\n`);
+  expect(await sandbox.run(backend, ...argv)).not.toBe(1);
+  sandbox.remove();
+});
+
+it('what shrinking has left fails again without any option', async () => {
+  const sandbox = new Sandbox();
+  const backend = createBackend(sandbox.host());
+  writeFileSync(join(sandbox.directory, 'tickets.ts'), releasedText('tickets.ts'));
+  expect(await sandbox.run(backend, '--system', './tickets.ts', '--seed', '37', '--quiet')).toBe(1);
+  const text = readFileSync(join(sandbox.directory, SHRUNK), 'utf8');
+  const seed = /^seed: (\d+)$/m.exec(text)?.[1] ?? 'none';
+  expect(await sandbox.run(backend, '--scenario', SHRUNK, '--quiet')).toBe(1);
+  expect(sandbox.stdout).toContain(`tickets-shrunk, seed ${seed} `);
+  await sandbox.run(backend, '--scenario', SHRUNK, '--seed', '99', '--quiet');
+  expect(sandbox.stdout).toContain('tickets-shrunk, seed 99 ');
+  // As the first release has written it.
+  writeFileSync(join(sandbox.directory, SHRUNK), text.replace(/^seed: .*\n/m, ''));
+  await sandbox.run(backend, '--scenario', SHRUNK);
+  expect(sandbox.stdout).toContain(`--seeds 1..60 --scenario ${SHRUNK}`);
+  sandbox.remove();
+});

@@ -1,0 +1,117 @@
+import { basename, join, resolve } from 'node:path';
+import { runDirectory, scenarioCommand } from '../../reports/index.ts';
+import type { RunReport, Seed, ShrunkReport } from '../../reports/index.ts';
+import { isShrunk } from '../../sim/index.ts';
+import type { RunOptions } from '../backend/run-request.ts';
+import type { OpenScenario, PreparedRun } from '../backend/simulation-backend.ts';
+import { setAside } from '../files/earlier-output.ts';
+import { ProtectedFiles, inputsOfRun } from '../files/inputs.ts';
+import { writeFileWhole } from '../files/output-file.ts';
+import type { Host } from '../host/host.ts';
+import type { Interrupt } from '../host/interrupt.ts';
+import { execute, rerunCommand } from '../run/execute.ts';
+import type { SmallestRun } from './shrink-result.ts';
+import { smallestRun } from './smallest-run.ts';
+import type { FailedRun } from './smallest-run.ts';
+
+/**
+ * Whether a failure of a scenario is to be made smaller. What shrinking has left is run to see the failure, so that is only done
+ * for who asks for it.
+ */
+export function isToBeShrunk(
+  { shrinkMs, shrinksAgain = false }: Pick<RunOptions, 'shrinkMs' | 'shrinksAgain'>,
+  { name }: Pick<OpenScenario, 'name'>,
+): boolean {
+  return shrinkMs > 0 && (shrinksAgain || !isShrunk(name));
+}
+
+/**
+ * Shrinks a failure within the time that the options allow, and writes the smallest run found beside the original: its
+ * scenario file, its trace and its report. Ctrl-C ends the search and keeps the smallest run so far. Null if the run
+ * cannot be written as a scenario file.
+ */
+export async function shrinkFailure(
+  failed: FailedRun,
+  scenario: OpenScenario,
+  options: RunOptions,
+  host: Host,
+  interrupt: Pick<Interrupt, 'pressed'>,
+): Promise<ShrunkReport | null> {
+  const { scenario: name, seed } = failed.prepared;
+  const directory = resolve(host.directory, shrunkDirectory(name, seed, options));
+  const found = await smallestRun(failed, { scenario, directory }, options, host, interrupt);
+  if (found === null) return null;
+  return writeShrunk(found.smallest, () => Promise.resolve(found.prepared), { name, seed }, options, host);
+}
+
+/** The directory of the files that a failure has, as a path from the current one. */
+export function shrunkDirectory(scenario: string, seed: Seed, { out }: Pick<RunOptions, 'out'>): string {
+  return join(out, runDirectory(scenario, seed));
+}
+
+/** Its seed is seldom that of the failure: a command with neither is not mistaken for one that makes another run. */
+const HOLDS_SEED = /^seed:/m;
+
+/**
+ * Writes the smallest run that was found: its scenario file, its trace and its report. `preparedOf`: the run that its file
+ * describes. `original`: the run that it was made from.
+ */
+export async function writeShrunk(
+  smallest: SmallestRun,
+  preparedOf: (file: string) => Promise<PreparedRun>,
+  original: { readonly name: string; readonly seed: Seed },
+  options: RunOptions,
+  host: Host,
+): Promise<ShrunkReport> {
+  const directory = shrunkDirectory(original.name, original.seed, options);
+  const absolute = resolve(host.directory, directory);
+  const inputs = new ProtectedFiles(inputsOfRun(options), host.directory);
+  setAside(absolute, inputs, ['scenario.yaml', 'shrunk']);
+  const file = join(directory, basename(inputs.spared(join(absolute, 'scenario.yaml'))));
+  writeFileWhole(resolve(host.directory, file), smallest.text);
+  const bug = options.mutant === null ? [] : ['--mutant', options.mutant];
+  const rerun = ['--scenario', file, ...bug];
+  const { seed, nearestPass, ending, realMs } = smallest;
+  const prepared = await preparedOf(file);
+  // Who has pressed Ctrl-C waits for the end.
+  const explainMs = ending === 'interrupted' ? 0 : Math.max(0, options.shrinkMs - realMs);
+  const progress = host.progress.explanation(explainMs);
+  const { report, context } = await execute(() => prepared, {
+    host,
+    inputs,
+    out: options.out,
+    directory: join(directory, 'shrunk'),
+    joins: join(directory, 'report.html'),
+    ...(nearestPass === undefined ? {} : { nearestPass }),
+    trace: true,
+    watched: false,
+    explainMs,
+    yieldNow() {
+      progress.update();
+      return host.yieldNow();
+    },
+    wantsFiles: () => true,
+    scenario: prepared.scenario,
+    seed,
+    rerun,
+  }).finally(() => {
+    progress.end();
+  });
+  return {
+    ...smallest,
+    chain: context?.chain ?? [],
+    rerun:
+      host.gate === undefined && HOLDS_SEED.test(smallest.text)
+        ? scenarioCommand(rerun)
+        : rerunCommand({ seed, rerun, host }),
+    ...(report.replay === undefined ? {} : { replay: report.replay }),
+    scenario: file,
+    ...filesOf(report),
+  };
+}
+
+function filesOf({ files }: RunReport): Pick<ShrunkReport, 'trace' | 'report' | 'page'> {
+  const { trace, report, page } = files;
+  if (trace === undefined || report === undefined) throw new Error('a shrunk run has no files');
+  return { trace, report, ...(page === undefined ? {} : { page }) };
+}

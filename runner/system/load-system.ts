@@ -1,0 +1,223 @@
+import { createHash } from 'node:crypto';
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { basename, dirname, parse, relative, resolve } from 'node:path';
+import { compileFunction } from 'node:vm';
+import type { BuildFailure } from 'esbuild';
+import * as lockstep from '../../exports/index.ts';
+import * as raft from '../../exports/raft.ts';
+import type { Flow } from '../../check/experiment/flow/flow.ts';
+import { ProgramError } from '../../programs/runtime/program-error.ts';
+import { loadPrograms } from '../../programs/runtime/load-programs.ts';
+import type { FolderOf } from '../../programs/runtime/load-programs.ts';
+import { isDefinedSystem } from '../../sim/index.ts';
+import { CommandError, messageOf } from '../host/command-error.ts';
+import type { FilePosition } from '../host/command-error.ts';
+import { DEFAULT_SYSTEM } from './default-system.ts';
+import { expectMutants } from '../backend/expect-mutants.ts';
+import { Release } from '../upgrade/release.ts';
+import type { UpgradeFrom } from '../upgrade/release.ts';
+import { upgradedNodes } from '../upgrade/upgraded-nodes.ts';
+import { bugsOf } from './own-files.ts';
+import { ModulePlaces } from './module-places.ts';
+import { MODULE_META, metaOf, moduleMeta } from './module-meta.ts';
+import { RecordedInputs } from './recorded-inputs.ts';
+import { stackInFiles } from './stack-places.ts';
+import { SHIPPED } from '../files/system-path.ts';
+import type { LoadedSystem } from './loaded-system.ts';
+
+/** What a module gets when it imports Lockstep: the very code that runs it, so that there is one of everything. */
+const PROVIDED: ReadonlyMap<string, unknown> = new Map<string, unknown>([
+  ['lockstep', lockstep],
+  ['lockstep/raft', raft],
+]);
+
+/**
+ * Loads the system that a module of TypeScript or JavaScript exports by default. It is bundled in memory: nothing is
+ * written, and the packages that it imports are found from where it is. `mutant`: the id of a known bug that it is to have.
+ * `from`: the release that its programs begin with. `prepare`: loads its programs.
+ *
+ * @throws {CommandError} of kind `system` with the place in the user's code
+ */
+export async function loadSystem(
+  path: string,
+  directory: string,
+  mutant: string | null = null,
+  from?: UpgradeFrom,
+  prepare: typeof loadPrograms = loadPrograms,
+): Promise<LoadedSystem> {
+  if (path.startsWith(SHIPPED)) return shippedSystem(path);
+  const file = resolve(directory, path);
+  if (!existsSync(file)) throw fault(`there is no such file (looked for ${file})`, { file: path });
+  if (statSync(file).isDirectory())
+    throw fault('it is a folder: name the file of the module', { file: path });
+  const changed = mutant === null ? new Map<string, string>() : await withBug(path, directory, mutant);
+  const { code, map } = await bundledModule(file, path, changed);
+  const places = new ModulePlaces({ file, path, map });
+  const inputs = new RecordedInputs(directory, (at) => places.isOwnCode(at));
+  const load = (): Exported => exported(code, { file, path, places, inputs });
+  const { system, flow } = load();
+  const release = from === undefined ? undefined : await Release.of(from, dirname(file));
+  const folderOf: FolderOf = (error) => {
+    const [place] = places.stackOf(error);
+    return place === undefined ? undefined : dirname(resolve(directory, place.position.file));
+  };
+  const programs = await prepare(system, folderOf, release).catch((error: unknown) => {
+    if (!(error instanceof ProgramError)) throw error;
+    const { message, position } = error;
+    if (position === null) throw fault(message, { file: path });
+    throw fault(message, { ...position, file: relative(directory, position.file) });
+  });
+  return {
+    path,
+    name: parse(file).name,
+    digest: createHash('sha256').update(code).update(programs).digest('hex').slice(0, 16),
+    system,
+    ...(release && { upgrade: { commit: release.commit.id, note: upgradedNodes(system, release) } }),
+    ...(flow !== undefined && { flow }),
+    reload: () => load().system,
+    inputs: () => inputs.all,
+    stackOf(error) {
+      const own = places.stackOf(error);
+      // The stacks of programs name the files themselves.
+      return own.length > 0 || system.programs === undefined ? own : stackInFiles(error);
+    },
+  };
+}
+
+/** A known bug of such a system is in this program. */
+function shippedSystem(path: string): LoadedSystem {
+  const { searched, loaded } = DEFAULT_SYSTEM;
+  const name = path.slice(SHIPPED.length);
+  const system = searched.get(name)?.();
+  if (system !== undefined) return { ...loaded, path, name, system };
+  const names = [...searched.keys()].map((each) => `${SHIPPED}${each}`);
+  throw fault(`no such built-in system; available: ${names.join(', ')}`, { file: path });
+}
+
+/** The files of a system that a known bug changes, with the bug in them. Only the system itself says where its bugs are. */
+async function withBug(
+  path: string,
+  directory: string,
+  mutant: string,
+): Promise<ReadonlyMap<string, string>> {
+  const bugs = bugsOf(await loadSystem(path, directory), directory);
+  const [bug] = expectMutants([mutant], '--mutant', [...bugs.values()]);
+  const changed = new Map<string, string>();
+  for (const { file, find, replace } of bug?.patches ?? []) {
+    const source = resolve(directory, dirname(path), file);
+    const parts = (changed.get(source) ?? readFileSync(source, 'utf8')).split(find);
+    if (parts.length !== 2)
+      throw fault(`the bug ${mutant} does not apply to ${file}: ${parts.length - 1} matches of ${find}`, {
+        file: path,
+      });
+    changed.set(source, parts.join(replace));
+  }
+  return changed;
+}
+
+async function bundledModule(
+  file: string,
+  path: string,
+  changed: ReadonlyMap<string, string>,
+): Promise<{ code: string; map: string }> {
+  const { build } = await import('esbuild');
+  // Positions and names must not depend on where the command was started.
+  const absWorkingDir = dirname(file);
+  try {
+    const { outputFiles } = await build({
+      absWorkingDir,
+      entryPoints: [basename(file)],
+      outfile: `${basename(file)}.out.js`,
+      write: false,
+      bundle: true,
+      platform: 'node',
+      format: 'cjs',
+      target: 'node20.19',
+      sourcemap: 'external',
+      sourcesContent: false,
+      legalComments: 'none',
+      external: ['lockstep', 'lockstep/*'],
+      plugins: [moduleMeta(absWorkingDir, changed)],
+      logLevel: 'silent',
+    });
+    const textOf = (ending: string): string =>
+      outputFiles.find((each) => each.path.endsWith(ending))?.text ?? '';
+    return { code: textOf('.js'), map: textOf('.map') };
+  } catch (error) {
+    const [first] = (error as Partial<BuildFailure>).errors ?? [];
+    if (first === undefined) throw error;
+    const { location } = first;
+    const position =
+      location === null
+        ? { file: path }
+        : {
+            file: placeShown(absWorkingDir, location.file, file, path),
+            line: location.line,
+            column: location.column + 1,
+          };
+    if (!first.text.startsWith('Top-level await')) throw fault(first.text, position);
+    const message = 'a system must load synchronously: it cannot use top-level await';
+    throw fault(message, position).withNote(asNode(file));
+  }
+}
+
+function placeShown(directory: string, found: string, file: string, path: string): string {
+  const absolute = resolve(directory, found);
+  return absolute === file ? path : absolute;
+}
+
+/** What a module is loaded with. */
+interface Loading {
+  readonly file: string;
+  readonly path: string;
+  readonly places: ModulePlaces;
+  readonly inputs: RecordedInputs;
+}
+
+type Exported = Pick<LoadedSystem, 'system' | 'flow'>;
+
+function exported(code: string, { file, path, places, inputs }: Loading): Exported {
+  const own = createRequire(file);
+  const module: { exports: { readonly default?: unknown; readonly flow?: unknown } } = { exports: {} };
+  const provide = (name: string): unknown => {
+    const provided = PROVIDED.get(name);
+    if (provided !== undefined) return provided;
+    if (name.startsWith('lockstep/'))
+      throw new Error(`a system can import ${[...PROVIDED.keys()].join(' and ')}, and not ${name}`);
+    return inputs.moduleFor(name, own(name));
+  };
+  try {
+    // Modules are strict, whatever they are bundled to: a write to something frozen is an error.
+    const names = ['require', 'module', 'exports', 'process', MODULE_META];
+    // The line of a script that names its interpreter becomes a comment.
+    const evaluate = compileFunction(`'use strict';${code.replace(/^#!/, '//')}`, names, {
+      filename: places.script,
+    });
+    const meta = metaOf(dirname(file));
+    Reflect.apply(evaluate, undefined, [provide, module, module.exports, inputs.process, meta]);
+  } catch (error) {
+    const position = places.stackOf(error)[0]?.position ?? { file: path };
+    const text = messageOf(error);
+    // What is wrong with a definition is said by defineSystem itself.
+    throw fault(
+      text.startsWith('defineSystem: ') ? text : `it throws an error when it is loaded: ${text}`,
+      position,
+      error,
+    );
+  }
+  const { default: system, flow } = module.exports;
+  if (isDefinedSystem(system)) return { system, ...(typeof flow === 'function' && { flow: flow as Flow }) };
+  const found = system === undefined ? 'it has no default export' : 'its default export is not a system';
+  const message = `${found}: write export default defineSystem({ nodes, properties })`;
+  throw fault(message, { file: path }).withNote(asNode(file));
+}
+
+/** What to do with a program that defines no system. */
+function asNode(file: string): string {
+  return `An ordinary program is tested as a node of a system in another file: nodes: { app: program('./${basename(file)}') }`;
+}
+
+function fault(message: string, position: FilePosition, cause?: unknown): CommandError {
+  return new CommandError('system', message, { position, cause });
+}

@@ -1,0 +1,93 @@
+import { readFileSync, readdirSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import type { AnyForm, CatalogueEntry } from '../../sim/index.ts';
+import { CommandError, reasonOf } from '../host/command-error.ts';
+import type { Mutant } from '../backend/mutant-catalogue.ts';
+import { scenarioIn, textOf } from './scenario-loader.ts';
+import type { LoadedSystem } from './loaded-system.ts';
+import { isSystemPath } from '../files/system-path.ts';
+import { moduleNamedIn } from './system-scenario.ts';
+
+/** The scenarios of the folder that the system names, each by the path that `--scenario` takes. */
+export function scenariosOf(
+  loaded: LoadedSystem,
+  form: AnyForm,
+  directory: string,
+): readonly CatalogueEntry[] {
+  const { path, system } = loaded;
+  if (system.scenarios === undefined) return [];
+  const folder = join(dirname(path), system.scenarios);
+  return filesOf(loaded, folder, directory)
+    .filter((name) => /\.ya?ml$/.test(name))
+    .map((name) => {
+      const id = join(folder, name);
+      const { summary } = scenarioIn(id, textOf('scenario', id, resolve(directory, id)), form);
+      return { id, summary, requirements: [] };
+    });
+}
+
+/** A known bug as its file has it. */
+type StatedBug = Omit<Mutant, 'scenario'> & { readonly scenario?: unknown };
+
+/**
+ * The known bugs of the folder that the system names, by the paths of their files.
+ *
+ * @throws {CommandError} of kind `system` if a file cannot be read
+ */
+export function bugsOf(loaded: LoadedSystem, directory: string): ReadonlyMap<string, StatedBug> {
+  const { path, system } = loaded;
+  if (system.knownBugs === undefined) return new Map();
+  const folder = join(dirname(path), system.knownBugs.folder);
+  const names = filesOf(loaded, folder, directory).filter((name) => name.endsWith('.json'));
+  return new Map(
+    names.map((name) => {
+      const file = join(folder, name);
+      try {
+        return [file, JSON.parse(readFileSync(resolve(directory, file), 'utf8')) as StatedBug];
+      } catch (error) {
+        throw new CommandError('system', `cannot read the known bug: ${reasonOf(error)}`, {
+          position: { file },
+        });
+      }
+    }),
+  );
+}
+
+/**
+ * The same, each with what it is hunted with. One that names no scenario is hunted with whatever seeds generate.
+ *
+ * @throws {CommandError} of kind `system` if a bug names a scenario that cannot run the system
+ */
+export function mutantsOf(loaded: LoadedSystem, directory: string): readonly Mutant[] {
+  const { path } = loaded;
+  return [...bugsOf(loaded, directory)].map(([file, { scenario: named, ...bug }]) => {
+    if (named === undefined) return { ...bug, scenario: path };
+    const refusal = (why: string): CommandError =>
+      new CommandError('system', `scenario: ${why}`, {
+        position: { file },
+        notes: [`It takes the path of a scenario file, from the folder of ${path}.`],
+      });
+    if (typeof named !== 'string') throw refusal(`${JSON.stringify(named)} is not a path`);
+    const scenario = join(dirname(path), named);
+    let text: string;
+    try {
+      text = readFileSync(resolve(directory, scenario), 'utf8');
+    } catch (error) {
+      throw refusal(`${scenario} cannot be read: ${reasonOf(error)}`);
+    }
+    // It would be run with the clusters that ship, which do not have this bug.
+    if (!isSystemPath(scenario) && moduleNamedIn(text) === null)
+      throw refusal(`${scenario} names no module as its system`);
+    return { ...bug, scenario };
+  });
+}
+
+/** The names of the files of a folder that the system names. */
+function filesOf({ path }: LoadedSystem, folder: string, directory: string): readonly string[] {
+  try {
+    return readdirSync(resolve(directory, folder)).sort();
+  } catch (error) {
+    const message = `it names the folder ${folder}, which cannot be read: ${reasonOf(error)}`;
+    throw new CommandError('system', message, { position: { file: path } });
+  }
+}

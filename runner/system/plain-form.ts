@@ -1,0 +1,201 @@
+import { isDeepStrictEqual } from 'node:util';
+import { mistakesOf } from '../../sim/format/yaml/problem.ts';
+import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
+import { ASSERTIONS_HOLD } from '../../programs/properties/assertions.ts';
+import {
+  BUILT_IN,
+  DEPLOYMENT_COMPLETES,
+  REQUESTS_DELIVERED,
+  inputShrinker,
+  kindOfFailure,
+  objectiveProperties,
+  objectivesOf,
+  readObjectives,
+  shrunkTitle,
+  withCause,
+} from '../../sim/index.ts';
+import type {
+  EventOrder,
+  Objectives,
+  PropertyInfo,
+  ScenarioForm,
+  SystemInput,
+  Violation,
+} from '../../sim/index.ts';
+import type { LoadedSystem } from './loaded-system.ts';
+import { generatedInput, ofUser, simplerInputs } from './own-inputs.ts';
+import { pathFrom } from '../files/system-path.ts';
+import {
+  inputOf,
+  objectivesIn,
+  parseSystemScenario,
+  printSystemScenario,
+  scenarioOf,
+} from './system-scenario.ts';
+import type { SystemScenario } from './system-scenario.ts';
+import { PROGRAMS_RESTART } from '../../programs/properties/programs-restart.ts';
+
+/** The form of scenarios that say what every system's can, and what its own keys come to. `directory`: where paths start from. */
+export function plainForm(
+  loaded: LoadedSystem,
+  directory: string,
+): ScenarioForm<SystemScenario, SystemInput, SystemInput> {
+  const { system, path } = loaded;
+  // What they are required for is known of the clusters that ship.
+  const everywhere = BUILT_IN.map((info) => ({ ...info, requirements: [] }));
+  const promises = new Set(objectiveProperties().map(({ id }) => id));
+  const properties = (objectives: Objectives = {}): readonly PropertyInfo[] => {
+    const own = system.properties;
+    return [
+      ...everywhere,
+      ...own.filter(({ id }) => !promises.has(id)),
+      // A scenario may state other objectives than the system; their headlines stay.
+      ...objectiveProperties(objectives).map((info) => ({
+        ...own.find(({ id }) => id === info.id),
+        ...info,
+      })),
+    ];
+  };
+  const upgraded = loaded.upgrade && { upgradeFrom: loaded.upgrade.commit };
+  const plainest: SystemScenario = { name: loaded.name, summary: '', system: path };
+  return {
+    plainest,
+    read(file, text) {
+      const names = { system, properties: properties().map(({ id }) => id) };
+      const scenario = ofUser(loaded, () => parseSystemScenario(file, text, names));
+      return 'problems' in scenario ? { mistakes: mistakesOf(scenario.problems) } : { value: scenario };
+    },
+    complaintAbout(scenario, { nodes, properties: chosen }) {
+      if (nodes !== null) return '--nodes cannot be used with your own system';
+      const known = this.propertiesOf(scenario).map(({ id }) => id);
+      const unknown = chosen?.find((id) => !known.includes(id));
+      if (unknown === undefined) return null;
+      const nearest = nearestWord(unknown, known);
+      const hint = nearest === null ? `available: ${known.join(', ')}` : `did you mean ${nearest}?`;
+      return `--properties: there is no property '${unknown}': ${hint}`;
+    },
+    propertiesOf: (scenario) => properties(objectivesIn(scenario, system)),
+    propertiesIn: ({ objectives }) => properties(objectives),
+    required(scenario) {
+      const notRequired = new Set([...BUILT_IN.map(({ id }) => id), ASSERTIONS_HOLD, PROGRAMS_RESTART]);
+      // A scenario that asks for nothing cannot ask in vain.
+      const { requests = [], generate = [] } = scenario;
+      if (scenario !== plainest && requests.length === 0 && !generate.includes('requests'))
+        notRequired.add(REQUESTS_DELIVERED);
+      // One that lists its faults may well stop half-way.
+      if (scenario !== plainest && !generate.includes('faults')) notRequired.add(DEPLOYMENT_COMPLETES);
+      // Of a system of one's own every property is there for a reason: one that was never exercised has shown nothing.
+      return this.propertiesOf(scenario)
+        .map(({ id }) => id)
+        .filter((id) => !notRequired.has(id));
+    },
+    inputOf(scenario, seed, { durationMicros }, quick = false) {
+      const chaos = durationMicros ?? undefined;
+      if (scenario === plainest) return generatedInput(loaded, seed, chaos, quick);
+      const lasting = chaos === undefined ? scenario : { ...scenario, duration: [chaos, chaos] as const };
+      return ofUser(loaded, () => inputOf(lasting, seed, system));
+    },
+    reduce(scenario, input, violation, folder, simulator) {
+      const title = {
+        ...shrunkTitle(scenario.name, input.seed, violation),
+        system: pathFrom(folder, path, directory),
+        ...upgraded,
+        properties: [violation.property],
+        ...(simulator !== undefined && { shrunkWith: { simulator, property: violation.property } }),
+      };
+      const kindOf = (failure: Violation): string =>
+        kindOfFailure(withCause(failure), system.build(input, true));
+      const kind = kindOf(violation);
+      const { objectives, ...others } = input;
+      // A scenario file has no calibration.
+      delete others.calibration;
+      const missed = objectivesOf(objectives, {}, title.properties);
+      return {
+        name: title.name,
+        start: missed === undefined ? others : { ...others, objectives: missed },
+        inputOf: (candidate) => candidate,
+        withPlanOf: (_candidate, other) => other,
+        isSame: (other) => kindOf(other) === kind,
+        search: (failing) => inputShrinker(failing, (candidate) => simplerInputs(loaded, candidate)),
+        fileOf(candidate) {
+          const text = printSystemScenario(scenarioOf(title, candidate), system);
+          const read = parseSystemScenario('shrunk.yaml', text, { system, properties: title.properties });
+          if ('problems' in read || read.seed === undefined) return null;
+          return isDeepStrictEqual(inputOf(read, read.seed, system), candidate) ? text : null;
+        },
+      };
+    },
+    configurationOf({ input: { profile, span, settings, objectives, order, calibration }, selected }) {
+      return {
+        ...{ system: MODULE, module: path, moduleDigest: loaded.digest, profile, span, selected },
+        ...upgraded,
+        ...(order !== undefined && { order }),
+        ...(calibration !== undefined && { calibration }),
+        ...(settings !== undefined && { settings }),
+        ...(objectives !== undefined && { objectives }),
+      };
+    },
+    inputIn({ seed, plan, configuration }) {
+      if (!isSystemConfiguration(configuration)) return 'this is not the trace of a system';
+      const { profile, span, settings, objectives, order, selected, calibration } = configuration;
+      const stated = {
+        ...(calibration !== undefined && { calibration }),
+        ...(order !== undefined && { order }),
+        ...(settings !== undefined && { settings }),
+        ...(objectives !== undefined && { objectives }),
+      };
+      return { input: { seed, plan, profile, span, ...stated }, selected };
+    },
+  };
+}
+
+/** Distinguishes traces of users' systems from those of the built-in clusters. */
+const MODULE = 'module';
+
+/** What the header of a trace holds of a user's system, beside what every header has. */
+export interface SystemConfiguration {
+  readonly system: typeof MODULE;
+  /** Path of the module, from the directory in which the command was given. */
+  readonly module: string;
+  readonly moduleDigest: string;
+  /** The commit that its programs begin with. Absent: they begin with the working tree. */
+  readonly upgradeFrom?: string;
+  readonly profile: SystemInput['profile'];
+  readonly span: SystemInput['span'];
+  readonly selected: readonly string[] | null;
+  /** Absent: the system has no keys of its own. */
+  readonly settings?: NonNullable<SystemInput['settings']>;
+  /** Absent: the seed decides the order of events. */
+  readonly order?: EventOrder;
+  /** What the load was generated from. Absent: it is not calibrated. */
+  readonly calibration?: NonNullable<SystemInput['calibration']>;
+  /** Absent: clients are promised nothing. */
+  readonly objectives?: Objectives;
+}
+
+/** Whether a header's configuration is that of a user's system. */
+export function isSystemConfiguration(value: unknown): value is SystemConfiguration {
+  if (typeof value !== 'object' || value === null) return false;
+  const {
+    system,
+    module,
+    moduleDigest,
+    upgradeFrom = '',
+    profile,
+    span,
+    selected,
+    objectives,
+    order,
+  } = value as Partial<Record<keyof SystemConfiguration, unknown>>;
+  return (
+    system === MODULE &&
+    typeof module === 'string' &&
+    typeof moduleDigest === 'string' &&
+    typeof upgradeFrom === 'string' &&
+    [profile, span].every((part) => typeof part === 'object' && part !== null) &&
+    (order === undefined ||
+      (Array.isArray(order) && order.every((step) => typeof step === 'object' && step !== null))) &&
+    (objectives === undefined || typeof readObjectives(objectives) === 'object') &&
+    (selected === null || (Array.isArray(selected) && selected.every((id) => typeof id === 'string')))
+  );
+}

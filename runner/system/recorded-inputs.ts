@@ -1,0 +1,89 @@
+import { createHash } from 'node:crypto';
+import { relative, resolve, sep } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { ExternalInputs } from '../backend/external-inputs.ts';
+
+type Callable = (...values: unknown[]) => unknown;
+
+/** The functions by which a module can read files while it is loaded, and what people call the result. */
+const READERS = { readFileSync: 'the file', readdirSync: 'the folder', existsSync: 'the presence of' };
+
+/** Records the environment variables and files that the code of a system reads: with others, the same seed is another run. */
+export class RecordedInputs {
+  /** What the code has as `process`. */
+  readonly process: NodeJS.Process;
+  private readonly digests = new Map<string, string | null>();
+  private readonly directory: string;
+  private readonly isOwnCode: (at: Error) => boolean;
+
+  /** `isOwnCode`: whether the user's own code made the call, and no package. What packages read differs from machine to machine. */
+  constructor(directory: string, isOwnCode: (at: Error) => boolean) {
+    this.directory = directory;
+    this.isOwnCode = isOwnCode;
+    const env = new Proxy(process.env, {
+      get: (variables, name) => {
+        const value = Reflect.get(variables, name) as unknown;
+        if (typeof name === 'string') this.record(`the variable ${name}`, value);
+        return value;
+      },
+      has: (variables, name) => {
+        if (typeof name === 'string') this.record(`the variable ${name}`, variables[name]);
+        return name in variables;
+      },
+    });
+    this.process = new Proxy(process, {
+      get: (target, name) => (name === 'env' ? env : (Reflect.get(target, name) as unknown)),
+    });
+  }
+
+  get all(): ExternalInputs {
+    return Object.fromEntries([...this.digests].filter((each): each is [string, string] => each[1] !== null));
+  }
+
+  /** A module of Node as the code has it; another module as it is. */
+  moduleFor(name: string, module: unknown): unknown {
+    const plain = name.replace(/^node:/, '');
+    if (plain === 'process') return this.process;
+    return plain === 'fs' ? this.files(module as object) : module;
+  }
+
+  private files(module: object): unknown {
+    const readers = new Map(
+      Object.entries(READERS).map(([name, noun]) => {
+        const read = Reflect.get(module, name) as Callable;
+        const recorded: Callable = (path, ...options) => {
+          let content: unknown = 'none';
+          try {
+            content = read(path, ...options);
+            return content;
+          } finally {
+            const shown = this.nameOf(path);
+            if (shown !== null) this.record(`${noun} ${shown}`, content);
+          }
+        };
+        return [name, recorded];
+      }),
+    );
+    return new Proxy(module, {
+      get: (target, name) => readers.get(String(name)) ?? (Reflect.get(target, name) as unknown),
+    });
+  }
+
+  /** The path from the current directory, which is another one on each machine; null: it is none. */
+  private nameOf(path: unknown): string | null {
+    if (typeof path !== 'string' && !(path instanceof URL) && !Buffer.isBuffer(path)) return null;
+    const file = path instanceof URL ? fileURLToPath(path) : path.toString();
+    return relative(this.directory, resolve(file)).split(sep).join('/');
+  }
+
+  private record(name: string, value: unknown): void {
+    if (this.digests.has(name)) return;
+    this.digests.set(name, this.isOwnCode(new Error(name)) ? digestOf(value) : null);
+  }
+}
+
+function digestOf(value: unknown): string {
+  const bytes =
+    value instanceof Uint8Array || typeof value === 'string' ? value : String(JSON.stringify(value));
+  return createHash('sha256').update(bytes).digest('hex').slice(0, 8);
+}

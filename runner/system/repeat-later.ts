@@ -1,0 +1,43 @@
+import { ConfigurationError } from '../../programs/runtime/program-error.ts';
+import { run, strictly } from '../../sim/index.ts';
+import type { ImpureCall, ProcessTypes, RunSpec, ImpureProcessError } from '../../sim/index.ts';
+import { CommandError } from '../host/command-error.ts';
+import { withImpureCalls } from './impure-calls.ts';
+import type { RepeatedRun } from '../backend/simulation-backend.ts';
+import { formatLocation } from './stack-places.ts';
+import type { StackOf } from './stack-places.ts';
+
+/** Makes a run again as if it were another time of the day. */
+export function repeatLater<T extends ProcessTypes>(spec: () => RunSpec<T>, stackOf: StackOf): RepeatedRun {
+  const calls = new Map<string, ImpureCall>();
+  const result = withImpureCalls(
+    () => run(spec()),
+    (call) => {
+      if (!calls.has(call.name)) calls.set(call.name, call);
+    },
+  );
+  const causes = [...calls.values()].map(({ name, remedy: hint, at }) => {
+    const [place] = stackOf(at);
+    const where = place === undefined ? '' : `${formatLocation(place.position)}: `;
+    return `${where}${name} is called: only the seed may determine what a run does. ${hint}`;
+  });
+  return { result, causes: causes.length === 0 ? [OTHER_CAUSE] : causes };
+}
+
+const OTHER_CAUSE =
+  'It reads no clock and draws no random number: a process keeps data outside its state, or a property outside its monitor.';
+
+/** The same run, which ends with an {@link ImpureProcessError} where a process is not pure. */
+export function strictRun<T extends ProcessTypes>(spec: RunSpec<T>): RunSpec<T> {
+  return strictly(spec, withImpureCalls);
+}
+
+/** What the command says of such an error. */
+export function faultOf({ kind, message, cause }: ImpureProcessError, stackOf: StackOf): CommandError {
+  if (cause instanceof ConfigurationError) return new CommandError('system', message, { cause });
+  const [place] = stackOf(cause);
+  return new CommandError(kind === 'call' ? 'nondeterminism' : 'system', message, {
+    ...(place === undefined ? {} : { position: place.position }),
+    cause,
+  });
+}

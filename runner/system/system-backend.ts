@@ -1,0 +1,216 @@
+import { createHash } from 'node:crypto';
+import { resolve } from 'node:path';
+import { seedsOfScenario } from '../../sim/format/seed.ts';
+import { BUILT_IN, REQUESTS_DELIVERED } from '../../sim/index.ts';
+import type { CommonScenario, PropertyInfo, SystemInput, Trace } from '../../sim/index.ts';
+import { CommandError } from '../host/command-error.ts';
+import { searchableOf } from './searchable.ts';
+import type { Host } from '../host/host.ts';
+import { isScenarioPath } from '../files/inputs.ts';
+import { expectBundledWith } from '../backend/expect-mutants.ts';
+import { expectUneditedHeader, replayed } from '../replay/replayed-run.ts';
+import { scenarioIn, textOf } from './scenario-loader.ts';
+import { stalenessOf, variedInput } from '../shrink/recheck.ts';
+import { RunShrinking } from '../shrink/run-shrinking.ts';
+import type {
+  OpenScenario,
+  OpenTrace,
+  ScenarioChanges,
+  SimulationBackend,
+} from '../backend/simulation-backend.ts';
+import { loadSystem } from './load-system.ts';
+import type { LoadedSystem } from './loaded-system.ts';
+import { mutantsOf, scenariosOf } from './own-files.ts';
+import { isSystemPath, pathFromScenario } from '../files/system-path.ts';
+import { formOf, observerOf, specOf, systemRun } from './system-run.ts';
+import { blamed } from './blame.ts';
+import type { RunRecipe } from './system-run.ts';
+import { moduleNamedIn, releaseNamedIn } from './system-scenario.ts';
+import { substituteOf } from '../../reports/index.ts';
+
+/** A system, and what is to be run of it. */
+interface OpenedSystem {
+  readonly loaded: LoadedSystem;
+  /** Null: whatever a seed generates. */
+  readonly scenario: CommonScenario | null;
+  /** The scenario that ran under that name instead; absent: none. */
+  readonly substitute?: string;
+}
+
+/**
+ * The backend for a system of the user's own, if a module is named that defines one, or a scenario's file that names such a
+ * module; otherwise the one for the clusters that ship.
+ *
+ * @throws {CommandError} if the module or the scenario is wrong
+ */
+export async function backendFor(
+  nameOrPath: string,
+  mutant: string | null,
+  shipped: SimulationBackend,
+  host: Host,
+  upgradeFrom?: string,
+): Promise<SimulationBackend> {
+  const opened = await openedSystem(nameOrPath, mutant, host, upgradeFrom);
+  if (opened === null && upgradeFrom !== undefined)
+    throw new CommandError('usage', '--upgrade-from requires your own system: name it with --system');
+  if (opened === null) return shipped;
+  const { loaded } = opened;
+  if (loaded.isShipped === true) expectBundledWith(mutant, host, shipped);
+  const form = formOf(loaded, host);
+  return {
+    ...shipped,
+    properties: () => form.propertiesOf(form.plainest),
+    scenarios: () => scenariosOf(loaded, form, host.directory),
+    mutants: () => mutantsOf(loaded, host.directory),
+    open(_path, changes) {
+      if (changes.config !== null)
+        throw new CommandError('usage', '--config cannot be used with your own system');
+      return openSystem(opened, changes, host);
+    },
+  };
+}
+
+async function openedSystem(
+  nameOrPath: string,
+  mutant: string | null,
+  host: Host,
+  upgradeFrom: string | undefined,
+): Promise<OpenedSystem | null> {
+  const load = (path: string, ref: string | undefined): Promise<LoadedSystem> =>
+    loadSystem(path, host.directory, mutant, ref === undefined ? undefined : { ref, host });
+  if (isSystemPath(nameOrPath)) return { loaded: await load(nameOrPath, upgradeFrom), scenario: null };
+  if (!isScenarioPath(nameOrPath)) return null;
+  const text = textOf('scenario', nameOrPath, resolve(host.directory, nameOrPath));
+  const module = moduleNamedIn(text);
+  if (module === null) return null;
+  try {
+    const loaded = await load(pathFromScenario(nameOrPath, module), upgradeFrom ?? releaseNamedIn(text));
+    return { loaded, scenario: scenarioIn(nameOrPath, text, formOf(loaded, host)) };
+  } catch (error) {
+    if (!(error instanceof CommandError) || error.kind === 'scenario') throw error;
+    throw error.withNote(`${nameOrPath} names it: system: ${module}`);
+  }
+}
+
+/**
+ * Opens a scenario of a system: for single runs, campaigns and gates.
+ *
+ * @throws {CommandError} of kind `usage` if the changes do not fit it
+ */
+export function openSystem(
+  { loaded, scenario: stated, ...named }: OpenedSystem,
+  changes: ScenarioChanges,
+  host: Host,
+): OpenScenario {
+  const form = formOf(loaded, host);
+  const scenario = stated ?? form.plainest;
+  const problem = form.complaintAbout(scenario, changes);
+  if (problem !== null) throw new CommandError('usage', problem);
+  const { name } = scenario;
+  const all = form.propertiesOf(scenario);
+  const selected = selectedOf(all, changes.properties ?? scenario.properties ?? 'all');
+  const properties = checkedOf(all, selected);
+  const checked = new Set(properties.map(({ id }) => id));
+  const statedInput = (seed: number | string, quick?: boolean): SystemInput =>
+    form.inputOf(scenario, seed, changes, quick);
+  const simulator = host.computeCodeDigest ?? ((): string => host.codeDigest);
+  const said =
+    loaded.isShipped === true
+      ? JSON.stringify(scenario, asFirstReleased('duration'))
+      : JSON.stringify([loaded.digest, stated], asFirstReleased('duration', 'loss', 'duplicate', 'drift'));
+  const opened = (inputOf: typeof statedInput): OpenScenario => ({
+    name,
+    ...substituteOf(named),
+    digest: createHash('sha256').update(said).digest('hex').slice(0, 16),
+    inputs: () => loaded.inputs?.() ?? {},
+    ...(loaded.upgrade && { notes: [loaded.upgrade.note] }),
+    properties,
+    required: form.required(scenario, changes.properties).filter((id) => checked.has(id)),
+    ...(stated === null ? {} : { seeds: seedsOfScenario(stated) }),
+    prepare: (seed, quick) =>
+      systemRun(
+        loaded,
+        { scenario: name, ...substituteOf(named), input: inputOf(seed, quick), selected, properties },
+        host,
+        quick,
+      ),
+    searchable: (seed) => searchableOf(loaded, { name, seed, input: inputOf(seed, true), properties }, host),
+    shrink(seed, violation, directory) {
+      const reduction = form.reduce(scenario, inputOf(seed), violation, directory, simulator());
+      // It is held to the one property that was violated: a smaller run need not keep all others.
+      const only = [violation.property];
+      const recipeOf = (candidate: unknown): RunRecipe => {
+        const input = reduction.inputOf(candidate);
+        const { name: scenarioName } = reduction;
+        return {
+          scenario: scenarioName,
+          input,
+          selected: only,
+          properties: checkedOf(form.propertiesIn(input), only),
+        };
+      };
+      return new RunShrinking(reduction.start, {
+        ...reduction,
+        specOf: (candidate) => specOf(loaded, recipeOf(candidate)),
+        runOf: (candidate) => systemRun(loaded, recipeOf(candidate), host),
+      });
+    },
+  });
+  // With other nodes, settings or times, it is not the stored run. Steps in a given order have no times to vary.
+  const isChanged = changes.nodes !== null || changes.durationMicros !== null || changes.config !== null;
+  const stale = isChanged || 'steps' in scenario ? null : stalenessOf(scenario, simulator);
+  if (stale === null || !checked.has(stale.property)) return opened(statedInput);
+  const varied = opened((seed, quick) => variedInput(statedInput(seed, quick)));
+  return { ...opened(statedInput), stale: { ...stale, varied } };
+}
+
+/** The ids to check; null for all. Whether requests arrive is always checked. */
+function selectedOf(all: readonly PropertyInfo[], ids: 'all' | readonly string[]): readonly string[] | null {
+  if (ids === 'all') return null;
+  return [...ids, ...all.flatMap(({ id }) => (id === REQUESTS_DELIVERED && !ids.includes(id) ? [id] : []))];
+}
+
+/** The properties with these ids, and those that every run has; null: all. */
+function checkedOf(all: readonly PropertyInfo[], ids: readonly string[] | null): readonly PropertyInfo[] {
+  const always = BUILT_IN.map(({ id }) => id);
+  return all.filter(({ id }) => ids === null || ids.includes(id) || always.includes(id));
+}
+
+/** Writes a range of one value as the single value that it was in the first release: its records are to fit. */
+function asFirstReleased(...keys: readonly string[]): (key: string, value: unknown) => unknown {
+  return (key, value) =>
+    keys.includes(key) && Array.isArray(value) && value[0] === value[1] ? (value[0] as unknown) : value;
+}
+
+/**
+ * Opens the trace of a system. `opened`: what is known of its code beside that.
+ *
+ * @throws {CommandError} of kind `trace` if no run can follow from it, `divergence` if its header was edited
+ */
+export function openSystemTrace(
+  trace: Trace,
+  loaded: LoadedSystem,
+  file: string,
+  host: Host,
+  opened: Pick<OpenTrace, 'mutant' | 'changed'> = {},
+): OpenTrace {
+  const { header } = trace;
+  const { scenario, codeDigest } = header;
+  const form = formOf(loaded, host);
+  const chosen = form.inputIn(header);
+  if (typeof chosen === 'string') throw new CommandError('trace', chosen, { position: { file, line: 1 } });
+  expectUneditedHeader(trace, file);
+  const properties = checkedOf(form.propertiesIn(chosen.input), chosen.selected);
+  return {
+    prepared: systemRun(loaded, { scenario, ...substituteOf(header), ...chosen, properties }, host),
+    codeDigest,
+    ...opened,
+    async replay(yieldNow) {
+      const observer = observerOf(loaded.system, chosen.input, true);
+      const { watches: watch } = observer;
+      const spec = (): ReturnType<typeof specOf> => ({ ...specOf(loaded, chosen), watch });
+      const made = await blamed(loaded, () => replayed(trace, spec, yieldNow));
+      return { ...made, ...observer.findings(made.result) };
+    },
+  };
+}

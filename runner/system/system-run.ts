@@ -1,0 +1,190 @@
+import { programObserver } from '../../programs/properties/program-observer.ts';
+import { substituteOf } from '../../reports/index.ts';
+import {
+  ANY_CLIENT,
+  BUILT_IN,
+  BranchedRun,
+  TrialWatch,
+  clientObserver,
+  createWorld,
+  run as runOf,
+} from '../../sim/index.ts';
+import type {
+  AnyForm,
+  ChosenInput,
+  DefinedSystem,
+  Finding,
+  ProcessTypes,
+  PropertyInfo,
+  RunCounts,
+  RunFindings,
+  RunObserver,
+  RunResult,
+  RunSpec,
+  SystemInput,
+  SystemRun,
+} from '../../sim/index.ts';
+import type { Experiments, PreparedRun, ProcessSystem, RepeatedRun } from '../backend/simulation-backend.ts';
+import type { Host } from '../host/host.ts';
+import { preparedRun } from '../run/prepared-run.ts';
+import { inSlices } from '../run/run-world.ts';
+import { blame, blamed } from './blame.ts';
+import { causesOfDifference } from './first-difference.ts';
+import type { LoadedSystem } from './loaded-system.ts';
+import { located } from './located.ts';
+import { plainForm } from './plain-form.ts';
+import { repeatLater, strictRun } from './repeat-later.ts';
+
+/** What a run of a system is made from, beside the system. */
+export interface RunRecipe extends ChosenInput<SystemInput> {
+  /** What the run is called. */
+  readonly scenario: string;
+  /** The scenario that ran under that name instead; absent: none. */
+  readonly substitute?: string;
+  /** What is checked. */
+  readonly properties: readonly PropertyInfo[];
+}
+
+const LEFT_BEHIND =
+  'The module was loaded again in between: a property or a process keeps data in a module-level variable between runs. Keep the history of a monitor in local variables of its monitor function.';
+
+/** What the scenarios of a system say. */
+export function formOf(loaded: LoadedSystem, { directory }: Pick<Host, 'directory'>): AnyForm {
+  return loaded.system.form ?? plainForm(loaded, directory);
+}
+
+/** A run of a system, ready to be started. `quick`: without holding a user's processes to being pure, which takes time. */
+export function systemRun(loaded: LoadedSystem, recipe: RunRecipe, host: Host, quick = false): PreparedRun {
+  const { scenario, input, properties } = recipe;
+  const { system } = loaded;
+  const run: SystemRun<ProcessTypes> = {
+    scenario,
+    ...substituteOf(recipe),
+    seed: input.seed,
+    plan: input.plan,
+    properties,
+    configuration: formOf(loaded, host).configurationOf(recipe),
+    ...(system.words === undefined ? {} : { words: system.words }),
+    ...system.describe?.(input),
+    spec: () => specOf(loaded, recipe, quick),
+    observe: (whole) => observerOf(system, input, whole),
+  };
+  const experiments = experimentsOf(loaded, recipe);
+  if (loaded.isShipped === true) {
+    // Nothing in it remembers a run.
+    const spec = specOf(loaded, recipe);
+    return { ...preparedRun({ ...run, spec: () => spec }, host), experiments };
+  }
+  const prepared = { ...preparedRun(run, host, (action) => blamed(loaded, action)), experiments };
+  // Programs read clocks and random numbers, and get those of the simulation.
+  if (system.programs !== undefined)
+    return {
+      ...prepared,
+      system: {
+        kind: 'programs',
+        causesOfDifference: () => causesOfDifference(() => specOf(loaded, recipe)),
+      },
+    };
+  // To hold processes to being pure takes time, and has been done when the run was found.
+  const quickRun = { ...run, spec: () => specOf(loaded, recipe) };
+  const quickly = preparedRun(quickRun, host, (action) => blamed(loaded, action));
+  return {
+    ...prepared,
+    continued: (branch, violation, yieldNow) => quickly.continued(branch, violation, yieldNow),
+    system: processSystem(loaded, recipe),
+  };
+}
+
+function processSystem(loaded: LoadedSystem, recipe: RunRecipe): ProcessSystem {
+  const { reload } = loaded;
+  const guarded = (repeat: () => RepeatedRun): RepeatedRun => {
+    try {
+      return repeat();
+    } catch (error) {
+      throw blame(loaded, error);
+    }
+  };
+  return {
+    kind: 'processes',
+    repeat: () => guarded(() => repeatLater(() => specOf(loaded, recipe, false), loaded.stackOf)),
+    repeatReloaded: () =>
+      reload === null
+        ? null
+        : guarded(() => ({
+            result: runOf(specOf({ ...loaded, system: reload() }, recipe)),
+            causes: [LEFT_BEHIND],
+          })),
+  };
+}
+
+function experimentsOf(loaded: LoadedSystem, recipe: RunRecipe): Experiments {
+  const { clientTerms: terms = ANY_CLIENT } = loaded.system;
+  return {
+    input: recipe.input,
+    variations: loaded.system.variations?.(recipe.input) ?? [],
+    terms,
+    names: () => specOf(loaded, { input: recipe.input, selected: null }).system.nodes.map(({ name }) => name),
+    make: ({ input, branch }, yieldNow) =>
+      blamed(loaded, async () => {
+        const spec = specOf(loaded, { input, selected: null });
+        const watch = new TrialWatch(input, terms, spec.system, branch === null);
+        const world = createWorld({ ...spec, families: [], watch: watch.watches });
+        await inSlices(branch === null ? world : new BranchedRun(world, branch), yieldNow);
+        return watch.outcome(world.view.now);
+      }),
+  };
+}
+
+/** Finds what a report has beside the verdict: of clients, of programs, and what the system itself looks for. */
+export function observerOf(
+  system: DefinedSystem,
+  input: SystemInput,
+  whole: boolean,
+): RunObserver<ProcessTypes> {
+  const observers = [
+    clientObserver(input.plan, system.clientTerms, whole),
+    ...(system.programs === undefined ? [] : [programObserver()]),
+    ...(system.observe === undefined ? [] : [system.observe(input, whole)]),
+  ];
+  return {
+    watches: observers.flatMap(({ watches }) => watches),
+    findings(result) {
+      const found = observers.map((observer) => observer.findings(result));
+      const findings = [...skippedIn(result), ...found.flatMap((each) => each.findings ?? [])];
+      const counts = found.flatMap((each) => each.counts ?? []);
+      return Object.assign(
+        { latency: input.profile.network.latency, duration: input.span.chaos },
+        ...found,
+        findings.length > 0 && { findings },
+        counts.length > 0 && { counts: Object.assign({}, ...counts) as RunCounts },
+      ) as RunFindings;
+    },
+  };
+}
+
+/** Steps of a given order that could not happen: after a change of the code, a run may pass only because of that. */
+function skippedIn({ skippedSteps }: RunResult): readonly Finding[] {
+  if (skippedSteps === undefined) return [];
+  const text = `These steps could not happen: ${skippedSteps.join(', ')}.`;
+  const hint = 'The code behaves differently by then. Only a new search shows whether another order fails.';
+  return [{ kind: 'skipped-steps', subjects: [], text, remedy: hint }];
+}
+
+/**
+ * The run as the world takes it: made anew each time, for a system remembers what it has seen of a run. `quick`: see
+ * {@link systemRun}.
+ */
+export function specOf(
+  { system, stackOf, isShipped }: LoadedSystem,
+  { input, selected }: ChosenInput<SystemInput>,
+  quick = true,
+): RunSpec<ProcessTypes> {
+  const spec = system.build(input, true);
+  const own = isShipped === true ? spec : located(quick ? spec : strictRun(spec), stackOf);
+  if (selected === null) return own;
+  // A scenario may name properties that say nothing of what its seed has generated.
+  const known = new Set(
+    [BUILT_IN, ...spec.families.map(({ properties }) => properties)].flat().map(({ id }) => id),
+  );
+  return { ...own, properties: selected.filter((id) => known.has(id)) };
+}

@@ -1,0 +1,327 @@
+import { isMap, isScalar } from 'yaml';
+import { groupsOf, nodeShape } from '../../sim/format/faults/node-name-shapes.ts';
+import { faultVariants } from '../../sim/format/faults/fault-shapes.ts';
+import { versionVariants } from '../../sim/format/faults/version-shapes.ts';
+import { MAX_RUN, SCENARIO_DEFAULTS } from '../../sim/format/scenario-defaults.ts';
+import {
+  MACHINE_FIELDS,
+  NETWORK_DOC,
+  NETWORK_FIELDS,
+  SEED,
+  SUMMARY,
+  expectKnown,
+  propertyList,
+  readScenario,
+} from '../../sim/format/scenario/scenario-keys.ts';
+import { OBJECTIVES } from '../../sim/format/scenario/objectives.ts';
+import { settingField, statedValue } from '../../sim/format/scenario/setting-shape.ts';
+import { SHRUNK_WITH } from '../../sim/format/scenario/shrunk-with.ts';
+import { stepShape } from '../../sim/format/scenario/step-shapes.ts';
+import type { Seed } from '../../sim/format/seed.ts';
+import { keyedUnion } from '../../sim/format/yaml/keyed-union.ts';
+import { listOf } from '../../sim/format/yaml/list-shape.ts';
+import { writtenText } from '../../sim/format/yaml/place.ts';
+import { printInLines } from '../../sim/format/yaml/print-in-lines.ts';
+import type { Problem } from '../../sim/format/yaml/problem.ts';
+import { durationRange, durations, single } from '../../sim/format/yaml/quantity.ts';
+import type { Range } from '../../sim/format/yaml/quantity.ts';
+import { optional, record, required } from '../../sim/format/yaml/record.ts';
+import { oneOf, text } from '../../sim/format/yaml/scalars.ts';
+import type { Plain, Shape, ValueOf } from '../../sim/format/yaml/shape.ts';
+import { readYaml } from '../../sim/format/yaml/yaml-source.ts';
+import {
+  SECOND,
+  drawnFrom,
+  faultKey,
+  isShrunk,
+  objectiveProperties,
+  objectivesOf,
+  streams,
+} from '../../sim/index.ts';
+import type {
+  DefinedSystem,
+  Objectives,
+  Settings,
+  StatedSettings,
+  SystemInput,
+  TimedFault,
+} from '../../sim/index.ts';
+import { isSystemPath } from '../files/system-path.ts';
+import { serviceVariants } from '../../sim/format/faults/service-shapes.ts';
+
+const DOCUMENT = { noun: 'scenario', expected: 'a scenario: at least name, summary and system' };
+
+const line = text('one line of text', '\\S.*', 300);
+const anyNode = nodeShape('node', '.{1,60}', 'the name of a node');
+
+/** Whatever JSON can say: only the system knows what it means. */
+const anything: Shape<Plain> = {
+  expected: 'the body of the request',
+  read: (node) => node.toJSON() as Plain,
+  print: (value) => value,
+  schema: () => ({}),
+};
+
+/** The parts of a run that a seed can generate where a file does not state them. */
+const GENERATED = ['network', 'disk', 'clocks', 'faults', 'requests'] as const;
+
+/** The keys that would have no effect in a file with steps. */
+const BESIDE_STEPS = [...GENERATED, 'generate', 'duration', 'recovery'];
+
+/** The keys that the scenario file of every system has. */
+const FIELDS = [
+  required('name', line, 'The name of the scenario.'),
+  SUMMARY,
+  required('system', line, 'The module that defines the system, relative to this file.'),
+  optional('upgradeFrom', line, 'The release that its programs start with, as for --upgrade-from.'),
+  SEED,
+  optional(
+    'network',
+    record('the network: { latency, clientLatency, loss, duplicate, order }', NETWORK_FIELDS),
+    NETWORK_DOC,
+  ),
+  ...MACHINE_FIELDS,
+  optional('duration', durationRange(1, MAX_RUN), 'Duration of the fault phase. Default 5m.'),
+  optional(
+    'recovery',
+    single(durations, [0, MAX_RUN]),
+    'Duration of the recovery phase after it. Default 60s.',
+  ),
+  optional(
+    'faults',
+    listOf(
+      keyedUnion<TimedFault>({
+        noun: 'fault',
+        variants: [
+          ...faultVariants({
+            member: anyNode,
+            anyNode,
+            groups: groupsOf(anyNode, '[[a, b], [c]]'),
+            message: line,
+          }),
+          ...versionVariants({ member: anyNode }),
+          ...serviceVariants({ member: anyNode }),
+        ],
+        common: ['at', 'for'],
+        wordOf: ({ fault }) => faultKey(fault),
+      }),
+      'faults',
+    ),
+    'The faults to inject, and when.',
+  ),
+  optional(
+    'requests',
+    listOf(
+      record('a request: { at: DURATION, node: NODE, body: … }', [
+        required('at', single(durations), 'When it arrives.'),
+        required('node', anyNode, 'The node that receives it.'),
+        required('body', anything, 'The body of the request.'),
+      ]),
+      'requests',
+    ),
+    'The requests to send to nodes, and when.',
+  ),
+  optional(
+    'steps',
+    listOf(stepShape(anyNode, anything), 'steps'),
+    'All events of the run, one after the other. Default: the seed decides their order.',
+  ),
+  OBJECTIVES,
+  optional('properties', propertyList, 'The properties to check. Default: all.'),
+  optional(
+    'generate',
+    listOf(oneOf(GENERATED), 'parts of a run', { distinct: true }),
+    'What the seed generates, without the calibration of a service. Default: nothing but delays and timeouts.',
+  ),
+  SHRUNK_WITH,
+] as const;
+
+/** A scenario for a system of the user's own, as its file states it. */
+export type SystemScenario = ValueOf<ReturnType<typeof record<typeof FIELDS>>>;
+
+/** The file of a scenario for a system with keys of its own. */
+function shapeWith(settings: Settings): Shape<SystemScenario> {
+  const own = Object.entries(settings).map(([name, setting]) => settingField(name, setting));
+  return record(DOCUMENT.expected, [...FIELDS, ...own]);
+}
+
+/** What a file for a system may say. */
+interface SystemNames {
+  readonly system: DefinedSystem;
+  /** Ids of the properties that there are beside the objectives. */
+  readonly properties: readonly string[];
+}
+
+/** The module that a scenario's text names as its system; null if it names none: then it is for a cluster that ships. */
+export function moduleNamedIn(content: string): string | null {
+  const source = readYaml('', content, DOCUMENT);
+  const named: unknown = 'root' in source && isMap(source.root) ? source.root.get('system') : null;
+  // The clusters that ship have plain names, so whatever has a folder in it was meant as a path.
+  return typeof named === 'string' && (isSystemPath(named) || /[/\\]/.test(named)) ? named : null;
+}
+
+/** The release from which a scenario's text has its system upgraded: that has to be known before the system is loaded. */
+export function releaseNamedIn(content: string): string | undefined {
+  const source = readYaml('', content, DOCUMENT);
+  const named = 'root' in source && isMap(source.root) ? source.root.get('upgradeFrom', true) : null;
+  return (isScalar(named) ? writtenText(named) : null) ?? undefined;
+}
+
+/** Reads such a file, or finds everything that is wrong with it. */
+export function parseSystemScenario(
+  file: string,
+  content: string,
+  names: SystemNames,
+): SystemScenario | { readonly problems: readonly Problem[] } {
+  const { system, properties } = names;
+  const shape = shapeWith(system.settings ?? {});
+  return readScenario(file, content, DOCUMENT, shape, (scenario, { root }, top) => {
+    const { mentions } = top;
+    const idle = scenario?.steps === undefined ? undefined : BESIDE_STEPS.find((key) => key in scenario);
+    if (idle !== undefined)
+      top.complain(root, {
+        found: `${idle} together with steps`,
+        expected: 'steps alone: they define the whole run',
+      });
+    const nodes = scenario === null ? system.nodes : nodesOf(system, scenario);
+    const promised = scenario === null ? undefined : { ...system.objectives, ...scenario.objectives };
+    const checked = [...properties, ...objectiveProperties(promised).map(({ id }) => id)];
+    for (const mention of mentions) expectKnown(mention, mention.of === 'property' ? checked : nodes);
+  });
+}
+
+/** Writes a scenario as a file that is read as the same scenario. */
+export function printSystemScenario(scenario: SystemScenario, { settings = {} }: DefinedSystem): string {
+  return printInLines(shapeWith(settings).print(scenario));
+}
+
+/** What a scenario says for the keys that only this system has. */
+function statedIn(scenario: SystemScenario, { settings = {} }: DefinedSystem): StatedSettings {
+  const said: Readonly<Record<string, unknown>> = scenario;
+  return Object.fromEntries(Object.entries(said).filter(([key]) => key in settings)) as StatedSettings;
+}
+
+/** All nodes that a run of the scenario can have: of a range of numbers, the greatest counts. */
+function nodesOf(system: DefinedSystem, scenario: SystemScenario): readonly string[] {
+  if (system.nodesOf === undefined) return system.nodes;
+  const most = Object.entries(statedIn(scenario, system)).map(([key, value]) => {
+    return [key, typeof value === 'object' ? ([value[1], value[1]] as const) : value] as const;
+  });
+  return system.nodesOf(system.generate(0, undefined, Object.fromEntries(most)));
+}
+
+/** What clients are promised in the runs of a scenario. */
+export function objectivesIn(scenario: SystemScenario, system: DefinedSystem): Objectives | undefined {
+  return objectivesOf(system.objectives, scenario.objectives, scenario.properties);
+}
+
+/**
+ * A shrunk file ends at the very moment of its failure. One without a seed is from a release in which the file operations of
+ * programs took no time, so the same failure comes later now.
+ */
+function leewayOf({ name, seed }: SystemScenario, { programs }: DefinedSystem): number {
+  return programs !== undefined && seed === undefined && isShrunk(name) ? SECOND : 0;
+}
+
+/** The input that follows from a scenario and a seed. */
+export function inputOf(scenario: SystemScenario, seed: Seed, system: DefinedSystem): SystemInput {
+  const { network = {}, disk = {}, clocks = {}, faults = [], requests = [], generate = [] } = scenario;
+  const { clientLatency } = network;
+  const random = streams(seed);
+  const drawn = (key: string, ends: Range | undefined, kind?: 'share'): number =>
+    ends === undefined ? 0 : drawnFrom(ends, random.stream(`generate/scenario/${key}`), kind);
+  const chaos = drawn('duration', scenario.duration) || SCENARIO_DEFAULTS.duration;
+  const objectives = objectivesIn(scenario, system);
+  const isGenerated = generate.length > 0 || system.settings !== undefined;
+  // A file keeps its plan when the service gets faster or slower.
+  const generator = system.service?.uncalibrated ?? system;
+  const generated = isGenerated ? generator.generate(seed, chaos, statedIn(scenario, system)) : null;
+  const from = <P>(part: (typeof GENERATED)[number], of: (input: SystemInput) => P): P | null =>
+    generated !== null && generate.includes(part) ? of(generated) : null;
+  return {
+    seed,
+    profile: {
+      network: {
+        latency: network.latency ?? SCENARIO_DEFAULTS.latency,
+        ...(clientLatency === undefined ? {} : { clientLatency }),
+        loss: drawn('loss', network.loss, 'share'),
+        duplicate: drawn('duplicate', network.duplicate, 'share'),
+        order: network.order ?? 'any',
+        ...(scenario.network === undefined && from('network', ({ profile }) => profile.network)),
+      },
+      disk: {
+        latency: disk.latency ?? SCENARIO_DEFAULTS.diskLatency,
+        ...(scenario.disk === undefined && from('disk', ({ profile }) => profile.disk)),
+      },
+      clocks: {
+        driftPpm: drawn('drift', clocks.drift),
+        ...(scenario.clocks === undefined && from('clocks', ({ profile }) => profile.clocks)),
+      },
+    },
+    plan: {
+      faults: inOrder(
+        faults,
+        from('faults', ({ plan }) => plan.faults),
+      ),
+      requests: inOrder(
+        requests,
+        from('requests', ({ plan }) => plan.requests),
+      ),
+    },
+    span: {
+      chaos: chaos + leewayOf(scenario, system),
+      recovery: scenario.recovery ?? SCENARIO_DEFAULTS.recovery,
+    },
+    ...(scenario.steps !== undefined && { order: scenario.steps }),
+    ...(generated?.settings !== undefined && { settings: generated.settings }),
+    ...(objectives !== undefined && { objectives }),
+  };
+}
+
+function inOrder<A extends { readonly at: number }>(
+  stated: readonly A[],
+  generated: readonly A[] | null,
+): readonly A[] {
+  return generated === null ? stated : [...stated, ...generated].toSorted((a, b) => a.at - b.at);
+}
+
+/** A range of one value. */
+function alone(value: number): Range {
+  return [value, value];
+}
+
+/** The scenario that gives an input, with its seed; defaults are left out. */
+export function scenarioOf(
+  title: Pick<SystemScenario, 'name' | 'summary' | 'system' | 'upgradeFrom' | 'properties' | 'shrunkWith'>,
+  { seed, profile, plan, span, settings = {}, objectives, order }: SystemInput,
+): SystemScenario {
+  const { network, disk, clocks } = profile;
+  const { name, summary, system, upgradeFrom, properties, shrunkWith } = title;
+  const common = {
+    ...{ name, summary, system, seed },
+    ...(upgradeFrom === undefined ? {} : { upgradeFrom }),
+    ...(properties === undefined ? {} : { properties }),
+    ...(shrunkWith === undefined ? {} : { shrunkWith }),
+    ...Object.fromEntries(Object.entries(settings).map(([key, value]) => [key, statedValue(value)])),
+  };
+  if (order !== undefined) return { ...common, steps: order };
+  return {
+    ...common,
+    network: {
+      latency: network.latency,
+      ...(network.clientLatency === undefined ? {} : { clientLatency: network.clientLatency }),
+      ...(network.loss === 0 ? {} : { loss: alone(network.loss) }),
+      ...(network.duplicate === 0 ? {} : { duplicate: alone(network.duplicate) }),
+      ...(network.order === 'any' ? {} : { order: network.order }),
+    },
+    disk: { latency: disk.latency },
+    ...(clocks.driftPpm === 0 ? {} : { clocks: { drift: alone(clocks.driftPpm) } }),
+    duration: alone(span.chaos),
+    recovery: span.recovery,
+    ...(plan.faults.length === 0 ? {} : { faults: plan.faults }),
+    ...(plan.requests.length === 0
+      ? {}
+      : { requests: plan.requests.map(({ at, node, body }) => ({ at, node, body: body as Plain })) }),
+    ...(objectives === undefined ? {} : { objectives }),
+  };
+}

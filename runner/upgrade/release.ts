@@ -1,0 +1,130 @@
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, mkdtempSync, realpathSync, renameSync, rmSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { homedir } from 'node:os';
+import { basename, dirname, isAbsolute, join, posix, relative, sep } from 'node:path';
+import type { EarlierRelease } from '../../programs/runtime/load-programs.ts';
+import { reasonOf } from '../host/command-error.ts';
+import type { Host } from '../host/host.ts';
+import { LOCK_FILES, manifestIn } from '../host/package-manager.ts';
+import { installAndBuild } from './install.ts';
+import { commitOf, contentsOf, extract, upgradeError } from './repository.ts';
+import type { Commit } from './repository.ts';
+
+/** The release that `--upgrade-from` names, and the machine on which it is to be had. */
+export interface UpgradeFrom {
+  readonly ref: string;
+  readonly host: Pick<Host, 'environment' | 'progress'>;
+}
+
+const DEPENDENCIES = ['dependencies', 'devDependencies', 'optionalDependencies', 'workspaces'];
+
+/** An earlier release of the user's project, from its git history. Its copies lie in the user's cache, outside of the project. */
+export class Release implements EarlierRelease {
+  readonly ref: string;
+  readonly commit: Commit;
+  /** Whether a program has been found in it. */
+  hasProgram = false;
+  private readonly host: UpgradeFrom['host'];
+  /** By the folder that is installed and built in each; null: none is. */
+  private readonly copies = new Map<string | null, Promise<string>>();
+
+  private constructor({ ref, host }: UpgradeFrom, commit: Commit) {
+    this.ref = ref;
+    this.host = host;
+    this.commit = commit;
+  }
+
+  /** `folder`: any of the project. */
+  static async of(from: UpgradeFrom, folder: string): Promise<Release> {
+    return new Release(from, await commitOf(from.ref, folder, from.host.environment));
+  }
+
+  async program(file: string): Promise<string | null> {
+    const path = this.pathOf(file);
+    if (path === null) return null;
+    const found = join(await this.copy(await this.projectOf(path)), path);
+    try {
+      // As for `node`, the ending may be left out.
+      createRequire(found).resolve(found);
+    } catch {
+      return null;
+    }
+    this.hasProgram = true;
+    return found;
+  }
+
+  async files(file: string): Promise<string | null> {
+    const path = this.pathOf(file);
+    const found = path === null ? null : join(await this.copy(null), path);
+    return found !== null && existsSync(found) ? found : null;
+  }
+
+  /** The path in the repository; null for a file outside of it. */
+  private pathOf(file: string): string | null {
+    const path = relative(realpathSync(this.commit.top), realPathOf(file));
+    return path.split(sep)[0] === '..' || isAbsolute(path) ? null : path.split(sep).join('/');
+  }
+
+  /** The nearest folder above a file that has a lock file; else one with a package that needs none, or null. */
+  private async projectOf(path: string): Promise<string | null> {
+    const folders = path.split('/').map((_, at, parts) => posix.join(...parts.slice(0, -at - 1)));
+    const has = (folder: string, name: string): boolean => this.commit.files.has(posix.join(folder, name));
+    const locked = folders.find((folder) => [...LOCK_FILES.keys()].some((lock) => has(folder, lock)));
+    if (locked !== undefined) return locked;
+    const packages = folders.filter((folder) => has(folder, 'package.json'));
+    const manifests = packages.map((folder) => posix.join(folder, 'package.json'));
+    const contents = await contentsOf(this.commit, manifests, this.host.environment);
+    const needy = contents.findIndex((content) => {
+      const manifest = manifestIn(content.toString());
+      return DEPENDENCIES.some((kind) => Object.keys(manifest[kind] ?? {}).length > 0);
+    });
+    if (needy < 0) return packages[0] ?? null;
+    throw upgradeError(`${this.ref} has no lock file for the dependencies in ${manifests[needy] ?? ''}`, [
+      `Without one of ${[...LOCK_FILES.keys()].join(', ')}, its dependency versions are unknown.`,
+      'Name a later commit that has one, or install the release yourself and give program() both files.',
+    ]);
+  }
+
+  private copy(project: string | null): Promise<string> {
+    const known = this.copies.get(project) ?? this.cached(project);
+    this.copies.set(project, known);
+    return known;
+  }
+
+  /** A copy gets its name when it is complete, so that commands which run at the same time never see half of one. */
+  private async cached(project: string | null): Promise<string> {
+    const { environment, progress } = this.host;
+    const { XDG_CACHE_HOME: given = '' } = environment;
+    const cache = join(isAbsolute(given) ? given : join(homedir(), '.cache'), 'lockstep', 'releases');
+    const part = project === null ? 'files' : createHash('sha256').update(project).digest('hex').slice(0, 8);
+    const folder = join(cache, `${this.commit.id.slice(0, 16)}-${part}`);
+    if (existsSync(folder)) return realpathSync(folder);
+    let unfinished: string;
+    try {
+      mkdirSync(cache, { recursive: true });
+      unfinished = mkdtempSync(`${folder}-unfinished-`);
+    } catch (error) {
+      throw upgradeError(`${cache} cannot be written: ${reasonOf(error)}`, [
+        'Set XDG_CACHE_HOME to use another folder.',
+      ]);
+    }
+    try {
+      await extract(this.commit, unfinished, environment);
+      if (project !== null) {
+        progress.warning(`installing ${this.ref} once, in ${folder}`);
+        await installAndBuild(join(unfinished, project), this.ref, environment);
+      }
+      renameSync(unfinished, folder);
+    } catch (error) {
+      rmSync(unfinished, { recursive: true, force: true });
+      if (!existsSync(folder)) throw error;
+    }
+    return realpathSync(folder);
+  }
+}
+
+/** The path without links, of a file that need not be there. */
+function realPathOf(file: string): string {
+  return existsSync(file) ? realpathSync(file) : join(realPathOf(dirname(file)), basename(file));
+}
