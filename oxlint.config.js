@@ -32,7 +32,7 @@ const ALLOWED_IMPORTS = {
     packages: ['esbuild', 'yaml'],
     node: true,
   },
-  'check/experiment': { modules: ['sim', 'programs', 'reports'], packages: ['bson'], node: true },
+  'check/experiment': { modules: ['sim', 'sim/format', 'programs', 'reports'], packages: ['bson'], node: true },
   exports: { modules: ['core', 'sim', 'programs', 'check/experiment', 'live'], packages: [], node: false },
   runner: {
     // `exports`, so that a user's system gets this same code as `lockstep`.

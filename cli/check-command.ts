@@ -22,13 +22,11 @@ export const CHECK: Subcommand<Request & CheckRequest & JunitOptions> = {
   name: 'check',
   about: 'find races and half-finished requests in a service, without invariants',
   words: [['[tests...]', 'after --: the test command whose HTTP requests are recorded']],
-  options: [
-    ['--accept', 'add the findings to check.yaml beside the system, so that only new ones fail'],
-    ['--keep', 'write the experiment of each finding beside the system, as a regression test'],
-  ],
-  accepts: [...SHOWING, 'system', 'for', 'jobs', 'shard', 'out', 'junit'],
+  options: [['--accept', 'add the findings to check.yaml beside the system, so that only new ones fail']],
+  accepts: [...SHOWING, 'system', 'for', 'jobs', 'shard', 'out', 'junit', 'keep'],
   help: asCalled(`Also accepted: --system (default: ${USUAL_SYSTEM}), --for (default: 2m), --jobs, --shard, --out,
---junit, --json, --quiet, --verbose (with minor findings).
+--junit, --json, --quiet, --verbose (with minor findings), --keep (write the experiment of each
+finding beside the system, as a regression test).
 
 Writes ${USUAL_SYSTEM} from the project's scripts and configuration, if it is missing.
 Without a test command, the requests are those of the system's flow, of the last recording, or of
@@ -49,7 +47,7 @@ Exit codes: 0 no new major finding, 1 a finding, 4 nothing could be checked.
     out: outOf(raw),
     junit: junitOf(raw),
     accepts: own['accept'] === true,
-    keeps: own['keep'] === true,
+    keeps: raw.keep === true,
   }),
   inputs: ({ system }) => [system ?? USUAL_SYSTEM, acceptFileOf(system ?? USUAL_SYSTEM)],
   async execute(request, show, host) {

@@ -12,6 +12,7 @@ import { EXIT } from '../exit-code.ts';
 import type { ExitCode } from '../exit-code.ts';
 import type { CampaignCommand } from '../options/command-request.ts';
 import type { Show } from '../output/show.ts';
+import { showKept } from '../run/show-run.ts';
 import type { Action } from '../subcommand.ts';
 import { showCampaign } from './show-campaign.ts';
 
@@ -40,6 +41,7 @@ export async function executeCampaign(
   );
   show.suite(() => campaignSuite(summary, rerun));
   showCampaign(summary, rerun, show);
+  for (const { shrunk } of summary.failures) showKept(shrunk?.kept, show);
   if (!show.json && !show.quiet) {
     const command = queue === undefined ? 'The same command with --resume' : 'The same command';
     if (record !== null) show.lines(['', `${command} resumes from here (${record}).`]);

@@ -1,11 +1,10 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
 import { setUpService } from '../../check/setup/set-up-service.ts';
 import { asCalled } from '../../reports/index.ts';
 import { writeFileWhole } from '../../runner/files/output-file.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
-import { packageManagerOf } from '../../runner/host/package-manager.ts';
+import { isInstalled, packageManagerOf } from '../../runner/host/package-manager.ts';
 import type { CommandHost } from '../command-host.ts';
 import { EXIT } from '../exit-code.ts';
 import type { ExitCode } from '../exit-code.ts';
@@ -113,16 +112,6 @@ function missingForTest(
 ): readonly (readonly [what: string, command: string])[] {
   const missing = ['vitest', 'fast-check'].filter((name) => !isInstalled(name, directory));
   return missing.length === 0 ? [] : [['for the test', `${addForDevelopment} ${missing.join(' ')}`]];
-}
-
-/** Whether a module in this folder finds a package. */
-function isInstalled(name: string, directory: string): boolean {
-  try {
-    createRequire(resolve(directory, 'lockstep/any.js')).resolve(name);
-    return true;
-  } catch {
-    return false;
-  }
 }
 
 async function initService(show: Show, host: CommandHost): Promise<ExitCode> {

@@ -34,6 +34,7 @@ export interface RawOptions {
   readonly out?: string;
   readonly shrink?: boolean;
   readonly shrinkFor?: string;
+  readonly keep?: true;
   readonly explain?: true;
   readonly explainFor?: string;
   readonly junit?: string;

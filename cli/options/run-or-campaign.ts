@@ -78,6 +78,7 @@ export function runOptions(): Option[] {
     new Option('--out <DIR>', `folder for traces and reports (default: ${DEFAULT_OUT})`),
     new Option('--no-shrink', 'do not shrink failures to a minimal run'),
     new Option('--shrink-for <TIME>', 'time limit for shrinking each failure (default: 60s)'),
+    new Option('--keep', 'store each shrunk failure as a regression test that your test runner finds'),
     new Option('--explain', 'find the faults that made clients wait (see explain)'),
     new Option('--explain-for <TIME>', 'time limit for --explain (default: 30s)'),
     new Option('--junit <FILE>', 'write JUnit XML for CI servers'),
@@ -103,12 +104,15 @@ export function runOrCampaign(raw: RawOptions): RunCommand | CampaignCommand {
     ...(raw.upgradeFrom === undefined ? {} : { upgradeFrom: raw.upgradeFrom }),
     out: outOf(raw),
     shrinkMs: shrinkTimeOf(raw),
-    ...(raw.shrinkFor === undefined ? {} : { shrinksAgain: true }),
+    ...((raw.shrinkFor !== undefined || raw.keep === true) && { shrinksAgain: true }),
+    ...(raw.keep === true && { keeps: true }),
     junit: junitOf(raw),
     ...showOf(raw),
   };
   if (raw.explainFor !== undefined && raw.explain !== true)
     throw new CommandError('usage', '--explain-for requires --explain');
+  if (raw.keep === true && raw.shrink === false)
+    throw new CommandError('usage', '--keep cannot be used with --no-shrink: the test stores the shrunk run');
   const jobs = jobsOf(raw);
   if (raw.untilSure !== undefined) return runOrCampaign(withConfirmingSeeds(raw.untilSure, raw));
   const openEnd = openEndOf(raw);

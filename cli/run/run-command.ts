@@ -10,7 +10,7 @@ import type { ExitCode } from '../exit-code.ts';
 import type { RunCommand, ShowOptions } from '../options/command-request.ts';
 import type { Show } from '../output/show.ts';
 import type { Action } from '../subcommand.ts';
-import { showRun, showShrunk } from './show-run.ts';
+import { showKept, showRun, showShrunk } from './show-run.ts';
 
 /** Runs one seed, prints its report, and returns the exit code. */
 export async function executeRun(
@@ -35,6 +35,7 @@ export async function executeRun(
   show.suite(() => runSuite(report, context));
   if (!isShown) showRun(result, show);
   else if (report.shrunk !== undefined) showShrunk(report.shrunk, show, host);
+  showKept(report.shrunk?.kept ?? report.kept, show);
   if (context !== null) return EXIT.violated;
   if (report.result.neverStarted !== undefined) return EXIT.vacuous;
   return report.explanation?.ending === 'interrupted' ? EXIT.interrupted : EXIT.passed;

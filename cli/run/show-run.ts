@@ -2,6 +2,7 @@ import {
   explanationReport,
   failureSummary,
   failureTables,
+  keptTestLines,
   replayCommand,
   runDocument,
   runSummary,
@@ -11,7 +12,7 @@ import {
   shrunkTables,
   verdictLine,
 } from '../../reports/index.ts';
-import type { Paint, RunReport, ShrunkReport } from '../../reports/index.ts';
+import type { KeptTest, Paint, RunReport, ShrunkReport } from '../../reports/index.ts';
 import type { SeedResult } from '../../runner/seed/run-seed.ts';
 import type { CommandHost } from '../command-host.ts';
 import type { Show } from '../output/show.ts';
@@ -46,4 +47,10 @@ export function showShrunk(shrunk: ShrunkReport, show: Show, { mutant }: Command
     show.lines(['']);
     show.result(shrunkSummary(shrunk, mutant ?? undefined, paint), () => shrunkTables(shrunk, paint));
   }
+}
+
+/** Shows the regression test that `--keep` has written, if any. A JSON document already contains it. */
+export function showKept(kept: KeptTest | undefined, show: Show): void {
+  if (kept === undefined || show.json) return;
+  show.lines(show.quiet ? [kept.test] : ['', ...keptTestLines(kept, show.paint)]);
 }

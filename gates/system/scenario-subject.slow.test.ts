@@ -47,20 +47,22 @@ describe('a gate over a scenario that another simulator has shrunk', () => {
 
   it('fails while the bug is there at other times, also in the first shard', async () => {
     const file = stored(raceSystem(1020, 1400));
-    expect(await said(file, { runs: 1 })).toMatch(/another version of the simulator[^]*VIOLATED {2}no-race/);
+    expect(await said(file, { runs: 1 })).toMatch(
+      /code has changed since this scenario was shrunk[^]*VIOLATED {2}no-race/,
+    );
     vi.spyOn(console, 'log').mockReturnValue();
     const overrides = { replay: null, seed: null, runs: null, shard: { number: 1, of: 2 } };
     const location = { file: 'scenarios/calm.test.ts', test: 'a shard' };
     expect(await complaintAbout(file, { runs: 1 }, overrides, location)).toContain('VIOLATED  no-race');
   });
 
-  it('passes with a note once it is fixed, and without one once the file says so', async () => {
+  it('passes with a note once it is fixed, and without one if the same code has shrunk it', async () => {
     const log = vi.spyOn(console, 'log').mockReturnValue();
     const line = `shrunkWith: { simulator: '${codeDigest()}', property: no-race }`;
     expect(await said(stored(raceSystem(1, 0)), { runs: 1 })).toBeNull();
-    expect(log.mock.calls.join('\n')).toContain(line);
+    expect(log.mock.calls.join('\n')).toContain('code has changed');
     log.mockClear();
     expect(await said(stored(raceSystem(1, 0), RACE_SCENARIO + line), { runs: 1 })).toBeNull();
-    expect(log.mock.calls.join('\n')).not.toContain('simulator');
+    expect(log.mock.calls.join('\n')).not.toContain('code has changed');
   });
 });

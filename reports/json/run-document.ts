@@ -1,13 +1,14 @@
 import type { Attempts, Finding, Measure, PropertyKind, PropertyResult, Violation } from '../../sim/index.ts';
-import type { ChecklistRow } from '../checklist/checklist.ts';
-import { runChecklist } from '../checklist/run-checklist.ts';
 import { evidenceFields, evidenceOf } from '../campaign/evidence.ts';
 import type { ProgramEvidence } from '../campaign/evidence.ts';
 import { nothingTested } from '../campaign/nothing-tested.ts';
+import type { ChecklistRow } from '../checklist/checklist.ts';
+import { runChecklist } from '../checklist/run-checklist.ts';
+import type { KeptTest } from '../index.ts';
 import type { RunFiles, RunReport } from '../run/run-report.ts';
-import { explanationDocument } from './explanation-document.ts';
 import type { ShrunkReport } from '../run/shrunk-report.ts';
 import type { Seed } from '../seed.ts';
+import { explanationDocument } from './explanation-document.ts';
 import { outageDocument, serviceDocument } from './service-document.ts';
 import type { OutageDocument, ServiceDocument } from './service-document.ts';
 
@@ -48,6 +49,8 @@ export interface RunDocument {
   readonly programs?: readonly ProgramEvidence[];
   /** What shrinking has made of it. */
   readonly shrunk?: ShrunkDocument;
+  /** The regression test that `--keep` has written for a shrunk scenario that passes. */
+  readonly kept?: KeptTest;
   /** Present if the scenario was shrunk with another simulator, and its own run passed. */
   readonly recheck?: NonNullable<RunReport['recheck']>;
   /** Why its clients waited. */
@@ -73,6 +76,8 @@ export interface ShrunkDocument {
   /** Whether nothing more can be spared, time was up, or Ctrl-C was pressed. */
   readonly ending: ShrunkReport['ending'];
   readonly robustness?: NonNullable<ShrunkReport['robustness']>;
+  /** The regression test that `--keep` has written. */
+  readonly kept?: KeptTest;
 }
 
 /** How one property fared in one run. */
@@ -134,6 +139,7 @@ export function runDocument(report: RunReport): RunDocument {
     ...(report.shrunk === undefined ? {} : { shrunk: shrunkDocument(report.shrunk) }),
     ...(report.explanation !== undefined && { explanation: explanationDocument(report.explanation) }),
     ...(report.recheck && { recheck: report.recheck }),
+    ...(report.kept && { kept: report.kept }),
     files: report.files,
   };
 }
@@ -175,6 +181,7 @@ export function shrunkDocument(shrunk: ShrunkReport): ShrunkDocument {
     realMs: Math.round(realMs),
     ending,
     ...(shrunk.robustness && { robustness: shrunk.robustness }),
+    ...(shrunk.kept && { kept: shrunk.kept }),
   };
 }
 

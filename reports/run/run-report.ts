@@ -4,7 +4,7 @@ import type { ChainStep } from '../failure/chain-steps.ts';
 import type { Seed } from '../seed.ts';
 import type { Explanation } from './explanation.ts';
 import type { RecheckReport } from './recheck-report.ts';
-import type { ShrunkReport } from './shrunk-report.ts';
+import type { KeptTest, ShrunkReport } from './shrunk-report.ts';
 
 /** Everything that is reported of one run, in whatever form. */
 export interface RunReport extends RunEvidence {
@@ -50,6 +50,8 @@ export interface RunReport extends RunEvidence {
   readonly alreadyShrunk?: boolean;
   /** What shrinking has made of it; absent: it was not asked for, or has led to nothing. */
   readonly shrunk?: ShrunkReport;
+  /** The regression test that `--keep` has written for a shrunk scenario that passes. That of a failure is part of `shrunk`. */
+  readonly kept?: KeptTest;
   /** Present if its scenario was shrunk with another simulator, and the requested run passed. */
   readonly recheck?: RecheckReport;
 }

@@ -33,6 +33,19 @@ export interface ShrunkReport {
   readonly report: string;
   /** The page that shows it, beside the run that it was made from. */
   readonly page?: string;
+  /** The regression test that `--keep` has written. */
+  readonly kept?: KeptTest;
+}
+
+/** A regression test that was written from a shrunk scenario. Paths start from the current directory. */
+export interface KeptTest {
+  readonly scenario: string;
+  /** The test file that runs the scenario. */
+  readonly test: string;
+  /** The command that runs only this test. */
+  readonly command: string;
+  /** The command that installs a package which the test needs and the project lacks. */
+  readonly install?: string;
 }
 
 /** How reliably a shrunk scenario fails in the same way. */

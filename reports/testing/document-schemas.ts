@@ -35,6 +35,12 @@ const files = z.strictObject({
   report: z.string().optional(),
   page: z.string().optional(),
 });
+const kept = z.strictObject({
+  scenario: z.string(),
+  test: z.string(),
+  command: z.string(),
+  install: z.string().optional(),
+});
 const shrunk = z.strictObject({
   scenario: z.string(),
   seed,
@@ -49,6 +55,7 @@ const shrunk = z.strictObject({
   realMs: count,
   ending: z.enum(['nothing-left', 'out-of-time', 'interrupted']),
   robustness: z.strictObject({ runs: count, seeds: count, timings: count, percent: count }).optional(),
+  kept: kept.optional(),
 });
 const property = z.strictObject({
   id: z.string(),
@@ -218,6 +225,7 @@ export const runDocumentSchema = z.strictObject({
   cutOff: z.array(absence).min(1).optional(),
   down: z.strictObject({ servers: z.array(z.string()).min(1), hasMajority: z.boolean() }).optional(),
   shrunk: shrunk.optional(),
+  kept: kept.optional(),
   files,
 });
 

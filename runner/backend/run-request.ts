@@ -25,6 +25,8 @@ export interface RunOptions {
   readonly shrinkMs: number;
   /** Whether that goes for what shrinking has left, too; absent: it does not. */
   readonly shrinksAgain?: boolean;
+  /** Whether each shrunk failure is stored as a regression test. Default: false. */
+  readonly keeps?: boolean;
 }
 
 /**

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { createRequire } from 'node:module';
+import { join, resolve } from 'node:path';
 
 /** The commands of a project's package manager. */
 export interface PackageManager {
@@ -75,4 +76,14 @@ export function packageManagerOf(folder: string): PackageManager {
       ? existsSync(join(folder, '.yarnrc.yml'))
       : !manager.version.startsWith('1.'));
   return isModernYarn ? { ...manager, install: ['install', '--immutable'] } : manager;
+}
+
+/** Whether a package is installed for the project in a folder. */
+export function isInstalled(name: string, directory: string): boolean {
+  try {
+    createRequire(resolve(directory, 'lockstep/any.js')).resolve(name);
+    return true;
+  } catch {
+    return false;
+  }
 }

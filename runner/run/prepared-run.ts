@@ -22,7 +22,7 @@ const MAX_EXPLANATION_MS = 30_000;
 export function preparedRun<T extends ProcessTypes>(
   run: SystemRun<T>,
   host: Host,
-  guarded: Guard = (action) => action(),
+  guarded: Guard = unguarded,
 ): PreparedRun {
   const { scenario, seed, plan, properties, words } = run;
   const { nodes } = run.spec().system;

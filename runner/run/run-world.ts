@@ -43,6 +43,9 @@ export async function inSlices(
 /** Runs code of a system, and attributes its errors to the system or to Lockstep. */
 export type Guard = <R>(action: () => Promise<R>) => Promise<R>;
 
+/** The guard of a system whose code is Lockstep's own: its errors stay as they are. */
+export const unguarded: Guard = (action) => action();
+
 /** A world whose run is over, and its outcome. */
 export interface FinishedRun<T extends ProcessTypes> {
   readonly world: World<T>;

@@ -19,6 +19,7 @@ import { CommandError } from '../host/command-error.ts';
 import type { Host } from '../host/host.ts';
 import { listenForInterrupt } from '../host/interrupt.ts';
 import { metered } from '../host/progress.ts';
+import { keepFixed } from '../keep/keep-scenario.ts';
 import { execute, rerunCommand } from '../run/execute.ts';
 import type { ExecutedRun, Execution } from '../run/execute.ts';
 import { rerunOptions } from '../run/rerun-options.ts';
@@ -98,8 +99,15 @@ export async function runSeed(
       const next = nextAfterRun(report, rerun);
       const alreadyShrunk = request.shrinkMs > 0 && isShrunk(scenario.name);
       const { required } = scenario;
+      const kept = request.keeps === true && violation === null ? keepFixed(request.scenario, host) : null;
       result = {
-        report: { ...report, required, ...(next !== undefined && { next }), alreadyShrunk },
+        report: {
+          ...report,
+          required,
+          ...(next !== undefined && { next }),
+          alreadyShrunk,
+          ...(kept && { kept }),
+        },
         context,
       };
     } else {

@@ -60,7 +60,7 @@ describe('a stored failure that needs other times today', () => {
     expect(JSON.parse(sandbox.stdout)).not.toHaveProperty('recheck');
 
     expect(await run('--scenario', './stored.yaml', '--no-shrink')).toBe(1);
-    expect(sandbox.stdout).toContain('another version of the simulator');
+    expect(sandbox.stdout).toContain('code has changed since this scenario was shrunk');
     expect(sandbox.stdout).toContain('--seed 3 --scenario ./stored.yaml');
   });
 
@@ -79,20 +79,19 @@ describe('a stored failure that needs other times today', () => {
   it('is mentioned by a campaign', async () => {
     write('stored.yaml', RACE_SCENARIO);
     await run('--scenario', './stored.yaml', '--seeds', '1..2', '--jobs', '1');
-    expect(sandbox.stdout).toContain('another version of the simulator');
+    expect(sandbox.stdout).toContain('code has changed since this scenario was shrunk');
   });
 });
 
-it('a fixed system passes, and the note says how to make it go away', async () => {
+it('a fixed system passes after the runs with other timings, and nobody is asked to edit the file', async () => {
   write('race.ts', raceSystem(1, 0));
   expect(await documentOf(RACE_SCENARIO)).toMatchObject({
     verdict: 'passed',
     seed: 3,
     recheck: { runs: 60, reproduced: false },
   });
-  const [line] = /shrunkWith: .*/.exec(sandbox.stderr) ?? [];
-  expect(await documentOf(`${RACE_SCENARIO}${line}\n`)).not.toHaveProperty('recheck');
-  expect(sandbox.stderr).toBe('');
+  expect(sandbox.stderr).toContain('holds in 60 runs');
+  expect(sandbox.stderr).not.toContain('shrunkWith');
 });
 
 it('shrinking moves a plan from the edge of the times that fail to their middle', async () => {

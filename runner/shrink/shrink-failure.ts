@@ -9,6 +9,7 @@ import { ProtectedFiles, inputsOfRun } from '../files/inputs.ts';
 import { writeFileWhole } from '../files/output-file.ts';
 import type { Host } from '../host/host.ts';
 import type { Interrupt } from '../host/interrupt.ts';
+import { keepScenario } from '../keep/keep-scenario.ts';
 import { execute, rerunCommand } from '../run/execute.ts';
 import type { SmallestRun } from './shrink-result.ts';
 import { smallestRun } from './smallest-run.ts';
@@ -40,7 +41,11 @@ export async function shrinkFailure(
   const { scenario: name, seed } = failed.prepared;
   const directory = resolve(host.directory, shrunkDirectory(name, seed, options));
   const found = await smallestRun(failed, { scenario, directory }, options, host, interrupt);
-  if (found === null) return null;
+  if (found === null) {
+    if (options.keeps === true)
+      host.progress.warning(`seed ${seed} is not kept: its run cannot be written as a scenario file`);
+    return null;
+  }
   return writeShrunk(found.smallest, () => Promise.resolve(found.prepared), { name, seed }, options, host);
 }
 
@@ -107,6 +112,12 @@ export async function writeShrunk(
     ...(report.replay === undefined ? {} : { replay: report.replay }),
     scenario: file,
     ...filesOf(report),
+    ...(options.keeps === true && {
+      kept: keepScenario(
+        { scenario: file, text: smallest.text, property: smallest.violation.property },
+        host.directory,
+      ),
+    }),
   };
 }
 

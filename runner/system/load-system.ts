@@ -6,7 +6,7 @@ import { compileFunction } from 'node:vm';
 import type { BuildFailure } from 'esbuild';
 import * as lockstep from '../../exports/index.ts';
 import * as raft from '../../exports/raft.ts';
-import type { Flow } from '../../check/experiment/flow/flow.ts';
+import type { Flow } from '../../exports/index.ts';
 import { ProgramError } from '../../programs/runtime/program-error.ts';
 import { loadPrograms } from '../../programs/runtime/load-programs.ts';
 import type { FolderOf } from '../../programs/runtime/load-programs.ts';

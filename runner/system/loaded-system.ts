@@ -1,4 +1,4 @@
-import type { Flow } from '../../check/experiment/flow/flow.ts';
+import type { Flow } from '../../exports/index.ts';
 import type { DefinedSystem } from '../../sim/index.ts';
 import type { ExternalInputs } from '../backend/external-inputs.ts';
 import type { StackOf } from './stack-places.ts';

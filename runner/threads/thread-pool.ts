@@ -92,7 +92,7 @@ export function serveTasks(
   if (job === undefined) throw new Error(`this program has no job '${name}'`);
   takeOver(received);
   const isStopped = (): boolean => Atomics.load(stop, 0) !== 0;
-  let started: ReturnType<typeof job.start> | undefined;
+  let started: Promise<(task: never) => unknown> | undefined;
   return async (task) => {
     try {
       // The casts hold because `startThreadPool` has checked setup and task against the job of this name.

@@ -1,0 +1,125 @@
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { STARTER_FILES } from '../../cli/init/starter-files.ts';
+import { Sandbox } from '../../cli/testing/sandbox.ts';
+import type { KeptTest } from '../../reports/index.ts';
+import { createBackend } from '../create-backend.ts';
+import { keepScenario } from './keep-scenario.ts';
+
+let sandbox: Sandbox;
+beforeEach(() => {
+  sandbox = new Sandbox();
+});
+afterEach(() => sandbox.remove());
+
+const read = (path: string): string => readFileSync(join(sandbox.directory, path), 'utf8');
+const run = (...argv: string[]): Promise<number> => sandbox.run(createBackend(sandbox.host()), ...argv);
+
+function write(files: Record<string, string>): void {
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(sandbox.directory, path)), { recursive: true });
+    writeFileSync(join(sandbox.directory, path), text);
+  }
+}
+
+describe('--keep', () => {
+  const buggy = STARTER_FILES[0]?.text ?? '';
+  const fixed = buggy.replace(/( +out\.respond.*\n)( +out\.save.*\n)/, '$2$1');
+
+  it('stores a scenario that fails from its new folder until the bug is fixed', async () => {
+    write({ "ann's #1/tickets.ts": buggy });
+    expect(await run('--system', "ann's #1/tickets.ts", '--seeds', '43..43', '--keep', '--json')).toBe(1);
+    const { failures } = JSON.parse(sandbox.stdout) as { failures: { shrunk: { kept: KeptTest } }[] };
+    const { scenario = '', test = '' } = failures[0]?.shrunk.kept ?? {};
+    expect(dirname(scenario)).toBe("ann's #1/regressions");
+    expect(read(test)).toContain(`'./${scenario.replace(/.*\//, '')}', { runs: 1 }`);
+    expect(await run('--scenario', scenario)).toBe(1);
+    write({ "ann's #1/tickets.ts": fixed });
+    expect(await run('--scenario', scenario)).toBe(0);
+  });
+
+  it('stores a shrunk scenario whose bug is already fixed', async () => {
+    write({ 'tickets.ts': buggy });
+    await run('--system', 'tickets.ts', '--seed', '43');
+    write({ 'tickets.ts': fixed });
+    expect(await run('--scenario', 'reports/out/tickets-43/scenario.yaml', '--keep')).toBe(0);
+    const [, scenario = ''] = /^ {2}scenario +(regressions\/.*)$/m.exec(sandbox.stdout) ?? [];
+    write({ 'tickets.ts': buggy });
+    expect(await run('--scenario', scenario)).toBe(1);
+  });
+
+  it('writes nothing if a generated run passes', async () => {
+    write({ 'tickets.ts': fixed });
+    expect(await run('--system', 'tickets.ts', '--seed', '43', '--keep')).toBe(0);
+    expect(existsSync(join(sandbox.directory, 'regressions'))).toBe(false);
+  });
+
+  it('is refused together with --no-shrink', async () => {
+    expect(await run('--seed', '1', '--keep', '--no-shrink')).toBe(2);
+    expect(sandbox.stderr).toContain('--keep cannot be used with --no-shrink');
+  });
+});
+
+describe('the test of a kept scenario', () => {
+  const failure = { scenario: 'out/scenario.yaml', text: 'name: chaos-shrunk\n', property: 'one-leader' };
+  const manifest = (test: string): Record<string, string> => ({
+    'package.json': JSON.stringify({ scripts: { test } }),
+  });
+
+  it.each([
+    [
+      'a gate',
+      { ...manifest('vitest'), 'a.test.ts': '', 'sim/b.spec.js': "require('lockstep/jest')" },
+      'sim/NAME.spec.js',
+      "require('lockstep/jest')",
+    ],
+    [
+      'a jest test',
+      { ...manifest('jest'), 'src/a/b.spec.ts': "import a from 'a';" },
+      'src/a/NAME.spec.ts',
+      "from 'lockstep/jest'",
+    ],
+    [
+      'a vitest test, not one of Playwright',
+      { ...manifest('vitest run'), 'e2e/a.spec.ts': "import '@playwright/test';", 'test/a.test.ts': '' },
+      'test/NAME.test.ts',
+      "from 'lockstep/vitest'",
+    ],
+    [
+      'a node:test test',
+      { ...manifest('node --test test/'), 'test/a.test.js': "require('node:test')" },
+      'test/NAME.test.js',
+      "require('lockstep/node-test')",
+    ],
+    [
+      'no test of another package',
+      { ...manifest('jest'), 'web/package.json': '{}', 'web/a.test.ts': '' },
+      'lockstep/regressions/NAME.test.js',
+      "require('lockstep/jest')",
+    ],
+    [
+      'no mocha test',
+      { ...manifest('mocha'), 'test/a.test.js': '' },
+      'lockstep/regressions/NAME.test.mjs',
+      "from 'lockstep/node-test'",
+    ],
+  ])('imitates %s', (_model, files, path, entry) => {
+    write(files);
+    const { test } = keepScenario(failure, sandbox.directory);
+    expect(test.replace(/one-leader-[\da-f]{6}/, 'NAME')).toBe(path);
+    expect(read(test)).toContain(entry);
+  });
+
+  it('names the package that a vitest gate still needs', () => {
+    write(manifest('vitest'));
+    expect(keepScenario(failure, sandbox.directory).install).toBe('npm install -D fast-check@4');
+  });
+
+  it('is not replaced when the same failure is kept again', () => {
+    const { test } = keepScenario(failure, sandbox.directory);
+    write({ [test]: 'edited' });
+    expect(keepScenario(failure, sandbox.directory).test).toBe(test);
+    expect(read(test)).toBe('edited');
+  });
+});

@@ -1,0 +1,125 @@
+import { createHash } from 'node:crypto';
+import { existsSync, realpathSync } from 'node:fs';
+import { dirname, join, relative, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { isScalar, parseDocument } from 'yaml';
+import { shellWord } from '../../reports/index.ts';
+import type { KeptTest } from '../../reports/index.ts';
+import { isScenarioPath } from '../files/inputs.ts';
+import { writeFileWhole } from '../files/output-file.ts';
+import { SHIPPED, isSystemPath, pathFrom, pathFromScenario } from '../files/system-path.ts';
+import type { Host } from '../host/host.ts';
+import { isInstalled, packageManagerOf } from '../host/package-manager.ts';
+import { PACKAGE_ROOT } from '../host/package-root.ts';
+import { textOf } from '../system/scenario-loader.ts';
+import { testConventionOf } from './project-tests.ts';
+import type { TestConvention, TestRunner } from './project-tests.ts';
+
+/** A shrunk scenario that is to become a regression test. */
+export interface KeptFailure {
+  /** The path of the scenario's file, from the current directory. */
+  readonly scenario: string;
+  /** The content of that file. */
+  readonly text: string;
+  /** The id of the violated property. */
+  readonly property: string;
+}
+
+/** Where the scenarios of the built-in cluster are kept: in Lockstep's own checkout, and in a project. */
+const CHECKOUT_FOLDER = 'scenarios/kept';
+const PROJECT_FOLDER = 'lockstep/regressions';
+
+const MAX_NAME_LENGTH = 60;
+
+/** The command that runs one test file, by runner. */
+const COMMANDS: Readonly<Record<TestRunner, string>> = {
+  vitest: 'npx vitest run',
+  jest: 'npx jest',
+  'node-test': 'node --test',
+};
+
+/**
+ * Stores a shrunk scenario beside its system, with a test file that the project's test runner finds. The test fails until the bug is
+ * fixed. Existing files are never replaced: the name contains a digest of the scenario, so they hold the same failure.
+ *
+ * @throws {CommandError} of kind `output` if a file cannot be written
+ */
+export function keepScenario({ scenario, text, property }: KeptFailure, directory: string): KeptTest {
+  const isCheckout = realpathSync(directory) === realpathSync(fileURLToPath(PACKAGE_ROOT));
+  const system = systemOf(text, scenario);
+  const builtInFolder = isCheckout ? CHECKOUT_FOLDER : PROJECT_FOLDER;
+  const folder =
+    system === null
+      ? builtInFolder
+      : relative(directory, resolve(directory, dirname(system.path), 'regressions'));
+  const keptText =
+    system === null
+      ? text
+      : text.slice(0, system.start) +
+        yamlPath(pathFrom(resolve(directory, folder), system.path, directory)) +
+        text.slice(system.end);
+  const name = `${property.slice(0, MAX_NAME_LENGTH)}-${digestOf(keptText)}`;
+  const keptScenario = join(folder, `${name}.yaml`);
+
+  const convention: TestConvention = isCheckout
+    ? { runner: 'vitest', folder, suffix: '.test.ts', isCommonJs: false }
+    : testConventionOf(directory, folder);
+  const test = join(convention.folder, `${name}${convention.suffix}`);
+  const fromTest = pathFrom(resolve(directory, convention.folder), keptScenario, directory);
+  writeUnlessPresent(resolve(directory, keptScenario), keptText);
+  writeUnlessPresent(resolve(directory, test), testText(property, fromTest, convention));
+
+  const command = `${COMMANDS[convention.runner]} ${shellWord(test)}`;
+  const lacksPeer = convention.runner === 'vitest' && !isInstalled('fast-check', directory);
+  const install = `${packageManagerOf(directory).add} -D fast-check@4`;
+  return { scenario: keptScenario, test, command, ...(lacksPeer && { install }) };
+}
+
+/** Stores a shrunk scenario whose bug is already fixed. Returns null, with a note, if the run that passed is no shrunk scenario. */
+export function keepFixed(
+  scenario: string,
+  { directory, progress }: Pick<Host, 'directory' | 'progress'>,
+): KeptTest | null {
+  const isFile = isScenarioPath(scenario) && !isSystemPath(scenario);
+  const text = isFile ? textOf('scenario', scenario, resolve(directory, scenario)) : '';
+  const property = parseDocument(text).getIn(['shrunkWith', 'property']);
+  if (typeof property === 'string') return keepScenario({ scenario, text, property }, directory);
+  progress.notes(['the run passes, so --keep has nothing to store']);
+  return null;
+}
+
+/** The module that a scenario names, as a path from the current directory, and where its text names it. Null for a built-in system. */
+function systemOf(text: string, file: string): { path: string; start: number; end: number } | null {
+  const node = parseDocument(text).get('system', true);
+  if (!isScalar(node) || typeof node.value !== 'string' || node.value.startsWith(SHIPPED)) return null;
+  const [start = 0, end = 0] = node.range ?? [];
+  return { path: pathFromScenario(file, node.value), start, end };
+}
+
+/** A path as a YAML scalar. A JSON string is valid YAML. */
+function yamlPath(path: string): string {
+  return /^[\w./-]+$/.test(path) ? path : JSON.stringify(path);
+}
+
+/** A short digest of a scenario that does not depend on the version of the code that shrank it. */
+function digestOf(text: string): string {
+  return createHash('sha256')
+    .update(text.replace(/^shrunkWith:.*$/m, ''))
+    .digest('hex')
+    .slice(0, 6);
+}
+
+function testText(property: string, scenario: string, { runner, isCommonJs }: TestConvention): string {
+  const entry = `'lockstep/${runner}'`;
+  const quoted = (text: string): string => (/^[\w ./-]*$/.test(text) ? `'${text}'` : JSON.stringify(text));
+  return [
+    isCommonJs ? `const { gate } = require(${entry});` : `import { gate } from ${entry};`,
+    '',
+    `gate(${quoted(`${property} holds`)}, ${quoted(scenario)}, { runs: 1 });`,
+    '',
+  ].join('\n');
+}
+
+function writeUnlessPresent(path: string, text: string): void {
+  if (!existsSync(path)) writeFileWhole(path, text);
+}
