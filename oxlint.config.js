@@ -32,7 +32,11 @@ const ALLOWED_IMPORTS = {
     packages: ['esbuild', 'yaml'],
     node: true,
   },
-  'check/experiment': { modules: ['sim', 'sim/format', 'programs', 'reports'], packages: ['bson'], node: true },
+  'check/experiment': {
+    modules: ['sim', 'sim/format', 'programs', 'reports'],
+    packages: ['bson'],
+    node: true,
+  },
   exports: { modules: ['core', 'sim', 'programs', 'check/experiment', 'live'], packages: [], node: false },
   runner: {
     // `exports`, so that a user's system gets this same code as `lockstep`.
@@ -59,7 +63,7 @@ const ALLOWED_IMPORTS = {
 };
 
 /** The only file outside `scenarios` and `dev/bench` that imports a system: it names the one that runs by default. */
-const DEFAULT_SYSTEM = 'runner/system/default-system.ts';
+const DEFAULT_SYSTEM = 'runner/built-in/default-system.ts';
 
 /** Tests can import what they need, but reach that system as the command does, or through what it has for tests. */
 const SYSTEM_IN_TESTS = {
@@ -100,8 +104,13 @@ const NAMES_SYSTEM = [
   DEFAULT_SYSTEM,
   'runner/replay/recorded-trace.ts',
   // Commands and options that are about it alone.
-  ...['cli/check-config.ts', 'cli/compare/*.ts', 'cli/live/*.ts', 'cli/subcommands.ts'],
-  ...['cli/options/examples.ts', 'cli/options/run-or-campaign.ts', 'cli/replay/show-trace.ts'],
+  ...[
+    'cli/commands/check-config.ts',
+    'cli/compare/*.ts',
+    'cli/commands/live/*.ts',
+    'cli/arguments/subcommands.ts',
+  ],
+  ...['cli/arguments/examples.ts', 'cli/options/run-or-campaign.ts', 'cli/commands/replay/show-trace.ts'],
 ];
 
 /**

@@ -37,7 +37,7 @@ const LONG_TESTS = {
   table: ['programs/compatibility/'],
   found: ['dev/found/', 'programs/databases/sqlite/'],
   benchmarks: ['dev/documents/scripts.'],
-  search: ['cli/explore/'],
+  search: ['cli/commands/explore/'],
   scenarios: ['scenarios/'],
   balancer: ['live/simulated/haproxy.', 'examples/failover/'],
   live: ['live/'],
@@ -45,7 +45,7 @@ const LONG_TESTS = {
   differential: ['postgres', 'mariadb', 'redis'].map(
     (server) => `programs/databases/${server}/differential.`,
   ),
-  clusters: ['cli/live/', 'examples/key-value/'],
+  clusters: ['cli/commands/live/', 'examples/key-value/'],
 };
 
 /**

@@ -4,7 +4,7 @@ import { isMap, isSeq, parseDocument } from 'yaml';
 import type { Document } from 'yaml';
 import { CommandError } from '../runner/host/command-error.ts';
 import { writeFileWhole } from '../runner/files/output-file.ts';
-import { textOf } from '../runner/system/scenario-loader.ts';
+import { textOf } from '../runner/files/scenario-loader.ts';
 
 const KEYS = ['accept', 'ignore', 'prefix'] as const;
 

@@ -9,21 +9,21 @@ import { CommandError } from '../runner/host/command-error.ts';
 import type { Host } from '../runner/host/host.ts';
 import { interruptible } from '../runner/host/interrupt.ts';
 import type { Interrupt } from '../runner/host/interrupt.ts';
-import type { LoadedSystem } from '../runner/system/loaded-system.ts';
+import type { LoadedSystem } from '../runner/backend/loaded-system.ts';
 import { isSettling } from '../sim/index.ts';
 import { acceptFileOf, addToAcceptFile, readAcceptFile } from './accept-file.ts';
 import type { Accepted } from './accept-file.ts';
 import { isService, serverNodes } from './experiment/lab/lab-system.ts';
-import { proveFindings, reported } from './proof/prove-findings.ts';
+import { proveFindings, reported } from './search/prove-findings.ts';
 import { recordTests } from './record/record-tests.ts';
 import { readTestRecording, recordingPathOf } from './record/recording-file.ts';
 import type { TestRecording } from './record/test-recording.ts';
 import { hasData, requestOf, stepsOf } from './recorded-steps.ts';
-import type { CheckReport } from './report/check-report.ts';
+import type { CheckReport } from './check-report.ts';
 import { checkSummary } from './report/check-summary.ts';
 import { checkThreads, loadChecked, localWorker } from './search/check-threads.ts';
 import { Search } from './search/search.ts';
-import type { CheckShard } from './search/shard.ts';
+import type { CheckShard } from './shard.ts';
 import { setUpService } from './setup/set-up-service.ts';
 
 /** What `check` is asked for. */

@@ -7,7 +7,7 @@ import { CommandError, messageOf } from '../runner/host/command-error.ts';
 import type { CommandHost } from './command-host.ts';
 import { EXIT, exitCodeOf } from './exit-code.ts';
 import type { ExitCode } from './exit-code.ts';
-import { readRequest } from './options/read-request.ts';
+import { readRequest } from './arguments/read-request.ts';
 import { Show } from './output/show.ts';
 import { terminalProgress } from './progress/terminal-progress.ts';
 

@@ -1,5 +1,5 @@
-import { partValue } from '../runner/campaign/shards/seed-share.ts';
-import type { Shard } from '../runner/campaign/shards/seed-share.ts';
+import { partValue } from '../runner/backend/seed-share.ts';
+import type { Shard } from '../runner/backend/seed-share.ts';
 import { parseSeed } from '../reports/index.ts';
 import { digestOfText } from '../sim/index.ts';
 

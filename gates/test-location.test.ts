@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { thisTest, timeLeft } from './runners/vitest.ts';
+import { thisTest, timeLeft } from './current-test.ts';
 import { commandOf } from './test-location.ts';
 
 describe('the place of a gate', () => {

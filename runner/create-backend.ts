@@ -8,16 +8,16 @@ import type { Host } from './host/host.ts';
 import { PACKAGE_ROOT } from './host/package-root.ts';
 import { inPieces } from './host/slices.ts';
 import { isRecordedConfiguration, openRecordedTrace } from './replay/recorded-trace.ts';
-import { expectUneditedHeader } from './replay/replayed-run.ts';
+import { expectUneditedHeader } from './run/replayed-run.ts';
 import { isScriptConfiguration, openScriptTrace } from './replay/script-trace.ts';
 import { traceInSlices } from './replay/trace-file.ts';
 import { isTestConfiguration, testOnly } from './replay/trace-of-test.ts';
 import { defaultScenario } from './system/default-scenario.ts';
-import { DEFAULT_SYSTEM } from './system/default-system.ts';
+import { DEFAULT_SYSTEM } from './built-in/default-system.ts';
 import { loadSystem } from './system/load-system.ts';
 import { isSystemConfiguration } from './system/plain-form.ts';
 import type { SystemConfiguration } from './system/plain-form.ts';
-import { configurationIn, notesOf, scenarioNamed } from './system/scenario-loader.ts';
+import { configurationIn, notesOf, scenarioNamed } from './files/scenario-loader.ts';
 import { backendFor, openSystem, openSystemTrace } from './system/system-backend.ts';
 
 /** The backend of Lockstep: the system that comes with it, and those that users define. */

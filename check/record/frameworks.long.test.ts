@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { setUpService } from '../setup/set-up-service.ts';
-import type { LoadedSystem } from '../../runner/system/loaded-system.ts';
+import type { LoadedSystem } from '../../runner/backend/loaded-system.ts';
 import { recordTests } from './record-tests.ts';
 
 /* Requests that reach an application without a socket, under each way of loading modules. */

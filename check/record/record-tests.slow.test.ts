@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { setUpService } from '../setup/set-up-service.ts';
-import type { LoadedSystem } from '../../runner/system/loaded-system.ts';
+import type { LoadedSystem } from '../../runner/backend/loaded-system.ts';
 import { recordTests } from './record-tests.ts';
 import { readTestRecording } from './recording-file.ts';
 import { changedTables } from './test-recording.ts';

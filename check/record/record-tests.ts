@@ -11,7 +11,7 @@ import { counted, shellWord } from '../../reports/index.ts';
 import { writeFileWhole } from '../../runner/files/output-file.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import type { Host } from '../../runner/host/host.ts';
-import type { LoadedSystem } from '../../runner/system/loaded-system.ts';
+import type { LoadedSystem } from '../../runner/backend/loaded-system.ts';
 import { realStartOf, variablesOf } from './real-service.ts';
 import { ignoreFolderOf, readTestRecording, recordingPathOf, writeTestRecording } from './recording-file.ts';
 import type { RecordedRequest, TestRecording } from './test-recording.ts';

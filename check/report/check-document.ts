@@ -1,5 +1,5 @@
-import { verdictOf } from './check-report.ts';
-import type { CheckReport, ProvenFinding, ReportedFinding } from './check-report.ts';
+import { verdictOf } from '../check-report.ts';
+import type { CheckReport, ProvenFinding, ReportedFinding } from '../check-report.ts';
 
 /** The result of `check --json`. Requests are without their headers, which hold credentials. */
 export function checkDocument(report: CheckReport): object {

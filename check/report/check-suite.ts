@@ -1,7 +1,7 @@
 import { plainPaint } from '../../reports/index.ts';
 import type { JunitCase, JunitOutcome, JunitSuite } from '../../reports/index.ts';
-import { verdictOf } from './check-report.ts';
-import type { CheckReport } from './check-report.ts';
+import { verdictOf } from '../check-report.ts';
+import type { CheckReport } from '../check-report.ts';
 import { checkSummary, checkVerdictLine, findingLines } from './check-summary.ts';
 
 /** The name of the suite. */

@@ -4,8 +4,8 @@ import type { FindingKind } from '../experiment/verdict/finding.ts';
 import { shortenContent } from '../../programs/runtime/labels/short-text.ts';
 import { columns, count, counted, duration, replayCommand } from '../../reports/index.ts';
 import type { Paint } from '../../reports/index.ts';
-import { OUT_OF_TIME, verdictOf } from './check-report.ts';
-import type { CheckReport, ProvenFinding, ReportedFinding } from './check-report.ts';
+import { OUT_OF_TIME, verdictOf } from '../check-report.ts';
+import type { CheckReport, ProvenFinding, ReportedFinding } from '../check-report.ts';
 
 const HEADINGS: Readonly<Record<FindingKind, string>> = {
   race: 'RACE',

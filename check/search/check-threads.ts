@@ -1,7 +1,7 @@
 import { loadCode } from '../../programs/runtime/load-programs.ts';
 import type { Host, StartThreads } from '../../runner/host/host.ts';
 import { loadSystem } from '../../runner/system/load-system.ts';
-import type { LoadedSystem } from '../../runner/system/loaded-system.ts';
+import type { LoadedSystem } from '../../runner/backend/loaded-system.ts';
 import { startThreadPool } from '../../runner/threads/thread-pool.ts';
 import type { ThreadJob } from '../../runner/threads/thread-pool.ts';
 import { CheckWorker } from './check-worker.ts';

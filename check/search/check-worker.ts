@@ -8,8 +8,8 @@ import type { CheckFinding } from '../experiment/verdict/finding.ts';
 import { MINUTE } from '../../sim/index.ts';
 import type { Host } from '../../runner/host/host.ts';
 import { blamed } from '../../runner/system/blame.ts';
-import type { LoadedSystem } from '../../runner/system/loaded-system.ts';
-import { prove } from '../proof/proof.ts';
+import type { LoadedSystem } from '../../runner/backend/loaded-system.ts';
+import { prove } from './proof.ts';
 import type { CheckTask, TaskAnswer, Tasks } from './tasks.ts';
 
 /** Virtual time advances between experiments, so recorded tokens would expire in an older world. */

@@ -18,10 +18,10 @@ import { CommandError } from '../../runner/host/command-error.ts';
 import type { Host } from '../../runner/host/host.ts';
 import type { Progress } from '../../runner/host/progress.ts';
 import type { Accepted } from '../accept-file.ts';
-import { OUT_OF_TIME } from '../report/check-report.ts';
-import type { UncheckedRoute } from '../report/check-report.ts';
-import { isInShard, routesOf } from './shard.ts';
-import type { CheckShard } from './shard.ts';
+import { OUT_OF_TIME } from '../check-report.ts';
+import type { UncheckedRoute } from '../check-report.ts';
+import { isInShard, routesOf } from '../shard.ts';
+import type { CheckShard } from '../shard.ts';
 import type { CheckWorkers, TaskAnswer, Tasks } from './tasks.ts';
 
 /** So many examples of a kind are tried until one replays. */

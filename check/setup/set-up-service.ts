@@ -4,7 +4,7 @@ import { writeFileWhole } from '../../runner/files/output-file.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import type { Host } from '../../runner/host/host.ts';
 import { loadSystem } from '../../runner/system/load-system.ts';
-import type { LoadedSystem } from '../../runner/system/loaded-system.ts';
+import type { LoadedSystem } from '../../runner/backend/loaded-system.ts';
 import { startOnce } from './first-start.ts';
 import { guessService } from './guess-service.ts';
 import type { Guess } from './guess.ts';

@@ -1,11 +1,11 @@
 import { Command, CommanderError } from 'commander';
 import { CommandError } from '../../runner/host/command-error.ts';
-import { DEFAULT_SYSTEM, WAYS, compareInSlices } from '../../runner/system/default-system.ts';
+import { DEFAULT_SYSTEM, WAYS, compareInSlices } from '../../runner/built-in/default-system.ts';
 import { EXIT, exitCodeOf } from '../exit-code.ts';
 import { interruptible } from '../../runner/host/interrupt.ts';
 import { processHost } from '../process-host.ts';
 import { seedRangeValue } from '../options/values.ts';
-import { scenarioNamed } from '../../runner/system/scenario-loader.ts';
+import { scenarioNamed } from '../../runner/files/scenario-loader.ts';
 import { inPieces } from '../../runner/host/slices.ts';
 import { comparisonTable } from './comparison-table.ts';
 

@@ -1,5 +1,5 @@
 import { count, duration } from '../../reports/index.ts';
-import type { Compared } from '../../runner/system/default-system.ts';
+import type { Compared } from '../../runner/built-in/default-system.ts';
 
 const TITLES = ['', 'n', 'p50', 'p99', 'max', 'later than 3 s', 'correct, of all observations'] as const;
 

@@ -1,11 +1,11 @@
 import { Option } from 'commander';
 import { seedsToConfirm } from '../../reports/index.ts';
 import { DEFAULT_OUT } from '../../runner/backend/run-request.ts';
-import { queueAddress } from '../../runner/campaign/queue/queue-address.ts';
-import { seedsOf, shardValue } from '../../runner/campaign/shards/seed-share.ts';
+import { queueAddress } from '../../runner/backend/queue-address.ts';
+import { seedsOf, shardValue } from '../../runner/backend/seed-share.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import { durationValue } from '../../runner/host/option-values.ts';
-import { DEFAULT_SYSTEM } from '../../runner/system/default-system.ts';
+import { DEFAULT_SYSTEM } from '../../runner/built-in/default-system.ts';
 import type { CampaignCommand, RunCommand } from './command-request.ts';
 import { explainTimeOf, jobsOf, junitOf, outOf, showOf, shrinkTimeOf } from './raw-options.ts';
 import type { RawOptions } from './raw-options.ts';

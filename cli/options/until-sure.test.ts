@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readRequest } from './read-request.ts';
+import { readRequest } from '../arguments/read-request.ts';
 
 const read = (...argv: string[]): unknown => readRequest(argv, { version: '0', colours: false });
 

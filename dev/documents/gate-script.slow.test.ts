@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { outcomes, schemaMistakes } from '../../reports/testing/junit-reader.ts';
 import { EXIT } from '../../cli/exit-code.ts';
-import { readRequest } from '../../cli/options/read-request.ts';
+import { readRequest } from '../../cli/arguments/read-request.ts';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const GATE = join(ROOT, 'docs/examples/gate.sh');

@@ -1,8 +1,8 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { STARTER_FILES } from '../../cli/init/starter-files.ts';
-import { readRequest } from '../../cli/options/read-request.ts';
+import { STARTER_FILES } from '../../cli/commands/init/starter-files.ts';
+import { readRequest } from '../../cli/arguments/read-request.ts';
 import { createBackend } from '../../runner/create-backend.ts';
 import { commandsOf } from './testing/page-commands.ts';
 import { ROOT, block, manual, readme, timeless, transcript } from './testing/readme.ts';
@@ -114,7 +114,7 @@ const RUN_BY: Readonly<Record<string, readonly [file: string, text: string]>> = 
   'npm run bench -- --large-state': ['dev/documents/scripts.long.test.ts', 'npm run bench'],
   'npm run bench -- --pages': ['dev/documents/scripts.long.test.ts', 'npm run bench'],
   'npm run bench -- --failovers': [
-    'cli/live/haproxy.long.test.ts',
+    'cli/commands/live/haproxy.long.test.ts',
     "leaderFalls(cluster, load, 'kill', KILLS)",
   ],
   'npm run -s compare': ['dev/documents/scripts.long.test.ts', 'npm run -s compare'],

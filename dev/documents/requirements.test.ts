@@ -1,6 +1,6 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { DEFAULT_SYSTEM } from '../../runner/system/default-system.ts';
+import { DEFAULT_SYSTEM } from '../../runner/built-in/default-system.ts';
 import { evidenceHere, readRequirements, titlesOf, wrongWith } from './testing/requirements-document.ts';
 import type { Evidence } from './testing/requirements-document.ts';
 

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
 import { z } from 'zod';
 import { compilerErrors } from '../lint/testing/compile.ts';
-import { readRequest } from '../../cli/options/read-request.ts';
+import { readRequest } from '../../cli/arguments/read-request.ts';
 
 const example = (name: string): string =>
   readFileSync(new URL(`../../docs/examples/${name}`, import.meta.url), 'utf8');

@@ -8,7 +8,7 @@ import { build } from 'esbuild';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { z } from 'zod';
-import { workflowFile } from '../../cli/init/starter-files.ts';
+import { workflowFile } from '../../cli/commands/init/starter-files.ts';
 import { packageManagerOf } from '../../runner/host/package-manager.ts';
 
 const ROOT = new URL('../../', import.meta.url);

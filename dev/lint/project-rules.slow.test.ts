@@ -64,7 +64,7 @@ describe.concurrent('imports run one way', () => {
     ['scenarios/planted.ts', 'yaml'],
     ['reports/planted.ts', '../sim/index.ts'],
     ['reports/planted.ts', 'node:fs'],
-    ['runner/system/default-system.ts', '../scenarios/prepare.ts'],
+    ['runner/built-in/default-system.ts', '../scenarios/prepare.ts'],
     ['cli/planted.ts', '../reports/index.ts'],
     ['cli/planted.ts', 'commander'],
     ['cli/planted.ts', 'node:path'],
@@ -256,13 +256,15 @@ describe.concurrent('the tool has no word of the system that ships with it', () 
   test.each([
     ['sim/planted.ts', "const text = 'the leader is down';\nString(text);"],
     ['reports/planted.ts', 'const ofVoters = 1;\nString(ofVoters);'],
-    ['cli/run/planted.ts', 'const text = `${1} controllers`;\nString(text);'],
+    ['cli/commands/run/planted.ts', 'const text = `${1} controllers`;\nString(text);'],
     ['gates/planted.ts', "const text = 'cut ctrl3 off';\nString(text);"],
   ])('in %s: %s', async (file, source) => {
     expect(new Set(await brokenRules(file, source))).toEqual(new Set(['no-restricted-syntax']));
   });
 
   test('but for commands that are about it alone', async () => {
-    expect(await brokenRules('cli/live/planted.ts', "const text = 'the leader';\nString(text);")).toEqual([]);
+    expect(
+      await brokenRules('cli/commands/live/planted.ts', "const text = 'the leader';\nString(text);"),
+    ).toEqual([]);
   });
 });

@@ -1,18 +1,18 @@
 import { writeSync } from 'node:fs';
-import * as fc from 'fast-check';
-import { PEERS, checkPeer } from '../../runner/host/peer-packages.ts';
 import { counted } from '../../reports/index.ts';
+import { PEERS, checkPeer } from '../../runner/host/peer-packages.ts';
 import type { ProcessTypes, RunSpec } from '../../sim/index.ts';
 import { Counterexample } from '../counterexample.ts';
-import type { Gate, GateSummary } from '../gate.ts';
-import { thisTest, timeLeft } from '../runners/vitest.ts';
-import { commandOf } from '../test-location.ts';
+import { thisTest, timeLeft } from '../current-test.ts';
 import { drawingSeed, readOverrides } from '../environment-overrides.ts';
-import { unexercisedLines } from './unexercised.ts';
-import { RunBudget, boundsOf } from './run-budget.ts';
+import type { Gate, GateSummary } from '../gate.ts';
+import { commandOf } from '../test-location.ts';
 import { reportCounterexample } from './counterexample-report.ts';
 import { replayOf } from './replay-counterexample.ts';
+import { RunBudget, boundsOf } from './run-budget.ts';
 import { Trials } from './trial.ts';
+import { unexercisedLines } from './unexercised.ts';
+import * as fc from 'fast-check';
 
 /** fast-check makes no more runs than these, however much time there is. */
 const MAX_RUNS = 2 ** 31 - 1;

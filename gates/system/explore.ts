@@ -4,9 +4,9 @@ import { CommandError } from '../../runner/host/command-error.ts';
 import { durationValue } from '../../runner/host/option-values.ts';
 import type { DefinedSystem, SearchBounds } from '../../sim/index.ts';
 import { Counterexample } from '../counterexample.ts';
+import { thisTest } from '../current-test.ts';
 import { readOverrides } from '../environment-overrides.ts';
 import { directoryOf } from '../run/counterexample-files.ts';
-import { thisTest } from '../runners/vitest.ts';
 import type { TestLocation } from '../test-location.ts';
 import { TestMessage, testHost } from './test-host.ts';
 

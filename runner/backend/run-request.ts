@@ -1,7 +1,7 @@
 import type { Seed } from '../../reports/index.ts';
 import type { Micros } from '../../sim/index.ts';
-import type { QueueAddress } from '../campaign/queue/queue-address.ts';
-import type { Shard } from '../campaign/shards/seed-share.ts';
+import type { QueueAddress } from './queue-address.ts';
+import type { Shard } from './seed-share.ts';
 
 /** What single runs and campaigns have in common. */
 export interface RunOptions {

@@ -32,10 +32,10 @@ import type {
   Violation,
   Watch,
 } from '../../sim/index.ts';
-import type { Explained } from '../run/explained.ts';
+import type { YieldNow } from '../host/slices.ts';
+import type { Explained } from './explained.ts';
 import type { ExternalInputs } from './external-inputs.ts';
 import type { Mutant } from './mutant-catalogue.ts';
-import type { YieldNow } from '../host/slices.ts';
 
 /** What the command needs of scenarios and simulator; a test can stand in for them. */
 export interface SimulationBackend {

@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { DEFAULT_SYSTEM } from '../system/default-system.ts';
-import { scenarioNamed } from '../system/scenario-loader.ts';
+import { DEFAULT_SYSTEM } from '../built-in/default-system.ts';
+import { scenarioNamed } from './scenario-loader.ts';
 import { FakeBackend } from '../../cli/testing/fake-backend.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
 

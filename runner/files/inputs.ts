@@ -1,6 +1,6 @@
 import { realpathSync, statSync } from 'node:fs';
 import { join, parse, resolve, sep } from 'node:path';
-import { DEFAULT_SYSTEM } from '../system/default-system.ts';
+import { DEFAULT_SYSTEM } from '../built-in/default-system.ts';
 import { isSystemPath } from './system-path.ts';
 
 /** What a run is made from, as given. */

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { STARTER_FILES } from '../../cli/init/starter-files.ts';
+import { STARTER_FILES } from '../../cli/commands/init/starter-files.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
 import type { KeptTest } from '../../reports/index.ts';
 import { createBackend } from '../create-backend.ts';

@@ -11,7 +11,7 @@ import { SHIPPED, isSystemPath, pathFrom, pathFromScenario } from '../files/syst
 import type { Host } from '../host/host.ts';
 import { isInstalled, packageManagerOf } from '../host/package-manager.ts';
 import { PACKAGE_ROOT } from '../host/package-root.ts';
-import { textOf } from '../system/scenario-loader.ts';
+import { textOf } from '../files/scenario-loader.ts';
 import { testConventionOf } from './project-tests.ts';
 import type { TestConvention, TestRunner } from './project-tests.ts';
 

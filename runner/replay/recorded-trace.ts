@@ -2,8 +2,8 @@ import { vocabularyOf } from '../../reports/index.ts';
 import type { Trace } from '../../sim/index.ts';
 import type { OpenTrace, PreparedRun } from '../backend/simulation-backend.ts';
 import { CommandError } from '../host/command-error.ts';
-import { clusterWords } from '../system/default-system.ts';
-import { expectUneditedHeader } from './replayed-run.ts';
+import { clusterWords } from '../built-in/default-system.ts';
+import { expectUneditedHeader } from '../run/replayed-run.ts';
 
 /** The system of traces that were made from recordings. */
 export const RECORDED = 'recording';

@@ -3,7 +3,7 @@ import { shellWord, vocabularyOf } from '../../reports/index.ts';
 import type { Trace } from '../../sim/index.ts';
 import type { OpenTrace, PreparedRun } from '../backend/simulation-backend.ts';
 import { CommandError } from '../host/command-error.ts';
-import { expectUneditedHeader } from './replayed-run.ts';
+import { expectUneditedHeader } from '../run/replayed-run.ts';
 
 /** What the header of a trace holds that a failed `simulate` has written. */
 export interface ScriptConfiguration {

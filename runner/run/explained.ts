@@ -1,24 +1,13 @@
-import type { NeededLoss, NeededSteps, ReportedEvents, Witness } from '../../reports/index.ts';
+import type { ReportedEvents } from '../../reports/index.ts';
 import { isShrunk } from '../../sim/index.ts';
 import type { ProcessTypes, SystemRun, TraceEvent, Violation } from '../../sim/index.ts';
+import type { Explained } from '../backend/explained.ts';
+import type { YieldNow } from '../host/slices.ts';
+import { OutOfTime, inTime } from '../host/time-limit.ts';
 import { neededLosses } from './needed-losses.ts';
 import { neededSteps } from './needed-steps.ts';
 import { nextChange } from './next-change.ts';
-import type { YieldNow } from '../host/slices.ts';
-import { OutOfTime, inTime } from '../host/time-limit.ts';
 import { witnessesOf } from './witnesses.ts';
-
-/** What is found out about a violation by repeating its run. */
-export interface Explained {
-  /** The events that made the nodes what the violation says they are, the last one among them. */
-  readonly witnesses: readonly Witness[];
-  /** Of a shrunk run: the events of all steps that the violation needs. Null: they are not known. */
-  readonly steps: NeededSteps | null;
-  /** Of a shrunk run: the messages that had to be lost by chance. */
-  readonly losses: readonly NeededLoss[];
-  /** What has come too late to keep the violation away; null: nothing is known to. */
-  readonly next: TraceEvent | null;
-}
 
 /** Explains a violation. `last`: the last event of its run. What `yieldNow` leaves no time for is not known. */
 export async function explained<T extends ProcessTypes>(

@@ -2,8 +2,8 @@ import {
   ReportedEvents,
   RunRecorder,
   finalNodeStates,
-  vocabularyOf,
   substituteOf,
+  vocabularyOf,
 } from '../../reports/index.ts';
 import { BranchedRun, TRACE_SCHEMA, createWorld, isSettling, kindOfFailure } from '../../sim/index.ts';
 import type { ProcessTypes, SystemRun, TraceEvent, TraceHeader } from '../../sim/index.ts';
@@ -12,7 +12,7 @@ import type { Host } from '../host/host.ts';
 import { limited } from '../host/time-limit.ts';
 import { explained } from './explained.ts';
 import { recorded } from './recorded-run.ts';
-import { inSlices, runWorld, untracedRun } from './run-world.ts';
+import { inSlices, runWorld, unguarded, untracedRun } from './run-world.ts';
 import type { Guard } from './run-world.ts';
 
 /** Most runs are explained within a second, but those of servers can take as long each as all of these. */

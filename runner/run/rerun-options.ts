@@ -1,4 +1,4 @@
-import { DEFAULT_SYSTEM } from '../system/default-system.ts';
+import { DEFAULT_SYSTEM } from '../built-in/default-system.ts';
 import type { RunOptions } from '../backend/run-request.ts';
 import { isSystemPath } from '../files/system-path.ts';
 

@@ -1,6 +1,6 @@
 import { ImpureProcessError, SpecError, isFrozenWrite } from '../../sim/index.ts';
 import { CommandError, messageOf } from '../host/command-error.ts';
-import type { LoadedSystem } from './loaded-system.ts';
+import type { LoadedSystem } from '../backend/loaded-system.ts';
 import { faultOf } from './repeat-later.ts';
 
 /** Separates errors of the user's own code, such as a property's, from faults in Lockstep. */

@@ -1,7 +1,7 @@
 import type { CommonScenario, ScenarioChoices } from '../../sim/index.ts';
-import { DEFAULT_SYSTEM } from './default-system.ts';
+import { DEFAULT_SYSTEM } from '../built-in/default-system.ts';
 import type { Mutant } from '../backend/mutant-catalogue.ts';
-import { scenarioNamed } from './scenario-loader.ts';
+import { scenarioNamed } from '../files/scenario-loader.ts';
 
 /** A scenario, and what the user has to know about its choice. */
 export interface ChosenScenario {

@@ -3,8 +3,8 @@ import { relative, resolve, sep } from 'node:path';
 import type { DefinedSystem } from '../../sim/index.ts';
 import { CommandError } from '../host/command-error.ts';
 import { loadSystem } from './load-system.ts';
-import type { LoadedSystem } from './loaded-system.ts';
-import { placesInFiles } from './stack-places.ts';
+import type { LoadedSystem } from '../backend/loaded-system.ts';
+import { placesInFiles } from '../host/stack-places.ts';
 
 /**
  * Finds the module that exports a system by default, for a system that a test has imported. `isSame` says whether the

@@ -13,7 +13,7 @@ import type { FolderOf } from '../../programs/runtime/load-programs.ts';
 import { isDefinedSystem } from '../../sim/index.ts';
 import { CommandError, messageOf } from '../host/command-error.ts';
 import type { FilePosition } from '../host/command-error.ts';
-import { DEFAULT_SYSTEM } from './default-system.ts';
+import { DEFAULT_SYSTEM } from '../built-in/default-system.ts';
 import { expectMutants } from '../backend/expect-mutants.ts';
 import { Release } from '../upgrade/release.ts';
 import type { UpgradeFrom } from '../upgrade/release.ts';
@@ -22,9 +22,9 @@ import { bugsOf } from './own-files.ts';
 import { ModulePlaces } from './module-places.ts';
 import { MODULE_META, metaOf, moduleMeta } from './module-meta.ts';
 import { RecordedInputs } from './recorded-inputs.ts';
-import { stackInFiles } from './stack-places.ts';
+import { stackInFiles } from '../host/stack-places.ts';
 import { SHIPPED } from '../files/system-path.ts';
-import type { LoadedSystem } from './loaded-system.ts';
+import type { LoadedSystem } from '../backend/loaded-system.ts';
 
 /** What a module gets when it imports Lockstep: the very code that runs it, so that there is one of everything. */
 const PROVIDED: ReadonlyMap<string, unknown> = new Map<string, unknown>([

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { ImpureProcessError, LocatedError, isSettling, withProcesses } from '../../sim/index.ts';
 import type { Process, ProcessTypes, RunSpec } from '../../sim/index.ts';
-import { formatLocation } from './stack-places.ts';
-import type { StackOf, StackPlace } from './stack-places.ts';
+import { formatLocation } from '../host/stack-places.ts';
+import type { StackOf, StackPlace } from '../host/stack-places.ts';
 
 /** Functions named in a message, from the one that threw the error. */
 const MAX_LOCATIONS = 4;

@@ -3,8 +3,8 @@ import { dirname, join, resolve } from 'node:path';
 import type { AnyForm, CatalogueEntry } from '../../sim/index.ts';
 import { CommandError, reasonOf } from '../host/command-error.ts';
 import type { Mutant } from '../backend/mutant-catalogue.ts';
-import { scenarioIn, textOf } from './scenario-loader.ts';
-import type { LoadedSystem } from './loaded-system.ts';
+import { scenarioIn, textOf } from '../files/scenario-loader.ts';
+import type { LoadedSystem } from '../backend/loaded-system.ts';
 import { isSystemPath } from '../files/system-path.ts';
 import { moduleNamedIn } from './system-scenario.ts';
 

@@ -1,7 +1,7 @@
 import type { ImpureCall, Micros, SystemInput } from '../../sim/index.ts';
 import { CommandError, messageOf } from '../host/command-error.ts';
 import { withImpureCalls } from './impure-calls.ts';
-import type { LoadedSystem } from './loaded-system.ts';
+import type { LoadedSystem } from '../backend/loaded-system.ts';
 import { blame } from './blame.ts';
 
 /**

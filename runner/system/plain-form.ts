@@ -22,7 +22,7 @@ import type {
   SystemInput,
   Violation,
 } from '../../sim/index.ts';
-import type { LoadedSystem } from './loaded-system.ts';
+import type { LoadedSystem } from '../backend/loaded-system.ts';
 import { generatedInput, ofUser, simplerInputs } from './own-inputs.ts';
 import { pathFrom } from '../files/system-path.ts';
 import {

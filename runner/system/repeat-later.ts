@@ -4,8 +4,8 @@ import type { ImpureCall, ProcessTypes, RunSpec, ImpureProcessError } from '../.
 import { CommandError } from '../host/command-error.ts';
 import { withImpureCalls } from './impure-calls.ts';
 import type { RepeatedRun } from '../backend/simulation-backend.ts';
-import { formatLocation } from './stack-places.ts';
-import type { StackOf } from './stack-places.ts';
+import { formatLocation } from '../host/stack-places.ts';
+import type { StackOf } from '../host/stack-places.ts';
 
 /** Makes a run again as if it were another time of the day. */
 export function repeatLater<T extends ProcessTypes>(spec: () => RunSpec<T>, stackOf: StackOf): RepeatedRun {

@@ -8,7 +8,7 @@ import type { Host } from '../host/host.ts';
 import { inSlices } from '../run/run-world.ts';
 import { blame, blamed } from './blame.ts';
 import { withImpureCalls } from './impure-calls.ts';
-import type { LoadedSystem } from './loaded-system.ts';
+import type { LoadedSystem } from '../backend/loaded-system.ts';
 import { specOf, systemRun } from './system-run.ts';
 import { inputOf, printSystemScenario, scenarioOf } from './system-scenario.ts';
 import type { SystemScenario } from './system-scenario.ts';

@@ -8,8 +8,8 @@ import { searchableOf } from './searchable.ts';
 import type { Host } from '../host/host.ts';
 import { isScenarioPath } from '../files/inputs.ts';
 import { expectBundledWith } from '../backend/expect-mutants.ts';
-import { expectUneditedHeader, replayed } from '../replay/replayed-run.ts';
-import { scenarioIn, textOf } from './scenario-loader.ts';
+import { expectUneditedHeader, replayed } from '../run/replayed-run.ts';
+import { scenarioIn, textOf } from '../files/scenario-loader.ts';
 import { stalenessOf, variedInput } from '../shrink/recheck.ts';
 import { RunShrinking } from '../shrink/run-shrinking.ts';
 import type {
@@ -19,7 +19,7 @@ import type {
   SimulationBackend,
 } from '../backend/simulation-backend.ts';
 import { loadSystem } from './load-system.ts';
-import type { LoadedSystem } from './loaded-system.ts';
+import type { LoadedSystem } from '../backend/loaded-system.ts';
 import { mutantsOf, scenariosOf } from './own-files.ts';
 import { isSystemPath, pathFromScenario } from '../files/system-path.ts';
 import { formOf, observerOf, specOf, systemRun } from './system-run.ts';

@@ -30,7 +30,7 @@ import { preparedRun } from '../run/prepared-run.ts';
 import { inSlices } from '../run/run-world.ts';
 import { blame, blamed } from './blame.ts';
 import { causesOfDifference } from './first-difference.ts';
-import type { LoadedSystem } from './loaded-system.ts';
+import type { LoadedSystem } from '../backend/loaded-system.ts';
 import { located } from './located.ts';
 import { plainForm } from './plain-form.ts';
 import { repeatLater, strictRun } from './repeat-later.ts';

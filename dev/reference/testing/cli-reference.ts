@@ -1,5 +1,5 @@
-import { readRequest } from '../../../cli/options/read-request.ts';
-import { SUBCOMMANDS } from '../../../cli/subcommands.ts';
+import { readRequest } from '../../../cli/arguments/read-request.ts';
+import { SUBCOMMANDS } from '../../../cli/arguments/subcommands.ts';
 import { GENERATED } from './generated.ts';
 
 /** `docs/cli.md`: the help of the command and of each subcommand, as Markdown. */

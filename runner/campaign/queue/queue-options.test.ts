@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { FakeBackend } from '../../../cli/testing/fake-backend.ts';
 import { Sandbox } from '../../../cli/testing/sandbox.ts';
-import { readRequest } from '../../../cli/options/read-request.ts';
+import { readRequest } from '../../../cli/arguments/read-request.ts';
 
 const SECRET = 'pa55word';
 const QUEUE = `redis://user:${SECRET}@host.example:6379/2`;

@@ -2,8 +2,8 @@ import type * as BullMq from 'bullmq';
 import type { Job, Queue, Worker } from 'bullmq';
 import { CommandError, messageOf } from '../../host/command-error.ts';
 import { PEERS, checkPeer } from '../../host/peer-packages.ts';
-import type { QueueAddress } from './queue-address.ts';
-import { withoutPasswords } from './queue-address.ts';
+import type { QueueAddress } from '../../backend/queue-address.ts';
+import { withoutPasswords } from '../../backend/queue-address.ts';
 
 /** How long to wait until something is tried again that the server has refused. */
 const RETRY_MS = 1_000;

@@ -2,7 +2,7 @@ import type { SimulationBackend } from '../../backend/simulation-backend.ts';
 import type { CampaignCourse, RunSource } from '../run-source.ts';
 import { addUp } from './add-up.ts';
 import { withFailureFiles } from './failure-files-here.ts';
-import type { QueueAddress } from './queue-address.ts';
+import type { QueueAddress } from '../../backend/queue-address.ts';
 import { QueueServer } from './queue-server.ts';
 import { queuedCampaign } from './queued-campaign.ts';
 import { SharedSeeds } from './shared-seeds.ts';

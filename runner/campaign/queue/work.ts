@@ -6,7 +6,7 @@ import { CommandError } from '../../host/command-error.ts';
 import type { Host } from '../../host/host.ts';
 import { interruptible } from '../../host/interrupt.ts';
 import { campaignThreads } from '../workers/campaign-threads.ts';
-import type { QueueAddress } from './queue-address.ts';
+import type { QueueAddress } from '../../backend/queue-address.ts';
 import { QueueServer } from './queue-server.ts';
 import { CAMPAIGNS, queueOf } from './queued-campaign.ts';
 import type { QueuedCampaign } from './queued-campaign.ts';

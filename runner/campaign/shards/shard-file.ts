@@ -12,7 +12,7 @@ import type { Host } from '../../host/host.ts';
 import { optionsOf } from '../record/campaign-record.ts';
 import { progressIn, progressText } from '../record/progress-file.ts';
 import type { CampaignProgressFile } from '../record/progress-file.ts';
-import type { Shard } from './seed-share.ts';
+import type { Shard } from '../../backend/seed-share.ts';
 
 /** One part of a campaign, with all that is needed to add the parts up. */
 export interface ShardContent extends CampaignProgressFile {

@@ -3,7 +3,7 @@ import { streams } from '../../../../sim/index.ts';
 import { GatheredInputs } from '../../../backend/external-inputs.ts';
 import type { MadePart, SeedRange, CampaignThreads } from '../../workers/worker-pool.ts';
 import { addUp } from '../add-up.ts';
-import { queueAddress } from '../queue-address.ts';
+import { queueAddress } from '../../../backend/queue-address.ts';
 import { QueueServer } from '../queue-server.ts';
 import type { QueuedCampaign } from '../queued-campaign.ts';
 import { packed } from '../range-result.ts';

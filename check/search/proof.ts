@@ -1,0 +1,57 @@
+import { dirname, relative, resolve } from 'node:path';
+import { LAB_SEED } from '../experiment/lab/warm-world.ts';
+import { proofs } from '../experiment/proof.ts';
+import type { ExperimentData } from '../experiment/proof.ts';
+import type { Host } from '../../runner/host/host.ts';
+import { ProtectedFiles } from '../../runner/files/inputs.ts';
+import { interruptedAt } from '../../runner/host/interrupt.ts';
+import { writeFileWhole } from '../../runner/files/output-file.ts';
+import { execute } from '../../runner/run/execute.ts';
+import { loadSystem } from '../../runner/system/load-system.ts';
+import { openSystem } from '../../runner/system/system-backend.ts';
+import { pathFrom } from '../../runner/files/system-path.ts';
+import type { Tasks } from './tasks.ts';
+
+/** Writes the module whose default export reproduces a finding. The paths are relative to the host's directory. */
+export function writeExperiment(file: string, system: string, data: ExperimentData, host: Host): void {
+  const path = resolve(host.directory, file);
+  const lines = [
+    '// Written by `lockstep check`. It holds the requests, their credentials, and the data before them.',
+    "import { experiment } from 'lockstep';",
+    `import system from ${JSON.stringify(pathFrom(dirname(path), system, host.directory))};`,
+    '',
+    `export default experiment(system, ${JSON.stringify(data, null, 2)});`,
+  ];
+  writeFileWhole(path, `${lines.join('\n')}\n`);
+}
+
+/** Runs the module of an experiment as a system. If it fails, its trace, report and page are in `directory`. */
+export async function prove(
+  { file, directory }: Tasks['proof']['given'],
+  host: Host,
+  isWanted: () => boolean,
+): Promise<Tasks['proof']['result']> {
+  const loaded = await loadSystem(file, host.directory);
+  const changes = { nodes: null, durationMicros: null, config: null, properties: null };
+  const opened = openSystem({ loaded, scenario: null }, changes, host);
+  const { report } = await execute(() => opened.prepare(LAB_SEED, true), {
+    ...{ host, directory, out: directory, scenario: opened.name, seed: LAB_SEED, rerun: ['--system', file] },
+    inputs: new ProtectedFiles([file], host.directory),
+    trace: true,
+    watched: false,
+    // The finding names the events that matter, so the run need not be repeated to find them.
+    explainMs: 0,
+    async yieldNow(reach) {
+      await host.yieldNow();
+      if (!isWanted()) throw interruptedAt(reach);
+    },
+    wantsFiles: () => true,
+  });
+  const finding = proofs.get(loaded.system) ?? null;
+  if (finding === null) return null;
+  const calls = finding.calls.map((call) => ({
+    ...call,
+    source: call.source && relative(host.directory, call.source),
+  }));
+  return { finding: { ...finding, calls }, files: report.files };
+}

@@ -1,0 +1,60 @@
+import { campaignSuite } from '../../../reports/index.ts';
+import { openSystemOf } from '../../../runner/backend/expect-mutants.ts';
+import type { SimulationBackend } from '../../../runner/backend/simulation-backend.ts';
+import { runCampaign } from '../../../runner/campaign/campaign.ts';
+import type { CampaignListener } from '../../../runner/campaign/campaign.ts';
+import { runsByWorkers } from '../../../runner/campaign/queue/runs-by-workers.ts';
+import type { CampaignCourse } from '../../../runner/campaign/run-source.ts';
+import { shardLine } from '../../../runner/campaign/shards/shard-file.ts';
+import { inputsOfRun } from '../../../runner/files/inputs.ts';
+import type { CommandHost } from '../../command-host.ts';
+import { EXIT } from '../../exit-code.ts';
+import type { ExitCode } from '../../exit-code.ts';
+import type { CampaignCommand } from '../../options/command-request.ts';
+import type { Show } from '../../output/show.ts';
+import { showKept } from '../run/show-run.ts';
+import type { Action } from '../../subcommand.ts';
+import { showCampaign } from './show-campaign.ts';
+
+/** Runs a campaign, prints its summary, and returns the exit code. */
+export async function executeCampaign(
+  request: CampaignCommand,
+  show: Show,
+  host: CommandHost,
+  backend: SimulationBackend,
+): Promise<ExitCode> {
+  const { queue, shard } = request;
+  const listener: CampaignListener = {
+    counted: ({ summary, rerun }) => show.suite(() => campaignSuite(summary, rerun)),
+    failed({ summary, rerun }) {
+      show.suiteSoFar(() => campaignSuite(summary, rerun));
+      if (!show.json && summary.seeds.done > 0) showCampaign(summary, rerun, show);
+    },
+  };
+  const sourceFor = queue && ((course: CampaignCourse) => runsByWorkers(course, queue, backend));
+  const { summary, rerun, isCutShort, record, shardFile } = await runCampaign(
+    request,
+    host,
+    backend,
+    listener,
+    sourceFor,
+  );
+  show.suite(() => campaignSuite(summary, rerun));
+  showCampaign(summary, rerun, show);
+  for (const { shrunk } of summary.failures) showKept(shrunk?.kept, show);
+  if (!show.json && !show.quiet) {
+    const command = queue === undefined ? 'The same command with --resume' : 'The same command';
+    if (record !== null) show.lines(['', `${command} resumes from here (${record}).`]);
+    if (shard !== undefined && shardFile !== null) show.lines(['', shardLine(shard, shardFile)]);
+  }
+  return isCutShort ? EXIT.interrupted : EXIT[summary.verdict];
+}
+
+/** What the command does with a range of seeds or a time limit. */
+export const CAMPAIGN: Action<CampaignCommand> = {
+  inputs: inputsOfRun,
+  async execute(request, show, host, backend) {
+    const system = await openSystemOf(request, host, backend);
+    return executeCampaign(request, show, system.host, system.backend);
+  },
+};

@@ -1,0 +1,35 @@
+import { asCalled } from '../../../reports/index.ts';
+import { expectBundledWith } from '../../../runner/backend/expect-mutants.ts';
+import { queueAddress } from '../../../runner/backend/queue-address.ts';
+import { work } from '../../../runner/campaign/queue/work.ts';
+import type { WorkerRequest } from '../../../runner/campaign/queue/work.ts';
+import { CommandError } from '../../../runner/host/command-error.ts';
+import { EXIT } from '../../exit-code.ts';
+import { jobsOf } from '../../options/raw-options.ts';
+import type { Request, Subcommand } from '../../subcommand.ts';
+
+/** The command `worker`. */
+export const WORKER: Subcommand<Request & WorkerRequest & { readonly mutant: string | null }> = {
+  name: 'worker',
+  about: 'execute runs for campaigns started with --queue',
+  accepts: ['queue', 'jobs', 'mutant', 'quiet'],
+  help: asCalled(`Also accepted: --queue (required), --jobs (default: all processors), --mutant, --quiet.
+
+Example:
+  npm run sim -- --seeds 1..1000000 --queue redis://server:6379     on one machine
+  npm run sim -- worker --queue redis://server:6379                 on any number of others
+
+Workers can join and leave at any time: unfinished work is reassigned. Each needs the
+same version of Lockstep, and the files that the campaign names, in its working directory.
+`),
+  read({ raw }) {
+    if (raw.queue === undefined)
+      throw new CommandError('usage', 'worker needs --queue, the address that the campaign was given');
+    return { queue: queueAddress(raw.queue), jobs: jobsOf(raw), mutant: raw.mutant ?? null };
+  },
+  async execute(request, _show, host, backend) {
+    expectBundledWith(request.mutant, host, backend);
+    await work(request, host, backend);
+    return EXIT.passed;
+  },
+};

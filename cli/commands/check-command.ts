@@ -1,0 +1,66 @@
+import { acceptFileOf } from '../../check/accept-file.ts';
+import { USUAL_SYSTEM, check } from '../../check/check.ts';
+import type { CheckRequest } from '../../check/check.ts';
+import { checkDocument } from '../../check/report/check-document.ts';
+import { verdictOf } from '../../check/check-report.ts';
+import { CHECK_SUITE, checkSuite } from '../../check/report/check-suite.ts';
+import { checkSummary, checkVerdictLine } from '../../check/report/check-summary.ts';
+import { asCalled, emptySuite } from '../../reports/index.ts';
+import { partValue } from '../../runner/backend/seed-share.ts';
+import { durationValue } from '../../runner/host/option-values.ts';
+import { EXIT } from '../exit-code.ts';
+import type { JunitOptions } from '../options/command-request.ts';
+import { jobsOf, junitOf, outOf } from '../options/raw-options.ts';
+import { systemValue } from '../options/values.ts';
+import { SHOWING } from '../subcommand.ts';
+import type { Request, Subcommand } from '../subcommand.ts';
+
+const DEFAULT_MS = 120_000;
+
+/** The command `check`. */
+export const CHECK: Subcommand<Request & CheckRequest & JunitOptions> = {
+  name: 'check',
+  about: 'find races and half-finished requests in a service, without invariants',
+  words: [['[tests...]', 'after --: the test command whose HTTP requests are recorded']],
+  options: [['--accept', 'add the findings to check.yaml beside the system, so that only new ones fail']],
+  accepts: [...SHOWING, 'system', 'for', 'jobs', 'shard', 'out', 'junit', 'keep'],
+  help: asCalled(`Also accepted: --system (default: ${USUAL_SYSTEM}), --for (default: 2m), --jobs, --shard, --out,
+--junit, --json, --quiet, --verbose (with minor findings), --keep (write the experiment of each
+finding beside the system, as a regression test).
+
+Writes ${USUAL_SYSTEM} from the project's scripts and configuration, if it is missing.
+Without a test command, the requests are those of the system's flow, of the last recording, or of
+the system's requests. See docs/check.md.
+
+Examples:
+  npm run sim -- check -- npm run test:e2e
+  npm run sim -- check --system examples/shop/system.ts
+
+Exit codes: 0 no new major finding, 1 a finding, 4 nothing could be checked.
+`),
+  read: ({ words, own, raw }) => ({
+    system: raw.system === undefined ? null : systemValue(raw.system),
+    tests: words,
+    forMs: raw.for === undefined ? DEFAULT_MS : durationValue('--for', raw.for) / 1000,
+    jobs: jobsOf(raw),
+    shard: raw.shard === undefined ? null : partValue('--shard', raw.shard),
+    out: outOf(raw),
+    junit: junitOf(raw),
+    accepts: own['accept'] === true,
+    keeps: raw.keep === true,
+  }),
+  inputs: ({ system }) => [system ?? USUAL_SYSTEM, acceptFileOf(system ?? USUAL_SYSTEM)],
+  async execute(request, show, host) {
+    show.suiteSoFar(() => emptySuite(CHECK_SUITE));
+    const report = await check(request, host);
+    show.suite(() => checkSuite(report));
+    if (show.json) show.document(checkDocument(report));
+    else
+      show.lines(
+        show.quiet
+          ? [checkVerdictLine(report, show.paint)]
+          : checkSummary(report, show.paint, request.verbose === true),
+      );
+    return EXIT[verdictOf(report)];
+  },
+};

@@ -1,0 +1,72 @@
+import type { SettingLine } from '../../sim/index.ts';
+import type { ExitCode } from '../exit-code.ts';
+import { EXIT } from '../exit-code.ts';
+import { notesOf } from '../../runner/files/scenario-loader.ts';
+import type { Show } from '../output/show.ts';
+import type { SimulationBackend } from '../../runner/backend/simulation-backend.ts';
+import type { Request, Subcommand } from '../subcommand.ts';
+import { SHOWING } from '../subcommand.ts';
+import { asCalled } from '../../reports/index.ts';
+import { pathValue } from '../options/values.ts';
+
+/** Whether a controller's configuration is valid, and its settings. */
+export interface CheckConfigRequest extends Request {
+  readonly file: string;
+}
+
+/**
+ * Says that a controller's configuration is right, what the real controller does with it, and what a controller runs with that
+ * has it. What is missing for a start is reported, and is no error: a file may hold some settings only.
+ */
+export function checkConfig({ file }: CheckConfigRequest, show: Show, backend: SimulationBackend): ExitCode {
+  const { settings, lines, start, ignored = [] } = backend.checkConfiguration(file);
+  if (show.json) {
+    const started = start === undefined ? {} : { start: { outcome: start.outcome, reasons: start.reasons } };
+    const warnings = ignored.length === 0 ? {} : { warnings: ignored };
+    show.document({ schema: 1, file, verdict: 'sound', settings, ...started, ...warnings });
+    return EXIT.passed;
+  }
+  const { green, yellow } = show.paint;
+  const verdict = start?.outcome === 'refused' ? yellow('INCOMPLETE') : green('SOUND');
+  const head = `${verdict}  ${file}${start === undefined ? '' : `: ${start.summary}`}`;
+  if (show.quiet) {
+    show.lines([head]);
+    return EXIT.passed;
+  }
+  const reasons = start?.reasons.map((reason) => `  ${reason}`) ?? [];
+  const notes = notesOf(file, ignored);
+  show.lines([head, ...reasons, ...(notes.length === 0 ? [] : ['', ...notes]), '', ...table(lines, show)]);
+  return EXIT.passed;
+}
+
+function table(lines: readonly SettingLine[], show: Show): string[] {
+  const name = Math.max(...lines.map((line) => line.name.length));
+  const value = Math.max(...lines.map((line) => line.value.length));
+  return lines.map((line) => {
+    const text = `  ${line.name.padEnd(name)}  ${line.value.padEnd(value)}`;
+    return line.stated ? text.trimEnd() : show.paint.dim(`${text}  default`);
+  });
+}
+
+/** The command `check-config`. */
+export const CHECK_CONFIG: Subcommand<CheckConfigRequest> = {
+  name: 'check-config',
+  about: "validate a controller's configuration and print its effective settings",
+  words: [['<file>', "a controller's YAML"]],
+  takes: "the controller's configuration: check-config ctrl1.yaml",
+  accepts: SHOWING,
+  help: asCalled(`Also accepted: --json, --quiet, --verbose.
+
+Example:
+  npm run sim -- check-config /etc/ziti/ctrl1.yaml
+
+Reads an unmodified OpenZiti file. If it is valid, the exit code is 0, and the effective settings are
+printed: those of the file, and the defaults for the rest. Otherwise the exit code is 2, and each
+error is reported with its line and column, the value found, the value expected, and a suggestion.
+docs/configuration.md lists every key. To see the effect of the settings, run a scenario with them:
+--scenario slow-network --config /etc/ziti/ctrl1.yaml
+`),
+  read: ({ words: [file = ''] }) => ({ file: pathValue('check-config', file) }),
+  inputs: ({ file }) => [file],
+  execute: (request, show, _host, backend) => checkConfig(request, show, backend),
+};

@@ -1,0 +1,122 @@
+import { asCalled, explanationDocument, explanationReport } from '../../../reports/index.ts';
+import type { Explanation } from '../../../reports/index.ts';
+import { openSystemOf } from '../../../runner/backend/expect-mutants.ts';
+import type { SimulationBackend } from '../../../runner/backend/simulation-backend.ts';
+import { MAX_LINES_BYTES } from '../../../runner/files/input-file.ts';
+import { inputsOfRun, isScenarioPath } from '../../../runner/files/inputs.ts';
+import { CommandError } from '../../../runner/host/command-error.ts';
+import { explainSeed, explainTrace } from '../../../runner/seed/explain-run.ts';
+import type { CommandHost } from '../../command-host.ts';
+import { EXIT } from '../../exit-code.ts';
+import type { ExitCode } from '../../exit-code.ts';
+import type { RunCommand } from '../../options/command-request.ts';
+import { explainTimeOf } from '../../options/raw-options.ts';
+import { runOrCampaign } from '../../options/run-or-campaign.ts';
+import { pathValue } from '../../options/values.ts';
+import type { Show } from '../../output/show.ts';
+import { executeRun } from '../run/run-command.ts';
+import { SHOWING } from '../../subcommand.ts';
+import type { Request, Subcommand } from '../../subcommand.ts';
+
+/** Why clients waited in a run. */
+interface ExplainRequest extends Request {
+  /** The trace of the run; null: {@link run} describes it. */
+  readonly trace: string | null;
+  readonly run: RunCommand;
+  readonly mutant: string | null;
+  /** Bound on real time. */
+  readonly forMs: number;
+  /** Whether a page is written that shows it along the run. */
+  readonly page: boolean;
+}
+
+async function explain(
+  request: ExplainRequest,
+  show: Show,
+  host: CommandHost,
+  backend: SimulationBackend,
+): Promise<ExitCode> {
+  const { trace, run, mutant, forMs, page } = request;
+  if (trace !== null) {
+    const explained = await explainTrace({ file: trace, mutant, forMs, page }, host, backend);
+    if (explained.page !== undefined) show.aside(explained.page);
+    return shown(explained.explanation, show);
+  }
+  const system = await openSystemOf(run, host, backend);
+  if (page) return executeRun({ ...run, page, explainMs: forMs }, show, system.host, system.backend);
+  return shown(await explainSeed(run, forMs, host, system.backend), show);
+}
+
+function shown(explanation: Explanation, show: Show): ExitCode {
+  if (show.json) show.document(explanationDocument(explanation));
+  else show.lines(explanationReport(explanation, show.paint).slice(0, show.quiet ? 1 : undefined));
+  return explanation.ending === 'interrupted' ? EXIT.interrupted : EXIT.passed;
+}
+
+/** The command `explain`. */
+export const EXPLAIN: Subcommand<ExplainRequest> = {
+  name: 'explain',
+  about: 'find the faults that made clients wait in a run',
+  words: [['[run]', 'its trace.jsonl, its scenario, or a module that defines a system']],
+  accepts: [
+    ...SHOWING,
+    'seed',
+    'scenario',
+    'system',
+    'nodes',
+    'duration',
+    'config',
+    'mutant',
+    'upgradeFrom',
+    'for',
+    'explainFor',
+    'out',
+    'report',
+  ],
+  help: asCalled(`Also accepted: --seed, --scenario, --system, --nodes, --duration, --config, --mutant and --upgrade-from,
+as for a run; --for or --explain-for (time limit; default: 30s), --report (write the HTML report
+of the run, with the explanation), --out, --json, --quiet.
+
+Examples:
+  npm run sim -- explain --seed 42
+  npm run sim -- explain ./mine.yaml --seed 1 --for 1m
+  npm run sim -- explain reports/out/chaos-17/trace.jsonl
+
+The run is repeated with fewer faults and other delays to find the faults that cause each wait:
+with only these faults the wait recurs, and without them it does not.
+`),
+  read({ words: [word], raw }) {
+    const isTrace = word !== undefined && /[./]/.test(word) && !isScenario(word);
+    if (word !== undefined && (raw.scenario ?? raw.system) !== undefined)
+      throw new CommandError('usage', `explain takes one run: ${word}, or what --scenario or --system names`);
+    if (isTrace && raw.seed !== undefined)
+      throw new CommandError('usage', '--seed cannot be used with a trace: the trace contains its seed');
+    if (isTrace && raw.upgradeFrom !== undefined)
+      throw new CommandError(
+        'usage',
+        '--upgrade-from cannot be used with a trace: the trace contains its commit',
+      );
+    if (isTrace && raw.out !== undefined)
+      throw new CommandError(
+        'usage',
+        '--out cannot be used with a trace: the HTML report is written next to it',
+      );
+    const { for: given, explainFor, report, ...options } = raw;
+    const run = runOrCampaign(word === undefined || isTrace ? options : { ...options, scenario: word });
+    if (run.command !== 'run') throw new Error('the options describe a campaign');
+    return {
+      trace: isTrace ? pathValue('explain', word) : null,
+      run,
+      mutant: run.mutant,
+      forMs: given === undefined ? explainTimeOf(explainFor) : explainTimeOf(given, '--for'),
+      page: report === true,
+    };
+  },
+  inputs: ({ trace, run }) => (trace === null ? inputsOfRun(run) : [trace]),
+  mostBytes: MAX_LINES_BYTES,
+  execute: explain,
+};
+
+function isScenario(word: string): boolean {
+  return isScenarioPath(word.replace(/^.*\//, ''));
+}

@@ -1,0 +1,100 @@
+import { execFile } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { searchDocumentSchema } from '../../../reports/testing/search-schema.ts';
+import { LAUNCHER } from '../../process-host.ts';
+import { ROOT, manual } from '../../../dev/documents/testing/readme.ts';
+
+const out = mkdtempSync(join(tmpdir(), 'lockstep-search-'));
+afterAll(() => {
+  rmSync(out, { recursive: true, force: true });
+});
+
+/** Not `maxRSS`: a process inherits that from the one that has started it. */
+const PEAK = `data:text/javascript,import { readFileSync } from 'node:fs';
+process.on('exit', () => process.stderr.write('peak ' + parseInt(readFileSync('/proc/self/status', 'utf8').split('VmHWM:')[1])));`;
+
+/** The document of the real command, and the most memory that it has had, in MB. */
+function launched(...argv: string[]): Promise<{ document: unknown; peak: number }> {
+  return new Promise((resolve) => {
+    const command = ['--import', PEAK, LAUNCHER, 'sim', ...argv, '--json'];
+    execFile(process.execPath, command, { cwd: ROOT }, (_error, stdout, stderr) => {
+      resolve({ document: JSON.parse(stdout), peak: Number(/peak (\d+)$/.exec(stderr)?.[1]) / 1024 });
+    });
+  });
+}
+
+type Document = ReturnType<typeof searchDocumentSchema.parse>;
+
+const explored = async (...argv: string[]): Promise<Document> =>
+  searchDocumentSchema.parse((await launched('explore', '--out', out, '--for', '10m', ...argv)).document);
+
+async function expectReplays({ run }: Document, mutant: string): Promise<void> {
+  const { document } = await launched('replay', run?.files.trace ?? '', '--mutant', mutant);
+  expect(document).toMatchObject({ hash: run?.hash, violation: run?.violation });
+}
+
+describe('Viewstamped Replication', { timeout: 0 }, () => {
+  const system = ['--system', 'examples/viewstamped/viewstamped.ts'];
+
+  it('is searched completely, with the same answer on one thread and on three', async () => {
+    const [alone, together] = [
+      await explored(...system, '--jobs', '1'),
+      await explored(...system, '--jobs', '3'),
+    ];
+    expect([alone.ending, alone.threads, together.threads]).toEqual(['complete', 1, 3]);
+    expect({ ...together, threads: 1, realMs: 0 }).toEqual({ ...alone, realMs: 0 });
+  });
+
+  it.each([
+    ['accepts-after-promise', 7, []],
+    ['any-log', 10, []],
+    ['no-nonce', 17, ['--crashes', '2']],
+    ['longest-log', 14, ['--requests', '2', '--timers', '2', '--crashes', '0']],
+  ])('has %s found in %i steps', async (mutant, steps, bounds) => {
+    const found = await explored(...system, '--mutant', mutant, ...bounds);
+    expect(found.run?.violation?.property).toBe('a-committed-operation-keeps-its-place');
+    expect(found.counterexample?.steps.length).toBeLessThanOrEqual(steps);
+    await expectReplays(found, mutant);
+  });
+});
+
+describe('the Raft core', { timeout: 0 }, () => {
+  const section = /## Found by search[^#]*/.exec(manual.get('docs/known-bugs.md') ?? '')?.[0] ?? '';
+  const rows = [...section.matchAll(/^\| `([\w-]+)` +\| `(raft[\w-]*)` +\| +(\d+) \|/gm)].map(
+    ([, ...cells]) => cells,
+  );
+
+  it('has at least twenty known bugs in the table', () => {
+    expect(rows.length).toBeGreaterThanOrEqual(20);
+  });
+
+  it.each(rows)('has %s found by %s in %s steps', async (mutant, scenario, steps) => {
+    const found = await explored('--scenario', scenario, '--mutant', mutant);
+    expect(found.counterexample?.steps).toHaveLength(Number(steps));
+    await expectReplays(found, mutant);
+  });
+
+  it.each([...new Set(rows.map(([, scenario]) => scenario ?? ''))])(
+    'passes %s without a bug',
+    async (scenario) => {
+      const { document } = await launched('explore', '--out', out, '--scenario', scenario, '--for', '8s');
+      expect(document).toMatchObject({ verdict: 'incomplete', properties: { neverExercised: [] } });
+    },
+  );
+
+  it('keeps to its memory, and goes on with walks', async () => {
+    let search: Document | undefined;
+    // A busy machine needs longer to fill the memory.
+    for (const duration of ['1m', '3m', '9m']) {
+      const options = ['--scenario', 'raft', '--memory', '300MB', '--for', duration];
+      const { document, peak } = await launched('explore', ...options);
+      expect(peak).toBeLessThan(300);
+      search = searchDocumentSchema.parse(document);
+      if (search.memoryFull) break;
+    }
+    expect(search).toMatchObject({ ending: 'time', memoryFull: true });
+  });
+});

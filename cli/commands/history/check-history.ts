@@ -1,0 +1,211 @@
+import { COMMAND, asCalled, counted, duration, shellWord } from '../../../reports/index.ts';
+import { MAX_LINES_BYTES } from '../../../runner/files/input-file.ts';
+import { CommandError } from '../../../runner/host/command-error.ts';
+import { interruptible } from '../../../runner/host/interrupt.ts';
+import { inPieces } from '../../../runner/host/slices.ts';
+import { nearestWord } from '../../../sim/format/yaml/nearest-word.ts';
+import { checkInSlices } from '../../../sim/index.ts';
+import type { LinearizabilityVerdict, Scalar, ScalarState } from '../../../sim/index.ts';
+import type { CommandHost } from '../../command-host.ts';
+import { EXIT } from '../../exit-code.ts';
+import type { ExitCode } from '../../exit-code.ts';
+import { integerValue, pathValue } from '../../options/values.ts';
+import type { Show } from '../../output/show.ts';
+import { SHOWING } from '../../subcommand.ts';
+import type { Request, Subcommand } from '../../subcommand.ts';
+import { historyInSlices } from './history-file.ts';
+import { HISTORY_MODELS, rulesOf } from './history-models.ts';
+import type { HistoryModel } from './history-models.ts';
+import { initialOption, initialValue } from './initial-value.ts';
+import { windowDocument, windowReport } from './window-report.ts';
+
+/** Whether a history of operations is linearizable. */
+export interface CheckHistoryRequest extends Request {
+  readonly file: string;
+  readonly model: HistoryModel;
+  /** What each register or key has to begin with; absent: nothing. */
+  readonly initial?: Scalar;
+  /** Steps that the search may take; null for the default. */
+  readonly steps: number | null;
+}
+
+/** `vacuous`: there is an order, but nothing that it could not have explained. */
+type HistoryVerdict = LinearizabilityVerdict | 'vacuous';
+
+const EXIT_CODES: Readonly<Record<HistoryVerdict, ExitCode>> = {
+  linearizable: EXIT.passed,
+  'not-linearizable': EXIT.violated,
+  unknown: EXIT.vacuous,
+  vacuous: EXIT.vacuous,
+};
+
+/** Says whether a history of operations is linearizable, and if not, which of them no order explains. */
+export async function checkHistory(
+  request: CheckHistoryRequest,
+  show: Show,
+  host: CommandHost,
+): Promise<ExitCode> {
+  const { file, model, steps } = request;
+  const rules = rulesOf(model, request.initial);
+  const { reader, result, ms } = await interruptible(host, async (interrupt) => {
+    const yieldNow = async (known: LinearizabilityVerdict | undefined): Promise<void> => {
+      await host.yieldNow();
+      if (interrupt.pressed()) throw interruptedCheck(file, known);
+    };
+    const reader = await inPieces(historyInSlices(file, host.directory, rules), yieldNow);
+    const start = host.clock();
+    const options = { initial: reader.initial, ...(steps === null ? {} : { steps }) };
+    const checking = checkInSlices(rules.model, reader.events, options);
+    const result = await inPieces(checking, yieldNow);
+    return { reader, result, ms: Math.round((host.clock() - start) * 1000) / 1000 };
+  });
+  const { events, lines } = reader;
+  const { operations } = result;
+  // Without an answer any system passes, one that does nothing included.
+  const verdict = events.some(({ kind }) => kind === 'ok') ? result.verdict : 'vacuous';
+  const { window } = result;
+  const other = scalarIn(result.otherInitial);
+  const ofWindow = scalarIn(result.windowInitial);
+  const shownOperations = window === undefined ? [] : windowDocument(window, lines);
+  if (show.json) {
+    const shown = window === undefined ? {} : { window: shownOperations };
+    const bound = window?.mayBeSmaller === true ? { windowMayBeSmaller: true } : {};
+    const begun = other === undefined ? {} : { linearizableFrom: other };
+    const explained = ofWindow === undefined ? {} : { windowLinearizableFrom: ofWindow };
+    show.document({ schema: 1, verdict, operations, ms, ...shown, ...bound, ...begun, ...explained });
+    return EXIT_CODES[verdict];
+  }
+  const about = `${file}: ${counted(operations, 'operation')} on a ${model}, checked in ${duration(ms)}`;
+  const { paint } = show;
+  switch (verdict) {
+    case 'linearizable':
+      show.lines([`${paint.green('LINEARIZABLE')}  ${about}`]);
+      break;
+    case 'vacuous':
+      show.lines([
+        `${paint.yellow('VACUOUS')}  ${about}`,
+        ...(show.quiet
+          ? []
+          : ['', 'No operation was completed (type ok), so there is no response to check.']),
+      ]);
+      break;
+    case 'unknown':
+      show.lines([
+        `${paint.yellow('UNDECIDED')}  ${about}`,
+        ...(show.quiet
+          ? []
+          : ['', 'Give it more steps with --steps, or check a shorter part of the history.']),
+      ]);
+      break;
+    case 'not-linearizable':
+      show.lines([
+        ...(show.quiet || window === undefined
+          ? []
+          : [...windowReport(shownOperations, { ...window, initial: reader.initial }, file, paint), '']),
+        ...(show.quiet ? [] : otherBeginning(request, other, ofWindow)),
+        `${paint.red('NOT LINEARIZABLE')}  ${about}`,
+      ]);
+  }
+  return EXIT_CODES[verdict];
+}
+
+/** What would have to be there first, for the whole or for the window alone, and the command that says so. */
+function otherBeginning(
+  { file, model }: CheckHistoryRequest,
+  ofAll: Scalar | undefined,
+  ofWindow: Scalar | undefined,
+): string[] {
+  const initial = ofAll ?? ofWindow;
+  if (initial === undefined) return [];
+  const objects = model === 'kv' ? 'each key' : 'the register';
+  const value = JSON.stringify(initial);
+  return [
+    ofAll === undefined
+      ? `This response is correct if ${objects} starts with ${value}, but then a later one is wrong. To see that one, pass the initial value:`
+      : `The history is linearizable if ${objects} starts with ${value}. If it does, pass the initial value:`,
+    `  ${COMMAND} check-history ${shellWord(file)} --model ${model} ${initialOption(initial)}`,
+    '',
+  ];
+}
+
+/** The state of an object as a file can have it. */
+function scalarIn(state: ScalarState | undefined): Scalar | undefined {
+  return typeof state === 'symbol' ? undefined : state;
+}
+
+function interruptedCheck(file: string, known: LinearizabilityVerdict | undefined): CommandError {
+  const message =
+    known === undefined
+      ? `interrupted: it is unknown whether ${file} is linearizable`
+      : `interrupted before the smallest window was found: ${file} is not linearizable`;
+  return new CommandError('interrupted', message);
+}
+
+/** A longer search would take hours. */
+const MAX_STEPS = 1_000_000_000_000;
+
+/** The command `check-history`. */
+export const CHECK_HISTORY: Subcommand<CheckHistoryRequest> = {
+  name: 'check-history',
+  about: 'check whether a client history is linearizable, and show where it is not',
+  words: [['<file>', 'a history: JSON Lines, EDN of Jepsen or Maelstrom, or a log for Porcupine']],
+  takes: 'the history to check: check-history history.jsonl --model kv',
+  options: [
+    ['--model <MODEL>', `the data model: ${HISTORY_MODELS.join(', ')}`],
+    ['--initial <VALUE>', 'initial value of each register or key, such as 0 (default: none)'],
+    ['--steps <N>', 'max steps of the search (default: 50,000,000)'],
+  ],
+  accepts: SHOWING,
+  help: asCalled(`Also accepted: --json, --quiet, --verbose.
+
+Example:
+  npm run sim -- check-history history.jsonl --model cas-register
+
+The file lists the events in order. As JSON, one per line:
+
+  { "process": 0, "type": "invoke", "f": "write", "value": 1 }
+  { "process": 0, "type": "ok",     "f": "write", "value": 1 }
+  { "process": 1, "type": "invoke", "f": "cas",   "value": [1, 2] }
+  { "process": 1, "type": "ok",     "f": "cas",   "value": [1, 2], "result": true }
+  { "process": 2, "type": "invoke", "f": "read",  "value": null }
+  { "process": 2, "type": "ok",     "f": "read",  "value": 2 }
+
+type    invoke; then ok: it took effect; fail: it did not; info, or no such line: the outcome is unknown
+f       register: read, write; cas-register: these and cas; kv: get, put, append (of strings)
+key     which register, or which key; optional for registers
+value   the value written; for a cas [old, new]; in the ok of a read or get the value read, null for none;
+        without key, a list [key, value] has both
+result  in the ok of a cas: false if the comparison failed
+
+Other fields are ignored, and so are the lines of the process nemesis. Values start empty, or
+with the value of --initial, as the registers of many Jepsen tests do with 0.
+The history.edn of Jepsen and Maelstrom has the same fields, and so have the logs that Porcupine reads.
+
+Exit codes: 0 linearizable; 1 not linearizable: the smallest window that no order explains is shown;
+2 invalid file: line and column are reported; 4 vacuous: no operation was completed (none has type
+ok), or undecided: the search reached the limit of --steps.
+`),
+  read: ({ words: [file = ''], own: { model, initial, steps } }) => ({
+    file: pathValue('check-history', file),
+    model: historyModelOf(model),
+    ...(typeof initial === 'string' ? { initial: initialValue(initial) } : {}),
+    steps: typeof steps === 'string' ? integerValue('--steps', steps, 1, MAX_STEPS) : null,
+  }),
+  inputs: ({ file }) => [file],
+  mostBytes: MAX_LINES_BYTES,
+  execute: checkHistory,
+};
+
+function historyModelOf(model: string | true | undefined): HistoryModel {
+  const known = HISTORY_MODELS.find((each) => each === model);
+  if (known !== undefined) return known;
+  if (model === undefined) {
+    throw new CommandError('usage', `check-history needs --model, one of ${HISTORY_MODELS.join(', ')}`);
+  }
+  const nearest = nearestWord(String(model), HISTORY_MODELS);
+  const hint = nearest === null ? '' : `; did you mean ${nearest}?`;
+  throw new CommandError(
+    'usage',
+    `--model takes ${HISTORY_MODELS.join(', ')}, not '${String(model)}'${hint}`,
+  );
+}

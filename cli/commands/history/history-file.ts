@@ -1,0 +1,78 @@
+import { resolve } from 'node:path';
+import type { Sliced } from '../../../sim/index.ts';
+import { CommandError } from '../../../runner/host/command-error.ts';
+import { MAX_LINES_BYTES, UnreadableFile, readInputFile } from '../../../runner/files/input-file.ts';
+import { linesOf } from '../../../runner/files/input-lines.ts';
+import { HistoryFault } from './history-fault.ts';
+import { firstLineOf, formatOf } from './history-format.ts';
+import type { HistoryRules } from './history-models.ts';
+import { HistoryReader } from './history-reader.ts';
+
+/** Events and lines read without a pause: some hundredths of a second. */
+const SLICE = 8_192;
+
+/**
+ * Reads a history from its file, event by event, in the format that its beginning shows.
+ *
+ * @throws {CommandError} of kind `history`, with line and column if the file is there
+ */
+export function* historyInSlices(
+  path: string,
+  directory: string,
+  rules: HistoryRules,
+): Sliced<HistoryReader> {
+  try {
+    const bytes = readInputFile(resolve(directory, path), MAX_LINES_BYTES);
+    const packed = packedAs(bytes);
+    if (packed !== null) throw new UnreadableFile(packed);
+    const text = linesOf(bytes, decoded);
+    const firstLine = firstLineOf(text);
+    const format = formatOf(text, firstLine);
+    const reader = new HistoryReader(rules, format.nothing);
+    let taken = 0;
+    for (const event of format.events(text, firstLine)) {
+      if (event !== null) reader.take(event);
+      taken += 1;
+      if (taken % SLICE === 0) yield;
+    }
+    return reader;
+  } catch (error) {
+    if (error instanceof HistoryFault) {
+      throw new CommandError('history', error.message, { position: { file: path, ...error.place } });
+    }
+    if (error instanceof UnreadableFile) {
+      throw new CommandError('history', `cannot read the history: ${error.message}`, {
+        position: { file: path },
+      });
+    }
+    throw error;
+  }
+}
+
+/** Files that have to be unpacked first, by their first bytes. */
+const PACKED: readonly (readonly [first: string, name: string, conversion: string])[] = [
+  ['\x1f\x8b', 'a gzip archive', 'gunzip'],
+  ['PK\x03\x04', 'a zip archive', 'unzip'],
+  ['\x28\xb5\x2f\xfd', 'a zstd archive', 'unzstd'],
+  ['\xfd7zXZ', 'an xz archive', 'unxz'],
+  ['BZh', 'a bzip2 archive', 'bunzip2'],
+  ['JEPSEN', "Jepsen's binary file", 'the history.edn next to it'],
+];
+
+/** What the file is instead of text, and what to do with it; null for a text. */
+function packedAs(bytes: Buffer): string | null {
+  const start = bytes.toString('latin1', 0, 6);
+  const packed = PACKED.find(([first]) => start.startsWith(first));
+  return packed === undefined ? null : `it is ${packed[1]}: use ${packed[2]}`;
+}
+
+const UTF_8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
+
+/** The text of a line. What is not UTF-8 is refused: with something put in its place, two texts could become the same. */
+function decoded(line: Buffer, index: number): string {
+  try {
+    return UTF_8.decode(line);
+  } catch {
+    throw new UnreadableFile(`line ${index + 1} is not UTF-8`);
+  }
+}

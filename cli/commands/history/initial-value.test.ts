@@ -1,0 +1,87 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { FakeBackend } from '../../testing/fake-backend.ts';
+import { Sandbox } from '../../testing/sandbox.ts';
+
+let sandbox: Sandbox;
+
+beforeEach(() => {
+  sandbox = new Sandbox();
+});
+afterEach(() => {
+  sandbox.remove();
+});
+
+function check(text: string, model: string, ...options: string[]): Promise<number> {
+  writeFileSync(join(sandbox.directory, 'history'), text);
+  return sandbox.run(new FakeBackend(), 'check-history', 'history', '--model', model, ...options);
+}
+
+describe('what a register begins with', () => {
+  const edn = `{:process 0, :type :invoke, :f :read, :value nil}
+    {:process 0, :type :ok, :f :read, :value 0}
+    {:process 0, :type :invoke, :f :write, :value 4}
+    {:process 0, :type :ok, :f :write, :value 4}`;
+  const log = '0 :invoke :read nil\n0 :ok :read 0';
+  const read = { process: 0, type: 'invoke', f: 'read' };
+  const json = `${JSON.stringify(read)}\n${JSON.stringify({ ...read, type: 'ok', value: 0 })}`;
+
+  it.each([
+    ['register', edn],
+    ['cas-register', edn],
+    ['register', log],
+    ['cas-register', json],
+    ['kv', json.replaceAll('"read"', '"get","key":"a"')],
+    ['kv', edn.replaceAll(':read', ':get, :key 1').replaceAll(':write', ':put, :key 1')],
+  ])('can be stated, and is named where only that is wrong: %s, %s', async (model, text) => {
+    expect(await check(text, model)).toBe(1);
+    expect(sandbox.stdout).toMatch(/The history is linearizable if (the register|each key) starts with 0\./);
+    expect(sandbox.stdout).toContain(`check-history history --model ${model} --initial=0\n`);
+    expect(await check(text, model, '--initial=0')).toBe(0);
+    expect(await check(text, model, '--initial', '-1')).toBe(1);
+    expect(sandbox.stdout).toContain('that no order explains, starting with -1:');
+  });
+
+  const read3 = `{:process 1, :type :invoke, :f :read} {:process 1, :type :ok, :f :read, :value 3}`;
+
+  it('is named, too, where it explains the first answer that is wrong, and hides the next', async () => {
+    const text = `${edn}\n${read3}`;
+    expect(await check(text, 'register')).toBe(1);
+    expect(sandbox.stdout).toContain(
+      'This response is correct if the register starts with 0, but then a later one is wrong.',
+    );
+    expect(sandbox.stdout).toContain('check-history history --model register --initial=0\n');
+    expect(await check(text, 'register', '--json')).toBe(1);
+    expect(JSON.parse(sandbox.stdout)).toMatchObject({ windowLinearizableFrom: 0 });
+    expect(await check(text, 'register', '--initial=0')).toBe(1);
+    expect(sandbox.stdout).toMatch(/read +3 .*no order explains this response/);
+    expect(sandbox.stdout).not.toContain('--initial');
+  });
+
+  it('is not named where it would not help', async () => {
+    const written = edn.split('\n').slice(2).join('\n');
+    for (const text of [`${written}\n${read3}`, `${written}\n${edn}`]) {
+      expect(await check(text, 'register')).toBe(1);
+      expect(sandbox.stdout).not.toContain('--initial');
+    }
+  });
+
+  it('can be any value', async () => {
+    for (const [value, option] of [
+      ['"a b"', "--initial='a b'"],
+      ['"0"', '--initial=\'"0"\''],
+      ['"nil"', '--initial=\'"nil"\''],
+      [':a', '--initial=:a'],
+      ['true', '--initial=true'],
+    ] as const) {
+      const text = edn.replace(':value 0', `:value ${value}`);
+      expect(await check(text, 'register')).toBe(1);
+      expect(sandbox.stdout).toContain(` ${option}\n`);
+      expect(await check(text, 'register', option.replaceAll("'", ''))).toBe(0);
+    }
+    for (const none of ['nil', 'null']) expect(await check(edn, 'register', '--initial', none)).toBe(1);
+    expect(await check(edn, 'register', '--initial', '[1]')).toBe(2);
+    expect(await check(edn, 'register', '--initial', '9007199254740993')).toBe(2);
+  });
+});

@@ -1,0 +1,104 @@
+import type { PackageManager } from '../../../runner/host/package-manager.ts';
+
+/** A file that `init` writes. */
+export interface StarterFile {
+  /** From the folder that the command runs in. */
+  readonly path: string;
+  readonly text: string;
+  readonly purpose: string;
+}
+
+const SYSTEM = `import { always, defineSystem } from 'lockstep';
+import type { Process } from 'lockstep';
+
+interface Types {
+  State: readonly number[]; // the tickets that a node has given out, or received
+  Durable: readonly number[];
+  Message: 'ticket' | number;
+  Request: 'ticket';
+  Response: number;
+  Note: never;
+}
+
+const office: Process<Types> = {
+  timers: [],
+  start: (_self, disk) => (disk.kind === 'durable' ? disk.durable : []), // also after a crash
+  step(tickets, input, _now, out) {
+    if (input.kind !== 'request') return tickets;
+    const given = [...tickets, tickets.length + 1];
+    out.respond(input.id, given.length);
+    out.save(given);
+    return given;
+  },
+};
+
+const customer: Process<Types> = {
+  timers: [],
+  start: () => [],
+  step(tickets, input, _now, out) {
+    if (input.kind === 'request') out.send(0, input.body); // node 0 is the office
+    return input.kind === 'receive' ? [...tickets, Number(input.message)] : tickets;
+  },
+};
+
+export default defineSystem({
+  nodes: { office, ann: { process: customer, group: 'client' }, bob: { process: customer, group: 'client' } },
+  requests: { ann: ['ticket'], bob: ['ticket'] },
+  faults: ['crash'],
+  properties: [
+    always<Types['State']>('no two customers have the same ticket', (world) => {
+      const shared = world.state('ann')?.find((ticket) => world.state('bob')?.includes(ticket));
+      return shared === undefined || { nodes: ['ann', 'bob'], seen: \`both have ticket \${shared}\` };
+    }),
+  ],
+});
+`;
+
+const TEST = `import { gate } from 'lockstep/vitest';
+import tickets from './tickets.js';
+
+gate('no ticket is given out twice', tickets, { runs: 200 });
+`;
+
+const workflow = (install: readonly string[], exec: string): string => `name: Lockstep
+
+on: [push, pull_request]
+
+jobs:
+  simulate:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+${install.map((command) => `      - run: ${command}\n`).join('')}      - run: ${exec} vitest run lockstep
+        env:
+          # Each commit tries other seeds, and the same ones when it is built again.
+          LOCKSTEP_GATE_SEED: \${{ github.sha }}
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: lockstep
+          path: reports/out
+`;
+
+/** The workflow that runs all tests in the folder, for a project's package manager. */
+export function workflowFile({ name, version, install, exec }: PackageManager): StarterFile {
+  const usesCorepack = name === 'yarn' && install.includes('--immutable');
+  const setUp = usesCorepack
+    ? 'corepack enable'
+    : `npm install --global ${version === undefined ? name : `${name}@${version}`}`;
+  const commands = name === 'npm' ? ['npm ci'] : [setUp, [name, ...install].join(' ')];
+  return {
+    path: '.github/workflows/lockstep.yml',
+    text: workflow(commands, exec),
+    purpose: 'runs the test on GitHub',
+  };
+}
+
+/** The system is the one of docs/test-a-protocol.md. */
+export const STARTER_FILES: readonly StarterFile[] = [
+  { path: 'lockstep/tickets.ts', text: SYSTEM, purpose: 'a small system, with a bug' },
+  { path: 'lockstep/tickets.test.ts', text: TEST, purpose: 'a test that finds the bug' },
+];

@@ -1,0 +1,94 @@
+import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { parse } from 'yaml';
+import { createBackend } from '../../../runner/create-backend.ts';
+import { ROOT } from '../../../dev/documents/testing/readme.ts';
+import { Sandbox } from '../../testing/sandbox.ts';
+
+const SYSTEM = 'lockstep/tickets.ts';
+const WORKFLOW = '.github/workflows/lockstep.yml';
+
+let sandbox: Sandbox;
+beforeEach(() => {
+  sandbox = new Sandbox();
+});
+afterEach(() => {
+  sandbox.remove();
+});
+
+const run = (...argv: string[]): Promise<number> => sandbox.run(createBackend(sandbox.host()), ...argv);
+const pathOf = (file: string): string => join(sandbox.directory, file);
+
+describe('init', () => {
+  it('writes a system whose bug the printed command finds, and which passes once it saves first', async () => {
+    expect(await run('init')).toBe(0);
+    const [, argv = ''] = /npm run sim -- (--system .*)$/m.exec(sandbox.stdout) ?? [];
+    expect(await run(...argv.split(' '), '--no-shrink')).toBe(1);
+    expect(sandbox.stdout).toContain('no-two-customers-have-the-same-ticket');
+    const text = readFileSync(pathOf(SYSTEM), 'utf8');
+    const [before, after] = [/( *out\.respond.*\n)( *out\.save.*\n)/, '$2$1'] as const;
+    expect(text).toMatch(before);
+    writeFileSync(pathOf(SYSTEM), text.replace(before, after));
+    expect(await run(...argv.split(' '))).toBe(0);
+  });
+
+  it('writes a test and a workflow that runs it with seeds of the commit', async () => {
+    await run('init', '--quiet');
+    expect(readFileSync(pathOf('lockstep/tickets.test.ts'), 'utf8')).toContain("from './tickets.js'");
+    const { jobs } = parse(readFileSync(pathOf(WORKFLOW), 'utf8')) as {
+      readonly jobs: { readonly simulate: { readonly steps: readonly { readonly env?: unknown }[] } };
+    };
+    expect(jobs.simulate.steps.flatMap(({ env }) => env ?? [])).toEqual([
+      { LOCKSTEP_GATE_SEED: '${{ github.sha }}' },
+    ]);
+  });
+
+  it.each([
+    ['package-lock.json', '', ['npm ci', 'npx vitest run lockstep']],
+    [
+      'bun.lock',
+      '',
+      ['npm install --global bun', 'bun install --frozen-lockfile', 'bunx vitest run lockstep'],
+    ],
+    [
+      'yarn.lock',
+      'yarn@4.9.1+sha512.ab',
+      ['corepack enable', 'yarn install --immutable', 'yarn vitest run lockstep'],
+    ],
+    [
+      'package-lock.json',
+      'pnpm@10.2.0',
+      ['npm install --global pnpm@10.2.0', 'pnpm install --frozen-lockfile', 'pnpm exec vitest run lockstep'],
+    ],
+  ])('writes the workflow for %s and the packageManager %j', async (lock, packageManager, commands) => {
+    writeFileSync(pathOf(lock), '');
+    writeFileSync(pathOf('package.json'), JSON.stringify({ packageManager }));
+    await run('init');
+    expect(readFileSync(pathOf(WORKFLOW), 'utf8').match(/(?<=- run: ).*/g)).toEqual(commands);
+    expect(sandbox.stdout).toContain(commands.at(-1));
+  });
+
+  it('names the packages for the test that are not installed', async () => {
+    mkdirSync(pathOf('node_modules'));
+    symlinkSync(join(ROOT, 'node_modules/vitest'), pathOf('node_modules/vitest'));
+    await run('init');
+    expect(sandbox.stdout).toMatch(/^ {2}for the test {2}npm install --save-dev fast-check$/m);
+  });
+
+  it('names the examples where it is asked for another', async () => {
+    expect(await run('init', 'postgress')).toBe(2);
+    expect(sandbox.stderr).toContain(
+      "init takes tickets, postgres, service or nothing, not 'postgress'; did you mean postgres?",
+    );
+  });
+
+  it('replaces nothing: it names what is there, and writes none of its files', async () => {
+    mkdirSync(pathOf('lockstep'));
+    writeFileSync(pathOf(SYSTEM), 'mine');
+    expect(await run('init')).toBe(2);
+    expect(sandbox.stderr).toContain(`and found ${SYSTEM}`);
+    expect(readFileSync(pathOf(SYSTEM), 'utf8')).toBe('mine');
+    expect(existsSync(pathOf(WORKFLOW))).toBe(false);
+  });
+});

@@ -1,0 +1,139 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { setUpService } from '../../../check/setup/set-up-service.ts';
+import { asCalled } from '../../../reports/index.ts';
+import { writeFileWhole } from '../../../runner/files/output-file.ts';
+import { CommandError } from '../../../runner/host/command-error.ts';
+import { isInstalled, packageManagerOf } from '../../../runner/host/package-manager.ts';
+import type { CommandHost } from '../../command-host.ts';
+import { EXIT } from '../../exit-code.ts';
+import type { ExitCode } from '../../exit-code.ts';
+import { oneOf } from '../../options/values.ts';
+import type { Show } from '../../output/show.ts';
+import { SHOWING } from '../../subcommand.ts';
+import type { Request, Subcommand } from '../../subcommand.ts';
+import { POSTGRES_FILES } from './postgres-files.ts';
+import { STARTER_FILES, workflowFile } from './starter-files.ts';
+import type { StarterFile } from './starter-files.ts';
+
+/** What `init` can write. */
+export type InitExample = 'tickets' | 'postgres';
+
+/** The examples of `init`, in the order in which they are shown. */
+const INIT_EXAMPLES: readonly InitRequest['example'][] = ['tickets', 'postgres', 'service'];
+
+/** A system to begin with. */
+export interface InitRequest extends Request {
+  /** `service`: no example, but a system for the project itself. */
+  readonly example: InitExample | 'service';
+}
+
+interface Example {
+  readonly files: readonly StarterFile[];
+  readonly system: string;
+  /** So many show its bug. */
+  readonly seeds: number;
+  readonly remark: readonly string[];
+  /** A package that it needs. */
+  readonly needs?: string;
+}
+
+const EXAMPLES: Readonly<Record<InitExample, Example>> = {
+  tickets: {
+    files: STARTER_FILES,
+    system: './lockstep/tickets.ts',
+    seeds: 100,
+    remark: [
+      'The report says which run fails and why. The office responds before it has saved the ticket: save',
+      'first, and both commands pass.',
+    ],
+  },
+  postgres: {
+    files: POSTGRES_FILES,
+    system: './lockstep/system.ts',
+    seeds: 5,
+    needs: 'pg',
+    remark: [
+      'Two customers read the stock before either order is written. With select … for update in shop.ts, both',
+      'commands pass. Then name your own service and its migrations in system.ts, such as ../src/server.ts and',
+      '../migrations, with its requests and invariants.',
+    ],
+  },
+};
+
+/** Writes a small system to begin with, its test and a workflow. Replaces nothing. */
+export function init(
+  { example }: { readonly example: InitExample },
+  show: Show,
+  { directory }: CommandHost,
+): ExitCode {
+  const { system, seeds, remark, needs } = EXAMPLES[example];
+  const manager = packageManagerOf(directory);
+  const files = [...EXAMPLES[example].files, workflowFile(manager)];
+  const taken = files.filter(({ path, text }) => !isFree(resolve(directory, path), text));
+  if (taken.length > 0) {
+    const paths = taken.map(({ path }) => path).join(', ');
+    throw new CommandError('output', `init does not overwrite files, and found ${paths}`, {
+      notes: ['Move it, or run init in another folder.'],
+    });
+  }
+  for (const { path, text } of files) writeFileWhole(resolve(directory, path), text);
+  if (show.json) {
+    show.document({ schema: 1, files: files.map(({ path }) => path) });
+    return EXIT.passed;
+  }
+  const width = Math.max(...files.map(({ path }) => path.length));
+  show.lines(files.map(({ path, purpose }) => `${path.padEnd(width)}  ${purpose}`));
+  if (show.quiet) return EXIT.passed;
+  const next = [
+    ...(needs === undefined || isInstalled(needs, directory) ? [] : [['first', `${manager.add} ${needs}`]]),
+    ...missingForTest(directory, `${manager.add} ${manager.name === 'npm' ? '--save-dev' : '-D'}`),
+    ['find the bug', asCalled(`npm run sim -- --system ${system} --seeds 1..${seeds}`)],
+    ['in a test', `${manager.exec} vitest run lockstep`],
+  ];
+  show.lines([
+    '',
+    ...next.map(([what = '', command = '']) => `  ${what.padEnd(12)}  ${command}`),
+    '',
+    ...remark,
+  ]);
+  return EXIT.passed;
+}
+
+/** Whether nothing is lost there: two examples have the same workflow. */
+function isFree(path: string, text: string): boolean {
+  return !existsSync(path) || readFileSync(path, 'utf8') === text;
+}
+
+/** What the written test needs and an existing project may not have. */
+function missingForTest(
+  directory: string,
+  addForDevelopment: string,
+): readonly (readonly [what: string, command: string])[] {
+  const missing = ['vitest', 'fast-check'].filter((name) => !isInstalled(name, directory));
+  return missing.length === 0 ? [] : [['for the test', `${addForDevelopment} ${missing.join(' ')}`]];
+}
+
+async function initService(show: Show, host: CommandHost): Promise<ExitCode> {
+  const { systemFile, guess, port } = await setUpService(host);
+  if (show.json)
+    show.document({
+      schema: 1,
+      files: guess === null ? [] : [systemFile],
+      port,
+      missing: guess?.missing ?? [],
+    });
+  else show.notes(['', `Next: ${asCalled('npm run sim -- check')} -- TEST COMMAND`]);
+  return EXIT.passed;
+}
+
+/** The command `init`. */
+export const INIT: Subcommand<InitRequest> = {
+  name: 'init',
+  about: 'create an example with a bug, or a system for your own service',
+  words: [['[example]', 'tickets (the default); postgres: a service with PostgreSQL; service: this project']],
+  accepts: SHOWING,
+  read: ({ words: [example] }) => ({ example: oneOf('init', INIT_EXAMPLES, example) ?? 'tickets' }),
+  execute: ({ example }, show, host) =>
+    example === 'service' ? initService(show, host) : init({ example }, show, host),
+};

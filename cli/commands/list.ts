@@ -1,0 +1,85 @@
+import { asCalled, listDocument, listReport } from '../../reports/index.ts';
+import type { Listing } from '../../reports/index.ts';
+import { expectMutants } from '../../runner/backend/expect-mutants.ts';
+import type { SimulationBackend } from '../../runner/backend/simulation-backend.ts';
+import { EXIT } from '../exit-code.ts';
+import type { ExitCode } from '../exit-code.ts';
+import type { RawOptions } from '../options/raw-options.ts';
+import { oneOf, systemValue } from '../options/values.ts';
+import type { Show } from '../output/show.ts';
+import { SHOWING } from '../subcommand.ts';
+import type { Request, Subcommand } from '../subcommand.ts';
+
+/** What can be listed. */
+export type ListSubject = 'scenarios' | 'properties' | 'mutants';
+
+/** The subjects of `list`, in the order in which they are shown. */
+const LIST_SUBJECTS: readonly ListSubject[] = ['scenarios', 'properties', 'mutants'];
+
+/** What there is. */
+export interface ListRequest extends Request {
+  /** Null: an overview of all. */
+  readonly subject: ListSubject | null;
+  /** Path of the module that has what is listed; absent: what comes with Lockstep is. */
+  readonly system?: string;
+}
+
+/** Says what there is. */
+export function list(request: ListRequest, show: Show, backend: SimulationBackend): ExitCode {
+  const subjects = request.subject === null ? LIST_SUBJECTS : [request.subject];
+  const listings = subjects.map((subject): Listing => {
+    switch (subject) {
+      case 'scenarios':
+        return { subject, entries: backend.scenarios() };
+      case 'properties':
+        return {
+          subject,
+          entries: backend.properties().map(({ id, sentence, requirements, kind }) => {
+            return { id, summary: sentence, requirements, kind };
+          }),
+        };
+      case 'mutants': {
+        // Where everything is listed, an installed package just has none.
+        const known =
+          request.subject === null ? backend.mutants() : expectMutants(null, 'list', backend.mutants());
+        return {
+          subject,
+          entries: known.map(({ id, summary }) => ({ id, summary, requirements: [] })),
+        };
+      }
+    }
+  });
+  if (show.json) show.document(listDocument(listings));
+  else if (show.quiet) show.lines(listings.flatMap(({ entries }) => entries.map(({ id }) => id)));
+  else show.lines(listReport(listings, show.paint));
+  return EXIT.passed;
+}
+
+/** The command `list`. */
+export const LIST: Subcommand<ListRequest> = {
+  name: 'list',
+  about: 'list scenarios, properties and mutants',
+  words: [['[subject]', 'scenarios, properties or mutants']],
+  accepts: [...SHOWING, 'system'],
+  help: asCalled(`Also accepted: --system (list those of your own system), --json, --quiet (names only),
+--verbose.
+
+Examples:
+  npm run sim -- list
+  npm run -s sim -- list properties --json
+`),
+  read: ({ words: [subject], raw }) => listedOf(subject, raw),
+  execute: async (request, show, _host, backend) =>
+    list(
+      request,
+      show,
+      request.system === undefined ? backend : await backend.backendFor(request.system, null),
+    ),
+};
+
+/** What is listed: of a system of the user's own its properties, where nothing is said. */
+function listedOf(word: string | undefined, { system }: RawOptions): Pick<ListRequest, 'subject' | 'system'> {
+  const subject = oneOf('list', LIST_SUBJECTS, word);
+  if (system === undefined) return { subject };
+  return { subject: subject ?? 'properties', system: systemValue(system) };
+}

@@ -1,0 +1,45 @@
+import { columns } from '../../../reports/index.ts';
+import type { Show } from '../../output/show.ts';
+
+/** A member as `list` shows it. */
+export interface ShownMember {
+  readonly id: string;
+  readonly addr: string;
+  readonly isVoter: boolean;
+  readonly isLeader: boolean;
+  readonly isConnected: boolean;
+  readonly version: string;
+  readonly isSelf: boolean;
+  /** 0 for this controller itself, for a member that is away, and for a node that is no member. */
+  readonly raftConnCount: number;
+}
+
+/** Whether a node is connected without being a member: it was removed, or has not joined yet. */
+function isOutside({ isSelf, isConnected, raftConnCount }: ShownMember): boolean {
+  return isConnected && !isSelf && raftConnCount === 0;
+}
+
+/** The members, and the nodes that are connected to this controller besides. */
+export function memberTable(
+  members: readonly ShownMember[],
+  { paint }: Pick<Show, 'paint'>,
+): readonly string[] {
+  const titles = ['Id', 'Address', 'Votes', 'Leads', 'Connected', 'Version'];
+  const yes = (is: boolean): string => (is ? 'yes' : 'no');
+  const rows = members.map((member) => {
+    const { id, addr, isVoter, isLeader, isConnected, version } = member;
+    return [
+      id,
+      addr,
+      isOutside(member) ? 'not a member' : yes(isVoter),
+      yes(isLeader),
+      yes(isConnected),
+      version,
+    ];
+  });
+  return columns(
+    titles.map((title) => ({ title, align: 'left' })),
+    rows,
+    paint.bold,
+  );
+}

@@ -1,0 +1,81 @@
+import { resolve } from 'node:path';
+import type { ControllerPlace, HostAndPort } from '../../../live/index.ts';
+import { CommandError } from '../../../runner/host/command-error.ts';
+import { readController } from '../../../runner/built-in/default-system.ts';
+import type { ControllerFile } from '../../../runner/built-in/default-system.ts';
+import { notesOf, refusal, textOf } from '../../../runner/files/scenario-loader.ts';
+import type { CommandHost } from '../../command-host.ts';
+
+/** The API that load balancers ask, and that for all the rest. */
+const HEALTH_CHECKS = 'health-checks';
+const FABRIC = 'fabric';
+
+/**
+ * Where and how the controller of a configuration file runs.
+ *
+ * @throws {CommandError} of kind `configuration` if it cannot run with that file
+ */
+export function readLocation(path: string, { directory, environment }: CommandHost): ControllerPlace {
+  const text = textOf('configuration', path, resolve(directory, path));
+  const reading = readController(path, text, environment);
+  if (!('value' in reading)) throw refusal('configuration', path, reading.mistakes);
+  const { value } = reading;
+  const { address, server } = value;
+  const { dataDir, identity, listener } = server;
+  const { cert, serverCert, key, ca } = identity;
+  const missing = missingIn(value);
+  if (
+    missing.length > 0 ||
+    dataDir === null ||
+    listener === null ||
+    address === null ||
+    cert === null ||
+    key === null ||
+    ca === null
+  )
+    throw new CommandError('configuration', 'no controller can start with this file', {
+      position: { file: path },
+      notes: missing,
+    });
+  const located = (file: string): string => resolve(directory, file.replace(/^file:\/\//, ''));
+  return {
+    settings: { ...value.controller, address },
+    discovery: value.discovery,
+    identity: {
+      cert: located(cert),
+      ...(serverCert === null ? {} : { serverCert: located(serverCert) }),
+      key: located(key),
+      ca: located(ca),
+    },
+    dataDir: located(dataDir),
+    seeds: value.seeds,
+    warnings: notesOf(path, reading.ignored ?? []),
+    listener: hostAndPort(path, 'ctrl.listener', listener.replace(/^tls:/, '')),
+    web: server.web
+      .filter(({ apis }) => apis.includes(HEALTH_CHECKS) || apis.includes(FABRIC))
+      .map((point) => {
+        return { ...hostAndPort(path, 'web', point.interface), isComplete: point.apis.includes(FABRIC) };
+      }),
+  };
+}
+
+/** What the file lacks, in sentences. */
+function missingIn({ server, start }: ControllerFile): readonly string[] {
+  const reasons = [...start.reasons];
+  if (start.outcome === 'alone')
+    reasons.push('cluster is missing: it sets the data directory, among other things');
+  for (const [key, file] of Object.entries(server.identity)) {
+    if (file === null && key !== 'serverCert') reasons.push(`identity.${key} is missing: the path of a file`);
+  }
+  return reasons;
+}
+
+/** @throws {CommandError} of kind `configuration` */
+function hostAndPort(file: string, key: string, address: string): HostAndPort {
+  const [, bracketed, plain, port] = /^(?:\[(.*)\]|([^:]*)):(\d{1,5})$/.exec(address) ?? [];
+  if (port === undefined || Number(port) > 65_535) {
+    const message = `${key}: found ${address}, expected a host and a port such as 127.0.0.1:1280`;
+    throw new CommandError('configuration', message, { position: { file } });
+  }
+  return { host: bracketed ?? (plain === '' ? '::' : (plain ?? '::')), port: Number(port) };
+}

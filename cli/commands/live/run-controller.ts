@@ -1,0 +1,88 @@
+import { resolve } from 'node:path';
+import { PrometheusMonitor, RunningController, StartError, StateFileError } from '../../../live/index.ts';
+import { asCalled } from '../../../reports/index.ts';
+import { CommandError } from '../../../runner/host/command-error.ts';
+import { interruptible } from '../../../runner/host/interrupt.ts';
+import type { CommandHost } from '../../command-host.ts';
+import { EXIT } from '../../exit-code.ts';
+import type { ExitCode } from '../../exit-code.ts';
+import { pathValue } from '../../options/values.ts';
+import type { Request, Subcommand } from '../../subcommand.ts';
+import { readLocation } from './read-location.ts';
+
+/** One controller, on this machine. */
+export interface ControllerRequest extends Request {
+  /** Path of its configuration. */
+  readonly config: string;
+  /** The file in which its steps are recorded; null: they are not. */
+  readonly record: string | null;
+}
+
+/** Runs one controller until Ctrl-C or SIGTERM. SIGHUP makes it read its certificates. */
+export function runController({ config, record }: ControllerRequest, host: CommandHost): Promise<ExitCode> {
+  let running: RunningController | undefined;
+  const stopListening = host.onHangUp?.(() => void running?.hangUp());
+  return interruptible(host, async (interrupt) => {
+    const place = {
+      ...readLocation(config, host),
+      code: host.codeDigest,
+      ...(record === null ? {} : { record: resolve(host.directory, record) }),
+    };
+    const write = (line: string): void => {
+      host.stdout.write(`${line}\n`);
+    };
+    const controller = await RunningController.start(place, write, new PrometheusMonitor()).catch(
+      (error: unknown) => {
+        throw startFailure(error, config, 'the controller cannot start');
+      },
+    );
+    running = controller;
+    const stopped = new Promise<null>((stop) => {
+      interrupt.onPress(() => {
+        stop(null);
+      });
+    });
+    const reason = await Promise.race([controller.halted, stopped]);
+    if (reason === null) await controller.handOver();
+    await controller.stop();
+    if (reason === null) return EXIT.passed;
+    throw new CommandError('output', `the controller stopped because continuing would be unsafe: ${reason}`);
+  }).finally(stopListening);
+}
+
+/** An error as the command shows it, if the operator can remove its cause. `outcome` stands before an error of the system. */
+export function startFailure(error: unknown, file: string, outcome: string): unknown {
+  const position = { file };
+  if (error instanceof StartError) return new CommandError('configuration', error.message, { position });
+  if (error instanceof StateFileError)
+    return new CommandError('configuration', error.message, { notes: [error.advice] });
+  const { code, syscall } = error as NodeJS.ErrnoException;
+  return syscall === undefined || code === undefined
+    ? error
+    : new CommandError('configuration', `${outcome}: ${(error as Error).message}`);
+}
+
+/** The command `controller`. */
+export const CONTROLLER: Subcommand<ControllerRequest> = {
+  name: 'controller',
+  about: 'run one controller of a cluster on this machine, until Ctrl-C',
+  options: [['--record <FILE>', 'record each of its steps, for replay-recording']],
+  accepts: ['config'],
+  help: asCalled(`It needs --config: the controller's YAML, which is OpenZiti's.
+
+Example:
+  npm run sim -- controller --config ctrl1.yml
+
+The controller is the one that is simulated, on real sockets, clocks and disks. See docs/live.md.
+`),
+  read({ own: { record }, raw: { config } }) {
+    if (config === undefined)
+      throw new CommandError('usage', 'controller needs its configuration: controller --config ctrl1.yml');
+    return {
+      config: pathValue('--config', config),
+      record: typeof record === 'string' ? pathValue('--record', record) : null,
+    };
+  },
+  inputs: ({ config }) => [config],
+  execute: (request, _show, host) => runController(request, host),
+};

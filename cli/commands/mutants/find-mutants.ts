@@ -1,0 +1,223 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { COMMAND, asCalled, mutantsDocument, mutantsReport, mutantsSuite } from '../../../reports/index.ts';
+import type { JunitSuite, MutantFinding, MutantsSummary } from '../../../reports/index.ts';
+import { expectMutants } from '../../../runner/backend/expect-mutants.ts';
+import type { Mutant } from '../../../runner/backend/mutant-catalogue.ts';
+import type { SimulationBackend } from '../../../runner/backend/simulation-backend.ts';
+import { CommandError } from '../../../runner/host/command-error.ts';
+import { interruptible } from '../../../runner/host/interrupt.ts';
+import {
+  hashWithoutBug,
+  hunted,
+  scenarioOption,
+  searchOptions,
+  violatedAnyway,
+} from '../../../runner/mutants/hunt.ts';
+import type { CommandHost } from '../../command-host.ts';
+import { EXIT } from '../../exit-code.ts';
+import type { ExitCode } from '../../exit-code.ts';
+import type { JunitOptions } from '../../options/command-request.ts';
+import { jobsOf, junitOf } from '../../options/raw-options.ts';
+import { seedRangeValue, systemValue, wordListValue } from '../../options/values.ts';
+import type { Show } from '../../output/show.ts';
+import { workProgress } from '../../progress/progress.ts';
+import { SHOWING } from '../../subcommand.ts';
+import type { Request, Subcommand } from '../../subcommand.ts';
+
+/** How soon known bugs are found. */
+export interface MutantsRequest extends Request, JunitOptions {
+  /** Path of the module whose bugs are hunted; absent: those that come with Lockstep are. */
+  readonly system?: string;
+  /** Null: all. */
+  readonly only: readonly string[] | null;
+  readonly from: number;
+  readonly to: number;
+  /** Campaigns at a time; null: as many as there are processors. */
+  readonly jobs: number | null;
+  /** Whether the first failure of each is made small. */
+  readonly shrink: boolean;
+}
+
+/**
+ * How soon each known bug is found: one campaign for each, as many at a time as there are jobs. Then the code as it is runs
+ * with the same seeds, as far as they were needed: what it violates as well finds nothing. Where a bug was missed, the hashes
+ * of its campaign with and without it tell whether it was reached.
+ */
+export async function mutants(
+  request: MutantsRequest,
+  show: Show,
+  host: CommandHost,
+  backend: SimulationBackend,
+): Promise<ExitCode> {
+  const chosen = expectMutants(request.only, '--only', backend.mutants());
+  const out = mkdtempSync(join(tmpdir(), 'lockstep-mutants-'));
+  const { from, to, shrink } = request;
+  const jobs = request.jobs ?? host.processors;
+  const progress = workProgress(
+    { total: chosen.length, forMs: null, what: 'bugs', atMost: false },
+    { quiet: request.quiet },
+    host,
+  );
+  const start = host.clock();
+  const elapsed = (): number => host.clock() - start;
+  const findings = new Map<string, MutantFinding>();
+  let missed = 0;
+  let interrupted = false;
+  const summary = (): MutantsSummary => {
+    const found = chosen.flatMap(({ id }) => findings.get(id) ?? []);
+    return { seeds: { from, to }, findings: found, realMs: elapsed(), interrupted };
+  };
+  const suite = (): JunitSuite => {
+    const untried = chosen.map(({ id }) => id).filter((id) => !findings.has(id));
+    return mutantsSuite(summary(), untried);
+  };
+  try {
+    interrupted = await interruptible(host, async (interrupt) => {
+      const pressed = (): boolean => interrupt.pressed();
+      // A campaign that Ctrl-C has ended has not tried every seed: whatever it says, or that it says nothing, means nothing.
+      const unlessPressed = async <T>(work: Promise<T>): Promise<T | null> => {
+        try {
+          const result = await work;
+          return pressed() ? null : result;
+        } catch (error) {
+          if (pressed()) return null;
+          throw error;
+        }
+      };
+      const hunt = { from, to, out, shrink };
+      // Missed bugs with the same scenario and properties share one campaign without a bug.
+      const hashes = new Map<string, Promise<string>>();
+      const correctHash = (options: readonly string[]): Promise<string> => {
+        const key = options.join(' ');
+        const hash = hashes.get(key) ?? hashWithoutBug(options, hunt, host, interrupt);
+        hashes.set(key, hash);
+        return hash;
+      };
+      await inTurns(chosen, jobs, pressed, async (mutant) => {
+        const properties = propertiesOf(mutant);
+        const outcome = await unlessPressed(hunted(mutant, properties, hunt, host, interrupt));
+        if (outcome === null) return;
+        const { finding, hash } = outcome;
+        findings.set(mutant.id, finding);
+        if (finding.first === null) missed += 1;
+        progress.update({ done: findings.size, failures: missed, elapsedMs: elapsed() });
+        if (finding.first !== null || finding.miss !== undefined) return;
+        const correct = await unlessPressed(correctHash(searchOptions(mutant, properties)));
+        if (correct === null) return;
+        findings.set(mutant.id, {
+          ...finding,
+          miss: { kind: correct === hash ? 'not-reached' : 'not-noticed' },
+        });
+      });
+      const needed = new Map<string, number>();
+      for (const { scenario, first } of findings.values()) {
+        if (first !== null) needed.set(scenario, Math.max(needed.get(scenario) ?? from, first.seed));
+      }
+      let compared = 0;
+      await inTurns([...needed], jobs, pressed, async ([scenario, last]) => {
+        const anyway = violatedAnyway(scenario, { from, to: last, out }, host, interrupt);
+        const wrong = await unlessPressed(anyway);
+        if (wrong === null) return;
+        if (wrong.length > 0) throw unsound(scenario, wrong);
+        compared += 1;
+      });
+      const isUnexplained = [...findings.values()].some(
+        ({ first, miss }) => first === null && miss === undefined,
+      );
+      return findings.size < chosen.length || compared < needed.size || isUnexplained;
+    });
+    progress.end();
+    show.suite(suite);
+    if (show.json) show.document(mutantsDocument(summary()));
+    else show.lines(mutantsReport(summary(), request.quiet, show.paint));
+    if (interrupted) return EXIT.interrupted;
+    return missed > 0 ? EXIT.violated : EXIT.passed;
+  } catch (error) {
+    progress.end();
+    // The error ends it; what was found before that took minutes, and is not lost.
+    show.suiteSoFar(suite);
+    if (!show.json && findings.size > 0) show.lines(mutantsReport(summary(), request.quiet, show.paint));
+    throw error;
+  } finally {
+    progress.end();
+    rmSync(out, { recursive: true, force: true });
+  }
+}
+
+/** The properties that are meant to break; null for all. */
+function propertiesOf({ family, property }: Mutant): readonly string[] | null {
+  const ids = [...(family ?? [])];
+  if (property !== undefined) ids.push(property);
+  return ids.length === 0 ? null : [...new Set(ids)].sort();
+}
+
+function unsound(scenario: string, seeds: readonly number[]): CommandError {
+  return new CommandError(
+    'internal',
+    `the unmodified code violates a property of ${scenario} with ${seeds.length === 1 ? 'seed' : 'seeds'} ${seeds.join(', ')}: results for known bugs with these seeds are meaningless`,
+    {
+      notes: [`Reproduce it: ${COMMAND} ${scenarioOption(scenario).join(' ')} --seed ${String(seeds[0])}`],
+    },
+  );
+}
+
+/** Calls a function for each item, at most `jobs` at a time, until all are done or Ctrl-C was pressed. */
+async function inTurns<T>(
+  all: readonly T[],
+  jobs: number,
+  pressed: () => boolean,
+  work: (each: T) => Promise<void>,
+): Promise<void> {
+  const queue = [...all];
+  const worker = async (): Promise<void> => {
+    for (let next = queue.shift(); next !== undefined && !pressed(); next = queue.shift()) await work(next);
+  };
+  await Promise.all(Array.from({ length: Math.min(jobs, queue.length) }, worker));
+}
+
+/** How many seeds each known bug is hunted with, where nothing is said. */
+const DEFAULT_SEEDS = '1..200';
+
+/** The command `mutants`. */
+export const MUTANTS: Subcommand<MutantsRequest> = {
+  name: 'mutants',
+  about: 'measure how quickly each known bug is found',
+  options: [
+    ['--only <ID,ID>', 'only these bugs (see list mutants)'],
+    ['--shrink', 'shrink the first failure of each (up to a minute per bug)'],
+  ],
+  accepts: [...SHOWING, 'system', 'junit', 'seeds', 'jobs'],
+  help: asCalled(`Also accepted: --system (the bugs of your own system), --seeds (default: 1..200), --jobs
+(default: all processors), --junit, --json, --quiet, --verbose.
+
+Examples:
+  npm run sim -- mutants                           every known bug: an hour
+  npm run sim -- mutants --only no-noop,apply-twice --seeds 1..20 --shrink
+  npm run sim -- --mutant no-noop --seed 1         one run with the bug in the code
+  npm run sim -- list mutants
+
+A known bug is a small patch to core's sources, applied during bundling. Each has a scenario
+and the properties that are meant to find it: a campaign with these runs on the patched code.
+Then the unmodified code runs with the same seeds, and must violate nothing. Exit code 1: a bug was
+missed. The report then says whether no run reached it, or no property noticed it.
+`),
+  read: ({ own: { only, shrink }, raw }) => ({
+    ...(raw.system !== undefined && { system: systemValue(raw.system) }),
+    only: typeof only === 'string' ? wordListValue('--only', only) : null,
+    shrink: shrink === true,
+    ...seedRangeValue(raw.seeds ?? DEFAULT_SEEDS),
+    jobs: jobsOf(raw),
+    junit: junitOf(raw),
+  }),
+  execute: async (request, show, host, backend) => {
+    const { system } = request;
+    return mutants(
+      request,
+      show,
+      host,
+      system === undefined ? backend : await backend.backendFor(system, null),
+    );
+  },
+};

@@ -1,0 +1,48 @@
+import { asCalled, emptySuite, runSuite, runSuiteName } from '../../../reports/index.ts';
+import type { TraceRequest } from '../../../runner/backend/run-request.ts';
+import { MAX_LINES_BYTES } from '../../../runner/files/input-file.ts';
+import { replayTrace } from '../../../runner/replay/replay-trace.ts';
+import { EXIT } from '../../exit-code.ts';
+import type { JunitOptions } from '../../options/command-request.ts';
+import { junitOf } from '../../options/raw-options.ts';
+import { pathValue } from '../../options/values.ts';
+import { showRun } from '../run/show-run.ts';
+import { SHOWING } from '../../subcommand.ts';
+import type { Request, Subcommand } from '../../subcommand.ts';
+
+/** The command `replay`. */
+export const REPLAY: Subcommand<Request & TraceRequest & JunitOptions> = {
+  name: 'replay',
+  about: 'replay a trace and compare event by event',
+  words: [['<file>', 'the trace.jsonl of a run']],
+  takes: 'the trace to replay: replay reports/out/…/trace.jsonl',
+  accepts: [...SHOWING, 'junit', 'mutant'],
+  help: asCalled(`Also accepted: --mutant (the one that the trace was written with), --junit, --json, --quiet,
+--verbose.
+
+Example:
+  npm run sim -- replay reports/out/chaos-17/trace.jsonl
+
+Repeats the run in the trace's header and compares each event with the trace. If all match, the exit
+code is that of the run: 0, or 1 for a reproduced violation. At the first difference it is 3, and
+the line, the recorded event and the actual event are printed. If the code has changed since the
+trace was written, its plan is run again and the current verdict is reported.
+`),
+  read: ({ words: [file = ''], raw }) => ({
+    file: pathValue('replay', file),
+    mutant: raw.mutant ?? null,
+    junit: junitOf(raw),
+  }),
+  inputs: ({ file }) => [file],
+  mostBytes: MAX_LINES_BYTES,
+  async execute(request, show, host, backend) {
+    const replayed = await replayTrace(request, host, backend, (scenario, seed) => {
+      show.suiteSoFar(() => emptySuite(runSuiteName(scenario, seed)));
+    });
+    const { report, context, comparison } = replayed;
+    show.notes([comparison, '']);
+    show.suite(() => runSuite(report, context));
+    showRun(replayed, show);
+    return report.result.verdict === 'passed' ? EXIT.passed : EXIT.violated;
+  },
+};

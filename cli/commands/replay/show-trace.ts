@@ -1,0 +1,100 @@
+import { asCalled, windowLines } from '../../../reports/index.ts';
+import { openTrace } from '../../../runner/backend/expect-mutants.ts';
+import type { SimulationBackend } from '../../../runner/backend/simulation-backend.ts';
+import { MAX_LINES_BYTES } from '../../../runner/files/input-file.ts';
+import { interruptible } from '../../../runner/host/interrupt.ts';
+import { EXPORT_FORMATS, exported, writeExport } from '../../../runner/replay/export-trace.ts';
+import { isRecordedConfiguration } from '../../../runner/replay/recorded-trace.ts';
+import { readTrace } from '../../../runner/replay/trace-file.ts';
+import { eventsOf, repeatedRun, writeTracePage, writtenRun } from '../../../runner/replay/trace-page.ts';
+import type { CommandHost } from '../../command-host.ts';
+import { EXIT } from '../../exit-code.ts';
+import type { ExitCode } from '../../exit-code.ts';
+import { windowOf } from './shown-window.ts';
+import { pathValue } from '../../options/values.ts';
+import type { Show } from '../../output/show.ts';
+import { SHOWING } from '../../subcommand.ts';
+import type { Subcommand } from '../../subcommand.ts';
+import type { ShowTraceRequest } from './show-request.ts';
+
+const CHANGED =
+  'The code has changed since the trace was written: the HTML report has messages, but no states.';
+
+const RECORDED = 'This run was recorded on real machines: the HTML report has messages, but no states.';
+
+const SCRIPTED = 'Only a script can reproduce this run: the HTML report has messages, but no states.';
+
+/** Shows a trace: as a page beside it, or a part of it in the terminal. */
+export async function showTrace(
+  request: ShowTraceRequest,
+  show: Show,
+  host: CommandHost,
+  backend: Pick<SimulationBackend, 'openTrace' | 'mutants'>,
+): Promise<ExitCode> {
+  return interruptible(host, async ({ yieldNow }) => {
+    const opened = await openTrace(request, () => yieldNow({ now: 0, events: 0 }), host, backend);
+    const trace = readTrace(request.file, host.directory);
+    if (request.text && request.format === undefined) {
+      const lines = windowLines(eventsOf(trace), request, opened.prepared.vocabulary, show.paint);
+      if (show.json) show.document({ schema: 1, lines });
+      else show.lines(lines.length > 0 ? lines : ['No event in this part of the run.']);
+      return EXIT.passed;
+    }
+    const isRecorded = isRecordedConfiguration(trace.header.configuration);
+    const isRepeatable = opened.isRepeatable ?? true;
+    const again = isRepeatable ? await repeatedRun(trace, opened, yieldNow) : null;
+    const shown = again ?? (await writtenRun(trace, opened, yieldNow));
+    if (request.format !== undefined) {
+      const text = exported(request.format, opened, shown);
+      if (request.text) show.text(text);
+      else {
+        const path = writeExport(request.format, request.file, text, host);
+        if (show.json) show.document({ schema: 1, export: path, states: again !== null });
+        else show.lines([show.quiet ? path : `  export     ${path}`]);
+      }
+      return EXIT.passed;
+    }
+    const { path, replay } = await writeTracePage(request, opened, shown, host);
+    if (show.json) show.document({ schema: 1, page: path, states: again !== null });
+    else {
+      if (again === null) show.lines([isRepeatable ? CHANGED : isRecorded ? RECORDED : SCRIPTED, '']);
+      show.lines(show.quiet ? [path] : [`  html       ${path}`, `  replay     ${replay}`]);
+    }
+    return EXIT.passed;
+  });
+}
+
+/** The command `show`. */
+export const SHOW: Subcommand<ShowTraceRequest> = {
+  name: 'show',
+  about: 'show a trace as an HTML report, or a part of it as text',
+  words: [['<file>', 'the trace.jsonl of a run']],
+  takes: 'the trace to show: show reports/out/…/trace.jsonl',
+  options: [
+    ['--text', 'print the events instead'],
+    ['--export <FORMAT>', `export it for another tool instead: ${EXPORT_FORMATS.join(', ')}`],
+    ['--from <TIME>', 'print from this virtual time, such as 0:57 (with --text)'],
+    ['--to <TIME>', 'print up to this time, such as 0:57.5 (with --text)'],
+    ['--node <NAME,NAME>', 'print only events of these nodes (with --text)'],
+  ],
+  accepts: [...SHOWING, 'mutant'],
+  help: asCalled(`Also accepted: --mutant (the one that the trace was written with), --json, --quiet.
+
+Examples:
+  npm run sim -- show reports/out/chaos-17/trace.jsonl
+  npm run sim -- show reports/out/chaos-17/trace.jsonl --text --from 0:57 --to 0:58 --node ctrl3
+  npm run sim -- show reports/out/chaos-17/shrunk/trace.jsonl --export mermaid --text
+
+The HTML report or export is written next to the trace; with --text, it is printed. The run is
+replayed to recover the states of all nodes. If the code has changed and the run diverges, the
+report has only the messages.
+`),
+  read: ({ words: [file = ''], own, raw }) => ({
+    file: pathValue('show', file),
+    mutant: raw.mutant ?? null,
+    ...windowOf(own),
+  }),
+  inputs: ({ file }) => [file],
+  mostBytes: MAX_LINES_BYTES,
+  execute: showTrace,
+};

@@ -1,0 +1,65 @@
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { createBackend } from '../../../runner/create-backend.ts';
+import { Sandbox } from '../../testing/sandbox.ts';
+
+const EXAMPLE = fileURLToPath(new URL('../../../examples/lock.ts', import.meta.url));
+/** The first seed that finds the bug of the example: a crash makes the keeper forget who has the lock. */
+const TRACE = 'reports/out/lock-4/trace.jsonl';
+
+let sandbox: Sandbox;
+
+beforeEach(() => {
+  sandbox = new Sandbox();
+  sandbox.tickMs = 0;
+  cpSync(EXAMPLE, join(sandbox.directory, 'lock.ts'));
+});
+afterEach(() => {
+  sandbox.remove();
+});
+
+const run = (...argv: string[]): Promise<number> => sandbox.run(createBackend(sandbox.host()), ...argv);
+const failed = (): Promise<number> => run('--system', './lock.ts', '--seed', '4', '--no-shrink');
+
+it('names the fault that decided a failure, and shows it on a page', async () => {
+  expect(await failed()).toBe(1);
+  expect(await run('why', TRACE, '--report', '--json')).toBe(0);
+  const { events, rise, curve, page } = JSON.parse(sandbox.stdout) as {
+    events: { first: { n: number; words: string }; last: { n: number } };
+    rise: { after: number; runs: number; failed: number }[];
+    curve: unknown[];
+    page: string;
+  };
+  const [before, after] = rise;
+  expect(events.first.n).toBe(events.last.n);
+  expect(events.first.words).toContain('crash keeper');
+  expect([before?.after, after?.after]).toEqual([events.first.n - 1, events.first.n]);
+  expect((after?.failed ?? 0) / (after?.runs ?? 1)).toBeGreaterThan(
+    (before?.failed ?? 1) / (before?.runs ?? 1) + 0.3,
+  );
+  expect(curve.length).toBeGreaterThan(5);
+  expect(readFileSync(join(sandbox.directory, page), 'utf8')).toContain('data-run');
+});
+
+it('says between which events it is if time is up before', async () => {
+  expect(await failed()).toBe(1);
+  sandbox.tickMs = 100;
+  expect(await run('why', TRACE, '--for', '10s')).toBe(0);
+  expect(sandbox.stdout).toMatch(
+    /^DECIDED {2}events [\d,]+ to [\d,]+ of .*lock, seed 4\n {2}event .*\n {2}before {5}violated in /,
+  );
+  expect(sandbox.stdout).toContain(`why ${TRACE} --report\n`);
+});
+
+it('refuses a run that has passed, and one that comes out differently now', async () => {
+  expect(await run('--system', './lock.ts', '--seed', '1', '--trace')).toBe(0);
+  expect(await run('why', 'reports/out/lock-1/trace.jsonl')).toBe(2);
+  expect(sandbox.stderr).toContain('this run violates nothing');
+  expect(await failed()).toBe(1);
+  const module = join(sandbox.directory, 'lock.ts');
+  writeFileSync(module, readFileSync(module, 'utf8').replace('saves: false', 'saves: true'));
+  expect(await run('why', TRACE)).toBe(3);
+  expect(sandbox.stderr).toContain('the code has changed');
+});

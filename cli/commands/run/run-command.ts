@@ -1,0 +1,57 @@
+import { emptySuite, runSuite, runSuiteName } from '../../../reports/index.ts';
+import { openSystemOf } from '../../../runner/backend/expect-mutants.ts';
+import type { ReportDetail } from '../../../runner/backend/run-request.ts';
+import type { SimulationBackend } from '../../../runner/backend/simulation-backend.ts';
+import { inputsOfRun } from '../../../runner/files/inputs.ts';
+import { runSeed } from '../../../runner/seed/run-seed.ts';
+import type { CommandHost } from '../../command-host.ts';
+import { EXIT } from '../../exit-code.ts';
+import type { ExitCode } from '../../exit-code.ts';
+import type { RunCommand, ShowOptions } from '../../options/command-request.ts';
+import type { Show } from '../../output/show.ts';
+import type { Action } from '../../subcommand.ts';
+import { showKept, showRun, showShrunk } from './show-run.ts';
+
+/** Runs one seed, prints its report, and returns the exit code. */
+export async function executeRun(
+  request: RunCommand,
+  show: Show,
+  host: CommandHost,
+  backend: Pick<SimulationBackend, 'open'>,
+): Promise<ExitCode> {
+  let isShown = false as boolean;
+  const result = await runSeed({ ...request, detail: detailOf(request) }, host, backend, {
+    started: (scenario, seed) => show.suiteSoFar(() => emptySuite(runSuiteName(scenario, seed))),
+    executed: ({ report, context }) => show.suiteSoFar(() => runSuite(report, context)),
+    shrinking(original) {
+      show.suite(() => runSuite(original.report, original.context));
+      // A person sees the verdict at once. A program waits for the whole JSON document.
+      if (show.json) return;
+      showRun(original, show);
+      isShown = true;
+    },
+  });
+  const { report, context } = result;
+  show.suite(() => runSuite(report, context));
+  if (!isShown) showRun(result, show);
+  else if (report.shrunk !== undefined) showShrunk(report.shrunk, show, host);
+  showKept(report.shrunk?.kept ?? report.kept, show);
+  if (context !== null) return EXIT.violated;
+  if (report.result.neverStarted !== undefined) return EXIT.vacuous;
+  return report.explanation?.ending === 'interrupted' ? EXIT.interrupted : EXIT.passed;
+}
+
+function detailOf({ quiet, json, verbose }: ShowOptions): ReportDetail {
+  if (quiet) return 'verdict';
+  if (json) return 'operators';
+  return verbose === true ? 'all-waits' : 'unexpected-waits';
+}
+
+/** What the command does with `--seed`, or without a subcommand and a range of seeds. */
+export const RUN: Action<RunCommand> = {
+  inputs: inputsOfRun,
+  async execute(request, show, host, backend) {
+    const system = await openSystemOf(request, host, backend);
+    return executeRun(request, show, system.host, system.backend);
+  },
+};

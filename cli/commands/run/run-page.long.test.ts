@@ -1,0 +1,207 @@
+import { spawn } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { chromium } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+
+const LAUNCHER = fileURLToPath(new URL('../../launch.mjs', import.meta.url));
+
+/** Markup, the end of a script, and a line end that JavaScript once did not take in texts. */
+const HOSTILE = `</script><img src=x onerror="document.title='run'">\u2028`;
+
+/** A system whose names and values are markup; its property is violated by the second message. */
+const MODULE = `
+import { always, defineSystem } from 'lockstep';
+const markup = ${JSON.stringify(HOSTILE)};
+const member = {
+  timers: [],
+  start: () => ({ heard: [] }),
+  step(state, input, now, out) {
+    if (input.kind === 'request') out.send(1, markup + input.body);
+    return input.kind === 'receive' ? { heard: [...state.heard, input.message] } : state;
+  },
+};
+export default defineSystem({
+  nodes: { [markup]: member, ['long'.repeat(60)]: member },
+  requests: { [markup]: ['one', 'two', 'three'] },
+  faults: [],
+  properties: [
+    always('nobody hears twice', (world) =>
+      (world.state('long'.repeat(60))?.heard.length ?? 0) < 2 || { seen: markup }),
+  ],
+});
+`;
+
+const FAULTS = `
+name: faults
+summary: an isolation and a crash
+system: controllers
+cluster: { nodes: 3 }
+duration: 20s
+faults:
+  - { at: 4s, isolate: ctrl1, for: 3s }
+  - { at: 9s, crash: ctrl2, for: 2s }
+`;
+
+/** Presses a key as soon as the page has its headline, before it is painted. */
+const PRESS_HOME_AT_ONCE = `
+new MutationObserver((changes, observer) => {
+  if (document.querySelector('h1') === null) return;
+  observer.disconnect();
+  dispatchEvent(new KeyboardEvent('keydown', { key: 'Home' }));
+}).observe(document, { childList: true, subtree: true });
+`;
+
+let directory: string;
+let browser: Browser;
+
+beforeAll(async () => {
+  directory = mkdtempSync(join(tmpdir(), 'lockstep-page-'));
+  browser = await chromium.launch({ executablePath: '/usr/bin/chromium', args: ['--no-sandbox'] });
+});
+afterAll(async () => {
+  await browser.close();
+  rmSync(directory, { recursive: true, force: true });
+});
+
+/** What the command prints. */
+function printed(argv: readonly string[]): Promise<string> {
+  return new Promise<string>((resolve, reject) => {
+    const child = spawn(process.execPath, [LAUNCHER, 'sim', ...argv], { cwd: directory });
+    let text = '';
+    child.stdout.on('data', (piece: Buffer) => (text += piece.toString()));
+    child.on('error', reject);
+    child.on('close', () => {
+      resolve(text);
+    });
+  });
+}
+
+interface Opened {
+  readonly page: Page;
+  readonly requests: string[];
+  readonly errors: string[];
+}
+
+async function openedFile(path: string): Promise<Opened> {
+  const page = await browser.newPage({ viewport: { width: 1280, height: 900 } });
+  const requests: string[] = [];
+  const errors: string[] = [];
+  page.on('request', (request) => requests.push(request.url()));
+  page.on('pageerror', (error) => errors.push(error.message));
+  const url = pathToFileURL(join(directory, path)).href;
+  await page.goto(url);
+  await page.locator('h1').waitFor();
+  expect(requests).toEqual([url]);
+  return { page, requests, errors };
+}
+
+/** Runs the command, and opens the page that it names in the line before the one that replays. */
+async function opened(argv: readonly string[]): Promise<Opened> {
+  const [, path = 'missing'] = /^ {2}html {7}(.*)\n {2}replay /m.exec(await printed(argv)) ?? [];
+  return openedFile(path);
+}
+
+const event = async (page: Page): Promise<number> => {
+  const title = await page.locator('.details h2').innerText();
+  return Number(/^Event ([\d,]+)/.exec(title)?.[1]?.replaceAll(',', ''));
+};
+
+describe('the page of a run', () => {
+  it('shows a run that passes: steps, finds events, follows causes, and keeps the moment in its address', async () => {
+    const { page, requests, errors } = await opened(['--seed', '42', '--duration', '5s', '--report']);
+    expect(await page.locator('.about').innerText()).toContain('Passed');
+    await page.keyboard.press('Home');
+    await page.keyboard.press('ArrowRight');
+    expect(await event(page)).toBe(2);
+    await page.keyboard.press('/');
+    await page.keyboard.type('becomes leader');
+    await page.keyboard.press('Enter');
+    expect(await page.locator('.details .did').innerText()).toContain('becomes leader');
+    const leads = await event(page);
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('c');
+    expect(await event(page)).toBeLessThan(leads);
+    expect(page.url()).toContain(`#event=${await event(page)}`);
+    await page.reload();
+    await page.locator('h1').waitFor();
+    expect(await event(page)).toBeLessThan(leads);
+    expect(requests).toHaveLength(2);
+    expect(errors).toEqual([]);
+    await page.addInitScript(PRESS_HOME_AT_ONCE);
+    await page.reload();
+    await page.locator('h1').waitFor();
+    expect(await event(page)).toBe(1);
+  });
+
+  it('starts a passing run with its checklist and a timeline whose faults have labels', async () => {
+    writeFileSync(join(directory, 'faults.yaml'), FAULTS);
+    const { page, errors } = await opened(['--scenario', 'faults.yaml', '--seed', '1', '--report']);
+    expect(await page.locator('.checklist li').first().innerText()).toMatch(
+      /✓\s+single leader\s+\d+ election/,
+    );
+    expect(await page.locator('.facts').innerText()).toContain('1 isolation, 1 crash');
+    const top = async (selector: string): Promise<number> =>
+      (await page.locator(selector).boundingBox())?.y ?? NaN;
+    expect(await top('canvas')).toBeLessThan(400);
+    expect(await top('canvas')).toBeLessThan(await top('.details'));
+    const labels = page.locator('.fault-labels button');
+    expect(await labels.allInnerTexts()).toEqual(['isolation', 'crash']);
+    await labels.last().click();
+    expect(await page.locator('.details .what').innerText()).toContain('crash ctrl2');
+    await page.setViewportSize({ width: 390, height: 800 });
+    await expect.poll(() => page.evaluate<number>('document.documentElement.scrollWidth')).toBe(390);
+    expect(errors).toEqual([]);
+  });
+
+  it('explains a known bug of the controller cluster by its smallest run', async () => {
+    const argv = ['--mutant', 'vote-twice-same-term', '--seed', '1', '--shrink-for', '20s'];
+    const { page, errors } = await opened(argv);
+    expect(await page.locator('h1').innerText()).toMatch(/^ctrl\d votes twice in term \d+\.$/);
+    expect(await page.locator('.about').innerText()).toContain('single leader › vote-sound');
+    const steps = page.locator('.diagram li');
+    expect(await steps.count()).toBeLessThanOrEqual(14);
+    expect(await steps.last().innerText()).toContain('sends vote granted');
+    expect(await page.locator('.comparison').innerText()).toContain('when it sent this');
+    // What the event changed, beside what it was before.
+    expect(await page.locator('.comparison del').allInnerTexts()).toContain('candidate');
+    expect(await page.locator('.command').innerText()).toContain('/shrunk/trace.jsonl');
+    const last = await event(page);
+    await page.keyboard.press('ArrowUp');
+    expect(await event(page)).toBeLessThan(last);
+    await page.getByRole('button', { name: 'Original run' }).click();
+    expect(page.url()).toContain('#run=found&event=');
+    expect(errors).toEqual([]);
+  });
+
+  it('shows names and values of a user’s system as text, whatever they are', async () => {
+    writeFileSync(join(directory, 'markup.ts'), MODULE);
+    const { page, errors } = await opened(['--system', './markup.ts', '--seed', '1', '--no-shrink']);
+    expect(await page.locator('h1').innerText()).toContain('<img src=x');
+    expect(await page.locator('.tree').innerText()).toContain('<img src=x');
+    expect(await page.locator('img').count()).toBe(0);
+    expect(await page.title()).not.toBe('run');
+    const width = await page.evaluate<number>('document.documentElement.scrollWidth');
+    expect(width).toBeLessThanOrEqual(1280);
+    expect(errors).toEqual([]);
+  });
+
+  it('shows a campaign, and leads from there to the runs that failed', async () => {
+    writeFileSync(join(directory, 'markup.ts'), MODULE);
+    const output = await printed(['--system', './markup.ts', '--seeds', '1..3', '--report', '--no-shrink']);
+    const [, path = 'missing'] = /^ {2}html {7}(.*1\.\.3\.html)$/m.exec(output) ?? [];
+    const { page, errors } = await openedFile(path);
+    expect(await page.locator('h1').innerText()).toContain('3 runs (seeds 1..3), 3 failures');
+    await page.getByRole('link', { name: 'seed 2' }).click();
+    await page.locator('.details').waitFor();
+    expect(await page.locator('.about').innerText()).toContain('seed 2');
+    const last = await event(page);
+    await page.keyboard.press('c');
+    expect(await event(page)).toBeLessThan(last);
+    expect(await page.locator('img').count()).toBe(0);
+    expect(errors).toEqual([]);
+  });
+});

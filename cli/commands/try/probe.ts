@@ -1,0 +1,164 @@
+import type { ProgramProcess } from '../../../programs/runtime/load-programs.ts';
+import { program } from '../../../programs/runtime/program.ts';
+import type { ScriptWorld } from '../../../programs/script/script-world.ts';
+import { simulate } from '../../../programs/script/simulate.ts';
+import { IMPORTS, asFunctionBody } from './usage.ts';
+import type { Usage } from './usage.ts';
+
+/** Something that a package exports. */
+export interface Exported {
+  /** The expression that names it: `pkg.default.Store`. */
+  readonly path: string;
+  readonly isFunction: boolean;
+  /** Its own functions, and those of its instances if it is a class. */
+  readonly methods: readonly string[];
+  readonly instanceMethods: readonly string[];
+}
+
+/** What the probe has recorded in the place of `lockstep/assert`. */
+export interface Recorded {
+  readonly done: readonly string[];
+  /** From when to when it has owned something, by the clock of its machine. */
+  readonly owned: readonly (readonly [from: number, to: number])[];
+  readonly hasWritten: boolean;
+}
+
+/** A process of the probe, on a machine that all of one experiment share. */
+export interface Probed {
+  /** Calls one of the functions of the usage. */
+  call(name: string, ...values: readonly unknown[]): Promise<unknown>;
+  /** The same, and the process is killed as soon as the call has returned. */
+  callAndDie(name: string, ...values: readonly unknown[]): Promise<void>;
+  recorded(): Promise<Recorded>;
+  /** Kills it, and runs the setup in its next start. */
+  restart(): Promise<void>;
+}
+
+/** What an experiment can do. All that fails or hangs ends it. */
+export interface Bench {
+  /** Starts a process, and runs the setup in it. */
+  start(this: void): Promise<Probed>;
+  readonly sleep: ScriptWorld['sleep'];
+}
+
+/** What came of an experiment. */
+export type Outcome<R> = { readonly result: R } | { readonly error: unknown };
+
+const HELPERS = Object.values(IMPORTS).flat();
+
+/** The text of the probe: a program that says what the package exports, and runs the code that it is given. */
+export function probeText(specifier: string): string {
+  return `import { readdirSync, writeFileSync } from 'node:fs';
+import { setTimeout } from 'node:timers/promises';
+import { promisify } from 'node:util';
+import * as pkg from '${specifier}';
+
+const before = readdirSync('.').join();
+const seen = { done: [], owned: [] };
+const done = (job) => void seen.done.push(String(job));
+const owning = (from = Date.now()) => ({ end: () => void seen.owned.push([from, Date.now()]) });
+const isName = (name) => /^[a-z$][\\w$]*$/i.test(name) && name !== 'constructor';
+const isObject = (value) => Object(value) === value;
+const read = (object, name) => { try { return object[name]; } catch { return undefined; } };
+
+function methodsOf(value) {
+  const names = [];
+  for (let each = value; isObject(each) && each !== Object.prototype && each !== Function.prototype; each = Object.getPrototypeOf(each))
+    names.push(...Object.getOwnPropertyNames(each));
+  return [...new Set(names)].filter((name) => isName(name) && typeof read(value, name) === 'function');
+}
+
+export function exported() {
+  const within = (path, object) => (isObject(object) ? Object.keys(object).filter(isName).map((name) => [path + '.' + name, read(object, name)]) : []);
+  const all = [['pkg.default', pkg.default], ['pkg', pkg], ...within('pkg', pkg), ...within('pkg.default', pkg.default)];
+  return all
+    .filter(([, value], at) => isObject(value) && all.findIndex(([, other]) => other === value) === at)
+    .map(([path, value]) => ({ path, isFunction: typeof value === 'function', methods: methodsOf(value), instanceMethods: methodsOf(value.prototype) }));
+}
+
+let functions;
+export async function open(code) {
+  const run = new Function('pkg', 'methodsOf', ${HELPERS.map((name) => `'${name}'`).join(', ')}, 'return (async () => {' + code + '})()');
+  functions = await run(pkg, methodsOf, ${HELPERS.join(', ')});
+}
+export const call = async (name, ...values) => JSON.stringify(await functions[name](...values));
+export const callAndDie = (...given) => void call(...given).then(() => process.kill(process.pid, 'SIGKILL'), () => {});
+export const recorded = () => ({ ...seen, hasWritten: readdirSync('.').join() !== before });
+`;
+}
+
+/** So long a call may take on the virtual clock. */
+const TIMEOUT = '20s';
+
+/** Finds out by experiment how a package is used. All of it is simulated, so the package touches nothing real. */
+export class Probe {
+  private readonly node: ProgramProcess;
+
+  /** `file`: where {@link probeText} is. */
+  constructor(file: string) {
+    // With a time for its restart, it may end by an error.
+    this.node = program(file, { restart: '1s', machine: 'host' });
+  }
+
+  /** @throws {Error} if the package cannot be loaded */
+  async exported(): Promise<readonly Exported[]> {
+    const outcome = await this.script(async (world) => {
+      await world.start('probe', this.node);
+      const logged = world.logs('probe').find((line) => line.startsWith('Uncaught'));
+      if (logged !== undefined) throw new Error(logged.split('\n', 1)[0]);
+      return (await world.call('probe', 'exported')) as readonly Exported[];
+    });
+    if ('error' in outcome) throw outcome.error;
+    return outcome.result;
+  }
+
+  /** What an experiment with this usage returns, or why it has failed. */
+  tried<R>(usage: Usage, experiment: (bench: Bench) => Promise<R>): Promise<Outcome<R>> {
+    return this.script((world) => {
+      let started = 0;
+      const start = async (): Promise<Probed> => {
+        const name = `probe${(started += 1)}`;
+        const call = (...given: readonly [string, ...unknown[]]): Promise<unknown> =>
+          Promise.race([
+            world.call(name, ...given),
+            world.sleep(TIMEOUT).then(() => Promise.reject(new Error('no answer'))),
+          ]);
+        await world.start(name, this.node);
+        await call('open', asFunctionBody(usage));
+        return {
+          call: async (...given) =>
+            JSON.parse(((await call('call', ...given)) as string | undefined) ?? 'null') as unknown,
+          async callAndDie(...given) {
+            await Promise.race([world.call(name, 'callAndDie', ...given), world.sleep(TIMEOUT)]);
+            await world.sleep(TIMEOUT);
+          },
+          recorded: async () => (await call('recorded')) as Recorded,
+          async restart() {
+            await world.kill(name, 'SIGKILL');
+            await world.sleep('3s');
+            await call('open', asFunctionBody(usage));
+          },
+        };
+      };
+      return experiment({ start, sleep: (time) => world.sleep(time) });
+    });
+  }
+
+  private async script<R>(steps: (world: ScriptWorld) => Promise<R>): Promise<Outcome<R>> {
+    let outcome: Outcome<R> = {
+      error: new Error('it has not ended'),
+    };
+    try {
+      // A script that fails leaves a trace on the disk.
+      await simulate(1, async (world) => {
+        outcome = await steps(world).then(
+          (result) => ({ result }),
+          (error: unknown) => ({ error }),
+        );
+      });
+    } catch (error) {
+      return { error };
+    }
+    return outcome;
+  }
+}

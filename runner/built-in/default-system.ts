@@ -1,0 +1,47 @@
+import {
+  DEFAULT_SCENARIO,
+  FALLBACK_SCENARIO,
+  obstacleToDefault,
+} from '../../scenarios/system/default-scenario.ts';
+import controllerCluster from '../../scenarios/index.ts';
+import { SEARCHED } from '../../scenarios/search/raft-systems.ts';
+import { scenarioFolder } from './scenario-folder.ts';
+import type { LoadedSystem } from '../backend/loaded-system.ts';
+
+const { form, scenarios = '' } = controllerCluster;
+if (form === undefined) throw new Error('the system that comes with Lockstep has no scenarios');
+
+const loaded: LoadedSystem = {
+  path: `${scenarios}/index.ts`,
+  name: 'controllers',
+  // It is part of the digest of Lockstep itself.
+  digest: '',
+  system: controllerCluster,
+  reload: null,
+  stackOf: () => [],
+  isShipped: true,
+};
+
+/** The system that the command runs when no other is named. Only this file of the command imports it. */
+export const DEFAULT_SYSTEM = {
+  loaded,
+  form,
+  properties: form.propertiesOf(form.plainest),
+  catalogue: scenarioFolder(scenarios, DEFAULT_SCENARIO, form),
+  fallback: FALLBACK_SCENARIO,
+  obstacleToDefault,
+  /** Parts of it that are small enough for a search of every order, by name. */
+  searched: SEARCHED,
+};
+
+// What tells of running controllers.
+export { clusterWords } from '../../scenarios/labels/cluster-labels.ts';
+
+// What `npm run compare` compares.
+export { compareInSlices } from '../../scenarios/compare/compare.ts';
+export type { Compared } from '../../scenarios/compare/compare.ts';
+export { WAYS } from '../../scenarios/compare/ways.ts';
+
+// What `lockstep controller` runs with.
+export { readController } from '../../scenarios/configuration/read-controller.ts';
+export type { ControllerFile } from '../../scenarios/configuration/read-controller.ts';

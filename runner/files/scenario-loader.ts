@@ -1,0 +1,119 @@
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
+import type {
+  AnyForm,
+  CommonScenario,
+  FileMistake,
+  NodeConfiguration,
+  ReadFile,
+  Reading,
+  ScenarioCatalogue,
+  Variables,
+} from '../../sim/index.ts';
+import { CommandError } from '../host/command-error.ts';
+import type { Host } from '../host/host.ts';
+import { MAX_YAML_BYTES, UnreadableFile, readInputFile } from './input-file.ts';
+import { isScenarioPath } from './inputs.ts';
+
+/**
+ * Reads a scenario by name, or by path if it has a slash or the ending of a YAML file.
+ *
+ * @throws {CommandError} of kind `scenario`
+ */
+export function scenarioNamed(
+  nameOrPath: string,
+  form: AnyForm,
+  catalogue: ScenarioCatalogue,
+  directory: string,
+): CommonScenario {
+  if (isScenarioPath(nameOrPath)) {
+    const text = textOf('scenario', nameOrPath, resolve(directory, nameOrPath));
+    const reading = form.read(nameOrPath, text);
+    if ('value' in reading) return reading.value;
+    const error = refusal('scenario', nameOrPath, reading.mistakes);
+    // The settings of a system stand at the top of its files, where the system that runs by default does not know them.
+    throw reading.mistakes.some(({ column }) => column === 1)
+      ? error.withNote('If this is a scenario of your own system, name its module: system: ./FILE.ts')
+      : error;
+  }
+  const text = catalogue.textOf(nameOrPath);
+  if (text !== undefined) return scenarioIn(catalogue.pathOf(nameOrPath), text, form);
+  if (existsSync(resolve(directory, nameOrPath))) {
+    const message = `there is no scenario '${nameOrPath}': did you mean the file ./${nameOrPath}?`;
+    throw new CommandError('scenario', message);
+  }
+  const nearest = nearestWord(nameOrPath, catalogue.names);
+  const hint = nearest === null ? `available: ${catalogue.names.join(', ')}` : `did you mean ${nearest}?`;
+  throw new CommandError('scenario', `there is no scenario '${nameOrPath}': ${hint}`);
+}
+
+/** @throws {CommandError} of kind `scenario` with all that is wrong with the text of a file */
+export function scenarioIn(file: string, text: string, form: AnyForm): CommonScenario {
+  const reading = form.read(file, text);
+  if ('value' in reading) return reading.value;
+  throw refusal('scenario', file, reading.mistakes);
+}
+
+/**
+ * What a node's configuration comes to.
+ *
+ * @throws {CommandError} of kind `configuration`
+ */
+export function configurationIn<V>(
+  path: string,
+  { configuration }: AnyForm,
+  { directory, environment }: Pick<Host, 'directory' | 'environment'>,
+  read: (
+    configuration: NodeConfiguration<CommonScenario>,
+    file: string,
+    text: string,
+    environment: Variables,
+  ) => Reading<V>,
+): ReadFile<V> {
+  const text = textOf('configuration', path, resolve(directory, path));
+  if (configuration === undefined)
+    throw new CommandError('usage', 'the nodes of this system have no configuration');
+  const reading = read(configuration, path, text, environment);
+  if ('value' in reading) return reading;
+  throw refusal('configuration', path, reading.mistakes);
+}
+
+/** Why a file is refused: its first mistake, and the others as notes. */
+export function refusal(
+  kind: 'scenario' | 'configuration',
+  file: string,
+  mistakes: readonly FileMistake[],
+): CommandError {
+  const [first, ...others] = mistakes;
+  if (first === undefined) throw new Error(`${file} was rejected without a reason`);
+  const { message, line, column } = first;
+  return new CommandError(kind, message, {
+    position: { file, line, column },
+    notes: notesOf(file, others),
+    mistakes,
+  });
+}
+
+/** More mistakes than these are one mistake made again and again. */
+const MAX_SHOWN = 20;
+
+/** Each mistake on a line of its own. */
+export function notesOf(file: string, mistakes: readonly FileMistake[]): string[] {
+  const shown = mistakes
+    .slice(0, MAX_SHOWN - 1)
+    .map(({ message, line, column }) => `${file}:${line}:${column}: ${message}`);
+  const more = mistakes.length - shown.length;
+  return more === 0 ? shown : [...shown, `and ${more} more`];
+}
+
+/** @throws {CommandError} if the file cannot be read */
+export function textOf(kind: 'scenario' | 'configuration', shown: string, path: string): string {
+  try {
+    return readInputFile(path, MAX_YAML_BYTES).toString('utf8');
+  } catch (error) {
+    if (!(error instanceof UnreadableFile)) throw error;
+    const position = { file: shown };
+    throw new CommandError(kind, `cannot read the ${kind}: ${error.message}`, { position });
+  }
+}

@@ -1,0 +1,32 @@
+import { beginReplay } from '../../sim/index.ts';
+import type { ProcessTypes, RunSpec, Trace } from '../../sim/index.ts';
+import type { Replayed } from '../backend/simulation-backend.ts';
+import { CommandError } from '../host/command-error.ts';
+import type { YieldNow } from '../host/slices.ts';
+import { inSlices } from './run-world.ts';
+
+/** Runs the header of a trace again, and compares each event with its line. */
+export async function replayed<T extends ProcessTypes>(
+  trace: Trace,
+  spec: () => RunSpec<T>,
+  yieldNow: YieldNow,
+): Promise<Pick<Replayed, 'divergence' | 'result'>> {
+  const { world, finish } = beginReplay(trace, spec);
+  await inSlices(world, yieldNow, ({ events }) => events / trace.footer.events);
+  const { divergence, result } = finish();
+  if (divergence === null) return { divergence, result };
+  const event = (divergence.line < 2 ? null : trace.events.at(divergence.line - 2)?.n) ?? null;
+  return { divergence: { ...divergence, event }, result };
+}
+
+/** An edited header may ask for anything, so nothing is made from it. */
+export function expectUneditedHeader({ footer, headerDigest }: Trace, file: string): void {
+  if (footer.headerDigest === headerDigest) return;
+  throw new CommandError('divergence', 'the header does not match the recorded run', {
+    position: { file, line: 1 },
+    notes: [
+      `  in the trace  the digest of the header is ${footer.headerDigest}`,
+      `  actual        ${headerDigest}: header or footer was edited`,
+    ],
+  });
+}
