@@ -1,6 +1,6 @@
 import { isMainThread, workerData } from 'node:worker_threads';
 import { CHECK_JOB } from '../check/search/check-threads.ts';
-import { useNeutralLocale } from '../programs/os/locale/neutral-locale.ts';
+import { useNeutralLocale } from '../programs/node/globals/neutral-locale.ts';
 import { CAMPAIGN_JOB } from '../runner/campaign/workers/campaign-threads.ts';
 import { createBackend } from '../runner/create-backend.ts';
 import { SEARCH_JOB } from '../runner/explore/search-threads.ts';

@@ -111,7 +111,7 @@ export type { StorageServiceOptions } from '../programs/services/storage/storage
 export type { StorageState } from '../programs/services/storage/storage-state.ts';
 
 // Requests and properties of programs.
-export type { HttpResponse, ProgramRequest } from '../programs/runtime/requests/requests.ts';
+export type { HttpResponse, ProgramRequest } from '../programs/runtime/requests/request-types.ts';
 export { sometimes } from '../programs/properties/assertions.ts';
 export { linearizable } from '../programs/properties/linearizable.ts';
 
@@ -144,8 +144,9 @@ export type { FetchOptions, HttpAnswer, ScriptWorld } from '../programs/script/s
 
 // Programs.
 export { timeOfDay } from '../programs/runtime/time-of-day.ts';
-export type { ProgramProcess as ProgramNode } from '../programs/runtime/load-programs.ts';
-export type { HttpClientOptions, ProgramOptions } from '../programs/runtime/program.ts';
+export type { ProgramProcess as ProgramNode } from '../programs/runtime/loadable-process.ts';
+export type { HttpClientOptions } from '../programs/runtime/program.ts';
+export type { ProgramOptions } from '../programs/runtime/program-options.ts';
 
 // Faults and plans.
 export type {

@@ -1,5 +1,5 @@
 import type * as fc from 'fast-check';
-import { useNeutralLocale } from '../programs/os/locale/neutral-locale.ts';
+import { useNeutralLocale } from '../programs/node/globals/neutral-locale.ts';
 import type { Vocabulary } from '../reports/index.ts';
 import type { DefinedSystem, ProcessTypes, RunSpec } from '../sim/index.ts';
 import { arbitraryGate } from './run/arbitrary-gate.ts';

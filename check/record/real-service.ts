@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import type { Migration } from '../../programs/databases/shared/migration/migration.ts';
 import { bundleScript } from '../../programs/databases/shared/migration/script.ts';
 import { packageRootOf } from '../../programs/runtime/modules/project-layout.ts';
-import { pathOf } from '../../programs/runtime/program.ts';
+import { pathOf } from '../../programs/runtime/program-options.ts';
 import type { ProgramCall } from '../../programs/runtime/program.ts';
 import { isCommand } from '../../programs/runtime/start/program-code.ts';
 import { shellWord } from '../../reports/index.ts';

@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util';
-import { isProgram } from '../../programs/runtime/load-programs.ts';
-import { withNeutralLocale } from '../../programs/os/locale/neutral-locale.ts';
+import { isProgram } from '../../programs/runtime/loadable-process.ts';
+import { withNeutralLocale } from '../../programs/node/globals/neutral-locale.ts';
 import { runToEnd } from '../../programs/runtime/settle.ts';
 import type { EndNote } from '../../programs/runtime/termination.ts';
 import { Logs } from '../../programs/script/logs.ts';

@@ -1,6 +1,6 @@
 import { CommandError } from '../../runner/host/command-error.ts';
 import { differenceOf, isSameRun } from '../../runner/run/nondeterminism.ts';
-import { withNeutralLocale } from '../../programs/os/locale/neutral-locale.ts';
+import { withNeutralLocale } from '../../programs/node/globals/neutral-locale.ts';
 import { EvidenceTally, counted, neverRuns, nothingTested } from '../../reports/index.ts';
 import { isDefinedSystem } from '../../sim/index.ts';
 import type { DefinedSystem } from '../../sim/index.ts';

@@ -1,6 +1,6 @@
 import type { NodeIndex, ProcessTypes, PropertyFamily } from '../../sim/index.ts';
 import { readableLine } from '../runtime/labels/log-lines.ts';
-import type { LogNote } from '../node/process/console.ts';
+import type { LogNote } from '../runtime/labels/log-lines.ts';
 import type { EndNote } from '../runtime/termination.ts';
 
 const ID = 'migration-succeeds';

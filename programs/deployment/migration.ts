@@ -4,10 +4,11 @@ import type { Code } from '../runtime/modules/code.ts';
 import { program as current } from '../runtime/current.ts';
 import { schemaFiles } from '../databases/shared/schema/schema-files.ts';
 import type { SchemaFile } from '../databases/shared/schema/schema-files.ts';
-import type { EarlierRelease, FolderOf, ProgramProcess } from '../runtime/load-programs.ts';
+import type { EarlierRelease, FolderOf, ProgramProcess } from '../runtime/loadable-process.ts';
 import { createProgramProcess } from '../runtime/program-process.ts';
-import { expectKnown, folderInStack, pathOf } from '../runtime/program.ts';
-import type { ProgramOptions } from '../runtime/program.ts';
+import { expectKnown, folderInStack } from '../runtime/program.ts';
+import { pathOf } from '../runtime/program-options.ts';
+import type { ProgramOptions } from '../runtime/program-options.ts';
 import { migrationSucceeds } from './migration-succeeds.ts';
 import { parseDatabaseUrl, sqlMigrator } from './sql-migrator.ts';
 

@@ -3,7 +3,7 @@ import { SECOND, always, createWorld, defineSystem } from '../../sim/index.ts';
 import type { DefinedSystem, RunResult, TimedFault } from '../../sim/index.ts';
 import { loadPrograms } from '../runtime/load-programs.ts';
 import { httpClient, program } from '../runtime/program.ts';
-import type { ProgramOptions } from '../runtime/program.ts';
+import type { ProgramOptions } from '../runtime/program-options.ts';
 import { runSystem } from '../runtime/run-system.ts';
 import { simulate } from '../script/simulate.ts';
 import { runToEnd } from '../runtime/settle.ts';

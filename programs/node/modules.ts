@@ -36,6 +36,7 @@ import { simulatedPath, simulatedUrl } from './fs/path.ts';
 import { perfHooks } from './diagnostics/perf-hooks.ts';
 import { registerPatchable } from './internal/replaced-functions.ts';
 import { ThreadStream } from './children/thread-stream.ts';
+import * as legacyTimers from './timers/legacy-timers.ts';
 import * as timers from './timers/timers.ts';
 import { simulatedTls } from './tls/tls.ts';
 import { tty } from './process/tty.ts';
@@ -44,6 +45,7 @@ import { v8 } from './process/v8.ts';
 import { vm } from './globals/vm.ts';
 import { workerThreads } from './children/worker-threads.ts';
 import { zlibModule } from './zlib/zlib.ts';
+import { programConsole } from './process/console.ts';
 
 type Require = (name: string) => unknown;
 
@@ -52,7 +54,9 @@ const REPLACED: readonly string[] = ['thread-stream'];
 
 /** `node:timers`. */
 const timersModule = Object.fromEntries(
-  Object.entries(timers).filter(([name]) => name in process.getBuiltinModule('node:timers')),
+  Object.entries({ ...timers, ...legacyTimers })
+    .filter(([name]) => name in process.getBuiltinModule('node:timers'))
+    .sort(([a], [b]) => (a < b ? -1 : 1)),
 );
 
 /** Factories of the supported Node modules, called when a program first loads one. */
@@ -63,7 +67,7 @@ const MODULES: Readonly<Record<string, (require: Require) => unknown>> = {
   buffer: () => buffer,
   child_process: () => shallowCopy(childProcess),
   cluster: clusterModule,
-  console: () => program().console,
+  console: () => programConsole.get(),
   constants: () => process.getBuiltinModule('node:constants'),
   crypto: () => shallowCopy(simulatedCrypto),
   dgram: () => shallowCopy(dgram),

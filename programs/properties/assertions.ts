@@ -1,6 +1,6 @@
 import { propertyIdOf } from '../../sim/index.ts';
 import type { ProcessTypes, PropertyFamily } from '../../sim/index.ts';
-import { assertionNote } from './notes.ts';
+import { assertionNote } from '../node/assert/assertion-notes.ts';
 
 /** Id of the property that every system with programs has. */
 export const ASSERTIONS_HOLD = 'assertions-hold';

@@ -3,7 +3,7 @@ import { SECOND } from '../../sim/index.ts';
 import type { Clue, Micros, NodeIndex, ProcessTypes, Watch, WorldView } from '../../sim/index.ts';
 import { sessionsOf } from '../databases/shared/client-sessions.ts';
 import { shortStatements } from '../databases/shared/short-statement.ts';
-import type { LogNote } from '../node/process/console.ts';
+import type { LogNote } from '../runtime/labels/log-lines.ts';
 import { shorten } from '../runtime/labels/short-text.ts';
 import type { EndNote } from '../runtime/termination.ts';
 import { LogTail, linesOf } from './log-tail.ts';

@@ -1,6 +1,6 @@
 import { LinearizabilityWatch } from '../../sim/index.ts';
 import type { NodeIndex, ProcessTypes, PropertyFamily, SequentialModel } from '../../sim/index.ts';
-import { assertionNote } from './notes.ts';
+import { assertionNote } from '../node/assert/assertion-notes.ts';
 
 const LINEARIZABLE = 'linearizable';
 

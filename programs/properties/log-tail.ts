@@ -1,5 +1,5 @@
 import type { NodeIndex } from '../../sim/index.ts';
-import type { LogNote } from '../node/process/console.ts';
+import type { LogNote } from '../runtime/labels/log-lines.ts';
 import { readableLine } from '../runtime/labels/log-lines.ts';
 import { shorten } from '../runtime/labels/short-text.ts';
 import type { EndNote, StartNote } from '../runtime/termination.ts';

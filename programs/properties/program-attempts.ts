@@ -1,7 +1,7 @@
 import { AttemptCounter } from '../../sim/index.ts';
 import type { ProcessTypes, RunObserver } from '../../sim/index.ts';
 import { isFetch, formatTarget } from '../runtime/requests/requests.ts';
-import type { CallRequest, HttpResponse } from '../runtime/requests/requests.ts';
+import type { CallRequest, HttpResponse } from '../runtime/requests/request-types.ts';
 import { shorten } from '../runtime/labels/short-text.ts';
 import { isSegment } from '../os/tcp/segment.ts';
 import type { UnreachedNote } from '../os/tcp/failures.ts';

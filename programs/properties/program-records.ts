@@ -1,6 +1,6 @@
 import type { NodeIndex, ProcessTypes, ProgramRecord, RunObserver } from '../../sim/index.ts';
 import { readableLine } from '../runtime/labels/log-lines.ts';
-import type { LogNote } from '../node/process/console.ts';
+import type { LogNote } from '../runtime/labels/log-lines.ts';
 import type { EndNote, StartNote } from '../runtime/termination.ts';
 import { LogTail } from './log-tail.ts';
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { SECOND, defineSystem } from '../../sim/index.ts';
 import type { Fault, TimedFault } from '../../sim/index.ts';
 import { httpClient } from '../runtime/program.ts';
-import type { ProgramOptions } from '../runtime/program.ts';
+import type { ProgramOptions } from '../runtime/program-options.ts';
 import { observedRun, programWith } from '../testing/observed-run.ts';
 import { noServerErrors } from './ready-made/no-server-errors.ts';
 

@@ -4,7 +4,7 @@ import { ANSWERS_WITH, NOT_MADE } from '../../sim/format/text/measure-name.ts';
 import { PROGRAM_ENDED_MESSAGE } from '../runtime/current.ts';
 import { NO_RESPONSE, fieldOf, fieldsNeededBy } from '../runtime/requests/earlier-responses.ts';
 import { isFetch } from '../runtime/requests/requests.ts';
-import type { HttpRequest } from '../runtime/requests/requests.ts';
+import type { HttpRequest } from '../runtime/requests/request-types.ts';
 
 const REQUESTS_ANSWERED = 'requests-answered';
 

@@ -1,8 +1,8 @@
 import type { ProcessTypes, RunObserver } from '../../sim/index.ts';
 import { readableLine } from '../runtime/labels/log-lines.ts';
-import type { LogNote } from '../node/process/console.ts';
+import type { LogNote } from '../runtime/labels/log-lines.ts';
 import { hintFor } from '../runtime/hints.ts';
-import type { HttpResponse } from '../runtime/requests/requests.ts';
+import type { HttpResponse } from '../runtime/requests/request-types.ts';
 import { shorten } from '../runtime/labels/short-text.ts';
 
 /** Status codes from here on say that a server has failed, and not the one who asked. */

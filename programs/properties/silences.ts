@@ -7,7 +7,7 @@ import { isSegment } from '../os/tcp/segment.ts';
 import { programOf } from '../runtime/program-states.ts';
 import type { RunningProgram } from '../runtime/running-program.ts';
 import type { StartNote } from '../runtime/termination.ts';
-import { poolsOf } from './pools.ts';
+import { poolsOf } from '../node/net/database-pools.ts';
 import { runningPrograms } from './running-nodes.ts';
 
 /** A program is silent towards a database after this time, if it has received a request within it. */

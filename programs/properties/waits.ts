@@ -2,7 +2,7 @@ import { counted } from '../../sim/format/text/number-format.ts';
 import type { ProcessTypes, WorldView } from '../../sim/index.ts';
 import { shortStatements } from '../databases/shared/short-statement.ts';
 import { programOf } from '../runtime/program-states.ts';
-import { poolsOf } from './pools.ts';
+import { poolsOf } from '../node/net/database-pools.ts';
 import { formatIdle, openSessions, runningPrograms } from './running-nodes.ts';
 import type { OpenSession } from './running-nodes.ts';
 

@@ -1,6 +1,6 @@
 import { MILLISECOND, SECOND, createWorld } from '../../sim/index.ts';
 import type { DefinedSystem, ProcessTypes, ProgramHabits, RunSpec, WorldView } from '../../sim/index.ts';
-import { isProgram } from './load-programs.ts';
+import { isProgram } from './loadable-process.ts';
 import { runToEnd } from './settle.ts';
 
 /** Duration of the fault-free observation run. */

@@ -7,15 +7,15 @@ import type { Disk } from '../os/disk/disk.ts';
 import { Files } from '../os/disk/files.ts';
 import type { InitialFiles } from '../os/disk/initial-files.ts';
 import { Kernel } from './kernel.ts';
-import type { EarlierRelease, FolderOf, ProgramProcess } from './load-programs.ts';
+import type { EarlierRelease, FolderOf, ProgramProcess } from './loadable-process.ts';
 import { hostFor } from '../os/machines/host.ts';
 import { resolveMounts } from '../os/machines/mounts.ts';
 import type { Mounts } from '../os/machines/mounts.ts';
-import type { Invocation } from '../node/process/process.ts';
+import type { Invocation } from './simulated-process.ts';
 import { responseProperties, isServed } from '../properties/responses.ts';
 import { CONNECTION_FAULTS, SIGNALS } from './signals.ts';
 import { assertionsHold } from '../properties/assertions.ts';
-import { exportedFunctionNames } from './requests/requests.ts';
+import { exportedFunctionNames, answerRequest } from './requests/requests.ts';
 import { RunningProgram } from './running-program.ts';
 import { digestOfSegment } from '../os/tcp/digest.ts';
 import type { Segment } from '../os/tcp/segment.ts';
@@ -27,6 +27,7 @@ import { sessionsOf } from '../databases/shared/client-sessions.ts';
 import { defaultProperties } from '../properties/default-properties.ts';
 import { programOf, programsByState } from './program-states.ts';
 import { serviceFaultIn } from '../services/service-faults.ts';
+import { processOf } from '../node/process/process.ts';
 
 /** Marker that replaces the state JSON of a program that has run to completion. */
 const FINISHED = 'finished';
@@ -99,16 +100,21 @@ export function createProgramProcess(
     const files = new Files(disk, resolveMounts(mounts, kernel, statedAt));
     files.directory = own.directory ?? '/';
     kernel.sharesFiles = machine !== undefined || files.mounts.size > 0;
-    const program = new RunningProgram(kernel, files, {
-      ...invocation,
-      ...(own.command !== undefined && {
-        args: [...own.command.args, ...invocation.args],
-        env: { ...own.command.env, ...invocation.env },
-        envFiles: [...(invocation.envFiles ?? []), ...own.command.envFiles],
-      }),
-      file: own.file ?? invocation.file,
-      pid: kernel.host.nextPid(kernel.self),
-    });
+    const program = new RunningProgram(
+      kernel,
+      files,
+      {
+        ...invocation,
+        ...(own.command !== undefined && {
+          args: [...own.command.args, ...invocation.args],
+          env: { ...own.command.env, ...invocation.env },
+          envFiles: [...(invocation.envFiles ?? []), ...own.command.envFiles],
+        }),
+        file: own.file ?? invocation.file,
+        pid: kernel.host.nextPid(kernel.self),
+      },
+      processOf,
+    );
     registerStarted(program);
     begin(program, () => {
       program.exports = own.start();
@@ -187,7 +193,7 @@ export function createProgramProcess(
         else if (handled.kind === 'timer' && handled.name === 'terminate')
           sessionsOf(program)?.terminateOne();
         else if (handled.kind === 'timer') active.wake(handled.name);
-        else if (handled.kind === 'request') active.answer(handled.id, handled.body);
+        else if (handled.kind === 'request') answerRequest(active, handled.id, handled.body);
         else program.takesPart = active.kernel.ports.take(handled.from, handled.message as Segment);
       });
       if (program.termination.startsAgain) {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { SECOND, always, defineSystem } from '../../sim/index.ts';
 import type { Fault } from '../../sim/index.ts';
 import { program } from './program.ts';
-import type { ProgramOptions } from './program.ts';
+import type { ProgramOptions } from './program-options.ts';
 import { runProgram } from '../testing/run-program.ts';
 
 /** What a request says that was on its way when its connection ended: whether there is one is a matter of chance. */

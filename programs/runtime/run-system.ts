@@ -1,7 +1,7 @@
 import { createWorld } from '../../sim/index.ts';
 import type { DefinedSystem, RunResult } from '../../sim/index.ts';
 import { loadPrograms } from './load-programs.ts';
-import { withNeutralLocale } from '../os/locale/neutral-locale.ts';
+import { withNeutralLocale } from '../node/globals/neutral-locale.ts';
 import { runToEnd } from './settle.ts';
 
 /**

@@ -1,32 +1,29 @@
 import { inspect } from 'node:util';
 import { ChildProcesses } from '../os/processes/child-processes.ts';
-import type { Ending } from '../os/processes/child-processes.ts';
+import type { Ending } from '../os/processes/ending.ts';
 import type { Files } from '../os/disk/files.ts';
-import { earlierResponsesOf } from './requests/earlier-responses.ts';
 import type { Admin } from './admin.ts';
 import type { Kernel } from './kernel.ts';
-import { Agents } from '../node/http/agents.ts';
-import { createConsole } from '../node/process/console.ts';
-import type { Entry } from '../node/timers/date.ts';
-import type { PerformanceObserver } from '../node/diagnostics/performance-entries.ts';
-import { processOf } from '../node/process/process.ts';
-import type { Invocation, SimulatedProcess } from '../node/process/process.ts';
-import type { Socket } from '../node/net/socket.ts';
-import { LOOP_TURN_MICROS } from '../node/timers/timers.ts';
-import { TimerIds } from '../node/timers/timer-ids.ts';
-import { TimerLists } from '../node/timers/timer-lists.ts';
-import type { Loader } from './modules/loader.ts';
-import type { Thread } from '../node/children/worker-threads.ts';
+import type { Invocation, SimulatedProcess } from './simulated-process.ts';
+import { LOOP_TURN_MICROS } from './timer-queue.ts';
+import { TimerLists } from './timer-lists.ts';
 import type { SourceLocations } from './modules/source-locations.ts';
 import { ProgramLocale } from '../os/locale/locale.ts';
 import type { Locale } from '../os/locale/locale.ts';
-import { executeRequest } from './requests/requests.ts';
-import type { CompletedRequest } from './requests/requests.ts';
+import type { CompletedRequest } from './requests/request-types.ts';
 import { isSignal } from './signals.ts';
 import type { TimerOwner } from './timer-queue.ts';
 import type { StackSettings } from './patches/stack-traces.ts';
 import { Termination } from './termination.ts';
 import type { HttpSession } from './requests/http-session.ts';
+import type { Entry, ProgramLoader } from './modules/program-loader.ts';
+
+/** What the runtime knows of a `net.Socket`. */
+interface OpenSocket {
+  readonly _handle: object | null;
+  hasRef(): boolean;
+  dispose(): void;
+}
 
 /** One start of a program: its process state and its access to the machine. */
 export class RunningProgram {
@@ -35,16 +32,14 @@ export class RunningProgram {
   readonly invocation: Invocation;
   readonly process: SimulatedProcess;
   readonly termination: Termination;
-  agents: Agents;
-  readonly timerIds = new TimerIds();
+  /** The values of its `ProgramLocal` variables. */
+  readonly locals = new Map<object, unknown>();
   readonly locale: Locale;
   /** The sockets that are open. */
-  readonly sockets = new Set<Socket>();
+  readonly sockets = new Set<OpenSocket>();
   /** The servers that listen. */
   readonly servers = new Set<object>();
   readonly timerLists: TimerLists;
-  readonly measured: Entry[] = [];
-  readonly observers = new Set<PerformanceObserver>();
   /** The exports of the program's module, once it has run. */
   exports: unknown = {};
   /** Whether its module has finished evaluating. */
@@ -58,7 +53,9 @@ export class RunningProgram {
   stackSettings: StackSettings | null = null;
   places: SourceLocations | null = null;
   /** Null: it runs no code of the user. */
-  loader: Loader | null = null;
+  loader: ProgramLoader | null = null;
+  /** Runs a module of its project as the entry of the current program, a thread or child process. Null: it runs no code of the user. */
+  runChildEntry: ((entry: Entry) => void) | null = null;
   /** Names the last native addon that it was refused, with the hint. Null: there is none. */
   addonHint: string | null = null;
   /** Whether callbacks keep their async context. Off until needed: it is slow, and few programs use it. */
@@ -84,7 +81,6 @@ export class RunningProgram {
   release: (() => void) | null = null;
   /** An error that the program's handlers have already received. */
   private handledError: { readonly error: unknown } | null = null;
-  private ownConsole: object | null = null;
   private operations = 0;
   /** The machine's power loss count when the program started. */
   private readonly boot: number;
@@ -95,14 +91,13 @@ export class RunningProgram {
 
   /** The other programs on its machine. */
   readonly childProcesses: ChildProcesses;
-  /** Its `worker_threads` data; null if it is not a worker thread. */
-  thread: Thread | null = null;
 
-  /** `parent`: set if another program started it, rather than the machine. */
+  /** `createProcess` creates its `process` object. `parent`: set if another program started it, rather than the machine. */
   constructor(
     kernel: Kernel,
     files: Files,
     invocation: Invocation,
+    createProcess: (kernel: Kernel, invocation: Invocation, termination: Termination) => SimulatedProcess,
     parent: {
       readonly childProcesses: ChildProcesses;
       readonly ended: (ending: Ending) => void;
@@ -116,16 +111,10 @@ export class RunningProgram {
     if (parent === null) kernel.host.programs.set(kernel.self, this);
     this.files = files;
     this.invocation = invocation;
-    this.agents = new Agents(kernel);
     this.timerLists = new TimerLists(kernel);
     this.termination = new Termination(kernel, files, invocation.restart, parent?.ended);
-    this.process = processOf(kernel, invocation, this.termination);
+    this.process = createProcess(kernel, invocation, this.termination);
     this.locale = new ProgramLocale(() => this.process.env);
-  }
-
-  /** `console`. Clients have none. */
-  get console(): object {
-    return (this.ownConsole ??= createConsole(this.process.stdout, this.process.stderr));
   }
 
   /** Programs print sockets, which refer to this object. */
@@ -154,23 +143,13 @@ export class RunningProgram {
     this.sockets.clear();
     this.release?.();
     this.kernel.dispose();
-    this.agents = new Agents(this.kernel);
-    this.measured.length = 0;
+    this.locals.clear();
   }
 
   /** The id of a client's next operation. */
   nextOperation(): number {
     this.operations += 1;
     return this.operations;
-  }
-
-  /** Executes a request of the plan, which may take several steps, and responds with its outcome. */
-  answer(id: number, request: unknown): void {
-    this.wasCalled ||= this.hasLoaded && !this.isGone;
-    void executeRequest(request, earlierResponsesOf(this.kernel.nodes, this.name)).then((done) => {
-      if (done.request !== null) this.lastAnswer = done;
-      this.kernel.respond(id, done.answer);
-    });
   }
 
   /** Handles an uncaught exception or unhandled rejection. */
@@ -217,7 +196,7 @@ export class RunningProgram {
     this.files.disk.settle();
     this.endIfDone();
     this.kernel.settle();
-    if (this.termination.clearExitCodeIfFinished()) this.agents = new Agents(this.kernel);
+    this.termination.clearExitCodeIfFinished();
     const failure = this.termination.takeFailure();
     if (failure !== null) throw this.places?.withLocation(failure.error, this.addonHint) ?? failure.error;
   }

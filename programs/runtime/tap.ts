@@ -1,4 +1,3 @@
-import type { Connection as SqliteConnection } from '../databases/sqlite/connection.ts';
 import type { Transport } from '../os/tcp/connection.ts';
 import type { Segment } from '../os/tcp/segment.ts';
 import type { RunningProgram } from './running-program.ts';
@@ -11,8 +10,6 @@ export interface Tap {
   received(segment: Segment): void;
   /** Returns the transport that a server uses for an accepted connection, or for the TLS layer above it. */
   accepted(server: RunningProgram, transport: Transport): Transport;
-  sqliteOpened(connection: SqliteConnection, path: string): void;
-  sqliteExecuted(connection: SqliteConnection, statement: string): void;
 }
 
 /** By the list of a world's nodes. */

@@ -1,12 +1,12 @@
 import { format } from 'node:util';
 import type { ProgramRecord, Version } from '../../sim/index.ts';
 import { ExitError, currentProgramOrNull } from './current.ts';
-import type { Ending } from '../os/processes/child-processes.ts';
+import type { Ending } from '../os/processes/ending.ts';
 import type { Files } from '../os/disk/files.ts';
 import { isFailedStart } from './failed-start.ts';
 import type { Kernel } from './kernel.ts';
-import { log } from '../node/process/console.ts';
-import type { SimulatedProcess } from '../node/process/process.ts';
+import { log } from './log.ts';
+import type { SimulatedProcess } from './simulated-process.ts';
 import { restartDelay } from './restart.ts';
 import type { Restart } from './restart.ts';
 import { NON_TERMINATING_SIGNALS, SIGNAL_NUMBERS, isSignal } from './signals.ts';
@@ -146,12 +146,10 @@ export class Termination {
 
   /**
    * After the step in which the program finished normally, clears its exit code so that its machine can execute
-   * requests. Returns whether it did.
+   * requests.
    */
-  clearExitCodeIfFinished(): boolean {
-    if (!this.hasFinished || this.exitCode === null) return false;
-    this.exitCode = null;
-    return true;
+  clearExitCodeIfFinished(): void {
+    if (this.hasFinished) this.exitCode = null;
   }
 
   /** Delivers a signal. */

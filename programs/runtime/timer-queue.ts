@@ -124,3 +124,6 @@ function keepsAlive({ owner, callback }: Timer): boolean {
 function isBefore(a: Timer, b: Timer): boolean {
   return a.due < b.due || (a.due === b.due && a.order < b.order);
 }
+
+/** Duration of an event loop iteration. With 0, a program that keeps waiting for the next one would stop the clock. */
+export const LOOP_TURN_MICROS = 5;

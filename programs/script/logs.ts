@@ -1,5 +1,5 @@
 import type { Monitor, NodeIndex, ProcessTypes } from '../../sim/index.ts';
-import type { LogNote } from '../node/process/console.ts';
+import type { LogNote } from '../runtime/labels/log-lines.ts';
 
 /** What the programs of a run have logged. */
 export class Logs implements Monitor<ProcessTypes> {

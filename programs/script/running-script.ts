@@ -3,7 +3,7 @@ import type { Fault, Micros, Version, VersionState } from '../../sim/index.ts';
 import { isStepOf, program } from '../runtime/current.ts';
 import { parseDurationMicros } from '../runtime/duration.ts';
 import type { Duration } from '../runtime/duration.ts';
-import type { ProgramProcess } from '../runtime/load-programs.ts';
+import type { ProgramProcess } from '../runtime/loadable-process.ts';
 import { fetch, timeoutSignal } from '../node/http/fetch.ts';
 import type { RunningProgram } from '../runtime/running-program.ts';
 import type { Signal } from '../runtime/signals.ts';

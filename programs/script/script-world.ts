@@ -1,6 +1,6 @@
 import type { Fault, Micros } from '../../sim/index.ts';
 import type { Duration } from '../runtime/duration.ts';
-import type { ProgramProcess } from '../runtime/load-programs.ts';
+import type { ProgramProcess } from '../runtime/loadable-process.ts';
 import type { Signal } from '../runtime/signals.ts';
 
 /** An HTTP response: a subset of the `Response` of `fetch`. */

@@ -2,7 +2,7 @@ import { readFileSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { always } from '../../sim/index.ts';
-import type { ProgramProcess } from '../runtime/load-programs.ts';
+import type { ProgramProcess } from '../runtime/loadable-process.ts';
 import { program } from '../runtime/program.ts';
 import type { ScriptWorld } from './script-world.ts';
 import { simulate } from './simulate.ts';

@@ -2,7 +2,7 @@ import type { ProcessTypes, PropertyFamily, RunResult } from '../../sim/index.ts
 import { isRunning } from '../runtime/current.ts';
 import { parseDurationMicros } from '../runtime/duration.ts';
 import type { Duration } from '../runtime/duration.ts';
-import { withNeutralLocale } from '../os/locale/neutral-locale.ts';
+import { withNeutralLocale } from '../node/globals/neutral-locale.ts';
 import { RunDriver } from '../runtime/settle.ts';
 import { errorOf } from './failure.ts';
 import type { Failure } from './failure.ts';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { program } from '../runtime/program.ts';
-import type { ProgramOptions } from '../runtime/program.ts';
+import type { ProgramOptions } from '../runtime/program-options.ts';
 import { simulate } from '../script/simulate.ts';
 
 /** By path: a file's text, a JSON object, or a symbolic link as `-> target`. */

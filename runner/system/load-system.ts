@@ -9,7 +9,7 @@ import * as raft from '../../exports/raft.ts';
 import type { Flow } from '../../exports/index.ts';
 import { ProgramError } from '../../programs/runtime/program-error.ts';
 import { loadPrograms } from '../../programs/runtime/load-programs.ts';
-import type { FolderOf } from '../../programs/runtime/load-programs.ts';
+import type { FolderOf } from '../../programs/runtime/loadable-process.ts';
 import { isDefinedSystem } from '../../sim/index.ts';
 import { CommandError, messageOf } from '../host/command-error.ts';
 import type { FilePosition } from '../host/command-error.ts';

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, realpathSync, renameSync, rmSync } 
 import { createRequire } from 'node:module';
 import { homedir } from 'node:os';
 import { basename, dirname, isAbsolute, join, posix, relative, sep } from 'node:path';
-import type { EarlierRelease } from '../../programs/runtime/load-programs.ts';
+import type { EarlierRelease } from '../../programs/runtime/loadable-process.ts';
 import { reasonOf } from '../host/command-error.ts';
 import type { Host } from '../host/host.ts';
 import { LOCK_FILES, manifestIn } from '../host/package-manager.ts';

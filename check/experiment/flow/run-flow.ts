@@ -1,7 +1,7 @@
 import { isStepOf } from '../../../programs/runtime/current.ts';
 import { EarlierResponses } from '../../../programs/runtime/requests/earlier-responses.ts';
 import { isFetch } from '../../../programs/runtime/requests/requests.ts';
-import type { HttpRequest } from '../../../programs/runtime/requests/requests.ts';
+import type { HttpRequest } from '../../../programs/runtime/requests/request-types.ts';
 import { setCookieHeaders } from '../lab/http-client.ts';
 import type { WholeResponse } from '../lab/http-client.ts';
 import { LabError } from '../lab/lab-error.ts';

@@ -1,6 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../sim/index.ts';
 import type { NodeIndex } from '../../../sim/index.ts';
-import type { LogNote } from '../../../programs/node/process/console.ts';
+import type { LogNote } from '../../../programs/runtime/labels/log-lines.ts';
 import { nodeOf } from '../../../programs/os/tcp/addresses.ts';
 import { readableLine } from '../../../programs/runtime/labels/log-lines.ts';
 import { shorten } from '../../../programs/runtime/labels/short-text.ts';

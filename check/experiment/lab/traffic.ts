@@ -5,7 +5,6 @@ import type { Segment } from '../../../programs/os/tcp/segment.ts';
 import type { Admin } from '../../../programs/runtime/admin.ts';
 import { ExitError, program, currentProgramOrNull } from '../../../programs/runtime/current.ts';
 import type { RunningProgram } from '../../../programs/runtime/running-program.ts';
-import type { Tap } from '../../../programs/runtime/tap.ts';
 import { MariadbProtocol } from '../protocols/mariadb.ts';
 import { HttpProtocol, SmtpProtocol } from '../protocols/mocks.ts';
 import { MongodbProtocol } from '../protocols/mongodb.ts';
@@ -19,6 +18,7 @@ import { Causes } from './causes.ts';
 import type { Cause } from './causes.ts';
 import { Gate } from './gate.ts';
 import { inStepOf } from './scheduler.ts';
+import type { SqliteTap } from '../../../programs/databases/sqlite/sqlite-tap.ts';
 
 const PROTOCOLS: Readonly<Record<Admin['kind'], new (node: string) => Protocol>> = {
   postgres: PostgresProtocol,
@@ -38,7 +38,7 @@ export interface TrafficOwner {
 }
 
 /** The calls that programs make to databases and mocks: attributes them to requests, and injects pauses and faults. */
-export class Traffic implements Tap {
+export class Traffic implements SqliteTap<SqliteConnection> {
   readonly causes = new Causes();
   /** The calls of the current experiment, in the order in which the servers got them. */
   calls: Call[] = [];

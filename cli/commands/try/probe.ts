@@ -1,4 +1,4 @@
-import type { ProgramProcess } from '../../../programs/runtime/load-programs.ts';
+import type { ProgramProcess } from '../../../programs/runtime/loadable-process.ts';
 import { program } from '../../../programs/runtime/program.ts';
 import type { ScriptWorld } from '../../../programs/script/script-world.ts';
 import { simulate } from '../../../programs/script/simulate.ts';

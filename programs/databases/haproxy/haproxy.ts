@@ -1,10 +1,11 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
-import type { FolderOf, ProgramProcess } from '../../runtime/load-programs.ts';
+import type { FolderOf, ProgramProcess } from '../../runtime/loadable-process.ts';
 import type { Code } from '../../runtime/modules/code.ts';
 import { ProgramError } from '../../runtime/program-error.ts';
 import { createProgramProcess } from '../../runtime/program-process.ts';
-import { expectKnown, folderInStack, pathOf } from '../../runtime/program.ts';
+import { expectKnown, folderInStack } from '../../runtime/program.ts';
+import { pathOf } from '../../runtime/program-options.ts';
 import { decodeText } from '../../runtime/text-file.ts';
 import { Launcher, findExecutable } from '../shared/server/launcher.ts';
 import { ServerNodes } from '../shared/server/server-nodes.ts';

@@ -1,13 +1,6 @@
 import { ConfigurationError } from '../../runtime/program-error.ts';
 import type { AdminSession } from './admin-session.ts';
-
-/*
- * The server checks privileges, but no passwords. A user without an account logs in to the anonymous one, which may do anything
- * but write to a read-only server.
- */
-
-/** The account of the simulator's own sessions. It is the definer of the schema's views, triggers and routines. */
-export const ADMIN_USER = 'lockstep';
+import { ADMIN_USER } from './admin-session.ts';
 
 /** Clients reach the real server from its own address, so only these hosts of an account match them. */
 const MATCHING_HOSTS = ['localhost', '%'];

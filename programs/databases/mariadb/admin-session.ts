@@ -1,4 +1,3 @@
-import { ADMIN_USER } from './accounts.ts';
 import {
   CAPABILITY,
   PORT,
@@ -88,3 +87,11 @@ export class AdminSession {
     }
   }
 }
+
+/*
+ * The server checks privileges, but no passwords. A user without an account logs in to the anonymous one, which may do anything
+ * but write to a read-only server.
+ */
+
+/** The account of the simulator's own sessions. It is the definer of the schema's views, triggers and routines. */
+export const ADMIN_USER = 'lockstep';

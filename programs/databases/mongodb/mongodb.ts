@@ -1,5 +1,5 @@
 import { onLocalhost } from '../../os/tcp/local-ports.ts';
-import type { ProgramProcess } from '../../runtime/load-programs.ts';
+import type { ProgramProcess } from '../../runtime/loadable-process.ts';
 import type { Code } from '../../runtime/modules/code.ts';
 import { ConfigurationError } from '../../runtime/program-error.ts';
 import { createProgramProcess } from '../../runtime/program-process.ts';

@@ -1,7 +1,7 @@
-import { log } from '../../node/process/console.ts';
+import { log } from '../../runtime/log.ts';
 import { parseDurationMicros } from '../../runtime/duration.ts';
 import type { Duration } from '../../runtime/duration.ts';
-import type { ProgramProcess } from '../../runtime/load-programs.ts';
+import type { ProgramProcess } from '../../runtime/loadable-process.ts';
 import type { Code } from '../../runtime/modules/code.ts';
 import { createProgramProcess } from '../../runtime/program-process.ts';
 import { expectKnown } from '../../runtime/program.ts';

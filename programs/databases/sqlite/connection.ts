@@ -5,6 +5,7 @@ import { FileSystem } from './file-system.ts';
 import { Functions } from './functions.ts';
 import { Library } from './library.ts';
 import { Prepared } from './prepared.ts';
+import { sqliteTapOf } from './sqlite-tap.ts';
 
 const OK = 0;
 const PERSISTENT = 1;
@@ -115,7 +116,7 @@ export class Connection {
     );
     // What SQLite takes for a new database everywhere but in WebAssembly.
     this.execute('pragma page_size = 4096');
-    program().kernel.tap?.sqliteOpened(this, path);
+    sqliteTapOf(program().kernel.tap)?.sqliteOpened(this, path);
   }
 
   /** Whether no transaction has been begun. */

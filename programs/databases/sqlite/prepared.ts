@@ -4,6 +4,7 @@ import type { Connection } from './connection.ts';
 import type { Library } from './library.ts';
 import { writeValue, readValue } from './values.ts';
 import type { ValueConverters, ConversionFailure } from './values.ts';
+import { sqliteTapOf } from './sqlite-tap.ts';
 
 const OK = 0;
 const ROW = 100;
@@ -133,7 +134,7 @@ export class Prepared {
       return statementAction(text, CHANGING.test(text) ? `${formatRows(changed)}, ${text}` : text);
     });
     if (failure !== null) throw failure;
-    currentProgramOrNull()?.kernel.tap?.sqliteExecuted(this.connection, this.expanded);
+    sqliteTapOf(currentProgramOrNull()?.kernel.tap)?.sqliteExecuted(this.connection, this.expanded);
   }
 
   finalize(): void {

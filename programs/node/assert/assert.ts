@@ -1,5 +1,5 @@
 import { program } from '../../runtime/current.ts';
-import type { AssertionNote } from '../../properties/notes.ts';
+import type { AssertionNote } from './assertion-notes.ts';
 
 function record(note: AssertionNote): void {
   program().kernel.note(note);

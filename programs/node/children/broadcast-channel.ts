@@ -7,6 +7,7 @@ import type { Timer } from '../../runtime/timer-queue.ts';
 import { withCode } from '../internal/argument-errors.ts';
 import { cloneMessage } from './message-copies.ts';
 import type { Message } from './message-copies.ts';
+import type { ChildProcesses } from '../../os/processes/child-processes.ts';
 
 /** Delay of a timer that only keeps the program alive: longer than any run. */
 const FOR_EVER = 1e13;
@@ -20,6 +21,9 @@ function expectChannel(channel: BroadcastChannel): BroadcastChannel {
   throw withCode(new TypeError('Value of "this" must be of type BroadcastChannel'), 'ERR_INVALID_THIS');
 }
 
+/** The channels that the threads of a node's program share, by name. */
+const channelsByName = new WeakMap<ChildProcesses, Map<string, Set<BroadcastChannel>>>();
+
 /** `BroadcastChannel`, among the threads of a machine. */
 export class BroadcastChannel extends EventTarget {
   readonly #name: string;
@@ -32,7 +36,9 @@ export class BroadcastChannel extends EventTarget {
     if (given.length === 0) throw missingArgument('name');
     super();
     this.#name = `${given[0] as string}`;
-    const { broadcasts } = this.#owner.childProcesses;
+    const { childProcesses } = this.#owner;
+    const broadcasts = channelsByName.get(childProcesses) ?? new Map<string, Set<BroadcastChannel>>();
+    channelsByName.set(childProcesses, broadcasts);
     this.#channels = broadcasts.get(this.#name) ?? new Set();
     broadcasts.set(this.#name, this.#channels);
     this.#channels.add(this);

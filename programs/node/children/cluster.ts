@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { notify } from '../../os/processes/notify.ts';
 import { program } from '../../runtime/current.ts';
-import type { SimulatedProcess } from '../process/process.ts';
+import type { SimulatedProcess } from '../../runtime/simulated-process.ts';
 import type { ChildOptions, ChildProcess } from './child-process.ts';
 import { fork } from './child-process.ts';
 import { joinCluster, currentMember } from './cluster-member.ts';

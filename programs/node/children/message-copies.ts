@@ -1,12 +1,19 @@
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { withCode } from '../internal/argument-errors.ts';
-import { MessagePort } from './message-ports.ts';
+import type { MessagePort } from './message-ports.ts';
 
 /** A posted message, as the receiving thread gets it. */
 export interface Message {
   readonly data: unknown;
   /** The ports transferred with it. */
   readonly ports: readonly MessagePort[];
+}
+
+/** Every simulated port. The class depends on this module, so `instanceof` is not available here. */
+export const simulatedPorts = new WeakSet<object>();
+
+function isPort(value: unknown): value is MessagePort {
+  return typeof value === 'object' && value !== null && simulatedPorts.has(value);
 }
 
 const notIterable = (name: string): TypeError =>
@@ -38,8 +45,8 @@ export function cloneMessage(
   to: RunningProgram,
   from?: MessagePort,
 ): Message {
-  const ports = transfer.filter((each): each is MessagePort => each instanceof MessagePort);
-  const others = transfer.filter((each) => !(each instanceof MessagePort)) as ArrayBuffer[];
+  const ports = transfer.filter(isPort);
+  const others = transfer.filter((each) => !isPort(each)) as ArrayBuffer[];
   if (from !== undefined && ports.includes(from)) throw dataCloneError('Transfer list contains source port');
   if (new Set(ports).size < ports.length)
     throw dataCloneError('Transfer list contains duplicate MessagePort');
@@ -72,7 +79,7 @@ function partsOf(value: unknown): readonly unknown[] | null {
 }
 
 function portsIn(value: unknown, known = new Set<unknown>()): MessagePort[] {
-  if (value instanceof MessagePort) return [value];
+  if (isPort(value)) return [value];
   const parts = partsOf(value);
   if (parts === null || known.has(value)) return [];
   known.add(value);
@@ -86,7 +93,7 @@ function withPorts(
   moved: ReadonlyMap<MessagePort, MessagePort>,
   known = new Set<unknown>(),
 ): unknown {
-  if (value instanceof MessagePort) return moved.get(value);
+  if (isPort(value)) return moved.get(value);
   const parts = partsOf(value);
   const copies = partsOf(copy);
   if (parts === null || copies === null || known.has(value)) return copy;

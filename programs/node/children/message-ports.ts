@@ -6,7 +6,7 @@ import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
 import { withCode } from '../internal/argument-errors.ts';
 import { captureContext } from '../timers/timers.ts';
-import { cloneMessage, transferListOf } from './message-copies.ts';
+import { cloneMessage, transferListOf, simulatedPorts } from './message-copies.ts';
 import type { Message } from './message-copies.ts';
 
 type Listener = (value: never) => void;
@@ -132,6 +132,7 @@ export class MessagePort extends NodeEventTarget {
     if (!(end instanceof End))
       throw withCode(new TypeError('Constructor cannot be called'), 'ERR_CONSTRUCT_CALL_INVALID');
     super();
+    simulatedPorts.add(this);
     this.#end = end;
     end.port = this;
     // Node's ports have these listeners too, which `eventNames()` shows.

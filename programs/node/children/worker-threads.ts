@@ -2,7 +2,7 @@ import { EventEmitter } from 'node:events';
 import { Readable } from 'node:stream';
 import type { Writable } from 'node:stream';
 import real from 'node:worker_threads';
-import { startChild } from '../../os/processes/start-child.ts';
+import { startChild } from './start-child.ts';
 import { notify } from '../../os/processes/notify.ts';
 import { program } from '../../runtime/current.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
@@ -15,14 +15,18 @@ import { createStdinPipe } from './child-input.ts';
 import { pathOf } from '../fs/arguments.ts';
 import { cloneMessage } from './message-copies.ts';
 import { MessageChannel, MessagePort } from './message-ports.ts';
+import { ProgramLocal } from '../../runtime/program-local.ts';
 
 /** The values that `worker_threads` exposes inside a worker. */
-export interface Thread {
+interface Thread {
   readonly threadId: number;
   readonly parentPort: MessagePort;
   readonly workerData: unknown;
   readonly resourceLimits: object;
 }
+
+/** Null in a main thread. */
+const ownThread = new ProgramLocal<Thread | null>(() => null);
 
 interface WorkerOptions {
   readonly argv?: readonly unknown[];
@@ -179,12 +183,15 @@ export class Worker extends EventEmitter {
           ...(env === SHARE_ENV && { env: parent.process.env }),
         });
         input?.giveTo(started.process);
-        started.thread = {
-          threadId: this.#threadId,
-          parentPort: inside,
-          workerData: data.data,
-          resourceLimits: { ...DEFAULT_LIMITS, stackSizeMb: 4, ...options.resourceLimits },
-        };
+        ownThread.set(
+          {
+            threadId: this.#threadId,
+            parentPort: inside,
+            workerData: data.data,
+            resourceLimits: { ...DEFAULT_LIMITS, stackSizeMb: 4, ...options.resourceLimits },
+          },
+          started,
+        );
         notify(parent, () => {
           this.#isOnline = true;
           this.emit('online');
@@ -285,7 +292,8 @@ function expectPort(port: unknown): asserts port is MessagePort {
 
 /** `node:worker_threads` for the current thread. */
 export function workerThreads(): object {
-  const { thread, childProcesses } = program();
+  const { childProcesses } = program();
+  const thread = ownThread.get();
   const { shared } = childProcesses;
   return {
     BroadcastChannel,

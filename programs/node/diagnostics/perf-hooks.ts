@@ -1,13 +1,8 @@
 import { constants, createHistogram } from 'node:perf_hooks';
 import { performance } from '../timers/date.ts';
 import { monitorEventLoopDelay } from './event-loop-load.ts';
-import {
-  PerformanceEntry,
-  PerformanceMark,
-  PerformanceMeasure,
-  PerformanceObserver,
-  PerformanceObserverEntryList,
-} from './performance-entries.ts';
+import { PerformanceEntry, PerformanceMark, PerformanceMeasure } from './performance-entries.ts';
+import { PerformanceObserver, PerformanceObserverEntryList } from './performance-observer.ts';
 import { PerformanceResourceTiming } from './resource-timing.ts';
 
 /** `node:perf_hooks`. */

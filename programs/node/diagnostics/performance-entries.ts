@@ -1,10 +1,8 @@
 import real from 'node:perf_hooks';
 import type { RecordableHistogram } from 'node:perf_hooks';
-import { program } from '../../runtime/current.ts';
 import { withCode, expectFunction, expectObject, invalidType } from '../internal/argument-errors.ts';
 import { elapsed } from './event-loop-load.ts';
-import { measureRequests } from '../http/measured-requests.ts';
-import { setImmediate } from '../timers/timers.ts';
+import { ProgramLocal } from '../../runtime/program-local.ts';
 
 /** Token required by the entry constructors, so that programs cannot call them. */
 export const CONSTRUCTOR_TOKEN = Symbol('own');
@@ -39,15 +37,20 @@ export class PerformanceEntry {
 /** The basic fields of a performance entry. */
 export type EntryFields = Pick<PerformanceEntry, 'name' | 'entryType' | 'startTime' | 'duration'>;
 
+/** The entries in a program's performance timeline. */
+export const bufferedEntries = new ProgramLocal<EntryFields[]>(() => []);
+
+/** A program's connected `PerformanceObserver`s. */
+export const entryObservers = new ProgramLocal(() => new Set<{ notice(entry: EntryFields): void }>());
+
 /** Passes an entry to the program's observers. */
 export function notifyObservers(entry: EntryFields): void {
-  for (const each of program().observers) each.notice(entry);
+  for (const each of entryObservers.get()) each.notice(entry);
 }
 
 /** Emits an entry for an operation that has just ended, if there are observers. */
 export function emitEntry(type: string, name: string, startTime: number, detail: object): void {
-  const { observers } = program();
-  if (observers.size === 0) return;
+  if (entryObservers.get().size === 0) return;
   const entry = new PerformanceEntry(CONSTRUCTOR_TOKEN, name, type, startTime, elapsed() - startTime);
   notifyObservers(Object.assign(entry, { detail }));
 }
@@ -97,94 +100,6 @@ export function newMeasure(
   detail: unknown,
 ): PerformanceMeasure {
   return new PerformanceMeasure(CONSTRUCTOR_TOKEN, name, startTime, duration, detail);
-}
-
-/** The argument of an observer's callback. */
-export class PerformanceObserverEntryList {
-  private readonly entries: readonly EntryFields[];
-
-  constructor(entries: readonly EntryFields[]) {
-    this.entries = [...entries].sort((a, b) => a.startTime - b.startTime);
-  }
-
-  getEntries(): readonly EntryFields[] {
-    return [...this.entries];
-  }
-
-  getEntriesByName(name: string, type?: string): readonly EntryFields[] {
-    return this.entries.filter(
-      (each) => each.name === name && (type === undefined || each.entryType === type),
-    );
-  }
-
-  getEntriesByType(type: string): readonly EntryFields[] {
-    return this.entries.filter(({ entryType }) => entryType === type);
-  }
-}
-
-interface ObserveOptions {
-  readonly entryTypes?: readonly string[];
-  readonly type?: string;
-  readonly buffered?: boolean;
-}
-
-/** `PerformanceObserver`, for the entries of a simulated program. */
-export class PerformanceObserver {
-  static readonly supportedEntryTypes = Reflect.get(
-    real.PerformanceObserver,
-    'supportedEntryTypes',
-  ) as readonly string[];
-  private readonly callback: (list: PerformanceObserverEntryList, observer: PerformanceObserver) => void;
-  private types: ReadonlySet<string> = new Set();
-  private entries: EntryFields[] = [];
-  /** Whether it observes with `type` rather than `entryTypes`; null if it observes nothing. */
-  private isSingle: boolean | null = null;
-
-  constructor(callback: unknown) {
-    expectFunction('callback', callback);
-    this.callback = callback;
-  }
-
-  observe(options: ObserveOptions = {}): void {
-    // Node validates the options.
-    const validator = new real.PerformanceObserver(() => undefined);
-    validator.observe({ ...options, buffered: false } as Parameters<typeof validator.observe>[0]);
-    validator.disconnect();
-    const { entryTypes, type, buffered = false } = options;
-    const isSingle = type !== undefined;
-    if (this.isSingle !== null && this.isSingle !== isSingle)
-      throw new DOMException(
-        `PerformanceObserver can not change to ${isSingle ? 'single observation' : 'multiple observations'}`,
-        'InvalidModificationError',
-      );
-    this.isSingle = isSingle;
-    const own = program();
-    this.types = new Set(entryTypes ?? [...this.types, type ?? '']);
-    own.observers.add(this);
-    measureRequests(this.types);
-    if (buffered) for (const each of own.measured) this.notice(each);
-  }
-
-  disconnect(): void {
-    this.isSingle = null;
-    program().observers.delete(this);
-    this.entries = [];
-  }
-
-  takeRecords(): readonly EntryFields[] {
-    return this.entries.splice(0);
-  }
-
-  /** Queues an entry for the callback, if its type is observed. */
-  notice(entry: EntryFields): void {
-    if (!this.types.has(entry.entryType)) return;
-    this.entries.push(entry);
-    if (this.entries.length > 1) return;
-    setImmediate(() => {
-      const entries = this.takeRecords();
-      if (entries.length > 0) this.callback(new PerformanceObserverEntryList(entries), this);
-    });
-  }
 }
 
 type Callable = (...values: unknown[]) => unknown;

@@ -1,7 +1,12 @@
 import { program } from '../../runtime/current.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { BOOT_MS } from './event-loop-load.ts';
-import { CONSTRUCTOR_TOKEN, PerformanceEntry, notifyObservers } from './performance-entries.ts';
+import {
+  CONSTRUCTOR_TOKEN,
+  PerformanceEntry,
+  notifyObservers,
+  bufferedEntries,
+} from './performance-entries.ts';
 import type { EntryFields } from './performance-entries.ts';
 import { setImmediate } from '../timers/timers.ts';
 
@@ -103,7 +108,7 @@ export function bufferEntry(entry: EntryFields, emitBufferFull: (() => void) | n
   const known = resourcesOf(own);
   notifyObservers(entry);
   if (known.waiting.length === 0 && known.count < known.limit) {
-    own.measured.push(entry);
+    bufferedEntries.get(own).push(entry);
     known.count += 1;
     return;
   }
@@ -114,7 +119,7 @@ export function bufferEntry(entry: EntryFields, emitBufferFull: (() => void) | n
     while (known.waiting.length > 0) {
       emitBufferFull();
       const taken = known.waiting.splice(0, Math.max(0, known.limit - known.count));
-      own.measured.push(...taken);
+      bufferedEntries.get(own).push(...taken);
       known.count += taken.length;
       if (taken.length === 0) known.waiting = [];
     }

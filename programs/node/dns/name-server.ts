@@ -3,7 +3,7 @@ import { addressOf, nodeOf } from '../../os/tcp/addresses.ts';
 import { program } from '../../runtime/current.ts';
 import type { Kernel } from '../../runtime/kernel.ts';
 import { withCode } from '../internal/argument-errors.ts';
-import { missingHostHint } from '../net/missing-server.ts';
+import { missingHostHint } from '../../os/tcp/missing-server.ts';
 import { typeOf } from './messages.ts';
 import type { Answer } from './messages.ts';
 import { queryServers } from './query.ts';

@@ -4,11 +4,12 @@ import type { Interface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { ReadableStream } from 'node:stream/web';
 import { withCode, expectObject } from '../internal/argument-errors.ts';
-import { positionOf } from './arguments.ts';
+import { optionsOf, positionOf } from './arguments.ts';
 import { calls } from './calls.ts';
 import { callAsync, fsyncAsync } from './async-calls.ts';
 import type { AnyStats } from './stats.ts';
-import { streamsFor } from './streams.ts';
+import { fileStreams } from './streams.ts';
+import type { FileStreams } from './streams.ts';
 import { readWhole, writeToDescriptor } from './whole-files.ts';
 
 type Done = (error: Error | null, ...results: unknown[]) => void;
@@ -200,8 +201,17 @@ export class FileHandle extends EventEmitter {
   }
 }
 
+/** Node's file streams. They work on a file handle if `fd` is one, and otherwise default to the program's own `fs`. */
+export function streamsFor(own: object): FileStreams {
+  return fileStreams((given) => {
+    const options = optionsOf(given) as { readonly fd?: unknown };
+    const { fd } = options;
+    return fd instanceof FileHandle ? { ...options, fd: fd.fd, fs: callsOn(fd) } : { fs: own, ...options };
+  });
+}
+
 /** The `fs` functions that streams need, on a file handle. */
-export function callsOn(handle: FileHandle): object {
+function callsOn(handle: FileHandle): object {
   const forwardToCallback = <R>(
     work: Promise<R>,
     done: Done,

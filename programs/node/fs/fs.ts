@@ -18,7 +18,7 @@ import { Dir, openFolder, openFolderNow } from './dir.ts';
 import { toPromiseForm, fsyncAsync } from './async-calls.ts';
 import { promises } from './promises.ts';
 import { Dirent, Stats } from './stats.ts';
-import { streamsFor } from './streams.ts';
+import { streamsFor } from './file-handle.ts';
 import { sync } from './sync.ts';
 import { FSWatcher, StatWatcher, fileWatchers, watch } from './watch.ts';
 import { appendWhole, readWhole, writeWhole } from './whole-files.ts';

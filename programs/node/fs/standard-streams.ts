@@ -1,4 +1,4 @@
-import { log } from '../process/console.ts';
+import { log } from '../../runtime/log.ts';
 
 /** Whether a descriptor is stdout or stderr. Fast loggers write to these with `node:fs`. */
 export const isStdoutOrStderr = (descriptor: number): boolean => descriptor === 1 || descriptor === 2;

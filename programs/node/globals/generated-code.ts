@@ -2,7 +2,7 @@ import { compileFunction } from 'node:vm';
 import { program } from '../../runtime/current.ts';
 import { allGlobalNames, globalsMentioned } from '../../runtime/modules/compile/global-names.ts';
 import { CONTEXT } from '../../runtime/modules/compile/transformed-module.ts';
-import { rewriteGeneratedCode } from '../../runtime/modules/module-context.ts';
+import { rewriteGeneratedCode } from '../../runtime/modules/rewrite-generated-code.ts';
 import { defineConstructor } from '../../runtime/patches/constructor-property.ts';
 
 /** The keyword of a generated function: `function`, `async function` … */

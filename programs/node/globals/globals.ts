@@ -1,4 +1,4 @@
-import { program } from '../../runtime/current.ts';
+import { program, currentProgramOrNull } from '../../runtime/current.ts';
 import { unsupportedFunction, withUnsupportedStubs, unsupported } from '../unsupported/unsupported.ts';
 import { BroadcastChannel } from '../children/broadcast-channel.ts';
 import { CompressionStream, DecompressionStream } from '../zlib/compression-streams.ts';
@@ -13,13 +13,8 @@ import { descriptorLike } from '../internal/function-details.ts';
 import { SimulatedFinalizationRegistry, SimulatedWeakRef } from './weak-references.ts';
 import { simulatedClone } from '../children/message-copies.ts';
 import { MessageChannel, MessagePort } from '../children/message-ports.ts';
-import {
-  PerformanceEntry,
-  PerformanceMark,
-  PerformanceMeasure,
-  PerformanceObserver,
-  PerformanceObserverEntryList,
-} from '../diagnostics/performance-entries.ts';
+import { PerformanceEntry, PerformanceMark, PerformanceMeasure } from '../diagnostics/performance-entries.ts';
+import { PerformanceObserver, PerformanceObserverEntryList } from '../diagnostics/performance-observer.ts';
 import { PerformanceResourceTiming } from '../diagnostics/resource-timing.ts';
 import {
   clearImmediate,
@@ -205,5 +200,5 @@ export function globalObject(process: unknown, console: object, changed: (name: 
         descriptorLike(globalThis, name, name in own ? own[name] : value, ACCESSOR_GLOBALS.includes(name)),
     );
   Object.defineProperty(global, Symbol.toStringTag, { value: 'global', configurable: true });
-  return withFreeNames(global, changed);
+  return withFreeNames(global, changed, () => currentProgramOrNull()?.global ?? {});
 }

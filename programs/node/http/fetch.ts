@@ -8,6 +8,7 @@ import { FetchResponse } from './fetch-response.ts';
 import { recordFetchTiming, timeOfRequest } from '../diagnostics/resource-timing.ts';
 import { setTimeout } from '../timers/timers.ts';
 import type { CookieJar } from '../../runtime/requests/cookie-jar.ts';
+import { fetchPool } from './client/client-pool.ts';
 
 type Options = RequestInit & { readonly signal?: AbortSignal | null };
 
@@ -178,7 +179,7 @@ function sendRequest(sent: OutgoingRequest, signal: AbortSignal | null): Promise
       reject(reason);
       connection?.close();
     };
-    const connection = program().agents.fetch.send(url, {
+    const connection = fetchPool.get().send(url, {
       method,
       bytes: serializeRequest(sent),
       responded(begun) {

@@ -8,6 +8,7 @@ import { connect } from '../net/net.ts';
 import { makeCallable } from '../internal/callable-class.ts';
 import { RequestLimits, whenClosed } from './request-limits.ts';
 import type { ServedSocket } from './request-limits.ts';
+import { ProgramLocal } from '../../runtime/program-local.ts';
 
 /** Cache of the last `Date` header: most responses fall in the same second as the previous one. */
 let lastDate = { second: NaN, text: '' };
@@ -166,12 +167,12 @@ export function requestWith(agent: http.Agent, given: readonly unknown[]): Clien
 /** `http.ClientRequest`, which some packages make or extend themselves. */
 const SimulatedRequest = new Proxy(http.ClientRequest, {
   apply: (real, self, given: unknown[]) =>
-    Reflect.apply(real, self, withAgent(program().agents.global, given)) as unknown,
+    Reflect.apply(real, self, withAgent(globalAgent.get(), given)) as unknown,
   construct: (real, given: unknown[], made) =>
-    Reflect.construct(real, withAgent(program().agents.global, given), made) as ClientRequest,
+    Reflect.construct(real, withAgent(globalAgent.get(), given), made) as ClientRequest,
 });
 
-const request = (...given: unknown[]): ClientRequest => requestWith(program().agents.global, given);
+const request = (...given: unknown[]): ClientRequest => requestWith(globalAgent.get(), given);
 
 function get(...given: unknown[]): ClientRequest {
   const made = request(...given);
@@ -179,10 +180,11 @@ function get(...given: unknown[]): ClientRequest {
   return made;
 }
 
-/** Creates a program's default agent. */
-export function newAgent(): http.Agent {
-  return new Agent({ keepAlive: true, scheduling: 'lifo', timeout: 5000 });
-}
+/** `http.globalAgent`. */
+const globalAgent = new ProgramLocal<http.Agent>(
+  () => new Agent({ keepAlive: true, scheduling: 'lifo', timeout: 5000 }),
+  { isResetAtExit: true },
+);
 
 const SimulatedAgent = makeCallable(Agent);
 const SimulatedResponse = makeCallable(ServerResponse);
@@ -211,10 +213,10 @@ export function httpModule(): object {
     get,
     ...NOT_SIMULATED,
     get globalAgent() {
-      return program().agents.global;
+      return globalAgent.get();
     },
     set globalAgent(agent: http.Agent) {
-      program().agents.global = agent;
+      globalAgent.set(agent);
     },
   };
 }

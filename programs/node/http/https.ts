@@ -1,6 +1,5 @@
 import type { Agent as AnyAgent, ClientRequest } from 'node:http';
 import https from 'node:https';
-import { program } from '../../runtime/current.ts';
 import { Server as PlainServer, requestWith } from './http.ts';
 import { makeCallable } from '../internal/callable-class.ts';
 import { patchedFunction } from '../internal/replaced-functions.ts';
@@ -8,6 +7,7 @@ import { initTlsServer, secureMethods } from '../tls/secure-server.ts';
 import type { SecureServerOptions } from '../tls/secure-server.ts';
 import type { TLSSocket } from '../tls/tls-socket.ts';
 import { connect as usualConnect } from '../tls/tls.ts';
+import { ProgramLocal } from '../../runtime/program-local.ts';
 
 /** Node's own agent keeps the last session with each server. */
 const sessions = https.Agent.prototype as {
@@ -37,10 +37,11 @@ class Agent extends https.Agent {
   }
 }
 
-/** Creates a program's default agent. */
-export function newSecureAgent(): AnyAgent {
-  return new Agent({ keepAlive: true, scheduling: 'lifo', timeout: 5000 });
-}
+/** `https.globalAgent`. */
+const globalAgent = new ProgramLocal<AnyAgent>(
+  () => new Agent({ keepAlive: true, scheduling: 'lifo', timeout: 5000 }),
+  { isResetAtExit: true },
+);
 
 /** `https.Server`: an HTTP server over TLS. */
 class Server extends PlainServer {
@@ -64,7 +65,7 @@ Object.defineProperties(Server.prototype, Object.getOwnPropertyDescriptors(secur
 const SimulatedAgent = makeCallable(Agent);
 const SimulatedServer = makeCallable(Server, PlainServer);
 
-const request = (...given: unknown[]): ClientRequest => requestWith(program().agents.secure, given);
+const request = (...given: unknown[]): ClientRequest => requestWith(globalAgent.get(), given);
 
 function get(...given: unknown[]): ClientRequest {
   const clientRequest = request(...given);
@@ -81,10 +82,10 @@ export function httpsModule(): object {
     request,
     get,
     get globalAgent(): AnyAgent {
-      return program().agents.secure;
+      return globalAgent.get();
     },
     set globalAgent(agent: AnyAgent) {
-      program().agents.secure = agent;
+      globalAgent.set(agent);
     },
   };
 }

@@ -5,7 +5,8 @@ import type { Connection, FailureCode, Transport, User } from '../../os/tcp/conn
 import type { Reader } from '../../os/tcp/receiver.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { systemFailure } from '../../os/tcp/failures.ts';
-import { LOOP_TURN_MICROS, captureContext } from '../timers/timers.ts';
+import { captureContext } from '../timers/timers.ts';
+import { LOOP_TURN_MICROS } from '../../runtime/timer-queue.ts';
 import { publishTo } from '../diagnostics/diagnostics-channel.ts';
 import { IdleTimeout } from './idle-timeout.ts';
 import { expectString } from '../internal/argument-errors.ts';
@@ -30,7 +31,7 @@ import type { Target } from './socket-target.ts';
 import { pathIn } from './unix-socket.ts';
 import { bytesOf } from './written-bytes.ts';
 import type { KeepAliveSettings } from '../../os/tcp/keep-alive.ts';
-import { watchPools } from '../../properties/pools.ts';
+import { watchPools } from './database-pools.ts';
 
 type Done = (error?: Error | null) => void;
 

@@ -1,37 +1,12 @@
 import { Console } from 'node:console';
 import type { Writable } from 'node:stream';
 import { program } from '../../runtime/current.ts';
-import { splitLogEntries } from '../../runtime/labels/log-lines.ts';
-
-/** A line that a program has written. */
-export interface LogNote {
-  readonly kind: 'log';
-  readonly level: 'debug' | 'info' | 'warn' | 'error';
-  readonly text: string;
-}
+import type { LogNote } from '../../runtime/labels/log-lines.ts';
+import { writeAs } from '../../runtime/log.ts';
+import { ProgramLocal } from '../../runtime/program-local.ts';
 
 /** Log levels of these console methods. For the others, the stream decides the level. */
 const LEVELS = { debug: 'debug', trace: 'debug', warn: 'warn' } as const;
-
-/** The level of the console method that is currently writing. */
-let current: LogNote['level'] | null = null;
-
-/** Writes a line to the trace. */
-export function log(level: LogNote['level'], text: string): void {
-  const { kernel, places } = program();
-  for (const [own, entry] of splitLogEntries(text, current ?? level))
-    kernel.note({ kind: 'log', level: own, text: places?.mapLoggedStacks(entry) ?? entry } satisfies LogNote);
-}
-
-/** Runs `write`, logging its output at this level. */
-function writeAs(level: LogNote['level'], write: () => void): void {
-  current = level;
-  try {
-    write();
-  } finally {
-    current = null;
-  }
-}
 
 /** Writes a warning to the program's stderr. */
 export function logWarning(stderr: Writable, warning: Error): void {
@@ -40,8 +15,12 @@ export function logWarning(stderr: Writable, warning: Error): void {
 
 const SECOND_MS = 1000;
 
-/** `console`, for one start of a program: Node's own, on the program's streams and its clock. */
-export function createConsole(stdout: Writable, stderr: Writable): Console {
+/** A program's `console`: Node's own, on the program's streams and its clock. */
+export const programConsole = new ProgramLocal<object>(({ process }) =>
+  createConsole(process.stdout, process.stderr),
+);
+
+function createConsole(stdout: Writable, stderr: Writable): Console {
   const instance = new Console({ stdout, stderr });
   for (const [name, level] of Object.entries(LEVELS) as [keyof typeof LEVELS, LogNote['level']][]) {
     const write = Reflect.get(instance, name) as (...values: unknown[]) => void;

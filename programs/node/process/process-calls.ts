@@ -12,7 +12,8 @@ import {
 import { unsupportedFunction, unsupported } from '../unsupported/unsupported.ts';
 import { systemError } from '../../os/disk/system-error.ts';
 import { expectBoolean, invalidType, unknownSignal } from '../internal/argument-errors.ts';
-import { log, logWarning } from './console.ts';
+import { logWarning } from './console.ts';
+import { log } from '../../runtime/log.ts';
 import { deprecate } from '../internal/deprecation.ts';
 import { getActiveHandles, getActiveResourcesInfo } from './active-resources.ts';
 import { withDetailsOf } from '../internal/function-details.ts';

@@ -1,10 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { Writable } from 'node:stream';
-import type { Readable } from 'node:stream';
 import { ExitError } from '../../runtime/current.ts';
-import type { InitialFiles } from '../../os/disk/initial-files.ts';
 import type { Kernel } from '../../runtime/kernel.ts';
-import type { Restart } from '../../runtime/restart.ts';
 import type { Termination } from '../../runtime/termination.ts';
 import {
   withCode,
@@ -13,50 +10,17 @@ import {
   invalidValue,
   outOfRange,
 } from '../internal/argument-errors.ts';
-import { log } from './console.ts';
+import { log } from '../../runtime/log.ts';
 import { descriptorLike } from '../internal/function-details.ts';
-import type { LogNote } from './console.ts';
+import type { LogNote } from '../../runtime/labels/log-lines.ts';
 import { processReport } from './process-report.ts';
 import { emptyInput, itself, processCalls } from './process-calls.ts';
+import type { Invocation, SimulatedProcess } from '../../runtime/simulated-process.ts';
 
 const VERSIONS = Object.getOwnPropertyDescriptors(process.versions);
 
 /** The loader compiles TypeScript in every version of Node. */
 const FEATURES = { ...process.features, typescript: 'transform' };
-
-/** The startup parameters of a program. */
-export interface Invocation {
-  readonly file: string;
-  /** `process.argv0`; default `node`. */
-  readonly argv0?: string;
-  readonly args: readonly string[];
-  readonly env: Readonly<Record<string, string>>;
-  /** Files with more variables. */
-  readonly envFiles?: readonly string[];
-  /** The files on its disk at the first start. */
-  readonly files: InitialFiles;
-  readonly restart?: Restart;
-  /** Set for a child process; a worker thread has the `pid` of its process. */
-  readonly pid?: number;
-  readonly ppid?: number;
-  /** Intercepts writes to stdout (1) and stderr (2). Returns false if the text should be logged. */
-  readonly output?: (descriptor: number, text: string) => boolean;
-}
-
-/** The part of a program's `process` that the simulator uses. */
-export type SimulatedProcess = EventEmitter & {
-  readonly argv: readonly string[];
-  readonly pid: number;
-  /** The program may change it. */
-  readonly env: Readonly<Record<string, string>>;
-  readonly stdin: Readable;
-  readonly stdout: Writable;
-  readonly stderr: Writable;
-  exitCode: number | string | null | undefined;
-  exit(code?: number): never;
-  reallyExit(code: number): never;
-  emitWarning(warning: unknown, type?: string, code?: string): void;
-};
 
 const ONLY_PLAIN = "'process.env' only accepts a configurable, writable, and enumerable data descriptor";
 

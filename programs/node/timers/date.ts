@@ -2,7 +2,13 @@ import real from 'node:perf_hooks';
 import { program, currentProgramOrNull } from '../../runtime/current.ts';
 import { withCode } from '../internal/argument-errors.ts';
 import { BOOT_MS, elapsed, eventLoopUtilization, nodeTiming } from '../diagnostics/event-loop-load.ts';
-import { PerformanceMark, newMeasure, timerify } from '../diagnostics/performance-entries.ts';
+import {
+  PerformanceMark,
+  newMeasure,
+  timerify,
+  bufferedEntries,
+  notifyObservers,
+} from '../diagnostics/performance-entries.ts';
 import type { EntryFields } from '../diagnostics/performance-entries.ts';
 import { bufferEntry, setCount, setLimit } from '../diagnostics/resource-timing.ts';
 import { createDateClass } from '../../os/locale/locale-date.ts';
@@ -80,7 +86,7 @@ const missingArgument = (name: string): Error =>
   withCode(new TypeError(`The "${name}" argument must be specified`), 'ERR_MISSING_ARGS');
 
 /** The entries, sorted by start time. */
-const entries = (): Entry[] => [...program().measured].sort((a, b) => a.startTime - b.startTime);
+const entries = (): Entry[] => [...bufferedEntries.get()].sort((a, b) => a.startTime - b.startTime);
 
 /** Each program's event target for `performance`. */
 const targets = new WeakMap<object, EventTarget>();
@@ -119,7 +125,7 @@ const methods = {
   clearMeasures: (name?: string): void => clear('measure', name),
   clearResourceTimings(name?: string): void {
     clear('resource', name);
-    setCount(program().measured.filter(({ entryType }) => entryType === 'resource').length);
+    setCount(bufferedEntries.get().filter(({ entryType }) => entryType === 'resource').length);
   },
   /** Node creates the entry and buffers it; its buffer is cleared again. */
   markResourceTiming(...given: unknown[]): Entry {
@@ -163,9 +169,8 @@ export const performance = Object.create(
 ) as typeof methods;
 
 function addEntry(entry: Entry): Entry {
-  const { measured, observers } = program();
-  measured.push(entry);
-  for (const each of observers) each.notice(entry);
+  bufferedEntries.get().push(entry);
+  notifyObservers(entry);
   return entry;
 }
 
@@ -174,14 +179,14 @@ function timeOf(at: string | number): number {
   if (typeof at === 'number') return at;
   const ofNode: unknown = Reflect.get(nodeTiming, at);
   if (typeof ofNode === 'number') return ofNode;
-  const mark = program().measured.findLast(({ name, entryType }) => name === at && entryType === 'mark');
+  const mark = bufferedEntries.get().findLast(({ name, entryType }) => name === at && entryType === 'mark');
   if (mark === undefined)
     throw new DOMException(`The "${at}" performance mark has not been set`, 'SyntaxError');
   return mark.startTime;
 }
 
 function clear(type: Entry['entryType'], given?: unknown): void {
-  const { measured } = program();
+  const measured = bufferedEntries.get();
   const name = given === undefined ? undefined : `${given as string}`;
   const kept = measured.filter(
     (entry) => entry.entryType !== type || (name !== undefined && entry.name !== name),

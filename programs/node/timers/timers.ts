@@ -1,12 +1,14 @@
 import { inspect, promisify } from 'node:util';
 import type { Micros } from '../../../sim/index.ts';
 import { program } from '../../runtime/current.ts';
-import { CALLBACK_CALL_OWNER } from '../../runtime/timer-queue.ts';
+import { CALLBACK_CALL_OWNER, LOOP_TURN_MICROS } from '../../runtime/timer-queue.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
 import { abortError } from '../internal/abort-error.ts';
 import { withCode, expectBoolean, expectObject, invalidType } from '../internal/argument-errors.ts';
-import { isEnrolled, unenroll } from './legacy-timers.ts';
+import { isEnrolled, cancelEnrolled } from './enrolled-timers.ts';
 import { LaterResource } from '../diagnostics/resources.ts';
+import { ProgramLocal } from '../../runtime/program-local.ts';
+import { TimerIds } from './timer-ids.ts';
 
 type Callback = (...values: unknown[]) => void;
 
@@ -17,8 +19,8 @@ const NO_VALUES: readonly unknown[] = [];
 
 /** The longest delay that Node allows; a longer one becomes 1 ms there. */
 const TIMEOUT_MAX_MS = 2 ** 31 - 1;
-/** Duration of an event loop iteration. With 0, a program that keeps waiting for the next one would stop the clock. */
-export const LOOP_TURN_MICROS = 5;
+
+const timerIds = new ProgramLocal(() => new TimerIds<Timeout>());
 
 /** The timer that is being called now. */
 let runningTimer: Timeout | null = null;
@@ -128,7 +130,7 @@ export class Timeout {
   }
 
   [Symbol.toPrimitive](): number {
-    return program().timerIds.idOf(this);
+    return timerIds.get().idOf(this);
   }
 
   /** The actual delay until the timer fires. */
@@ -310,8 +312,8 @@ export function setImmediate(callback: Callback, ...values: unknown[]): Immediat
 export function clearTimeout(timer: unknown): void {
   if (timer instanceof Timeout) timer.close();
   else if (typeof timer === 'number' || typeof timer === 'string')
-    program().timerIds.timerOf(Number(timer))?.close();
-  else if (isEnrolled(timer)) unenroll(timer);
+    timerIds.get().timerOf(Number(timer))?.close();
+  else if (isEnrolled(timer)) cancelEnrolled(timer);
 }
 
 /** `clearInterval`: a separate function, so that it has its own name. */
@@ -321,8 +323,6 @@ export const clearInterval = (timer: unknown): void => clearTimeout(timer);
 export function clearImmediate(immediate: unknown): void {
   if (immediate instanceof Immediate) immediate.close();
 }
-
-export { active, active as _unrefActive, enroll, unenroll } from './legacy-timers.ts';
 
 interface TimerOptions {
   readonly signal?: AbortSignal;

@@ -1,6 +1,6 @@
 import type { X509Certificate } from 'node:crypto';
 import { program } from '../../runtime/current.ts';
-import { log } from '../process/console.ts';
+import { log } from '../../runtime/log.ts';
 import { sync } from '../fs/sync.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { parsePemCertificates } from './certificate-chain.ts';

@@ -1,9 +1,9 @@
 import type { Transform } from 'node:stream';
 import zlib from 'node:zlib';
 import { program, currentProgramOrNull } from '../../runtime/current.ts';
-import { CALLBACK_CALL_OWNER } from '../../runtime/timer-queue.ts';
+import { CALLBACK_CALL_OWNER, LOOP_TURN_MICROS } from '../../runtime/timer-queue.ts';
 import { unsupportedFunction } from '../unsupported/unsupported.ts';
-import { LOOP_TURN_MICROS, captureContext } from '../timers/timers.ts';
+import { captureContext } from '../timers/timers.ts';
 
 type Call = (...given: unknown[]) => unknown;
 

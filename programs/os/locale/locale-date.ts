@@ -1,4 +1,4 @@
-import { locale } from './locale.ts';
+import { locale } from './current-locale.ts';
 import type { Locale } from './locale.ts';
 
 const RealDate = Date;

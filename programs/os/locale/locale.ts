@@ -1,4 +1,3 @@
-import { currentProgramOrNull } from '../../runtime/current.ts';
 import { TimeZone } from './time-zone.ts';
 
 /** A machine's language and time zone. */
@@ -14,7 +13,7 @@ type Variables = Readonly<Record<string, string | undefined>>;
 export const DEFAULT_LANGUAGE = 'en-US';
 
 /** The default locale, as on most servers. */
-const DEFAULT_LOCALE: Locale = { language: DEFAULT_LANGUAGE, zone: new TimeZone('UTC') };
+export const DEFAULT_LOCALE: Locale = { language: DEFAULT_LANGUAGE, zone: new TimeZone('UTC') };
 
 /** The real constructor, from before `Intl` is patched. */
 const { Collator } = Intl;
@@ -40,19 +39,6 @@ export class ProgramLocale implements Locale {
     }
     return this.known;
   }
-}
-
-/** Whether non-program code uses the default locale instead of the real one. */
-let isNeutral = false;
-
-/** The locale of the running code; null for the real machine's. */
-export function locale(): Locale | null {
-  return currentProgramOrNull()?.locale ?? (isNeutral ? DEFAULT_LOCALE : null);
-}
-
-/** Sets whether non-program code uses the default locale or the real machine's. */
-export function setNeutral(next: boolean): void {
-  isNeutral = next;
 }
 
 /** `de-DE` for `de_DE.UTF-8`. */

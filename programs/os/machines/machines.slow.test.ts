@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { SECOND, always, defineSystem } from '../../../sim/index.ts';
 import type { NodeIndex } from '../../../sim/index.ts';
 import { program } from '../../runtime/program.ts';
-import type { ProgramOptions } from '../../runtime/program.ts';
+import type { ProgramOptions } from '../../runtime/program-options.ts';
 import type { ScriptWorld } from '../../script/script-world.ts';
 import { simulate } from '../../script/simulate.ts';
 import { runProgram } from '../../testing/run-program.ts';

@@ -1,16 +1,7 @@
 import type { ProgramInput } from '../../runtime/kernel.ts';
-import type { BroadcastChannel } from '../../node/children/broadcast-channel.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { isFaultTimer } from '../../runtime/signals.ts';
 import type { Segment } from '../tcp/segment.ts';
-
-/** The exit status of a thread or child process. */
-export interface Ending {
-  readonly exitCode: number;
-  readonly signal: string | null;
-  /** The uncaught error; null for none. */
-  readonly thrown: { readonly error: unknown } | null;
-}
 
 /** A worker thread or child process. */
 export interface Child {
@@ -25,9 +16,8 @@ export class ChildProcesses {
   /** Numbers of threads and (`processes`) of processes started so far. */
   threads = 0;
   processes = 0;
-  /** State shared by the threads: `setEnvironmentData`, and (`broadcasts`) the broadcast channels by name. */
+  /** The data that the threads share through `setEnvironmentData`. */
   readonly shared = new Map<unknown, unknown>();
-  readonly broadcasts = new Map<string, Set<BroadcastChannel>>();
 
   /** The program that handles an input. Each has its own timers, ports and connections. */
   programFor(main: RunningProgram, input: ProgramInput): RunningProgram {

@@ -1,6 +1,6 @@
 import type { NodeIndex } from '../../../sim/index.ts';
 import type { Kernel } from '../../runtime/kernel.ts';
-import { serviceAt } from '../../services/hosts.ts';
+import { serviceAt } from './service-hosts.ts';
 
 const LOOPBACK: ReadonlySet<string> = new Set(['localhost', '127.0.0.1', '0.0.0.0', '::1', '::']);
 const LOOPBACK_NETWORK = /^(?:::ffff:)?127(?:\.\d+){3}$/;

@@ -2,7 +2,7 @@ import { isIP } from 'node:net';
 import type { Kernel } from '../../runtime/kernel.ts';
 import { nodeOf } from './addresses.ts';
 import { currentProgramOrNull } from '../../runtime/current.ts';
-import { missingHostHint, missingServerHint } from '../../node/net/missing-server.ts';
+import { missingHostHint, missingServerHint } from './missing-server.ts';
 import type { FailureCode } from './connection.ts';
 
 const ERRNO: Readonly<Record<FailureCode, number>> = {

@@ -1,6 +1,6 @@
 import type { PropertyWithWorkload, Workload } from '../../../sim/index.ts';
 import { expectKnown } from '../../runtime/program.ts';
-import { assertionNote } from '../notes.ts';
+import { assertionNote } from '../../node/assert/assertion-notes.ts';
 import {
   Interruptions,
   formatOperationRequest,

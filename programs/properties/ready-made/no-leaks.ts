@@ -1,7 +1,7 @@
 import { counted } from '../../../sim/format/text/number-format.ts';
 import type { PropertyWithWorkload } from '../../../sim/index.ts';
 import { expectKnown } from '../../runtime/expect-known.ts';
-import { poolsOf, socketOf } from '../pools.ts';
+import { poolsOf, socketOf } from '../../node/net/database-pools.ts';
 import { formatIdle, openSessions, runningPrograms } from '../running-nodes.ts';
 import type { OpenSession } from '../running-nodes.ts';
 import { DEFAULT_TIMEOUT, QuietPeriod, QuietTime } from './timing.ts';

@@ -1,5 +1,5 @@
 import type { PropertyWithWorkload } from '../../../sim/index.ts';
-import type { HttpResponse } from '../../runtime/requests/requests.ts';
+import type { HttpResponse } from '../../runtime/requests/request-types.ts';
 import { isServiceFault } from '../../services/service-faults.ts';
 import { eventsOf, formatOperation, trackOperations } from './operations.ts';
 

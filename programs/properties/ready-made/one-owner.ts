@@ -1,6 +1,6 @@
 import type { NodeIndex, PropertyWithWorkload } from '../../../sim/index.ts';
 import { expectKnown } from '../../runtime/program.ts';
-import { assertionNote } from '../notes.ts';
+import { assertionNote } from '../../node/assert/assertion-notes.ts';
 import { repeatedRequest } from './repeated-request.ts';
 import type { Ask } from './request-template.ts';
 import type { QuietOptions } from './timing.ts';

@@ -2,7 +2,7 @@ import type { Micros, Monitor, NodeIndex, ProcessTypes, WorldView } from '../../
 import type { LostNote } from '../../os/disk/lost-files.ts';
 import { isServed } from '../responses.ts';
 import { formatRequest } from '../../runtime/requests/requests.ts';
-import type { HttpResponse } from '../../runtime/requests/requests.ts';
+import type { HttpResponse } from '../../runtime/requests/request-types.ts';
 import { shorten } from '../../runtime/labels/short-text.ts';
 import { runsAfter } from '../../runtime/termination.ts';
 

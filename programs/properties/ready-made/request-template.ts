@@ -1,5 +1,5 @@
 import type { SettlingProcess, WorkloadRun } from '../../../sim/index.ts';
-import type { ProgramRequest } from '../../runtime/requests/requests.ts';
+import type { ProgramRequest } from '../../runtime/requests/request-types.ts';
 
 /**
  * A request of a ready-made property: the name of an exported function, or a request with the placeholders `{key}`,

@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { simulate } from '../../script/simulate.ts';
 import { program } from '../program.ts';
-import type { ProgramOptions } from '../program.ts';
+import type { ProgramOptions } from '../program-options.ts';
 import { KNOWN_ADDONS } from './known-addons.ts';
 
 const VERSIONS = {

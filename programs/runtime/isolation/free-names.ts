@@ -1,5 +1,3 @@
-import { currentProgramOrNull } from '../current.ts';
-
 /** The names that the real global object looks up in the running program, for this run. */
 const freeNames = new Set<string>();
 
@@ -8,9 +6,14 @@ let realNames: ReadonlySet<string> | null = null;
 
 /**
  * Makes the properties of a program's global object readable as bare names, as in Node, and hides them from other
- * programs. `onChange` is called when the program reassigns one.
+ * programs. `onChange` is called when the program reassigns one. `currentGlobal` returns the global object of whichever
+ * program is running.
  */
-export function withFreeNames(global: object, onChange: (name: string) => void): object {
+export function withFreeNames(
+  global: object,
+  onChange: (name: string) => void,
+  currentGlobal: () => object,
+): object {
   realNames ??= new Set(Object.keys(globalThis));
   const notify = (name: string | symbol, succeeded: boolean): boolean => {
     if (typeof name === 'string') onChange(name);
@@ -23,7 +26,8 @@ export function withFreeNames(global: object, onChange: (name: string) => void):
     get: (target, name, receiver) => (adopt(name), Reflect.get(target, name, receiver) as unknown),
     has: (target, name) => (adopt(name), Reflect.has(target, name)),
     defineProperty(target, name, descriptor) {
-      if (typeof name === 'string' && (!(name in globalThis) || isImplicit(name))) defineFreeName(name);
+      if (typeof name === 'string' && (!(name in globalThis) || isImplicit(name)))
+        defineFreeName(name, currentGlobal);
       return notify(name, Reflect.defineProperty(target, name, descriptor));
     },
     // A setter may handle the assignment, bypassing `defineProperty`.
@@ -45,8 +49,7 @@ export function adoptImplicitGlobals(global: object): void {
     if (!realNames.has(name)) Reflect.set(global, name, Reflect.get(globalThis, name));
 }
 
-function defineFreeName(name: string): void {
-  const own = (): object => currentProgramOrNull()?.global ?? {};
+function defineFreeName(name: string, own: () => object): void {
   freeNames.add(name);
   Object.defineProperty(globalThis, name, {
     configurable: true,

@@ -1,5 +1,4 @@
 import { stripVTControlCharacters } from 'node:util';
-import type { LogNote } from '../../node/process/console.ts';
 
 type Level = LogNote['level'];
 
@@ -64,4 +63,11 @@ export function readableLine(logged: string): string {
   const repeated = /^(?:\w+: )?(.*)/.exec(error)?.[1] ?? '';
   const own = message.endsWith(repeated) ? message.slice(0, message.length - repeated.length) : message;
   return [level, own.replace(/[:\s]+$/, ''), error].filter((part) => part !== '').join(': ');
+}
+
+/** A line that a program has written. */
+export interface LogNote {
+  readonly kind: 'log';
+  readonly level: 'debug' | 'info' | 'warn' | 'error';
+  readonly text: string;
 }

@@ -27,14 +27,7 @@ import type { ModuleContext } from './module-context.ts';
 import { ModuleFinder, urlOf } from './module-finder.ts';
 import type { ProjectModules } from './project-modules.ts';
 import { TYPESCRIPT_FILE } from './resolver.ts';
-
-/** The entry module of a process or thread. */
-export interface Entry {
-  /** On the machine. */
-  readonly path: string;
-  /** Its code, where no file has it. */
-  readonly text?: string;
-}
+import type { Entry, ProgramLoader } from './program-loader.ts';
 
 /** An entry whose evaluation has begun. */
 export interface StartedEntry {
@@ -46,8 +39,7 @@ export interface StartedEntry {
 const DATA_URL = /^data:(?:text|application)\/(javascript|json)[^,]*?(;base64)?,([^]*)$/;
 
 /** Loads the modules of one start of a program, file by file, as Node does. */
-export class Loader {
-  /** `node:module`. */
+export class Loader implements ProgramLoader {
   readonly Module: ModuleClass;
   readonly project: ProjectModules;
   private readonly program: RunningProgram;
@@ -110,25 +102,21 @@ export class Loader {
     return this.esModules.import(this.finder.resolveImport(specifier, importer), this.usesInterop(importer));
   }
 
-  /** `createRequire`. */
   requireAt(from: unknown): (id: unknown) => unknown {
     const path =
       from instanceof URL || String(from).startsWith('file:') ? fileURLToPath(String(from)) : String(from);
     return requireOf(this.Module, this.moduleAt(path.endsWith('/') ? `${path}noop.js` : path));
   }
 
-  /** The module whose top level is running, and those through which it was reached. Empty if none is running. */
   importers(): readonly string[] {
     const path = this.evaluating.at(-1);
     return path === undefined ? [] : [path, ...this.finder.importersOf(path)];
   }
 
-  /** The real file or folder behind a machine path; null if there is none. */
   realPath(path: string): string | null {
     return this.project.realPath(path) ?? this.project.files.fileAt(path);
   }
 
-  /** The context of code that `eval` or `new Function` makes now. */
   generatedContext(): ModuleContext {
     this.program.hasSloppyCode = true;
     return moduleContext({ import: this.dynamicImport(this.evaluating.at(-1) ?? this.entry) });

@@ -1,8 +1,8 @@
 import { simulatedEval } from '../../node/globals/generated-code.ts';
 import { expectBuiltinChanges } from '../isolation/builtin-changes.ts';
-import { outsideProgram, program } from '../current.ts';
-import { transformGenerated } from './compile/transform.ts';
+import { program } from '../current.ts';
 import type { Linkage } from './es-modules.ts';
+import { rewriteGeneratedCode } from './rewrite-generated-code.ts';
 
 /** The object that rewritten code accesses as `lockstep_module`. `compile/` generates the calls. */
 export interface ModuleContext extends Partial<Linkage> {
@@ -19,21 +19,6 @@ export interface ModuleContext extends Partial<Linkage> {
   /** For a global whose properties are about to be written. */
   readonly written: (value: unknown) => unknown;
   readonly nameDefault: (declared: object) => void;
-}
-
-/** Libraries such as ajv generate the same code at each start. */
-const MAX_GENERATED = 5000;
-const generated = new Map<string, string>();
-
-/** The code of `eval` or `new Function`, rewritten as that of a module is. */
-export function rewriteGeneratedCode(code: string): string {
-  let rewritten = generated.get(code);
-  if (rewritten === undefined) {
-    if (generated.size >= MAX_GENERATED) generated.clear();
-    rewritten = outsideProgram(() => transformGenerated(code));
-    generated.set(code, rewritten);
-  }
-  return rewritten;
 }
 
 const self = (value: unknown): unknown => (value === globalThis ? program().global : value);

@@ -6,7 +6,7 @@ import { SECOND, always, createWorld, defineSystem } from '../../../sim/index.ts
 import type { ProgramRecord } from '../../../sim/index.ts';
 import { loadPrograms } from '../load-programs.ts';
 import { program } from '../program.ts';
-import type { ProgramOptions } from '../program.ts';
+import type { ProgramOptions } from '../program-options.ts';
 import { programObserver } from '../../properties/program-observer.ts';
 import { runToEnd } from '../settle.ts';
 

@@ -5,7 +5,7 @@ import { afterAll, expect, it } from 'vitest';
 import { SECOND, always, defineSystem } from '../../../sim/index.ts';
 import type { TimedFault } from '../../../sim/index.ts';
 import { program } from '../program.ts';
-import type { ProgramOptions } from '../program.ts';
+import type { ProgramOptions } from '../program-options.ts';
 import { runProgram } from '../../testing/run-program.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-project-'));

@@ -4,9 +4,10 @@ import { loadEnvFile } from '../../node/process/process-calls.ts';
 import { program } from '../current.ts';
 import { isolate } from '../isolation/builtin-changes.ts';
 import { Loader } from './loader.ts';
-import type { Entry } from './loader.ts';
+import type { Entry } from './program-loader.ts';
 import type { ProjectModules } from './project-modules.ts';
 import type { SourceLocations } from './source-locations.ts';
+import { programConsole } from '../../node/process/console.ts';
 
 /** A module that runs before the entry, as with `node --require` or `node --import`. */
 export interface Preload {
@@ -30,9 +31,12 @@ export function startProgram(
   isolate(started);
   const require = requireFor();
   const loader = new Loader(started, modules, require);
-  started.global = globalObject(started.process, started.console, (name) => loader.globalChanged(name));
+  started.global = globalObject(started.process, programConsole.get(started), (name) =>
+    loader.globalChanged(name),
+  );
   started.loader = loader;
   started.places = places;
+  started.runChildEntry = (childEntry) => void startProgram({ modules, places }, childEntry);
   Object.assign(started.process, { getBuiltinModule: builtinOf(require) });
   for (const path of started.invocation.envFiles ?? []) loadEnvFile(path);
   const importer = started.files.absolutePath('[preload]');

@@ -1,4 +1,4 @@
-import type { HttpRequest } from './requests.ts';
+import type { HttpRequest } from './request-types.ts';
 
 /** Matches a placeholder: `{id}` is that field of an earlier response, and `{order.id}` a nested field. */
 const PLACEHOLDER = /\{([a-z_$][\w$]*(?:\.[\w$]+)*)\}/gi;

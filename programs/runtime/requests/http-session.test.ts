@@ -7,7 +7,7 @@ import { observedRun, programWith } from '../../testing/observed-run.ts';
 import { httpClient } from '../program.ts';
 import type { HttpClientOptions } from '../program.ts';
 import { CookieJar } from './cookie-jar.ts';
-import type { HttpRequest, HttpResponse } from './requests.ts';
+import type { HttpRequest, HttpResponse } from './request-types.ts';
 
 const SERVER = `
   let logins = 0;

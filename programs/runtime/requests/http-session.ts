@@ -1,7 +1,6 @@
-import type { Kernel } from '../kernel.ts';
 import { CookieJar } from './cookie-jar.ts';
 import { EarlierResponses, fieldOf } from './earlier-responses.ts';
-import type { HttpRequest, HttpResponse } from './requests.ts';
+import type { HttpRequest, HttpResponse } from './request-types.ts';
 
 /** See the options of `httpClient`. */
 export interface SessionOptions {
@@ -39,7 +38,10 @@ export function validateSessionOptions({ cookies = true, login, headers }: Sessi
 const jars = new WeakMap<readonly string[], Map<number, CookieJar>>();
 
 /** The session for one start of a client. */
-export function httpSessionOf({ nodes, self }: Kernel, options: SessionOptions): HttpSession {
+export function httpSessionOf(
+  { nodes, self }: { readonly nodes: readonly string[]; readonly self: number },
+  options: SessionOptions,
+): HttpSession {
   const known = jars.get(nodes) ?? new Map<number, CookieJar>();
   const jar = known.get(self) ?? new CookieJar();
   jars.set(nodes, known.set(self, jar));

@@ -3,76 +3,26 @@ import type { EarlierResponses } from './earlier-responses.ts';
 import { fetchWithCookies } from '../../node/http/fetch.ts';
 import { setTimeout } from '../../node/timers/timers.ts';
 import { withoutFields } from '../../properties/ready-made/request-template.ts';
-
-/** A request of the plan to a program, as JSON: a function call or an HTTP request. */
-export type ProgramRequest = CallRequest | HttpRequest;
-
-/** A call of a function that the program's module exports. */
-export interface CallRequest {
-  /** Name of the exported function. */
-  readonly call: string;
-  /** Its arguments. Default: none. */
-  readonly with?: readonly unknown[];
-  /** Whether the call waits until the module has loaded, including top-level `await`. Default: false. */
-  readonly whenLoaded?: boolean;
-}
-
-/** A call from a script, which gets an invalid call's error as its result. */
-export interface ScriptCall extends CallRequest {
-  readonly from: 'script';
-}
-
-/** An HTTP request from the program's machine. A URL that is only a path addresses the program itself. */
-export interface HttpRequest {
-  readonly url: string;
-  /** Default: `POST` if there is a `json` or `body`, otherwise `GET`. */
-  readonly method?: string;
-  readonly headers?: Readonly<Record<string, string>>;
-  /** A body that is sent as JSON. */
-  readonly json?: unknown;
-  /** A body that is sent as it is. */
-  readonly body?: string;
-  /** Timeout in milliseconds. Default: 5000. */
-  readonly timeout?: number;
-  /**
-   * Names the response: with `as: 'order'`, later requests refer to its fields as `{order.id}`. A bare `{id}` prefers
-   * unnamed responses.
-   */
-  readonly as?: string;
-}
-
-/**
- * The result of an HTTP request of the plan: `status` and `body` (parsed, if it is JSON), or an `error` such as a lost
- * connection. `method` and `url` are the request's, with placeholders filled in.
- *
- * ```ts
- * always<unknown, HttpResponse<number>>('no ticket is given twice', ({ responses }) => { … });
- * ```
- */
-export interface HttpResponse<Body = unknown> {
-  readonly status?: number;
-  readonly body?: Body;
-  readonly error?: string;
-  readonly method?: string;
-  readonly url?: string;
-}
-
-/** The outcome of a request, as recorded in the trace. */
-type Outcome =
-  | { readonly result: unknown }
-  | { readonly status: number; readonly body: unknown }
-  | { readonly error: string };
-
-/** An outcome with the method and URL of its HTTP request. */
-type RequestResult = Outcome & Pick<HttpResponse, 'method' | 'url'>;
+import type {
+  CallRequest,
+  ScriptCall,
+  HttpRequest,
+  HttpResponse,
+  Outcome,
+  CompletedRequest,
+} from './request-types.ts';
+import type { RunningProgram } from '../running-program.ts';
+import { earlierResponsesOf } from './earlier-responses.ts';
 
 const DEFAULT_TIMEOUT_MS = 5000;
 
-/** A request of the plan with its placeholders filled in, and its outcome. */
-export interface CompletedRequest {
-  /** Null if it was not sent, because no earlier response has a field that it needs. */
-  readonly request: unknown;
-  readonly answer: RequestResult;
+/** Has a program execute a request of the plan, which may take several steps, and respond with its outcome. */
+export function answerRequest(own: RunningProgram, id: number, request: unknown): void {
+  own.wasCalled ||= own.hasLoaded && !own.isGone;
+  void executeRequest(request, earlierResponsesOf(own.kernel.nodes, own.name)).then((done) => {
+    if (done.request !== null) own.lastAnswer = done;
+    own.kernel.respond(id, done.answer);
+  });
 }
 
 /** Executes a request of the plan. */

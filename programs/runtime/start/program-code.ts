@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, posix, relative, resolve } from 'node:path';
-import type { EarlierRelease } from '../load-programs.ts';
+import type { EarlierRelease } from '../loadable-process.ts';
 import { loadProgramCode, withNext } from '../modules/code.ts';
 import type { Code, CodeOptions } from '../modules/code.ts';
 import { packageRootOf } from '../modules/project-layout.ts';
-import { pathOf } from '../program.ts';
-import type { ProgramOptions } from '../program.ts';
+import { pathOf } from '../program-options.ts';
+import type { ProgramOptions } from '../program-options.ts';
 import { resolveStart } from './start-command.ts';
 
 /** Whether a string is a command rather than a path: it has several words, and no such file exists. */

@@ -1,4 +1,4 @@
-import type { ProgramProcess } from '../../../runtime/load-programs.ts';
+import type { ProgramProcess } from '../../../runtime/loadable-process.ts';
 import { ConfigurationError } from '../../../runtime/program-error.ts';
 import type { RunningProgram } from '../../../runtime/running-program.ts';
 import type { Watched } from '../../shared/invariants.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '../../../node/net/net.ts';
 import type { Socket } from '../../../node/net/socket.ts';
-import { log } from '../../../node/process/console.ts';
+import { log } from '../../../runtime/log.ts';
 import { moveAddress } from '../../../os/tcp/addresses.ts';
 import type { RunningProgram } from '../../../runtime/running-program.ts';
 import type { DatabaseData } from '../database-data.ts';

@@ -1,10 +1,11 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { parseEnv } from 'node:util';
-import type { EarlierRelease } from '../../../runtime/load-programs.ts';
+import type { EarlierRelease } from '../../../runtime/loadable-process.ts';
 import { packageRootOf } from '../../../runtime/modules/project-layout.ts';
 import { ProgramError } from '../../../runtime/program-error.ts';
-import { expectKnown, pathOf } from '../../../runtime/program.ts';
+import { expectKnown } from '../../../runtime/program.ts';
+import { pathOf } from '../../../runtime/program-options.ts';
 import { isCommand } from '../../../runtime/start/program-code.ts';
 import { bundleScript } from './script.ts';
 

@@ -8,6 +8,7 @@ import { connect as connectSecurely } from '../../tls/tls.ts';
 import { ClientConnection } from './client-connection.ts';
 import { StreamTransport } from './stream-transport.ts';
 import type { ConnectionOwner, Exchange } from './client-connection.ts';
+import { ProgramLocal } from '../../../runtime/program-local.ts';
 
 /** In seconds: the idle timeout of `fetch`, and (`KEEP_ALIVE_MARGIN_SECONDS`) its margin before the server's keep-alive timeout. */
 const IDLE_TIMEOUT_SECONDS = 4;
@@ -93,3 +94,6 @@ export class ClientPool {
     if (gone !== undefined) gone.timer.callback = null;
   }
 }
+
+/** The connection pool of a program's `fetch`. */
+export const fetchPool = new ProgramLocal(({ kernel }) => new ClientPool(kernel), { isResetAtExit: true });

@@ -1,9 +1,10 @@
 import { defineConstructor } from '../../runtime/patches/constructor-property.ts';
 import { isRunning } from '../../runtime/current.ts';
-import { SimulatedDate } from '../../node/timers/date.ts';
-import { DEFAULT_LANGUAGE, locale } from './locale.ts';
-import type { Locale } from './locale.ts';
-import { DATE_METHODS, createDateClass } from './locale-date.ts';
+import { SimulatedDate } from '../timers/date.ts';
+import { DEFAULT_LANGUAGE } from '../../os/locale/locale.ts';
+import { locale } from '../../os/locale/current-locale.ts';
+import type { Locale } from '../../os/locale/locale.ts';
+import { DATE_METHODS, createDateClass } from '../../os/locale/locale-date.ts';
 
 type Callable = (...values: unknown[]) => unknown;
 type Inner = (activeLocale: Locale, self: unknown, values: readonly unknown[]) => unknown;

@@ -1,5 +1,5 @@
-import type { Micros } from '../../../sim/index.ts';
-import type { Kernel } from '../../runtime/kernel.ts';
+import type { Micros } from '../../sim/index.ts';
+import type { Kernel } from './kernel.ts';
 
 /** Max lateness of a timer, even on an idle machine: Node's timers have millisecond resolution. */
 const MAX_LATE_MICROS = 1000;

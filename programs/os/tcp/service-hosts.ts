@@ -1,4 +1,4 @@
-import type { HostOutbox, NodeIndex, ProcessTypes } from '../../sim/index.ts';
+import type { HostOutbox, NodeIndex, ProcessTypes } from '../../../sim/index.ts';
 
 /** A process that programs also find by other names than that of its node. */
 export interface Hosted {

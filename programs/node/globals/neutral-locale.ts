@@ -1,5 +1,5 @@
 import { refreshConstructors } from '../../runtime/patches/constructor-property.ts';
-import { setNeutral } from './locale.ts';
+import { setNeutral } from '../../os/locale/current-locale.ts';
 import { LocaleDate, guardLocale } from './locale-functions.ts';
 
 /** Number of active users of the neutral locale. */

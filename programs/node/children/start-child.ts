@@ -1,10 +1,10 @@
 import { registerStarted, program } from '../../runtime/current.ts';
-import { Timeline } from '../disk/timeline.ts';
-import type { Invocation } from '../../node/process/process.ts';
-import { startProgram } from '../../runtime/modules/start-program.ts';
+import { Timeline } from '../../os/disk/timeline.ts';
+import type { Invocation } from '../../runtime/simulated-process.ts';
 import { RunningProgram } from '../../runtime/running-program.ts';
-import type { Ending } from './child-processes.ts';
-import { notify } from './notify.ts';
+import type { Ending } from '../../os/processes/ending.ts';
+import { notify } from '../../os/processes/notify.ts';
+import { processOf } from '../process/process.ts';
 
 /** The entry module of a thread or child process. */
 export interface Source {
@@ -39,6 +39,7 @@ export function startChild(start: ChildStart): RunningProgram {
     kernel.createChildKernel(kernel.random.int(1, 2 ** 52)),
     own,
     start.invocation,
+    processOf,
     {
       childProcesses,
       ended,
@@ -46,13 +47,13 @@ export function startChild(start: ChildStart): RunningProgram {
   );
   registerStarted(started);
   childProcesses.all.push({ program: started, left: () => start.left(started) });
-  const { loader, places } = parent;
+  const { runChildEntry } = parent;
   const { place, text } = start.source;
   started.kernel.after(start.startMicros, () => {
     start.prepare(started);
-    if (loader === null || places === null) throw new Error('only a program can start another');
+    if (runChildEntry === null) throw new Error('only a program can start another');
     const entry = text === undefined ? { path: place } : { path: own.absolutePath(`.${place}`), text };
-    startProgram({ modules: loader.project, places }, entry);
+    runChildEntry(entry);
   });
   return started;
 }

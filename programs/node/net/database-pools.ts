@@ -1,4 +1,4 @@
-import type { RunningProgram } from '../runtime/running-program.ts';
+import type { RunningProgram } from '../../runtime/running-program.ts';
 
 /** The state of a connection pool. */
 export interface PoolUsage {

@@ -1,0 +1,23 @@
+import { program } from './current.ts';
+import { splitLogEntries } from './labels/log-lines.ts';
+import type { LogNote } from './labels/log-lines.ts';
+
+/** The level of the console method that is currently writing. */
+let current: LogNote['level'] | null = null;
+
+/** Writes a line to the trace. */
+export function log(level: LogNote['level'], text: string): void {
+  const { kernel, places } = program();
+  for (const [own, entry] of splitLogEntries(text, current ?? level))
+    kernel.note({ kind: 'log', level: own, text: places?.mapLoggedStacks(entry) ?? entry } satisfies LogNote);
+}
+
+/** Runs `write`, logging its output at this level. */
+export function writeAs(level: LogNote['level'], write: () => void): void {
+  current = level;
+  try {
+    write();
+  } finally {
+    current = null;
+  }
+}

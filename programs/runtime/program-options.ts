@@ -1,0 +1,54 @@
+import { resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { InitialFiles } from '../os/disk/initial-files.ts';
+import type { Duration } from './duration.ts';
+
+/** Options of {@link program}. */
+export interface ProgramOptions {
+  /** Entry file of the next version. Seeds then upgrade and downgrade the node, keeping its disk. */
+  readonly next?: string;
+  /** Command-line arguments after the file name. Default: none. */
+  readonly args?: readonly string[];
+  /**
+   * The folder in which it starts, from the folder of the module that calls `program`: `'.'`. The project then lies at `/app` on its
+   * machine, with its folders as they are. Absent: it starts in `/`, which holds the files of its own folder and of the project's.
+   */
+  readonly cwd?: string;
+  /**
+   * Packages whose native addons may run for real, in addition to bcrypt, argon2 and the other defaults: `['re2']`. An
+   * addon must only compute: its files, sockets, clock and random numbers would be those of the real machine.
+   */
+  readonly addons?: readonly string[];
+  /**
+   * Modules to load instead of packages, relative to the calling module: `{ sharp: './mock-sharp.js' }`. The replacement
+   * itself can import the original.
+   */
+  readonly replace?: Readonly<Record<string, string>>;
+  /** Environment variables. Nothing is inherited from the real environment. */
+  readonly env?: Readonly<Record<string, string>>;
+  /**
+   * Maps the module's exports to the JSON that properties read with `world.state(name)`. Default: the state is `{}`.
+   */
+  readonly state?: (exports: never) => unknown;
+  /** Files on the disk at the first start, by path: `{ 'config.json': '{}' }`. The program itself is in `/`. */
+  readonly files?: InitialFiles;
+  /** Files with environment variables, as for `node --env-file`: a later file overrides an earlier one, and `env` overrides both. */
+  readonly envFile?: string | readonly string[];
+  /**
+   * Delay before a restart after an exit with an error or a signal; `false` disables restarts. Default: `'1s'`. An
+   * uncaught error violates `no-crash` unless a delay is set explicitly.
+   */
+  readonly restart?: Duration | false;
+  /**
+   * Name of a shared machine. Programs on it share the disk, loopback, process ids, clock and power, but remain
+   * separate nodes. Default: its own machine.
+   */
+  readonly machine?: string;
+  /** Shared disks, as node names by mount point: `{ '/shared': 'nas' }`. */
+  readonly mounts?: Readonly<Record<string, string>>;
+}
+
+/** The path of a file that a module in a folder names. */
+export function pathOf(path: string, folder = ''): string {
+  return path.startsWith('file:') ? fileURLToPath(path) : resolve(folder, path);
+}

@@ -1,0 +1,39 @@
+import { EventEmitter } from 'node:events';
+import { Writable } from 'node:stream';
+import type { Readable } from 'node:stream';
+import type { InitialFiles } from '../os/disk/initial-files.ts';
+import type { Restart } from './restart.ts';
+
+/** The startup parameters of a program. */
+export interface Invocation {
+  readonly file: string;
+  /** `process.argv0`; default `node`. */
+  readonly argv0?: string;
+  readonly args: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  /** Files with more variables. */
+  readonly envFiles?: readonly string[];
+  /** The files on its disk at the first start. */
+  readonly files: InitialFiles;
+  readonly restart?: Restart;
+  /** Set for a child process; a worker thread has the `pid` of its process. */
+  readonly pid?: number;
+  readonly ppid?: number;
+  /** Intercepts writes to stdout (1) and stderr (2). Returns false if the text should be logged. */
+  readonly output?: (descriptor: number, text: string) => boolean;
+}
+
+/** The part of a program's `process` that the simulator uses. */
+export type SimulatedProcess = EventEmitter & {
+  readonly argv: readonly string[];
+  readonly pid: number;
+  /** The program may change it. */
+  readonly env: Readonly<Record<string, string>>;
+  readonly stdin: Readable;
+  readonly stdout: Writable;
+  readonly stderr: Writable;
+  exitCode: number | string | null | undefined;
+  exit(code?: number): never;
+  reallyExit(code: number): never;
+  emitWarning(warning: unknown, type?: string, code?: string): void;
+};
