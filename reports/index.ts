@@ -19,12 +19,9 @@ export type { ListDocument, ListedDocument } from './json/list-document.ts';
 export { listDocument } from './json/list-document.ts';
 export type { PlanDocument, PropertyDocument, RunDocument, ViolationDocument } from './json/run-document.ts';
 export { runDocument } from './json/run-document.ts';
-export type {
-  CampaignFailure,
-  CampaignProgress,
-  CampaignProperty,
-  CampaignSummary,
-} from './campaign/campaign-summary.ts';
+export type { CampaignProgress, CampaignSummary } from './campaign/campaign-summary.ts';
+export type { CampaignFailure } from './campaign/failure-list.ts';
+export type { CampaignProperty } from './campaign/campaign-coverage.ts';
 export type { CampaignFrame, CampaignState, TalliedRun } from './campaign/campaign-tally.ts';
 export { CampaignTally } from './campaign/campaign-tally.ts';
 export { seedsToConfirm } from './campaign/confirming-seeds.ts';
@@ -38,7 +35,8 @@ export { ReportedEvents } from './failure/reported-events.ts';
 export { canBeSame } from './failure/same-thing.ts';
 export { usedBy } from './failure/trace-fields.ts';
 export { FailureTimeline } from './failure/failure-timeline.ts';
-export type { KnownOfViolation, NeededLoss, NeededSteps, Witness } from './failure/failure-timeline.ts';
+export type { KnownOfViolation, NeededLoss, NeededSteps } from './failure/failure-timeline.ts';
+export type { Witness } from './failure/chain-steps.ts';
 export type { DescribedEvent } from './failure/described-event.ts';
 export { describeEvent } from './failure/described-event.ts';
 export type { Evidence, RunEvidence } from './campaign/evidence.ts';

@@ -46,7 +46,7 @@ export type {
   OperatorVerb,
 } from './operating/index.ts';
 export type { MembershipMessage } from './membership/membership-state.ts';
-export type { MembershipRequest } from './membership/membership-input.ts';
+export type { MembershipRequest } from './membership/membership-state.ts';
 export { DEFAULT_PREFERENCE } from './operating/index.ts';
 export { clusterEventJson, listMembers, memberListJson } from './viewing/index.ts';
 export type { ClusterEvent, ClusterEventType, ListedMember } from './viewing/index.ts';

@@ -1,14 +1,14 @@
 import type { RaftMessage, RaftNote, RaftRequest, RaftResponse } from '../raft/index.ts';
-import type { MembershipMessage } from './membership/membership-state.ts';
+import type { MembershipMessage, MembershipRequest } from './membership/membership-state.ts';
 import type { Replicated, StatusAudit } from './replicated/replicated.ts';
 import type { StatusMessage } from './status/status-state.ts';
 import type { Input, Micros, NodeId } from '../process/process.ts';
 import type { ConnectRequest, ConnectResponse, HttpRequest, HttpResponse } from './health/health.ts';
 import type { FoundingNote, FoundingResponse } from './founding/index.ts';
 import type { JoinNote, JoinResponse } from './joining/index.ts';
-import type { MembershipRequest } from './membership/membership-input.ts';
 import type { OperateNote, OperateResponse } from './operating/index.ts';
-import type { ClusterEvent, MembersRequest, MembersResponse } from './viewing/index.ts';
+import type { ClusterEvent } from './viewing/cluster-event.ts';
+import type { MembersRequest, MembersResponse } from './viewing/member-list-types.ts';
 import type { DiscoveryNote } from './discovery/index.ts';
 import type { GossipNote } from './gossip/index.ts';
 import type { LeaderlessEpisode } from './leaderless/leaderless.ts';

@@ -1,7 +1,7 @@
 import type { Micros } from '../process/process.ts';
 import type { RaftOptions } from '../raft/index.ts';
 import type { DiscoverySettings } from './discovery/index.ts';
-import type { EvictionSettings } from './eviction/index.ts';
+import type { EvictionSettings } from './eviction/eviction.ts';
 import type { GossipSettings } from './gossip/index.ts';
 import type { JoinSettings } from './joining/index.ts';
 import type { OperateSettings, PreferredSettings } from './operating/index.ts';

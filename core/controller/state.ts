@@ -4,7 +4,7 @@ import type { MembershipDurable, MembershipState } from './membership/membership
 import type { Replicated } from './replicated/replicated.ts';
 import type { ControllerSettings } from './settings.ts';
 import type { StatusState } from './status/status-state.ts';
-import type { ClusterView } from './viewing/index.ts';
+import type { ClusterView } from './viewing/cluster-event.ts';
 
 /** A controller's state: one field per component; the components do not depend on each other. */
 export interface ControllerState {

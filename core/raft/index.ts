@@ -6,7 +6,8 @@ export type {
   Suffrage,
 } from './types/configuration.ts';
 export { NO_SESSION } from './types/log.ts';
-export type { Durable, Entry, Log, LogIndex, Snapshot, Term } from './types/log.ts';
+export type { Durable, Entry, Log, Snapshot, Term } from './types/log.ts';
+export type { LogIndex } from './types/log-index.ts';
 export type { Applied, Machine, MachineTypes } from './types/machine.ts';
 export type {
   AppendRequest,

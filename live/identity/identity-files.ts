@@ -4,7 +4,7 @@ import { createSecureContext } from 'node:tls';
 import { StartError } from '../start-error.ts';
 import { identityIn } from './peer-identity.ts';
 import type { PeerIdentity, Role } from './peer-identity.ts';
-import { certificatesIn, isCutShort } from './validity.ts';
+import { certificatesIn, isCutShort } from './pem.ts';
 
 /** The files of an identity, in PEM. */
 export interface IdentityFiles {

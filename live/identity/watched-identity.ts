@@ -1,7 +1,8 @@
 import { StartError } from '../start-error.ts';
 import { loadIdentity } from './identity-files.ts';
 import type { IdentityFiles, LoadedIdentity } from './identity-files.ts';
-import { certificatesIn, validityOf } from './validity.ts';
+import { validityOf } from './validity.ts';
+import { certificatesIn } from './pem.ts';
 import type { Validity } from './validity.ts';
 
 /** Files are read, not watched: that also sees a replaced link, and a disk of the network. */

@@ -1,5 +1,5 @@
 import { count, counted } from '../../sim/format/text/number-format.ts';
-import type { CampaignProperty } from './campaign-summary.ts';
+import type { PropertyKind, PropertyResult } from '../../sim/index.ts';
 
 /** How much of what a campaign should see it has seen. */
 export interface Coverage {
@@ -41,4 +41,18 @@ export function coverageOf(properties: readonly CampaignProperty[]): Coverage {
     seen: wanted.length - missing.length,
     missing: missing.map(({ id }) => id),
   };
+}
+
+/** How one property fared in a campaign. */
+export interface CampaignProperty {
+  readonly id: string;
+  readonly requirements: readonly string[];
+  readonly kind: PropertyKind;
+  readonly status: PropertyResult['status'];
+  /** How often its antecedent was true, summed over the runs. */
+  readonly exercised: number;
+  /** Runs in which it was exercised. */
+  readonly runs: number;
+  /** Whether the scenario asks that a campaign exercise it. */
+  readonly required: boolean;
 }

@@ -1,46 +1,11 @@
-import type { Measure, PropertyKind, PropertyResult, Violation } from '../../sim/index.ts';
+import type { Measure } from '../../sim/index.ts';
 import type { Checklist } from '../checklist/checklist.ts';
 import type { Injected } from '../checklist/injected.ts';
-import type { ChainStep } from '../failure/chain-steps.ts';
-import type { RunFiles } from '../run/run-report.ts';
-import type { ShrunkReport } from '../run/shrunk-report.ts';
-import type { Seed } from '../seed.ts';
 import type { AttentionSummary } from './attention-tally.ts';
-import type { Coverage, StatesSeen } from './campaign-coverage.ts';
+import type { Coverage, StatesSeen, CampaignProperty } from './campaign-coverage.ts';
 import type { Evidence } from './evidence.ts';
-import type { FailureKind } from './failure-list.ts';
+import type { FailureKind, CampaignFailure } from './failure-list.ts';
 import type { Histogram } from './histogram.ts';
-
-/** A run of a campaign that violated a property. */
-export interface CampaignFailure {
-  readonly seed: Seed;
-  readonly violation: Violation;
-  /** Events up to the violation. */
-  readonly events: number;
-  /** Faults in the run's plan. */
-  readonly faults: number;
-  /** Faults and requests that could not happen in it. */
-  readonly skipped: number;
-  readonly files: RunFiles;
-  /** The way from a fault to the violation; absent where its files were not written, and in older records. */
-  readonly chain?: readonly ChainStep[];
-  /** What shrinking has made of it; absent: it was not tried, or has led to nothing. */
-  readonly shrunk?: ShrunkReport;
-}
-
-/** How one property fared in a campaign. */
-export interface CampaignProperty {
-  readonly id: string;
-  readonly requirements: readonly string[];
-  readonly kind: PropertyKind;
-  readonly status: PropertyResult['status'];
-  /** How often its antecedent was true, summed over the runs. */
-  readonly exercised: number;
-  /** Runs in which it was exercised. */
-  readonly runs: number;
-  /** Whether the scenario asks that a campaign exercise it. */
-  readonly required: boolean;
-}
 
 /** How a campaign came to its end. Only one that `ended` has made all the runs that it was asked for. */
 export type CampaignEnd = 'ended' | 'interrupted' | 'broken-off';

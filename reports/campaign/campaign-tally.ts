@@ -10,16 +10,10 @@ import type { FailureFiles } from '../run/run-report.ts';
 import type { Seed } from '../seed.ts';
 import type { AttentionSummary } from './attention-tally.ts';
 import { CALM, addedUp, attentionOf } from './attention-tally.ts';
-import type { Coverage } from './campaign-coverage.ts';
+import type { Coverage, CampaignProperty } from './campaign-coverage.ts';
 import { coverageOf, statesSeenIn } from './campaign-coverage.ts';
-import type {
-  CampaignEnd,
-  CampaignFailure,
-  CampaignProgress,
-  CampaignProperty,
-  CampaignSummary,
-} from './campaign-summary.ts';
-import type { FailureListState } from './failure-list.ts';
+import type { CampaignEnd, CampaignProgress, CampaignSummary } from './campaign-summary.ts';
+import type { CampaignFailure, FailureListState } from './failure-list.ts';
 import { EvidenceTally, evidenceOf } from './evidence.ts';
 import type { Evidence, RunEvidence } from './evidence.ts';
 import { FailureList } from './failure-list.ts';

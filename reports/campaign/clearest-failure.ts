@@ -1,5 +1,5 @@
 import type { RunSize } from '../run/shrunk-report.ts';
-import type { CampaignFailure } from './campaign-summary.ts';
+import type { CampaignFailure } from './failure-list.ts';
 
 /** The failure that explains most: the one that was shrunk to the least. Undefined: there is none. */
 export function clearestFailure(failures: readonly CampaignFailure[]): CampaignFailure | undefined {

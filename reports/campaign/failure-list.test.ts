@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { sampleViolation } from '../testing/sample.ts';
 import { FailureList } from './failure-list.ts';
-import type { CampaignFailure } from './campaign-summary.ts';
+import type { CampaignFailure } from './failure-list.ts';
 
 const failure = (seed: number, message: string, property = 'one-leader-per-term'): CampaignFailure => ({
   seed,

@@ -1,5 +1,9 @@
 import { signatureOf } from '../../sim/index.ts';
-import type { CampaignFailure } from './campaign-summary.ts';
+import type { Violation } from '../../sim/index.ts';
+import type { ChainStep } from '../failure/chain-steps.ts';
+import type { RunFiles } from '../run/run-report.ts';
+import type { ShrunkReport } from '../run/shrunk-report.ts';
+import type { Seed } from '../seed.ts';
 
 /** Failures that are kept; the others are only counted, which bounds the memory of a campaign. */
 const MAX_KEPT = 10_000;
@@ -114,4 +118,21 @@ export class FailureList {
   state(): FailureListState {
     return { count: this.total, kept: this.all(), byProperty: [...this.byProperty], kinds: this.kinds() };
   }
+}
+
+/** A run of a campaign that violated a property. */
+export interface CampaignFailure {
+  readonly seed: Seed;
+  readonly violation: Violation;
+  /** Events up to the violation. */
+  readonly events: number;
+  /** Faults in the run's plan. */
+  readonly faults: number;
+  /** Faults and requests that could not happen in it. */
+  readonly skipped: number;
+  readonly files: RunFiles;
+  /** The way from a fault to the violation; absent where its files were not written, and in older records. */
+  readonly chain?: readonly ChainStep[];
+  /** What shrinking has made of it; absent: it was not tried, or has led to nothing. */
+  readonly shrunk?: ShrunkReport;
 }

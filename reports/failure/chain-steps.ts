@@ -6,7 +6,6 @@ import { cause, consequences } from './described-event.ts';
 import { endedBetween } from './ended-between.ts';
 import { canBeSame } from './same-thing.ts';
 import type { Effect } from './trace-fields.ts';
-import type { Witness } from './failure-timeline.ts';
 import {
   effectsOf,
   isNote,
@@ -272,4 +271,12 @@ function sentTo(later: readonly TraceEvent[], event: TraceEvent): readonly Effec
   return effectsOf(event).filter(
     (effect) => effect['send'] === nodeOf(received) && isDeepStrictEqual(effect['message'], message),
   );
+}
+
+/** An event that a violated property has to see: without it, the violation would be another one, or none. */
+export interface Witness {
+  /** Its number. */
+  readonly event: number;
+  /** What it has changed about the state of its node, in words; null: nothing that the event's own words do not say. */
+  readonly change: string | null;
 }

@@ -4,7 +4,7 @@ import type { Vocabulary } from '../text/vocabulary.ts';
 import { causalChain } from './causal-chain.ts';
 import { Causes } from './causes.ts';
 import { chainSteps } from './chain-steps.ts';
-import type { ChainStep } from './chain-steps.ts';
+import type { ChainStep, Witness } from './chain-steps.ts';
 import { describeEvent } from './described-event.ts';
 import type { DescribedEvent } from './described-event.ts';
 import { leftOfPlan, leftSteps } from './left-of-plan.ts';
@@ -25,14 +25,6 @@ export interface FailureContext {
   readonly faultCount: number;
   /** The states of the nodes at the end. */
   readonly nodeStates: readonly FinalNodeState[];
-}
-
-/** An event that a violated property has to see: without it, the violation would be another one, or none. */
-export interface Witness {
-  /** Its number. */
-  readonly event: number;
-  /** What it has changed about the state of its node, in words; null: nothing that the event's own words do not say. */
-  readonly change: string | null;
 }
 
 /** All steps of nodes that a violation needs: without one of them, it would be another one, or none. */

@@ -1,6 +1,7 @@
 import { signatureOf } from '../../sim/index.ts';
-import type { FailureKind } from '../campaign/failure-list.ts';
-import type { CampaignFailure, CampaignProperty, CampaignSummary } from '../campaign/campaign-summary.ts';
+import type { FailureKind, CampaignFailure } from '../campaign/failure-list.ts';
+import type { CampaignSummary } from '../campaign/campaign-summary.ts';
+import type { CampaignProperty } from '../campaign/campaign-coverage.ts';
 import { campaignCommand, replayRunCommand, runCommand } from '../rerun.ts';
 import type { Rerun } from '../rerun.ts';
 import { campaignReport, campaignVerdictLine } from '../terminal/campaign-report.ts';

@@ -1,11 +1,7 @@
 import { signatureOf } from '../../sim/index.ts';
-import type { Coverage } from '../campaign/campaign-coverage.ts';
-import type {
-  CampaignEnd,
-  CampaignFailure,
-  CampaignProperty,
-  CampaignSummary,
-} from '../campaign/campaign-summary.ts';
+import type { Coverage, CampaignProperty } from '../campaign/campaign-coverage.ts';
+import type { CampaignEnd, CampaignSummary } from '../campaign/campaign-summary.ts';
+import type { CampaignFailure } from '../campaign/failure-list.ts';
 import { replayRunCommand, runCommand } from '../rerun.ts';
 import type { Rerun } from '../rerun.ts';
 import { attentionTable, remarkList } from './attention-report.ts';

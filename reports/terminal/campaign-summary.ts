@@ -1,5 +1,6 @@
 import { signatureOf } from '../../sim/index.ts';
-import type { CampaignFailure, CampaignSummary } from '../campaign/campaign-summary.ts';
+import type { CampaignSummary } from '../campaign/campaign-summary.ts';
+import type { CampaignFailure } from '../campaign/failure-list.ts';
 import { formatStates, statesSeenIn } from '../campaign/campaign-coverage.ts';
 import { clearestFailure } from '../campaign/clearest-failure.ts';
 import { NOTHING_TESTED, notToldBefore, canBeBadLuck } from '../campaign/nothing-tested.ts';

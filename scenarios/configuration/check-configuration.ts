@@ -6,7 +6,7 @@ import type { Range } from '../../sim/format/yaml/quantity.ts';
 import { completed } from './defaults.ts';
 import type { CompleteConfiguration } from './defaults.ts';
 import { keyIn, valueIn } from './key-in.ts';
-import type { ControllerConfiguration } from './settings.ts';
+import type { ControllerConfiguration } from './configuration-shape.ts';
 
 /** hashicorp/raft takes no more in one message. */
 const MAX_APPEND_ENTRIES = 1024;

@@ -10,7 +10,7 @@ import { DRAWN, PLAIN } from './form.ts';
 import type { Form } from './form.ts';
 import { IDLE_CTRL_KEYS, IDLE_CTRL_OPTIONS, IDLE_SECTIONS, IDLE_RAFT_KEYS } from './idle-keys.ts';
 import { keyIn } from './key-in.ts';
-import type { ControllerConfiguration, ControllerConfig } from './settings.ts';
+import type { ControllerConfig } from './settings.ts';
 import { given } from '../../sim/format/faults/fault-variant.ts';
 
 /** `raft:` */
@@ -313,3 +313,24 @@ export const drawnConfiguration = configurationShape(DRAWN);
 
 /** A controller's own file. */
 export const plainConfiguration = configurationShape(PLAIN);
+
+/**
+ * What a controller's YAML states. Durations are microseconds; what is absent was left out. A {@link Range} has two equal
+ * ends in a controller's own file; in a scenario it is drawn from once for each seed.
+ */
+export interface ControllerConfiguration {
+  readonly raft?: RaftSettings;
+  readonly controller?: ControllerConfig;
+  readonly discovery?: DiscoveryConfig;
+  readonly eviction?: EvictionConfig;
+  /** Where this controller can be reached: `ctrl.options.advertiseAddress`. Only a controller's own file has it. */
+  readonly address?: string;
+}
+
+/** What a scenario states for one node: what need not be the same on all. */
+export interface NodeConfiguration {
+  readonly raft?: Pick<
+    RaftSettings,
+    'preferredLeader' | 'snapshotThreshold' | 'trailingLogs' | 'maxInflight' | 'maxPending'
+  >;
+}

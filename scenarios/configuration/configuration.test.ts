@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { describeProblem } from '../../sim/format/yaml/problem.ts';
 import { completed } from './defaults.ts';
 import { parseConfiguration } from './parse-configuration.ts';
-import type { ControllerConfiguration } from './settings.ts';
+import type { ControllerConfiguration } from './configuration-shape.ts';
 
 function configurationOf(text: string): ControllerConfiguration {
   const parsed = parseConfiguration('ctrl.yaml', text);

@@ -1,6 +1,6 @@
 import type { ControllerSettings, DiscoverySettings } from '../../core/controller/index.ts';
 import { completed, CONTROLLER_DEFAULTS } from './defaults.ts';
-import type { ControllerConfiguration } from './settings.ts';
+import type { ControllerConfiguration } from './configuration-shape.ts';
 
 /** What a controller's own file settles; the rest depends on where the controller runs. */
 export interface StatedSettings {

@@ -8,8 +8,13 @@ import { RAFT_DEFAULTS } from '../../core/raft/index.ts';
 import { MILLISECOND, MINUTE, SECOND } from '../../sim/index.ts';
 import type { AboveRaft } from '../raft-cluster/system.ts';
 import type { Range } from '../../sim/format/yaml/quantity.ts';
-import type { ControllerConfiguration, HeartbeatConfig, JoinConfig } from './settings.ts';
-import type { RaftSettings, DiscoveryConfig, EvictionConfig } from './configuration-shape.ts';
+import type { HeartbeatConfig, JoinConfig } from './settings.ts';
+import type {
+  ControllerConfiguration,
+  RaftSettings,
+  DiscoveryConfig,
+  EvictionConfig,
+} from './configuration-shape.ts';
 
 export { RAFT_DEFAULTS };
 

@@ -8,7 +8,7 @@ import type { Found } from '../../sim/format/yaml/yaml-source.ts';
 import { drawnConfiguration } from './configuration-shape.ts';
 import { DRAWN } from './form.ts';
 import { IDLE_RAFT_KEYS } from './idle-keys.ts';
-import type { NodeConfiguration } from './settings.ts';
+import type { NodeConfiguration } from './configuration-shape.ts';
 
 /** What one node may have for itself. Leases, bounds and what the cluster agrees on rest on the rest being the same. */
 const OWN_KEYS = [

@@ -1,6 +1,6 @@
 import { plainConfiguration } from './configuration-shape.ts';
 import { completed } from './defaults.ts';
-import type { ControllerConfiguration } from './settings.ts';
+import type { ControllerConfiguration } from './configuration-shape.ts';
 import type { Plain } from '../../sim/format/yaml/shape.ts';
 import type { NodeSettings, SettingLine } from '../../sim/index.ts';
 

@@ -18,7 +18,7 @@ import { OPENZITI } from './openziti-rules.ts';
 import { serverKeys } from './server-keys.ts';
 import type { ServerKeys } from './server-keys.ts';
 import { controllerStart, serverStart } from './server-start.ts';
-import type { ControllerConfiguration } from './settings.ts';
+import type { ControllerConfiguration } from './configuration-shape.ts';
 import { templateProblem } from './template.ts';
 
 /** What a controller's file states, or everything that is wrong with it. */

@@ -1,26 +1,4 @@
 import type { Range } from '../../sim/format/yaml/quantity.ts';
-import type { RaftSettings, DiscoveryConfig, EvictionConfig } from './configuration-shape.ts';
-
-/**
- * What a controller's YAML states. Durations are microseconds; what is absent was left out. A {@link Range} has two equal
- * ends in a controller's own file; in a scenario it is drawn from once for each seed.
- */
-export interface ControllerConfiguration {
-  readonly raft?: RaftSettings;
-  readonly controller?: ControllerConfig;
-  readonly discovery?: DiscoveryConfig;
-  readonly eviction?: EvictionConfig;
-  /** Where this controller can be reached: `ctrl.options.advertiseAddress`. Only a controller's own file has it. */
-  readonly address?: string;
-}
-
-/** What a scenario states for one node: what need not be the same on all. */
-export interface NodeConfiguration {
-  readonly raft?: Pick<
-    RaftSettings,
-    'preferredLeader' | 'snapshotThreshold' | 'trailingLogs' | 'maxInflight' | 'maxPending'
-  >;
-}
 
 /** What it says of a controller above Raft; the names are the articles' (requirement S1.7). */
 export interface ControllerConfig {

@@ -1,7 +1,7 @@
 import { BALANCER_MODES } from '../balancer/balancer-settings.ts';
 import { optional, record } from '../../sim/format/yaml/record.ts';
 import { countRange, oneOf, truth } from '../../sim/format/yaml/scalars.ts';
-import { BALANCER_PROFILE_WORDS } from './scenario.ts';
+import { BALANCER_PROFILE_WORDS } from './scenario-words.ts';
 import type { ValueOf } from '../../sim/format/yaml/shape.ts';
 import { balanceWord, checkWord, haproxyTime } from './haproxy-shapes.ts';
 

@@ -10,15 +10,15 @@ import type { Shape } from '../../sim/format/yaml/shape.ts';
 import type { Found, YamlSource } from '../../sim/format/yaml/yaml-source.ts';
 import { FOREIGN } from '../raft-cluster/foreign-controller.ts';
 import { clientName, memberName, OPERATOR } from '../raft-cluster/system.ts';
-import type { ControllerConfiguration } from '../configuration/settings.ts';
+import type { ControllerConfiguration } from '../configuration/configuration-shape.ts';
 import { wordOf } from './scenario.ts';
 import type { Scenario } from './scenario.ts';
 import { DEFAULTS } from './defaults.ts';
 import { SYMBOLS } from './node-shapes.ts';
 import { tooLarge } from './plan-size.ts';
-import type { Vocabulary } from './parse-scenario.ts';
-import { chaosShape, clusterShape, systemShape, workloadShape } from './scenario-shape.ts';
-import type { ClusterSettings, WorkloadSettings } from './scenario-shape.ts';
+import { systemShape } from './scenario-shape.ts';
+import { chaosShape, clusterShape, workloadShape } from './section-shapes.ts';
+import type { ClusterSettings, WorkloadSettings } from './section-shapes.ts';
 
 type Path = readonly (string | number)[];
 
@@ -354,4 +354,12 @@ function ofConfiguration(config: ControllerConfiguration): readonly Unheeded[] {
     return { path: [...path, 'raft', key], found: key };
   });
   return [...keys, ...sections];
+}
+
+/** The words that a scenario file may use and that are not the format's own. */
+export interface Vocabulary {
+  /** Ids of the properties there are. */
+  readonly properties: readonly string[];
+  /** Those of them that only controllers have, so that plain Raft members cannot be held to them. */
+  readonly ofControllers?: readonly string[];
 }

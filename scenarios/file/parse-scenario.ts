@@ -4,19 +4,12 @@ import type { Problem } from '../../sim/format/yaml/problem.ts';
 import type { Scenario } from './scenario.ts';
 import { SCENARIO_DOCUMENT, scenarioShape } from './scenario-shape.ts';
 import { readScenario } from '../../sim/format/scenario/scenario-keys.ts';
+import type { Vocabulary } from './check-scenario.ts';
 
 /** A scenario, or everything that is wrong with its file. */
 export type Parsed =
   | { readonly ok: true; readonly scenario: Scenario }
   | { readonly ok: false; readonly problems: readonly Problem[] };
-
-/** The words that a scenario file may use and that are not the format's own. */
-export interface Vocabulary {
-  /** Ids of the properties there are. */
-  readonly properties: readonly string[];
-  /** Those of them that only controllers have, so that plain Raft members cannot be held to them. */
-  readonly ofControllers?: readonly string[];
-}
 
 /** Reads a scenario file. All problems are found, in the order of the file. Pure: `file` is only its name. */
 export function parseScenario(file: string, content: string, vocabulary: Vocabulary): Parsed {

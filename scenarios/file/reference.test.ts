@@ -4,7 +4,7 @@ import { VOCABULARY } from '../system/known-properties.ts';
 import { parseScenario } from './parse-scenario.ts';
 import { describeProblem } from '../../sim/format/yaml/problem.ts';
 import { actionShape, scenarioShape } from './scenario-shape.ts';
-import { CHAOS_KINDS, PARTITION_SHAPES } from './scenario.ts';
+import { CHAOS_KINDS, PARTITION_SHAPES } from './scenario-words.ts';
 import type { JsonSchema, Plain } from '../../sim/format/yaml/shape.ts';
 
 const page = (name: string): string =>

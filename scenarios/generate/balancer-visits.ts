@@ -8,7 +8,7 @@ import {
   drawsOf,
 } from '../balancer/balancer-settings.ts';
 import type { BalanceWord, BalancerSettings } from '../balancer/balancer-settings.ts';
-import { BALANCER_PROFILE_WORDS } from '../file/scenario.ts';
+import { BALANCER_PROFILE_WORDS } from '../file/scenario-words.ts';
 import type { Scenario } from '../file/scenario.ts';
 import { memberName } from '../raft-cluster/system.ts';
 import { valueOf, intIn, shareIn, times } from './random-values.ts';

@@ -1,6 +1,7 @@
 import { MILLISECOND, SECOND } from '../../sim/index.ts';
 import type { Micros, Stream, Streams } from '../../sim/index.ts';
-import type { ScenarioAction, ChaosKind } from '../file/scenario.ts';
+import type { ScenarioAction } from '../file/scenario.ts';
+import type { ChaosKind } from '../file/scenario-words.ts';
 import type { Range } from '../../sim/format/yaml/quantity.ts';
 import { generateAftermath, operationsAmong, isOperation } from './aftermath-faults.ts';
 import { generateMissedRemovals, generateMissedPromotions } from './missed-changes.ts';

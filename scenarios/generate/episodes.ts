@@ -1,6 +1,7 @@
 import { MILLISECOND, MINUTE, SECOND } from '../../sim/index.ts';
 import type { Micros, NodeRef, Stream, Streams } from '../../sim/index.ts';
-import type { Episode, ScenarioAction } from '../file/scenario.ts';
+import type { ScenarioAction } from '../file/scenario.ts';
+import type { Episode } from '../file/scenario-words.ts';
 import { FOREIGN } from '../raft-cluster/foreign-controller.ts';
 import { memberName } from '../raft-cluster/system.ts';
 import type { Size } from './cluster-size.ts';

@@ -1,9 +1,9 @@
 import type { Micros, NodeRef, Stream, Streams } from '../../sim/index.ts';
-import type { PartitionShape } from '../file/scenario.ts';
+import type { PartitionShape } from '../file/scenario-words.ts';
 import type { Range } from '../../sim/format/yaml/quantity.ts';
 import { wordFrom } from './random-values.ts';
 import type { Timing } from './raft-timing.ts';
-import type { ChaosSettings } from '../file/scenario-shape.ts';
+import type { ChaosSettings } from '../file/section-shapes.ts';
 
 /** What every generator of faults knows about the cluster it plagues. Microseconds. */
 export interface FaultContext {

@@ -1,9 +1,9 @@
 import type { Streams } from '../../sim/index.ts';
 import { DEFAULTS } from '../file/defaults.ts';
-import { CHAOS_KINDS } from '../file/scenario.ts';
-import type { ChaosKind } from '../file/scenario.ts';
+import { CHAOS_KINDS } from '../file/scenario-words.ts';
+import type { ChaosKind } from '../file/scenario-words.ts';
 import { weighted, wordFrom } from './random-values.ts';
-import type { ChaosSettings } from '../file/scenario-shape.ts';
+import type { ChaosSettings } from '../file/section-shapes.ts';
 
 /** The kinds that a swarm chooses from. */
 const SWARM_KINDS: Readonly<Record<ChaosKind, number>> = {

@@ -10,7 +10,8 @@ import type {
   TimedFault,
   TimedRequest,
 } from '../../sim/index.ts';
-import { PARTITION_SHAPES, namedBy } from '../file/scenario.ts';
+import { namedBy } from '../file/scenario.ts';
+import { PARTITION_SHAPES } from '../file/scenario-words.ts';
 import type { ScenarioAction, Scenario } from '../file/scenario.ts';
 import { DEFAULTS } from '../file/defaults.ts';
 import { FOREIGN } from '../raft-cluster/foreign-controller.ts';

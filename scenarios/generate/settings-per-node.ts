@@ -1,5 +1,5 @@
 import type { Stream, Streams } from '../../sim/index.ts';
-import type { NodeConfiguration } from '../configuration/settings.ts';
+import type { NodeConfiguration } from '../configuration/configuration-shape.ts';
 import type { Scenario } from '../file/scenario.ts';
 import { memberName } from '../raft-cluster/system.ts';
 import type { NodeSettings } from '../raft-cluster/system.ts';

@@ -10,7 +10,7 @@ import type {
   NetworkSettings,
   WorkloadSettings,
   ChaosSettings,
-} from '../file/scenario-shape.ts';
+} from '../file/section-shapes.ts';
 import type { RaftSettings } from '../configuration/configuration-shape.ts';
 
 /** Settings and faults that matter only together, and that independent draws seldom bring together. */

@@ -8,7 +8,7 @@ import type { Candidate } from './candidate.ts';
 import { frozenConfiguration, frozenPerNode } from './frozen-settings.ts';
 import { aloneIfAny, stated, unless } from './settings.ts';
 import { alone } from '../configuration/defaults.ts';
-import type { WorkloadSettings } from '../file/scenario-shape.ts';
+import type { WorkloadSettings } from '../file/section-shapes.ts';
 import { actionOf } from '../file/scenario.ts';
 
 /**

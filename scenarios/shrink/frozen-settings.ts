@@ -1,16 +1,18 @@
 import type { RaftOptions } from '../../core/raft/index.ts';
 import { CRITICAL_FACTOR, HEARTBEATS_PER_TIMEOUT, alone } from '../configuration/defaults.ts';
+import type { ControllerConfig } from '../configuration/settings.ts';
 import type {
-  ControllerConfig,
   ControllerConfiguration,
   NodeConfiguration,
-} from '../configuration/settings.ts';
+  RaftSettings,
+  DiscoveryConfig,
+  EvictionConfig,
+} from '../configuration/configuration-shape.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
 import { DEFAULTS } from '../file/defaults.ts';
 import { memberName } from '../raft-cluster/system.ts';
 import type { AboveRaft } from '../raft-cluster/system.ts';
 import { stated, unless, aloneIfAny, section, orNothing } from './settings.ts';
-import type { RaftSettings, DiscoveryConfig, EvictionConfig } from '../configuration/configuration-shape.ts';
 
 /** The settings that a run was generated with, as far as they are not what holds anyway. */
 export function frozenConfiguration({

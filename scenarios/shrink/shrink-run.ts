@@ -13,7 +13,7 @@ import { generateRun } from '../generate/generate-run.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
 import type { ScenarioAction, Scenario } from '../file/scenario.ts';
 import { parseScenario } from '../file/parse-scenario.ts';
-import type { Vocabulary } from '../file/parse-scenario.ts';
+import type { Vocabulary } from '../file/check-scenario.ts';
 import { printScenario } from '../file/scenario-shape.ts';
 import { calmer, rounderSettings } from './calmer.ts';
 import { keyOf, otherDraws } from './candidate.ts';

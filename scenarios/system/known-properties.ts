@@ -2,7 +2,7 @@ import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
 import { BUILT_IN, objectiveProperties, withHeadlines, worldFidelity } from '../../sim/index.ts';
 import type { Objectives, PropertyInfo, WorldProfile } from '../../sim/index.ts';
 import { DEFAULTS } from '../file/defaults.ts';
-import type { Vocabulary } from '../file/parse-scenario.ts';
+import type { Vocabulary } from '../file/check-scenario.ts';
 import type { SystemKind } from '../file/scenario.ts';
 import { HEADLINES } from '../properties/headlines.ts';
 import { clusterFamilies } from '../properties/index.ts';

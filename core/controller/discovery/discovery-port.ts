@@ -1,5 +1,4 @@
 import type { Micros, NodeId } from '../../process/process.ts';
-import type { ContactRefusal } from './discovery-state.ts';
 
 /** A node of the deployment, as reported by the node itself. */
 export interface Contact {
@@ -120,3 +119,10 @@ export type DiscoveryNote =
       readonly known: number;
       readonly cluster: number;
     };
+
+/** Why a node's introduction is rejected. */
+export type ContactRefusal =
+  | 'OTHER_DEPLOYMENT'
+  | 'MALFORMED_ADDRESS'
+  | 'MALFORMED_IDENTITY'
+  | 'ADDRESS_TAKEN';

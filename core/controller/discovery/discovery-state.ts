@@ -1,5 +1,5 @@
 import type { Micros, NodeId } from '../../process/process.ts';
-import type { Contact, DiscoveryContext } from './discovery-port.ts';
+import type { Contact, DiscoveryContext, ContactRefusal } from './discovery-port.ts';
 
 /** An entry in the table of discovered nodes. */
 export interface Known {
@@ -11,13 +11,6 @@ export interface Known {
   /** Why its last introduction was rejected; null if it was accepted, or there was none. */
   readonly refused: ContactRefusal | null;
 }
-
-/** Why a node's introduction is rejected. */
-export type ContactRefusal =
-  | 'OTHER_DEPLOYMENT'
-  | 'MALFORMED_ADDRESS'
-  | 'MALFORMED_IDENTITY'
-  | 'ADDRESS_TAKEN';
 
 /** State of peer discovery. Volatile: after a crash it restarts from the seeds in the settings. */
 export interface DiscoveryState {

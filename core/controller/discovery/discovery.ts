@@ -9,9 +9,10 @@ import type {
   Hint,
   Introduction,
   Register,
+  ContactRefusal,
 } from './discovery-port.ts';
 import { dropSilent, withHint, withKnown, withMember } from './discovery-state.ts';
-import type { ContactRefusal, DiscoveryState, Known } from './discovery-state.ts';
+import type { DiscoveryState, Known } from './discovery-state.ts';
 import { isAddress, parseAddress } from './address.ts';
 
 /** Max contacts in a hello response. */

@@ -6,5 +6,6 @@ export type {
   EvictionSettings,
   EvictionState,
 } from './eviction.ts';
-export { introduced, lastHeard, SIGHTING_GRAIN, sighted } from './sighting.ts';
-export type { Sighting } from './sighting.ts';
+export { introduced, lastHeard, sighted } from './sighting.ts';
+export { SIGHTING_GRAIN } from './last-contact.ts';
+export type { Sighting } from './last-contact.ts';

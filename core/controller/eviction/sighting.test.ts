@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ticketNumber } from '../joining/target.ts';
+import { ticketNumber } from '../joining/incarnation.ts';
 import type { ControllerMessage } from '../message.ts';
 import { introduced, lastHeard, sighted, SIGHTING_GRAIN } from './index.ts';
 

@@ -1,27 +1,13 @@
 import type { Micros, NodeId } from '../../process/process.ts';
-import { diskOf } from '../joining/target.ts';
+import { diskOf } from '../joining/incarnation.ts';
 import type { ControllerMessage } from '../message.ts';
-
-/** Last-contact record of a node id: which disk incarnation sent a message, and at what local time. */
-export interface Sighting {
-  /** The disk incarnation of the last message. */
-  readonly disk: number;
-  readonly at: Micros;
-  /** The last contact with another disk of that node, preferably the member's; -1 for none. */
-  readonly formerDisk: number;
-  readonly formerAt: Micros;
-}
+import type { Sighting } from './last-contact.ts';
+import { SIGHTING_GRAIN } from './last-contact.ts';
 
 interface MemberIdentity {
   readonly id: NodeId;
   readonly incarnation: number;
 }
-
-/**
- * Resolution of last-contact times: a younger record is not updated, so that not every message changes the state.
- * Evictions wait this much longer.
- */
-export const SIGHTING_GRAIN: Micros = 1_000_000;
 
 /**
  * Updates a leader's last-contact records for a received message. A node whose disk was wiped returns as another

@@ -1,7 +1,14 @@
 import type { NodeId } from '../../process/process.ts';
 import { compareBallots, startWait } from './founding-state.ts';
-import type { Ballot, FoundingDurable, FoundingState } from './founding-state.ts';
-import type { FoundingAccept, FoundingContext, FoundingOutbox, FoundingPrepare } from './founding-port.ts';
+import type { FoundingState } from './founding-state.ts';
+import type {
+  Ballot,
+  FoundingDurable,
+  FoundingAccept,
+  FoundingContext,
+  FoundingOutbox,
+  FoundingPrepare,
+} from './founding-port.ts';
 
 /** Handles a Paxos prepare: persists a promise for its ballot, unless a higher one was promised. */
 export function onPrepare(

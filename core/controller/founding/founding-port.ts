@@ -1,6 +1,5 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 import type { DiscoverySettings } from '../discovery/discovery-port.ts';
-import type { Ballot, FoundingDurable } from './founding-state.ts';
 
 /**
  * An initial member of a cluster. A node that loses its disk returns as another incarnation and is no longer a
@@ -162,3 +161,26 @@ export type FoundingNote =
     }
   /** A second cluster was bootstrapped in this deployment, which has more nodes than `bootstrapExpect` allows for. */
   | { readonly kind: 'founding-conflict'; readonly known: number; readonly told: number };
+
+/**
+ * Paxos ballot number. Unique: it identifies its proposer, which persists a promise for each of its ballots before
+ * sending it.
+ */
+export interface Ballot {
+  /** Starts at 1; compared first. */
+  readonly round: number;
+  readonly node: NodeId;
+  readonly incarnation: number;
+}
+
+/** Persistent state of founding (cluster bootstrap). Never discarded, whatever happens to the node later. */
+export interface FoundingDurable {
+  /** Lower ballots are rejected. Never decreases. */
+  readonly promised: Ballot;
+  /** The accepted proposal with the highest ballot; `accepted.ballot <= promised`. */
+  readonly accepted: Acceptance | null;
+  /** The chosen charter (cluster id and initial configuration), once known. Never changes. */
+  readonly decided: Charter | null;
+  /** Founders that have not yet acknowledged the chosen charter to this node. */
+  readonly untold: readonly NodeId[];
+}

@@ -1,16 +1,13 @@
 import type { Micros, NodeId } from '../../process/process.ts';
-import type { Acceptance, Charter, Founder, FoundingContext, FoundingOutbox } from './founding-port.ts';
-
-/**
- * Paxos ballot number. Unique: it identifies its proposer, which persists a promise for each of its ballots before
- * sending it.
- */
-export interface Ballot {
-  /** Starts at 1; compared first. */
-  readonly round: number;
-  readonly node: NodeId;
-  readonly incarnation: number;
-}
+import type {
+  Acceptance,
+  Charter,
+  Founder,
+  FoundingContext,
+  FoundingOutbox,
+  Ballot,
+  FoundingDurable,
+} from './founding-port.ts';
 
 /** Lower than every ballot: the initial value of `promised`. */
 export const NO_BALLOT: Ballot = { round: 0, node: -1, incarnation: 0 };
@@ -20,18 +17,6 @@ export function compareBallots(a: Ballot, b: Ballot): number {
   if (a.round !== b.round) return a.round - b.round;
   if (a.node !== b.node) return a.node - b.node;
   return a.incarnation - b.incarnation;
-}
-
-/** Persistent state of founding (cluster bootstrap). Never discarded, whatever happens to the node later. */
-export interface FoundingDurable {
-  /** Lower ballots are rejected. Never decreases. */
-  readonly promised: Ballot;
-  /** The accepted proposal with the highest ballot; `accepted.ballot <= promised`. */
-  readonly accepted: Acceptance | null;
-  /** The chosen charter (cluster id and initial configuration), once known. Never changes. */
-  readonly decided: Charter | null;
-  /** Founders that have not yet acknowledged the chosen charter to this node. */
-  readonly untold: readonly NodeId[];
 }
 
 /** The bootstrap state of an empty disk. */

@@ -10,9 +10,10 @@ import type {
   FoundingOutbox,
   InitRefusal,
   InitRequest,
+  FoundingDurable,
 } from './founding-port.ts';
 import { backOff, startWait, UNFOUNDED, withWait } from './founding-state.ts';
-import type { FoundingDurable, FoundingState } from './founding-state.ts';
+import type { FoundingState } from './founding-state.ts';
 import { onAccepted, onOutbid, onPromise, resendRequests, startAttempt } from './proposer.ts';
 
 /**

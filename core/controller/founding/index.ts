@@ -1,5 +1,6 @@
 export { compareBallots, NO_BALLOT, UNFOUNDED } from './founding-state.ts';
-export type { FoundingDurable, FoundingState } from './founding-state.ts';
+export type { FoundingState } from './founding-state.ts';
+export type { FoundingDurable } from './founding-port.ts';
 export { isFounder } from './founding-port.ts';
 export type {
   Charter,

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { compareBallots, NO_BALLOT } from './founding-state.ts';
-import type { Ballot } from './founding-state.ts';
-import type { Charter, FoundingMessage } from './founding-port.ts';
+import type { Ballot, Charter, FoundingMessage } from './founding-port.ts';
 import { addressOf, FoundingNetwork } from './testing/founding-network.ts';
 
 /** Three nodes of three founders that know each other and have said nothing yet. */

@@ -1,8 +1,10 @@
 import type { NodeId } from '../../process/process.ts';
 import { promise, takesPart } from './acceptor.ts';
 import { compareBallots, resetBackoff } from './founding-state.ts';
-import type { Attempt, Ballot, FoundingDurable, FoundingState } from './founding-state.ts';
+import type { Attempt, FoundingState } from './founding-state.ts';
 import type {
+  Ballot,
+  FoundingDurable,
   Acceptance,
   Charter,
   Founder,

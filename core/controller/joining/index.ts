@@ -26,4 +26,4 @@ export {
   isReserved,
 } from './joining.ts';
 export type { JoiningState } from './joining.ts';
-export { isFounders } from './target.ts';
+export { isFounders } from './incarnation.ts';

@@ -2,7 +2,7 @@ import type { Micros, NodeId } from '../../process/process.ts';
 import type { MembershipChange, Suffrage } from '../../raft/index.ts';
 import type { AskingContext, Redirect } from '../asking/asked.ts';
 import { KEEP_DATA, LEAVE_OR_RECOVER } from '../data-advice.ts';
-import { isFounders } from './target.ts';
+import { isFounders } from './incarnation.ts';
 
 /** A cluster id: the incarnation of the node that proposed the cluster; 0 for none. */
 export type ClusterId = number;

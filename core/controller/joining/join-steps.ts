@@ -16,7 +16,7 @@ import type {
   JoinStep,
   NotReserved,
 } from './join-context.ts';
-import { judge } from './start-join.ts';
+import { judge } from './join-checks.ts';
 import { withJob } from './leading.ts';
 import type { Job, Leading } from './leading.ts';
 

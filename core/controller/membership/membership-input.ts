@@ -18,7 +18,6 @@ import {
   startFounding,
   UNFOUNDED,
 } from '../founding/index.ts';
-import type { InitRequest } from '../founding/index.ts';
 import { gossipDue, onGossipMessage, onIntroduction, startGossip } from '../gossip/index.ts';
 import {
   onChangeAnswer,
@@ -39,10 +38,15 @@ import {
   onRaftAnswer,
   preferredDue,
 } from '../operating/index.ts';
-import type { OperateRequest, RaftAnswer } from '../operating/index.ts';
+import type { RaftAnswer } from '../operating/index.ts';
 import type { ControllerMessage } from '../message.ts';
 import { withGossip, withParts } from './membership-state.ts';
-import type { MembershipDurable, MembershipMessage, MembershipState } from './membership-state.ts';
+import type {
+  MembershipDurable,
+  MembershipMessage,
+  MembershipState,
+  MembershipRequest,
+} from './membership-state.ts';
 import { OWN_JOIN } from '../port.ts';
 import type { Asker, Port } from '../port.ts';
 import {
@@ -70,9 +74,6 @@ export type MembershipTimer =
   | 'operating'
   | 'eviction'
   | 'preference';
-
-/** Membership requests from operators and joining nodes. */
-export type MembershipRequest = InitRequest | JoinRequest | OperateRequest;
 
 /** Records a message of any kind from a member as a contact, for eviction. */
 export function messageSeen(

@@ -1,11 +1,12 @@
 import type { Micros } from '../../process/process.ts';
 import type { DiscoveryMessage, DiscoveryState } from '../discovery/index.ts';
-import type { EvictionState, Sighting } from '../eviction/index.ts';
-import type { FoundingDurable, FoundingMessage, FoundingState } from '../founding/index.ts';
+import type { EvictionState } from '../eviction/eviction.ts';
+import type { Sighting } from '../eviction/last-contact.ts';
+import type { FoundingDurable, FoundingMessage, FoundingState, InitRequest } from '../founding/index.ts';
 import type { GossipMessage, GossipState } from '../gossip/index.ts';
 import { blankSlice } from '../joining/join-context.ts';
-import type { JoiningState, JoinMessage, JoinSlice } from '../joining/index.ts';
-import type { OperateMessage, OperatingState, PreferredState } from '../operating/index.ts';
+import type { JoiningState, JoinMessage, JoinSlice, JoinRequest } from '../joining/index.ts';
+import type { OperateMessage, OperatingState, PreferredState, OperateRequest } from '../operating/index.ts';
 import type { RaftMessage } from '../../raft/index.ts';
 import type { Replicated } from '../replicated/replicated.ts';
 import type { StatusMessage } from '../status/status-state.ts';
@@ -96,3 +97,6 @@ export function isAboutMembership<M extends { readonly kind: string }>(
 ): message is MembershipMessage {
   return !OTHERS.has(message.kind);
 }
+
+/** Membership requests from operators and joining nodes. */
+export type MembershipRequest = InitRequest | JoinRequest | OperateRequest;

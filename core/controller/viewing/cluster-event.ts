@@ -1,6 +1,5 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 import { exactTimestamp } from '../log/log-line.ts';
-import type { Stranger } from './cluster-view.ts';
 
 /** OpenZiti's names of cluster events. */
 export type ClusterEventType =
@@ -149,4 +148,11 @@ export function clusterEventJson(
 function peerJson(peer: ClusterPeer, nameOf: (node: NodeId) => string): object {
   const { id, addr, version, apiAddresses, isPreferredLeader } = peer;
   return { id: nameOf(id), addr, version, apiAddresses, isPreferredLeader };
+}
+
+/** A non-member that has connected to this leader and is still connected. */
+export interface Stranger {
+  readonly id: NodeId;
+  /** Local time at which it connected. */
+  readonly since: Micros;
 }

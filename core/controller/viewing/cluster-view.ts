@@ -7,7 +7,7 @@ import type { Replicated } from '../replicated/replicated.ts';
 import type { ControllerState } from '../state.ts';
 import type { PeerStatus } from '../status/status-state.ts';
 import { clusterEvents, has } from './cluster-event.ts';
-import type { ClusterEvent, ClusterPeer, ClusterView } from './cluster-event.ts';
+import type { ClusterEvent, ClusterPeer, ClusterView, Stranger } from './cluster-event.ts';
 
 /** A controller's current view of its cluster. */
 function clusterView(state: ControllerState): ClusterView {
@@ -141,13 +141,6 @@ function connectedPeer(id: NodeId, state: ControllerState): ClusterPeer {
 /** Whether a controller is a preferred leader, as last reported by it. */
 export function isPreferred(id: NodeId, { raft, fixed, status }: ControllerState): boolean {
   return id === raft.fixed.self ? fixed.settings.preferredLeader : status.peers[id]?.prefers === true;
-}
-
-/** A non-member that has connected to this leader and is still connected. */
-export interface Stranger {
-  readonly id: NodeId;
-  /** Local time at which it connected. */
-  readonly since: Micros;
 }
 
 /** How long such a node has to become a member before it is reported, in microseconds: OpenZiti's minute. */

@@ -1,6 +1,6 @@
 import type { Micros } from '../../process/process.ts';
 import { withReads, withRole } from '../state/constructors.ts';
-import type { LogIndex } from '../types/log.ts';
+import type { LogIndex } from '../types/log-index.ts';
 import type { MachineTypes } from '../types/machine.ts';
 import { holdsLease } from '../state/observers.ts';
 import { quorumRound } from '../state/quorum.ts';

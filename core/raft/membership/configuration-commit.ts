@@ -1,6 +1,6 @@
 import type { Micros } from '../../process/process.ts';
 import { withMembershipChange, withProgress, withRole } from '../state/constructors.ts';
-import type { LogIndex } from '../types/log.ts';
+import type { LogIndex } from '../types/log-index.ts';
 import type { MachineTypes } from '../types/machine.ts';
 import type { RaftOutbox } from '../types/raft-process.ts';
 import { noteCommitted } from './removal.ts';

@@ -3,7 +3,8 @@ import type { Configuration, Member, MembershipChange, Suffrage } from '../types
 import type { MachineTypes } from '../types/machine.ts';
 import { withMembershipChange, withProgress, withRole } from '../state/constructors.ts';
 import { lastIndex } from '../state/log-view.ts';
-import type { ConfigurationEntry, LogIndex } from '../types/log.ts';
+import type { ConfigurationEntry } from '../types/log.ts';
+import type { LogIndex } from '../types/log-index.ts';
 import { memberWithId, voterCount, wasRemoved } from '../state/members.ts';
 import { appendOwn, NOBODY } from '../clients/propose.ts';
 import { quorumSentAt } from '../state/quorum.ts';

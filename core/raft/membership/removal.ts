@@ -1,7 +1,8 @@
 import type { Configuration } from '../types/configuration.ts';
 import { FOLLOWER, makeDurable, makeState } from '../state/constructors.ts';
 import { entryAt } from '../state/log-view.ts';
-import type { Log, LogIndex } from '../types/log.ts';
+import type { Log } from '../types/log.ts';
+import type { LogIndex } from '../types/log-index.ts';
 import type { MachineTypes } from '../types/machine.ts';
 import { configurationAt, setBy, wasRemoved } from '../state/members.ts';
 import type { RaftOutbox } from '../types/raft-process.ts';

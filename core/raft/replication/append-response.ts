@@ -10,7 +10,8 @@ import {
 } from '../state/constructors.ts';
 import { assert } from '../types/invariant.ts';
 import { lastIndex, lastIndexOfTerm } from '../state/log-view.ts';
-import type { Log, LogIndex } from '../types/log.ts';
+import type { Log } from '../types/log.ts';
+import type { LogIndex } from '../types/log-index.ts';
 import type { MachineTypes } from '../types/machine.ts';
 import { catchUp } from '../membership/membership.ts';
 import type { AppendResponse } from '../types/message.ts';

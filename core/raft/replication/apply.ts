@@ -1,7 +1,8 @@
 import { makeState, withProposals } from '../state/constructors.ts';
 import { entryAt } from '../state/log-view.ts';
 import { NO_SESSION } from '../types/log.ts';
-import type { Entry, LogIndex } from '../types/log.ts';
+import type { Entry } from '../types/log.ts';
+import type { LogIndex } from '../types/log-index.ts';
 import type { MachineTypes } from '../types/machine.ts';
 import type { RaftOutbox } from '../types/raft-process.ts';
 import { findSession, openSession, recordResult } from '../state/session-table.ts';

@@ -1,7 +1,8 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 import { makeLeader, makeProgress, NO_INFLIGHT } from '../state/constructors.ts';
 import { entriesFrom, lastIndex, termAt } from '../state/log-view.ts';
-import type { Entry, Log, LogIndex, Snapshot, Term } from '../types/log.ts';
+import type { Entry, Log, Snapshot, Term } from '../types/log.ts';
+import type { LogIndex } from '../types/log-index.ts';
 import type { MachineTypes } from '../types/machine.ts';
 import type { RaftOptions } from '../types/options.ts';
 import type { RaftOutbox } from '../types/raft-process.ts';

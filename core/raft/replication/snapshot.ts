@@ -1,6 +1,7 @@
 import { makeDurable, makeState } from '../state/constructors.ts';
 import { compactUpTo, termAt } from '../state/log-view.ts';
-import type { Durable, Log, LogIndex, Snapshot, Term } from '../types/log.ts';
+import type { Durable, Log, Snapshot, Term } from '../types/log.ts';
+import type { LogIndex } from '../types/log-index.ts';
 import type { MachineTypes } from '../types/machine.ts';
 import { configurationAt } from '../state/members.ts';
 import type { RaftOutbox } from '../types/raft-process.ts';

@@ -1,4 +1,5 @@
-import type { Durable, LogIndex } from '../types/log.ts';
+import type { Durable } from '../types/log.ts';
+import type { LogIndex } from '../types/log-index.ts';
 import type { MachineTypes } from '../types/machine.ts';
 import type {
   Follower,

@@ -1,5 +1,6 @@
 import { assert } from '../types/invariant.ts';
-import type { Entry, Log, LogIndex, Term } from '../types/log.ts';
+import type { Entry, Log, Term } from '../types/log.ts';
+import type { LogIndex } from '../types/log-index.ts';
 import type { MachineTypes } from '../types/machine.ts';
 
 /** An empty log, compacted up to `baseIndex`. */

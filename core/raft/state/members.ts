@@ -1,7 +1,8 @@
 import type { NodeId } from '../../process/process.ts';
 import type { Configuration, Member } from '../types/configuration.ts';
 import { entryAt } from './log-view.ts';
-import type { ConfigurationEntry, Log, LogIndex, Snapshot } from '../types/log.ts';
+import type { ConfigurationEntry, Log, Snapshot } from '../types/log.ts';
+import type { LogIndex } from '../types/log-index.ts';
 import type { MachineTypes } from '../types/machine.ts';
 
 /** The configuration of a node that belongs to no cluster. */

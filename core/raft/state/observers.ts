@@ -1,7 +1,8 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 import type { Configuration } from '../types/configuration.ts';
 import { lastIndex as lastIndexOf, lastTerm as lastTermOf } from './log-view.ts';
-import type { LogIndex, Term } from '../types/log.ts';
+import type { Term } from '../types/log.ts';
+import type { LogIndex } from '../types/log-index.ts';
 import type { MachineTypes } from '../types/machine.ts';
 import { configurationAt, memberWithId } from './members.ts';
 import type { RaftState } from '../types/state.ts';

@@ -2,7 +2,7 @@ import type { Micros, NodeId } from '../../process/process.ts';
 import type { Configuration, Member } from '../types/configuration.ts';
 import { makeProgress, NO_INFLIGHT, withMembershipChange } from './constructors.ts';
 import { lastIndex } from './log-view.ts';
-import type { LogIndex } from '../types/log.ts';
+import type { LogIndex } from '../types/log-index.ts';
 import type { MachineTypes } from '../types/machine.ts';
 import { configurationAt, memberWithId } from './members.ts';
 import type { Progress, RaftState } from '../types/state.ts';

@@ -1,6 +1,6 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 import type { Configuration } from '../types/configuration.ts';
-import type { LogIndex } from '../types/log.ts';
+import type { LogIndex } from '../types/log-index.ts';
 import { voterCount } from './members.ts';
 import type { Progress } from '../types/state.ts';
 

@@ -1,4 +1,4 @@
-import type { LogIndex } from '../types/log.ts';
+import type { LogIndex } from '../types/log-index.ts';
 import type { MachineTypes } from '../types/machine.ts';
 import type { Session, Sessions } from '../types/sessions.ts';
 

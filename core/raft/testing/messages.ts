@@ -1,6 +1,7 @@
 import type { NodeId } from '../../process/process.ts';
 import { assert } from '../types/invariant.ts';
-import type { Entry, LogIndex, Term } from '../types/log.ts';
+import type { Entry, Term } from '../types/log.ts';
+import type { LogIndex } from '../types/log-index.ts';
 import type { AppendRequest, AppendResponse, VoteRequest, VoteResponse } from '../types/message.ts';
 import { incarnationOf } from './test-disk.ts';
 import type { TestCluster } from './test-cluster.ts';

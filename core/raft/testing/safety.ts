@@ -1,7 +1,8 @@
 import type { NodeId } from '../../process/process.ts';
 import { assert } from '../types/invariant.ts';
 import { entryAt, lastIndex, termAt } from '../state/log-view.ts';
-import type { Entry, LogIndex, Term } from '../types/log.ts';
+import type { Entry, Term } from '../types/log.ts';
+import type { LogIndex } from '../types/log-index.ts';
 import { holdsLease, isVoter } from '../state/observers.ts';
 import type { State, TestCluster } from './test-cluster.ts';
 import type { Words } from './test-machine.ts';

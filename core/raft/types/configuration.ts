@@ -1,5 +1,5 @@
 import type { NodeId } from '../../process/process.ts';
-import type { LogIndex } from './log.ts';
+import type { LogIndex } from './log-index.ts';
 
 /**
  * A member's voting status.

@@ -1,12 +1,10 @@
 import type { Configuration, Member, RemovedMember } from './configuration.ts';
 import type { MachineTypes } from './machine.ts';
 import type { Sessions } from './sessions.ts';
+import type { LogIndex } from './log-index.ts';
 
 /** A Raft term: 0 before the first election, then 1, 2, … */
 export type Term = number;
-
-/** A position in the log: the first entry is 1; 0 means none. */
-export type LogIndex = number;
 
 /** The session of commands that are not deduplicated. Real session ids are log indexes, which are greater. */
 export const NO_SESSION = 0;

@@ -1,4 +1,5 @@
-import type { Entry, LogIndex, Snapshot, Term } from './log.ts';
+import type { Entry, Snapshot, Term } from './log.ts';
+import type { LogIndex } from './log-index.ts';
 import type { MachineTypes } from './machine.ts';
 import type { Micros } from '../../process/process.ts';
 

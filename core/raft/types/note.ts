@@ -1,6 +1,7 @@
 import type { NodeId } from '../../process/process.ts';
 import type { Configuration } from './configuration.ts';
-import type { LogIndex, Term } from './log.ts';
+import type { Term } from './log.ts';
+import type { LogIndex } from './log-index.ts';
 
 /** An event that a member reports about itself, such as a role change or a compaction. */
 export type RaftNote =

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../process/process.ts';
 import type { MembershipChange } from './configuration.ts';
-import type { LogIndex } from './log.ts';
+import type { LogIndex } from './log-index.ts';
 import type { MachineTypes } from './machine.ts';
 
 /** A request of a client or an operator to a member. */

@@ -1,4 +1,4 @@
-import type { LogIndex } from './log.ts';
+import type { LogIndex } from './log-index.ts';
 import type { MachineTypes } from './machine.ts';
 
 /**

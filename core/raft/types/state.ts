@@ -1,6 +1,7 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 import type { Configuration } from './configuration.ts';
-import type { Durable, LogIndex } from './log.ts';
+import type { Durable } from './log.ts';
+import type { LogIndex } from './log-index.ts';
 import type { Machine, MachineTypes } from './machine.ts';
 import type { RaftOptions } from './options.ts';
 import type { Sessions } from './sessions.ts';

@@ -1,7 +1,8 @@
 import { signatureOf } from '../../../sim/index.ts';
 import type { PropertyInfo } from '../../../sim/index.ts';
 import { count, counted } from '../../../sim/format/text/number-format.ts';
-import type { CampaignFailure, CampaignSummary } from '../../campaign/campaign-summary.ts';
+import type { CampaignSummary } from '../../campaign/campaign-summary.ts';
+import type { CampaignFailure } from '../../campaign/failure-list.ts';
 import { headlineOf } from '../../checklist/checklist.ts';
 import { runCommand } from '../../rerun.ts';
 import type { Rerun } from '../../rerun.ts';

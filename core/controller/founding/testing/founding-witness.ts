@@ -1,6 +1,5 @@
 import { compareBallots } from '../founding-state.ts';
-import type { FoundingDurable } from '../founding-state.ts';
-import type { Charter } from '../founding-port.ts';
+import type { FoundingDurable, Charter } from '../founding-port.ts';
 
 /**
  * Sees every disk, and says at once when two clusters have been, or could have been, founded. It counts for itself

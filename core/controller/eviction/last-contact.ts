@@ -1,0 +1,17 @@
+import type { Micros } from '../../process/process.ts';
+
+/** Last-contact record of a node id: which disk incarnation sent a message, and at what local time. */
+export interface Sighting {
+  /** The disk incarnation of the last message. */
+  readonly disk: number;
+  readonly at: Micros;
+  /** The last contact with another disk of that node, preferably the member's; -1 for none. */
+  readonly formerDisk: number;
+  readonly formerAt: Micros;
+}
+
+/**
+ * Resolution of last-contact times: a younger record is not updated, so that not every message changes the state.
+ * Evictions wait this much longer.
+ */
+export const SIGHTING_GRAIN: Micros = 1_000_000;
