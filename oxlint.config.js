@@ -71,6 +71,12 @@ const SYSTEM_IN_TESTS = {
   message: `Import the system from ${DEFAULT_SYSTEM}.`,
 };
 
+/** The layers of `programs/`, each with the folders above it, which it must not import. */
+const LAYERS_ABOVE = {
+  os: ['node', 'databases', 'services', 'properties'],
+  node: ['services', 'properties'],
+};
+
 /** Where every run must follow from its seed alone. */
 const DETERMINISTIC = [
   ...['core', 'sim', 'scenarios'].map((folder) => `${folder}/**/*.ts`),
@@ -121,6 +127,21 @@ function moduleRules(allowed) {
   return { 'lockstep/allowed-imports': ['error', allowed], 'lockstep/exported-doc': 'error' };
 }
 
+/**
+ * @param {string} layer
+ * @param {readonly string[]} above
+ * @returns {import('oxlint').OxlintOverride}
+ */
+function layerRule(layer, above) {
+  const group = above.map((folder) => `../**/${folder}/**`);
+  const message = `That folder lies above programs/${layer}: move what both need down.`;
+  return {
+    files: [`programs/${layer}/**/*.ts`],
+    excludeFiles: TESTS,
+    rules: { 'no-restricted-imports': ['error', { patterns: [{ group, message }] }] },
+  };
+}
+
 export default defineConfig({
   plugins: ['typescript', 'import'],
   jsPlugins: [
@@ -140,6 +161,7 @@ export default defineConfig({
     'lockstep/file-names': 'error',
     'lockstep/no-inline-config': 'error',
     eqeqeq: 'error',
+    'import/no-cycle': ['error', { ignoreTypes: true }],
     'eslint-js/no-restricted-syntax': ['error', ...SYNTAX],
     'no-warning-comments': ['error', { terms: ['todo', 'fixme', 'xxx'], location: 'start' }],
   },
@@ -175,10 +197,13 @@ export default defineConfig({
     },
     // A type that two files need goes below both.
     {
-      files: ['cli/**/*.ts', 'runner/**/*.ts', 'check/**/*.ts'],
+      files: ['cli', 'runner', 'check', 'core', 'live', 'reports', 'scenarios'].map(
+        (folder) => `${folder}/**/*.ts`,
+      ),
       excludeFiles: [...TESTS, 'check/experiment/**'],
       rules: { 'import/no-cycle': ['error', { ignoreTypes: false }] },
     },
+    ...Object.entries(LAYERS_ABOVE).map(([layer, above]) => layerRule(layer, above)),
     { files: DETERMINISTIC, excludeFiles: TESTS, rules: determinismRules(SYNTAX) },
     {
       files: ['sim/**/*.ts'],

@@ -60,7 +60,7 @@ function regressions(...lines: readonly string[]): string {
 describe('the recipe of a gate, docs/examples/gate.sh (C5),', () => {
   it('leaves its results where neither git nor a formatter looks', () => {
     const folder = /^results=\$\{RESULTS:-(\w+)\}/m.exec(readFileSync(GATE, 'utf8'))?.[1] ?? 'none';
-    expect(readFileSync(join(ROOT, '.gitignore'), 'utf8').split('\n')).toContain(`${folder}/`);
+    expect(readFileSync(join(ROOT, '.gitignore'), 'utf8').split('\n')).toContain(`/${folder}/`);
   });
 
   it(

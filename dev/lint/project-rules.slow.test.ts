@@ -268,3 +268,32 @@ describe.concurrent('the tool has no word of the system that ships with it', () 
     ).toEqual([]);
   });
 });
+
+describe.concurrent('imports form no cycle', () => {
+  /** The rules that the first of two files breaks, which import a value or a type from each other. */
+  async function brokenByCycle(folder: string, kind: 'value' | 'type'): Promise<string[]> {
+    const source = (other: string): string =>
+      kind === 'value' ? `export { x } from './${other}.ts';` : `export type { X } from './${other}.ts';`;
+    const [first] = await Promise.all([
+      brokenRules(`${folder}/${kind}-a.ts`, source(`${kind}-b`)),
+      brokenRules(`${folder}/${kind}-b.ts`, source(`${kind}-a`)),
+    ]);
+    return first;
+  }
+
+  test.each(['core', 'sim', 'programs', 'gates', 'dev/bench'])('at run time in %s', async (folder) => {
+    expect(await brokenByCycle(folder, 'value')).toEqual(['import/no-cycle']);
+  });
+
+  test('of types in core, while programs may have one', async () => {
+    const broken = await Promise.all(['core', 'programs'].map((folder) => brokenByCycle(folder, 'type')));
+    expect(broken).toEqual([['import/no-cycle'], []]);
+  });
+
+  test.each([
+    ['programs/os/tcp/planted.ts', '../../node/net/socket.ts'],
+    ['programs/node/net/planted.ts', '../../properties/clues.ts'],
+  ])('between the layers of programs: %s may not import %s', async (file, source) => {
+    expect(await brokenRules(file, `export { x } from '${source}';`)).toEqual(['no-restricted-imports']);
+  });
+});
