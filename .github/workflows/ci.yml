@@ -2,6 +2,7 @@ name: CI
 
 on:
   push:
+  pull_request:
   schedule:
     - cron: '41 1 * * *'
   workflow_dispatch:
@@ -10,7 +11,7 @@ permissions:
   contents: read
 
 jobs:
-  # A push runs the gate. The nightly and manual runs add each long job of `.ci/run --list`.
+  # A push or a pull request runs the gate. The nightly and manual runs add each long job of `.ci/run --list`.
   plan:
     runs-on: ubuntu-latest
     timeout-minutes: 5
@@ -21,7 +22,7 @@ jobs:
       - id: list
         run: |
           jobs='["gate"]'
-          if [[ $GITHUB_EVENT_NAME != push ]]; then jobs=$(.ci/run --list --json | jq -c '["gate"] + .long'); fi
+          if [[ $GITHUB_EVENT_NAME =~ ^(schedule|workflow_dispatch)$ ]]; then jobs=$(.ci/run --list --json | jq -c '["gate"] + .long'); fi
           echo "jobs=$jobs" >>"$GITHUB_OUTPUT"
         shell: bash
 
