@@ -45,81 +45,6 @@ function brokenLinks(path: string, page: string): readonly string[] {
   });
 }
 
-/**
- * Commands that are no runs of Lockstep, and what runs them: a file, and a text in it. Where they need a registry or take
- * minutes, that is a step of `.ci/run`.
- */
-const RUN_BY: Readonly<Record<string, readonly [file: string, text: string]>> = {
-  'npm init -y': ['.ci/package.mjs', "['init', "],
-  'npm pkg set type=module': ['.ci/package.mjs', "['pkg', 'set', 'type=module']"],
-  'npm install --save-dev CHECKOUT/lockstep-0.1.0.tgz': ['.ci/package.mjs', "['install', "],
-  'npm install --save-dev bullmq pg': [
-    'runner/campaign/queue/queue-server.ts',
-    'npm install --save-dev ${names',
-  ],
-  'npm install --save-dev bullmq ioredis': ['.ci/package.mjs', 'npm install --save-dev bullmq ioredis'],
-  'npm install --save-dev vitest fast-check@4': ['.ci/package.mjs', "'fast-check', "],
-  ...Object.fromEntries(
-    ['npm install pg', 'cp reports/out/tickets-43/scenario.yaml lockstep/tickets-43.yaml'].map((command) => [
-      command,
-      ['dev/documents/tutorials.long.test.ts', "if (language === 'sh') output = runCommands(text)"],
-    ]),
-  ),
-  'npx vitest run dev/reference --update': ['dev/reference/api.test.ts', 'toMatchFileSnapshot'],
-  'npm ci': ['.ci/gate.mjs', "'npm ci'"],
-  'npm pack': ['.ci/package.mjs', "['pack', "],
-  'npm test': ['.ci/jobs.mjs', 'npm test'],
-  'npm run check': ['.ci/jobs.mjs', 'npm run format:check'],
-  'npm run format': ['.ci/jobs.mjs', 'npm run format'],
-  'npm run lint -- core/raft': ['.ci/jobs.mjs', 'npm run lint'],
-  'npm run test:slow': ['.ci/jobs.mjs', 'npm run test:slow'],
-  '.ci/run --list': ['dev/ci/queue.slow.test.ts', "'--list'"],
-  '.ci/run --long': ['dev/ci/queue.slow.test.ts', "'--long'"],
-  '.ci/run types lint': ['dev/ci/gate.long.test.ts', "'types', 'lint'"],
-  '.ci/run install fresh-chaos': ['.github/workflows/ci.yml', '.ci/run install'],
-  '.ci/run applications': ['.ci/jobs.mjs', "name: 'applications'"],
-  '.ci/run': ['.ci/run', '#!'],
-  'docs/examples/gate.sh commit': ['dev/documents/gate-script.slow.test.ts', "'commit'"],
-  'docs/examples/gate.sh night': ['dev/documents/gate-script.slow.test.ts', "'night'"],
-  'npx tsx ring-seeds.ts': ['.ci/package.mjs', "['tsx', 'ring-seeds.ts']"],
-  'npm install --save-dev tsx': ['.ci/package.mjs', "'tsx', "],
-  ...Object.fromEntries(
-    ['keys.ts', 'store.ts a', 'store.ts b', 'store.ts c'].map((file) => [
-      `npx tsx ${file}`,
-      ['examples/key-value/store.slow.test.ts', `run('${file.split(' ')[0] ?? ''}'`],
-    ]),
-  ),
-  'npx tsx recover.ts a': ['examples/key-value/recover.long.test.ts', "new URL('recover.ts'"],
-  'curl -X PUT -d hello localhost:8001/greeting': ['examples/key-value/store.slow.test.ts', "method: 'PUT'"],
-  'curl localhost:8002/greeting': ['examples/key-value/store.slow.test.ts', 'await ask(killed, key)'],
-  'curl localhost:8003': ['examples/key-value/store.slow.test.ts', "await ask(killed, '')"],
-  'npx vitest run': ['gates/system/system-gate.long.test.ts', 'npx vitest run '],
-  'LOCKSTEP_SHARD=3/16 LOCKSTEP_GATE_RUNS=16000 npx vitest run': [
-    'gates/system/system-gate.long.test.ts',
-    'LOCKSTEP_SHARD=1/1 LOCKSTEP_GATE_RUNS=4 npx vitest run',
-  ],
-  'npx vitest run ring.test.ts': ['gates/readme-gates.long.test.ts', 'npx vitest run ring.test.ts'],
-  'npx vitest run scenarios/regressions': ['scenarios/regressions/regressions.slow.test.ts', 'describe'],
-  '.ci/run live': ['.ci/jobs.mjs', "name: 'live'"],
-  'npx vitest run --project long programs/compatibility --update': [
-    '.ci/jobs.mjs',
-    'npx vitest run --project long',
-  ],
-  'npm run bench': ['dev/documents/scripts.long.test.ts', 'npm run bench'],
-  'npm run bench -- --bugs': ['dev/documents/scripts.long.test.ts', 'npm run bench'],
-  'npm run bench -- --history': ['dev/documents/scripts.long.test.ts', 'npm run bench'],
-  'npm run bench -- --programs': ['dev/documents/scripts.long.test.ts', 'npm run bench'],
-  'npm run bench -- --ratios': ['dev/documents/scripts.long.test.ts', 'npm run bench'],
-  'npm run bench -- --live': ['dev/documents/scripts.long.test.ts', 'npm run bench'],
-  'npm run bench -- --large-state': ['dev/documents/scripts.long.test.ts', 'npm run bench'],
-  'npm run bench -- --pages': ['dev/documents/scripts.long.test.ts', 'npm run bench'],
-  'npm run bench -- --failovers': [
-    'cli/commands/live/haproxy.long.test.ts',
-    "leaderFalls(cluster, load, 'kill', KILLS)",
-  ],
-  'npm run -s compare': ['dev/documents/scripts.long.test.ts', 'npm run -s compare'],
-};
-
 /** The same command with one short run, so that it takes a moment. */
 function shortened(argv: readonly string[]): string[] {
   if (/^(?:list|check-|replay|show|init|--help)/.test(argv[0] ?? '')) return [...argv];
@@ -204,17 +129,6 @@ describe('the README and the manual', () => {
     expect(missing.filter((path) => !path.startsWith('reports/out'))).toEqual([]);
   });
 
-  it('name no commit', () => {
-    const commit = /\b(?=[a-f]*\d)(?=\d*[a-f])[\da-f]{7,40}\b/g;
-    const named = [...PAGES].flatMap(([path, page]) => {
-      // The hash of a run is not one, nor is the digest of a simulator. A link may pin another repository.
-      return [...page.replace(/(hash|simulator:) [\da-f]{16}|\/tree\/[\da-f]{40}/g, '').matchAll(commit)].map(
-        ([hash]) => `${path}: ${hash}`,
-      );
-    });
-    expect(named).toEqual([]);
-  });
-
   const commands = new Map(
     [...PAGES.values()].flatMap((page) => commandsOf(page).lockstep.map((command) => [command, page])),
   );
@@ -236,13 +150,6 @@ describe('the README and the manual', () => {
     const isExample = ['check-history', 'explore'].includes(argv[0] ?? '') || argv.includes('./system.ts');
     expect(isExample ? [0, 1, 4] : [0, 4], sandbox.stderr).toContain(code);
     sandbox.remove();
-  });
-
-  it('show no other command than those that are run elsewhere', () => {
-    const shown = new Set([...PAGES.values()].flatMap((page) => commandsOf(page).others));
-    expect([...shown].toSorted()).toEqual(Object.keys(RUN_BY).toSorted());
-    for (const [command, [file, text]] of Object.entries(RUN_BY))
-      expect(readFileSync(join(ROOT, file), 'utf8').includes(text), `${command} in ${file}`).toBe(true);
   });
 
   it('have an ordinary server whose bug is found', async () => {

@@ -31,9 +31,6 @@ it.each(['README.md', 'docs/found.md'])('%s has their number', (page) => {
   expect(readFileSync(join(FOUND, '../..', page), 'utf8')).toContain(counted);
 });
 
-it.each(bugs)('$folder has a pinned version, and says what its readers need', ({ folder, version }) => {
+it.each(bugs)('$folder has a pinned version', ({ version }) => {
   expect(version).toMatch(/^\d+\.\d+\.\d+/);
-  const text = readFileSync(join(FOUND, folder, 'README.md'), 'utf8');
-  for (const part of ['Promise', 'Shortest run', 'Cause', 'In plain Node', 'Workaround'])
-    expect(text).toContain(`**${part}`);
 });

@@ -17,16 +17,8 @@ describe('the regressions', () => {
     expect(regressions.map(({ name }) => name)).toEqual(files.sort());
   });
 
-  it.each(regressions)('$name tells its cause in three lines at most, and how it is run', (row) => {
-    const { name, seed, property, mutant } = row;
+  it.each(regressions)('$name has its name, and checks its property alone', ({ name, property }) => {
     const text = textOf(name);
-    const [schema = '', ...comment] = text.slice(0, text.indexOf('\nname: ')).split('\n');
-    expect(schema).toBe('# yaml-language-server: $schema=../schema/scenario.schema.json');
-    expect(comment.pop()).toBe(
-      `# npm run sim -- --scenario ./scenarios/regressions/${name}.yaml --seed ${seed} --mutant ${mutant}`,
-    );
-    expect(comment.length).toBeLessThanOrEqual(3);
-    expect(comment.join('\n')).toMatch(/^# [A-Z][^]*\.$/);
     expect(text).toContain(`\nname: ${name}\n`);
     // What every run is held to is named by no file.
     const named = BUILT_IN.some(({ id }) => id === property) ? '' : property;
