@@ -1,4 +1,4 @@
-import { X509Certificate } from 'node:crypto';
+import type { X509Certificate } from 'node:crypto';
 import type { LoadedIdentity } from './identity-files.ts';
 import { certificatesIn } from './pem.ts';
 

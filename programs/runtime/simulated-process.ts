@@ -1,6 +1,5 @@
-import { EventEmitter } from 'node:events';
-import { Writable } from 'node:stream';
-import type { Readable } from 'node:stream';
+import type { EventEmitter } from 'node:events';
+import type { Writable, Readable } from 'node:stream';
 import type { InitialFiles } from '../os/disk/initial-files.ts';
 import type { Restart } from './restart.ts';
 

@@ -1,4 +1,4 @@
-import type { KeptTest } from '../index.ts';
+import type { KeptTest } from '../run/shrunk-report.ts';
 import { some } from './failure-summary.ts';
 import type { Paint } from './paint.ts';
 import { summaryFacts } from './summary-facts.ts';
