@@ -219,6 +219,7 @@ export default defineConfig({
     {
       // What is written out as an object is listed in the order of the source. Users' names for which that is not so are refused.
       files: [
+        'sim/faults/fault-table.ts',
         'sim/system/values/as-written.ts',
         'scenarios/configuration/node-settings.ts',
         'scenarios/trace/plan-requests.ts',

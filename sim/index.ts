@@ -40,11 +40,30 @@ export type {
 } from './plan/fault-plan.ts';
 export { SESSION_PHASES } from './plan/fault-plan.ts';
 export type { SessionPhase } from './plan/fault-plan.ts';
-export type { FaultKey } from './faults/fault-key.ts';
+export type { FaultKey } from './faults/descriptor/fault-key.ts';
 export type { Calibration } from './system/generate/service-input.ts';
 export type { Clue } from './world/spec/run-spec.ts';
-export { FAULT_KINDS, endsConnection, faultKey, faultName, faultWord, phaseOf } from './faults/fault-key.ts';
-export type { FaultName, FaultWord } from './faults/fault-key.ts';
+export { faultKey, phaseOf } from './faults/descriptor/fault-key.ts';
+export { faultName, faultWord } from './faults/released-names.ts';
+export type { FaultName, FaultWord } from './faults/released-names.ts';
+export {
+  FAULTS,
+  FAULT_KEYS,
+  FAULT_KINDS,
+  descriptorOf,
+  effectOf,
+  endsConnection,
+  fieldsOf,
+  isFaultKey,
+  stoppedNode,
+} from './faults/fault-table.ts';
+export type { Descriptor, FaultText } from './faults/descriptor/fault-descriptor.ts';
+export { isLinkOf } from './faults/descriptor/fault-effect.ts';
+export type { FaultEffect, LinkCondition } from './faults/descriptor/fault-effect.ts';
+export type { FaultField, FieldType, FieldValues } from './faults/descriptor/fault-field.ts';
+export { buildFault, drawFault, isValueField, propertiesOf } from './faults/field-values.ts';
+export type { FieldDraws } from './faults/field-values.ts';
+export type { ArmableFault } from './plan/fault-plan.ts';
 export type { Version } from './plan/fault-plan.ts';
 export type { NodeVersion } from './process/process.ts';
 export { DEPLOYMENT_COMPLETES } from './system/invariants/deployment-steps.ts';

@@ -1,93 +1,43 @@
 import * as fc from 'fast-check';
-import type { Fault, Micros, StrikePoint } from '../../sim/index.ts';
-import type { FaultKind } from './fault-kinds.ts';
+import { buildFault, fieldsOf, isValueField } from '../../sim/index.ts';
+import type { Fault, FaultKey, FieldType, FieldValues, Micros, StrikePoint } from '../../sim/index.ts';
 import type { FaultSettings } from './fault-plan-options.ts';
 import { lasting, timeIn } from './fault-times.ts';
 import { nodeOrLink, sides, someLink, targetNode } from './fault-targets.ts';
 
+/** For each type of field, an arbitrary of its values. Undefined omits the field. */
+type FieldArbitraries = { readonly [T in FieldType]: fc.Arbitrary<FieldValues[T] | undefined> };
+
 /** A fault of a kind. Shrinks to a plainer one: among fewer nodes, shorter, at once rather than armed. */
-export function faultOf(settings: FaultSettings, kind: FaultKind): fc.Arbitrary<Fault> {
-  const node = targetNode(settings);
-  const time = lasting(settings);
-  const rate = share();
-  switch (kind) {
-    case 'isolate':
-      return fc
-        .record({ node, clients: rarely(), when: strikePoint(settings), for: time })
-        .map(({ clients, when, ...rest }) => ({
-          kind,
-          ...rest,
-          ...(clients ? { clients } : {}),
-          ...(when === null ? {} : { when }),
-        }));
-    case 'partition':
-      return fc
-        .record({ groups: sides(settings), oneWay: rarely(), for: time })
-        .map(({ oneWay, ...rest }) => ({ kind, ...rest, ...(oneWay ? { oneWay } : {}) }));
-    case 'cut':
-    case 'clog':
-      return fc.record({ kind: fc.constant(kind), link: someLink(settings), for: time });
-    case 'flap':
-      return fc.record({
-        kind: fc.constant(kind),
-        target: nodeOrLink(settings),
-        up: timeIn(settings, Math.max(1, settings.timeout / 50), settings.timeout),
-        down: timeIn(settings, Math.max(1, settings.timeout / 50), settings.timeout),
-        for: time,
-      });
-    case 'slow':
-      return fc.record({
-        kind: fc.constant(kind),
-        target: nodeOrLink(settings),
-        latency: slowness(settings),
-        for: time,
-      });
-    case 'lossy':
-      return fc.record({ kind: fc.constant(kind), target: nodeOrLink(settings), loss: rate, for: time });
-    case 'duplicate':
-      return fc.record({ kind: fc.constant(kind), target: nodeOrLink(settings), rate, for: time });
-    case 'crash':
-      return fc
-        .record({ node, when: strikePoint(settings), for: time })
-        .map(({ when, ...rest }) => ({ kind, ...rest, ...(when === null ? {} : { when }) }));
-    case 'pause':
-    case 'diskFull':
-    case 'diskWipe':
-    case 'diskCorrupt':
-      return fc.record({ kind: fc.constant(kind), node, for: time });
-    case 'suspend':
-      return fc.record({
-        kind: fc.constant('pause' as const),
-        node,
-        for: time,
-        clock: fc.constant('stopped' as const),
-      });
-    case 'restart':
-    case 'start':
-      return fc.record({ kind: fc.constant(kind), node });
-    case 'heal':
-      return fc.record({ kind: fc.constant(kind), target: fc.oneof(fc.constant('all'), node) });
-    case 'drift': {
-      const bound = settings.driftPpm;
-      return fc.record({
-        kind: fc.constant(kind),
-        node,
-        // At the bound as often as within it: that is where leases are decided.
-        ppm: fc.oneof(fc.integer({ min: -bound, max: bound }), fc.constantFrom(bound, -bound)),
-      });
-    }
-    case 'diskSlow':
-      return fc.record({ kind: fc.constant(kind), node, latency: slowness(settings), for: time });
-    default: {
-      const never: never = kind;
-      throw new Error(`unknown kind of fault ${JSON.stringify(never)}`);
-    }
-  }
+export function faultOf(settings: FaultSettings, key: FaultKey): fc.Arbitrary<Fault> {
+  const arbitraries = fieldArbitraries(settings);
+  const fields = fieldsOf(key).flatMap(([name, field]) =>
+    isValueField(field) ? [[name, arbitraries[field.type]] as const] : [],
+  );
+  return fc
+    .record<Record<string, unknown>>(Object.fromEntries(fields))
+    .map((values) => buildFault(key, values));
 }
 
-/** Once in four times. */
-function rarely(): fc.Arbitrary<boolean> {
-  return fc.nat(3).map((n) => n === 3);
+function fieldArbitraries(settings: FaultSettings): FieldArbitraries {
+  const { timeout, driftPpm } = settings;
+  const node = targetNode(settings);
+  return {
+    node,
+    link: someLink(settings),
+    target: nodeOrLink(settings),
+    targetOrAll: fc.oneof(fc.constant('all'), node),
+    groups: sides(settings),
+    duration: lasting(settings),
+    period: timeIn(settings, Math.max(1, timeout / 50), timeout),
+    latency: slowness(settings),
+    share: share(),
+    // At the bound as often as within it: that is where leases are decided.
+    ppm: fc.oneof(fc.integer({ min: -driftPpm, max: driftPpm }), fc.constantFrom(driftPpm, -driftPpm)),
+    // A flag is on once in four times.
+    flag: fc.nat(3).map((n) => n === 3 || undefined),
+    trigger: strikePoint(settings),
+  };
 }
 
 /** A share from 5 % to all. */
@@ -103,12 +53,12 @@ function slowness(settings: FaultSettings): fc.Arbitrary<readonly [Micros, Micro
 }
 
 /** At once half of the time, else between two effects. */
-function strikePoint({ messageKinds }: FaultSettings): fc.Arbitrary<StrikePoint | null> {
+function strikePoint({ messageKinds }: FaultSettings): fc.Arbitrary<StrikePoint | undefined> {
   const n = fc.integer({ min: 1, max: 12 });
   const message = messageKinds.length === 0 ? [] : [fc.constantFrom(...messageKinds)];
   return fc.oneof(
     { withCrossShrink: true },
-    { weight: 3 + message.length, arbitrary: fc.constant(null) },
+    { weight: 3 + message.length, arbitrary: fc.constant(undefined) },
     { weight: 1, arbitrary: fc.record({ on: fc.constant('save' as const), n }) },
     { weight: 1, arbitrary: fc.record({ on: fc.constant('saved' as const), n }) },
     { weight: 1, arbitrary: fc.record({ on: fc.constant('send' as const), n }) },

@@ -1,3 +1,4 @@
+import { FAULTS, isFaultKey } from '../../sim/index.ts';
 import type { MicrosRange } from '../../sim/index.ts';
 import { counted, durationOfMicros } from '../../sim/format/text/number-format.ts';
 import { faultsCounted } from '../text/fault-count.ts';
@@ -13,9 +14,6 @@ export interface Injected {
   /** Number of faults by kind. */
   readonly faults: Readonly<Record<string, number>>;
 }
-
-/** Kinds of the plan that repair something, or power a node on. */
-const REPAIRS: readonly string[] = ['start', 'restart', 'heal'];
 
 /** With more kinds of fault than these, only {@link MAIN_KINDS} are named. */
 const MAX_KINDS = 4;
@@ -50,7 +48,7 @@ export function formatPhases({ duration, recovery }: Injected): string | null {
 
 /** `latency 50–200 ms, 3 partitions, 2 isolations`. With more than `maxKinds` kinds, only the main ones are named. */
 export function formatInjected({ latency, faults }: Injected, maxKinds = MAX_KINDS): string {
-  const all = Object.entries(faults).filter(([kind, times]) => times > 0 && !REPAIRS.includes(kind));
+  const all = Object.entries(faults).filter(([kind, times]) => times > 0 && !isRepair(kind));
   const named = all.filter(([kind]) => all.length <= maxKinds || MAIN_KINDS.includes(kind));
   const others = all.reduce((sum, entry) => sum + (named.includes(entry) ? 0 : entry[1]), 0);
   return [
@@ -58,6 +56,10 @@ export function formatInjected({ latency, faults }: Injected, maxKinds = MAX_KIN
     ...(all.length === 0 ? ['no faults'] : faultsCounted(Object.fromEntries(named))),
     ...(others === 0 ? [] : [named.length === 0 ? counted(others, 'fault') : counted(others, 'other')]),
   ].join(', ');
+}
+
+function isRepair(kind: string): boolean {
+  return isFaultKey(kind) && FAULTS[kind].isRepair === true;
 }
 
 /** A unit that both ends share is written once. */

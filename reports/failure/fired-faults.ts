@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { formatFired } from '../../sim/format/text/fault.ts';
 import { phaseOf } from '../../sim/index.ts';
-import type { Fault, TraceEvent } from '../../sim/index.ts';
+import type { ArmableFault, Fault, TraceEvent } from '../../sim/index.ts';
 import type { ChainStep } from './chain-steps.ts';
 import { effectsOf } from './trace-fields.ts';
 
@@ -13,7 +13,7 @@ export function withFiredFaults(
   return steps.map((step) => {
     const armed = step.node === null ? events.find(({ n, e }) => n === step.n && e === 'fault') : undefined;
     const fault = armed?.['fault'] as Fault | undefined;
-    if ((fault?.kind !== 'crash' && fault?.kind !== 'isolate') || fault.when === undefined) return step;
+    if (fault === undefined || !('when' in fault) || fault.when === undefined) return step;
     const fired = events.find((event) => event.n > step.n && fires(fault, event));
 
     return fired === undefined ? step : { ...step, n: fired.n, at: fired.t, words: formatFired(fault) };
@@ -21,7 +21,7 @@ export function withFiredFaults(
 }
 
 /** Only for the triggers that programs get: the steps of pure processes show theirs. */
-function fires(fault: Extract<Fault, { readonly kind: 'crash' | 'isolate' }>, event: TraceEvent): boolean {
+function fires(fault: ArmableFault, event: TraceEvent): boolean {
   if (phaseOf(fault) !== undefined)
     return effectsOf(event).some(({ fired }) => isDeepStrictEqual(fired, fault));
   if (fault.kind !== 'crash' || fault.when?.on !== 'send') return false;

@@ -1,5 +1,5 @@
-import { endsConnection } from '../../sim/index.ts';
-import type { Fault, LinkRef, Micros, NodeRef, TraceEvent } from '../../sim/index.ts';
+import { effectOf, endsConnection, stoppedNode } from '../../sim/index.ts';
+import type { Fault, LinkCondition, Micros, NodeRef, TraceEvent } from '../../sim/index.ts';
 import { effectsOf } from './trace-fields.ts';
 
 /** A fault of the plan that struck. */
@@ -21,45 +21,33 @@ export function injectedFaults(events: readonly TraceEvent[]): readonly Injected
   });
 }
 
-/** The faults after which a node has to be started again. */
-const STOPPING: ReadonlySet<Fault['kind']> = new Set(['crash', 'diskWipe', 'diskCorrupt', 'diskFull']);
-
 /** Whether the fault stops a node. */
 export function stops(fault: Fault, node: NodeRef): boolean {
-  return STOPPING.has(fault.kind) && 'node' in fault && fault.node === node;
+  return stoppedNode(fault) === node;
 }
 
 /** Whether a message from one node to another can arrive late because of the fault. */
 export function delays(fault: Fault, from: NodeRef, to: NodeRef): boolean {
-  if (fault.kind === 'pause') return fault.node === to;
-  if (fault.kind === 'clog') return isLink(fault.link, from, to);
-  return fault.kind === 'slow' && touches(fault.target, from, to);
+  const { clogged, latency } = conditionOf(fault, from, to);
+  return pauses(fault, to) || clogged === true || latency !== undefined;
 }
 
 /** Whether the fault can keep the messages of one node from another altogether, as long as it lasts. */
 export function silences(fault: Fault, from: NodeRef, to: NodeRef): boolean {
-  if (fault.kind === 'isolate' && fault.only !== undefined) return false;
-  if (fault.kind === 'isolate' || fault.kind === 'pause') return fault.node === from || fault.node === to;
-  if (fault.kind === 'partition') return separates(fault, from, to);
-  if (fault.kind === 'cut') return isLink(fault.link, from, to);
-  if (fault.kind === 'flap' || fault.kind === 'lossy') return touches(fault.target, from, to);
-  return stops(fault, from) || delays(fault, from, to);
+  const { cut, loss } = conditionOf(fault, from, to);
+  if (cut === true || loss !== undefined) return true;
+  return pauses(fault, from) || stops(fault, from) || delays(fault, from, to);
 }
 
-function separates(
-  { groups, oneWay }: Extract<Fault, { readonly kind: 'partition' }>,
-  from: NodeRef,
-  to: NodeRef,
-): boolean {
-  const [sender, receiver] = [from, to].map((node) => groups.findIndex((group) => group.includes(node)));
-  if (sender === -1 || receiver === -1 || sender === receiver) return false;
-  return oneWay !== true || sender !== 0;
+function pauses(fault: Fault, node: NodeRef): boolean {
+  const effect = effectOf(fault);
+  return effect.kind === 'pause' && effect.node === node;
 }
 
-function isLink(link: LinkRef, from: NodeRef, to: NodeRef): boolean {
-  return link.from === from && link.to === to;
-}
-
-function touches(target: NodeRef | LinkRef, from: NodeRef, to: NodeRef): boolean {
-  return typeof target === 'string' ? target === from || target === to : isLink(target, from, to);
+/** What a fault can do to a link. A trace does not say which nodes are members, so both ends count as members. */
+function conditionOf(fault: Fault, from: NodeRef, to: NodeRef): LinkCondition {
+  const effect = effectOf(fault);
+  if (effect.kind !== 'links' || from === to) return {};
+  const links = effect.links([from, to].map((name) => ({ name, member: true })));
+  return links.some((link) => link.from === from && link.to === to) ? effect.condition : {};
 }

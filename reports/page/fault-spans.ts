@@ -1,29 +1,8 @@
-import { endsConnection, faultKey, faultWord, nodesOfFault } from '../../sim/index.ts';
-import type { Fault, LinkRef, Micros, NodeRef, TraceEvent } from '../../sim/index.ts';
+import { descriptorOf, effectOf, isLinkOf, nodesOfFault } from '../../sim/index.ts';
+import type { Fault, FaultEffect, LinkRef, Micros, NodeRef, TraceEvent } from '../../sim/index.ts';
 import { formatFault } from '../../sim/format/text/fault.ts';
 import { effectsOf } from '../failure/trace-fields.ts';
 import type { FaultSpan } from './page-data.ts';
-
-/** Labels that differ from the kind of the fault. */
-const LABELS: ReadonlyMap<string, string> = new Map([
-  ['isolate', 'isolation'],
-  ['cut', 'cut link'],
-  ['flap', 'flapping'],
-  ['slow', 'slow link'],
-  ['lossy', 'packet loss'],
-  ['duplicate', 'duplicates'],
-  ['clog', 'clogged link'],
-  ['drift', 'clock drift'],
-  ['diskSlow', 'slow disk'],
-  ['diskFull', 'full disk'],
-  ['diskWipe', 'disk wipe'],
-  ['diskCorrupt', 'corrupt disk'],
-  ['reset', 'connection reset'],
-  ['terminate', 'terminated session'],
-  ['dns', 'DNS outage'],
-]);
-
-const REPAIRS: readonly string[] = ['start', 'restart', 'heal'];
 
 /** A fault of the plan, and the event that injected or armed it. */
 interface Planned {
@@ -60,7 +39,7 @@ export class FaultSpans {
     if (event.e === 'resume') this.endAt(event['node'], 'pause');
     for (const { isolated, down, reason, fired } of effects) {
       if (fired !== undefined) this.fire(fired, event);
-      if (isolated !== undefined) this.trigger('isolate', isolated, event);
+      if (isolated !== undefined) this.trigger('links', isolated, event);
       if (down === undefined) continue;
       if (reason === null && event.e !== 'fault') this.trigger('crash', down, event);
       this.armed = this.armed.filter(({ fault }) => !isAt(fault, down));
@@ -69,9 +48,10 @@ export class FaultSpans {
     if (event.e !== 'fault') return;
     const fault = event['fault'] as Fault;
     const planned = { fault, plannedIn: event.n };
-    if (fault.kind === 'heal') this.end((active) => heals(fault.target, active));
+    const effect = effectOf(fault);
+    if (effect.kind === 'heal') this.end((active) => heals(effect.target, active));
     else if ('when' in fault && fault.when !== undefined) this.armed.push(planned);
-    else if (!REPAIRS.includes(faultWord(fault))) this.start(planned, event);
+    else if (descriptorOf(fault).isRepair !== true) this.start(planned, event);
   }
 
   /** The spans in order of their start; none lasts beyond the last event. */
@@ -82,8 +62,7 @@ export class FaultSpans {
       from,
       until: Math.min(until, this.now),
       nodes: [...new Set(nodesOfFault(fault).map(positionOf))].filter((node) => node >= 0),
-      label:
-        ('signal' in fault ? fault.signal : undefined) ?? LABELS.get(faultKey(fault)) ?? faultWord(fault),
+      label: ('signal' in fault ? fault.signal : undefined) ?? descriptorOf(fault).label,
       description: formatFault(fault),
     }));
   }
@@ -98,15 +77,15 @@ export class FaultSpans {
     if (planned !== undefined) this.start(planned, event);
   }
 
-  private trigger(kind: Fault['kind'], node: unknown, event: TraceEvent): void {
-    const planned = this.armed.find(({ fault }) => fault.kind === kind && isAt(fault, node));
+  private trigger(kind: FaultEffect['kind'], node: unknown, event: TraceEvent): void {
+    const planned = this.armed.find(({ fault }) => effectOf(fault).kind === kind && isAt(fault, node));
     if (planned === undefined) return;
     this.armed = this.armed.filter((each) => each !== planned);
     this.start(planned, event);
   }
 
-  private endAt(node: unknown, kind: Fault['kind']): void {
-    this.end((fault) => fault.kind === kind && isAt(fault, node));
+  private endAt(node: unknown, kind: FaultEffect['kind']): void {
+    this.end((fault) => effectOf(fault).kind === kind && isAt(fault, node));
   }
 
   private end(isEnded: (fault: Fault) => boolean): void {
@@ -120,22 +99,18 @@ function isAt(fault: Fault, node: unknown): boolean {
 
 /** A crash lasts until its node starts; a signal and a change of version take no time. */
 function durationOf(fault: Fault): Micros {
-  if (fault.kind === 'crash') return fault.signal === undefined ? Infinity : 0;
-  if (fault.kind === 'restart' || endsConnection(fault)) return 0;
+  const effect = effectOf(fault);
+  if (effect.kind === 'crash') return effect.signal === undefined ? Infinity : 0;
+  if (effect.kind === 'deploy' || effect.kind === 'endConnection') return 0;
   return ('for' in fault ? fault.for : undefined) ?? Infinity;
 }
 
 /** Whether healing a target ends a fault on all its links. */
 function heals(target: NodeRef | LinkRef, fault: Fault): boolean {
   if (target === 'all') return true;
-  if (fault.kind === 'isolate') return fault.node === target;
-  if (fault.kind === 'partition') {
-    const others = fault.groups.filter((group) => group.some((node) => node !== target));
-    return others.length <= 1;
-  }
-  const affected = 'link' in fault ? fault.link : 'target' in fault ? fault.target : null;
-  if (affected === null || typeof affected === 'string') return affected === target;
-  return typeof target === 'string'
-    ? affected.from === target || affected.to === target
-    : affected.from === target.from && affected.to === target.to;
+  const effect = effectOf(fault);
+  if (effect.kind !== 'links') return false;
+  // The empty name, which no node has, stands for all nodes that the fault does not name.
+  const nodes = [...nodesOfFault(fault), ''].map((name) => ({ name, member: true }));
+  return effect.links(nodes).every((link) => isLinkOf(target, link));
 }

@@ -1,7 +1,6 @@
 import { isMap, isScalar } from 'yaml';
 import { groupsOf, nodeShape } from '../../sim/format/faults/node-name-shapes.ts';
 import { faultVariants } from '../../sim/format/faults/fault-shapes.ts';
-import { versionVariants } from '../../sim/format/faults/version-shapes.ts';
 import { MAX_RUN, SCENARIO_DEFAULTS } from '../../sim/format/scenario-defaults.ts';
 import {
   MACHINE_FIELDS,
@@ -47,7 +46,6 @@ import type {
   TimedFault,
 } from '../../sim/index.ts';
 import { isSystemPath } from '../files/system-path.ts';
-import { serviceVariants } from '../../sim/format/faults/service-shapes.ts';
 
 const DOCUMENT = { noun: 'scenario', expected: 'a scenario: at least name, summary and system' };
 
@@ -92,16 +90,10 @@ const FIELDS = [
     listOf(
       keyedUnion<TimedFault>({
         noun: 'fault',
-        variants: [
-          ...faultVariants({
-            member: anyNode,
-            anyNode,
-            groups: groupsOf(anyNode, '[[a, b], [c]]'),
-            message: line,
-          }),
-          ...versionVariants({ member: anyNode }),
-          ...serviceVariants({ member: anyNode }),
-        ],
+        variants: faultVariants(
+          { member: anyNode, anyNode, groups: groupsOf(anyNode, '[[a, b], [c]]'), message: line },
+          ['any', 'versions', 'programs'],
+        ),
         common: ['at', 'for'],
         wordOf: ({ fault }) => faultKey(fault),
       }),

@@ -1,17 +1,17 @@
-import { optional, record } from '../../sim/format/yaml/record.ts';
-import { UNREADABLE } from '../../sim/format/yaml/shape.ts';
-import type { Shape, ValueOf } from '../../sim/format/yaml/shape.ts';
-import { HOUR, SECOND, MILLISECOND } from '../../sim/index.ts';
+import { given } from '../../sim/format/yaml/given.ts';
 import { listOf } from '../../sim/format/yaml/list-shape.ts';
 import { partsPerMillion, single } from '../../sim/format/yaml/quantity.ts';
+import { optional, record } from '../../sim/format/yaml/record.ts';
 import { oneOf } from '../../sim/format/yaml/scalars.ts';
+import { UNREADABLE } from '../../sim/format/yaml/shape.ts';
+import type { Shape, ValueOf } from '../../sim/format/yaml/shape.ts';
+import { HOUR, MILLISECOND, SECOND } from '../../sim/index.ts';
 import { address } from './address-shape.ts';
 import { DRAWN, PLAIN } from './form.ts';
 import type { Form } from './form.ts';
-import { IDLE_CTRL_KEYS, IDLE_CTRL_OPTIONS, IDLE_SECTIONS, IDLE_RAFT_KEYS } from './idle-keys.ts';
+import { IDLE_CTRL_KEYS, IDLE_CTRL_OPTIONS, IDLE_RAFT_KEYS, IDLE_SECTIONS } from './idle-keys.ts';
 import { keyIn } from './key-in.ts';
 import type { ControllerConfig } from './settings.ts';
-import { given } from '../../sim/format/faults/fault-variant.ts';
 
 /** `raft:` */
 function raftShape(form: Form) {

@@ -1,5 +1,5 @@
 import type { NamedKey, Rule } from './openziti-rule.ts';
-import { given } from '../../sim/format/faults/fault-variant.ts';
+import { given } from '../../sim/format/yaml/given.ts';
 
 /*
  * What OpenZiti 2.0 requires of the sections that Lockstep has no use for, key by key, in the order in which it reads them.

@@ -206,7 +206,7 @@ function checkGroups(scenario: Scenario, complain: ReportProblem): void {
         });
       });
     }
-    if ((fault.kind === 'cut' || fault.kind === 'clog') && fault.link.from === fault.link.to) {
+    if ('link' in fault && fault.link.from === fault.link.to) {
       complain(['faults', index, wordOf(action)], 'a link from a node to itself', 'two different nodes');
     }
   });

@@ -1,13 +1,14 @@
 import type { Micros, NodeRef } from '../../sim/index.ts';
 import type { OperatorActionOf, OperatorKind, ScenarioAction } from './scenario.ts';
 import type { Variant } from '../../sim/format/yaml/keyed-union.ts';
-import { given, at, span } from '../../sim/format/faults/fault-variant.ts';
 import { asker, joiner, member } from './node-shapes.ts';
 import { optional, record, required } from '../../sim/format/yaml/record.ts';
 import { oneOf, text } from '../../sim/format/yaml/scalars.ts';
 import { mapped } from '../../sim/format/yaml/shape.ts';
 import type { Shape } from '../../sim/format/yaml/shape.ts';
 import { isActionOf } from './scenario.ts';
+import { at, span } from '../../sim/format/faults/time-fields.ts';
+import { given } from '../../sim/format/yaml/given.ts';
 
 const by = optional('by', asker, 'Who sends the request; by default random, usually the operator.');
 

@@ -5,8 +5,9 @@ import { count } from '../../sim/format/yaml/scalars.ts';
 import type { ScenarioRequest } from './scenario.ts';
 import { mapped } from '../../sim/format/yaml/shape.ts';
 import type { Shape } from '../../sim/format/yaml/shape.ts';
-import { at, given } from '../../sim/format/faults/fault-variant.ts';
 import type { Variant } from '../../sim/format/yaml/keyed-union.ts';
+import { at } from '../../sim/format/faults/time-fields.ts';
+import { given } from '../../sim/format/yaml/given.ts';
 
 const client = required('client', anyNode, 'The client that sends it, such as `client1`.');
 const key = required('key', count(0, 1000), 'The key, a small number.');

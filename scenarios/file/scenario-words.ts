@@ -1,4 +1,6 @@
 import type { BALANCER_PROFILES } from '../balancer/balancer-settings.ts';
+import { FAULTS, FAULT_KEYS } from '../../sim/index.ts';
+import type { Fault, FaultKey } from '../../sim/index.ts';
 
 /** Whom clients ask. */
 export const THROUGH = ['members', 'balancer'] as const;
@@ -15,23 +17,18 @@ export const SEEDS_WORDS = ['all', 'some', 'none', 'any'] as const;
 /** One of {@link SEEDS_WORDS}. */
 export type SeedsWord = (typeof SEEDS_WORDS)[number];
 
-/** The faults and actions that chaos can draw, and three sequences of them. */
+/** A kind of fault that chaos can draw. */
+export type ChaosFault = Exclude<Fault['kind'], 'heal' | 'restart' | 'start'>;
+
+/** Chaos draws neither repairs nor the kinds that are stored as a form of another, such as `suspend`. */
+function isChaosFault(key: FaultKey): key is ChaosFault {
+  return FAULTS[key].kind === key && FAULTS[key].isRepair !== true;
+}
+
+/** The faults and actions that chaos can draw, and three sequences of them. A seed's plan depends on their order. */
 export const CHAOS_KINDS = [
   'isolate',
-  'partition',
-  'cut',
-  'flap',
-  'slow',
-  'lossy',
-  'duplicate',
-  'clog',
-  'crash',
-  'pause',
-  'drift',
-  'diskSlow',
-  'diskFull',
-  'diskWipe',
-  'diskCorrupt',
+  ...FAULT_KEYS.filter(isChaosFault).filter((key) => key !== 'isolate'),
   'join',
   'remove',
   'promote',

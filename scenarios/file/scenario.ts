@@ -1,4 +1,4 @@
-import { faultName } from '../../sim/index.ts';
+import { faultKey } from '../../sim/index.ts';
 import type { Micros, Objectives, NodeRef, TimedFault } from '../../sim/index.ts';
 import type { Range } from '../../sim/format/yaml/quantity.ts';
 import type { ClientOperation } from '../raft-cluster/client-state.ts';
@@ -84,7 +84,7 @@ export type OperatorActionOf<K extends OperatorKind> = Extract<OperatorAction, {
 
 /** What names the action in a scenario file. */
 export function wordOf(action: ScenarioAction): string {
-  return 'fault' in action ? faultName(action.fault) : action.operator.kind;
+  return 'fault' in action ? faultKey(action.fault) : action.operator.kind;
 }
 
 /** An item of that list that is an operator's action of one kind. */

@@ -5,8 +5,8 @@ import type { ChaosKind } from '../file/scenario-words.ts';
 import { weighted, wordFrom } from './random-values.ts';
 import type { ChaosSettings } from '../file/section-shapes.ts';
 
-/** The kinds that a swarm chooses from. */
-const SWARM_KINDS: Readonly<Record<ChaosKind, number>> = {
+/** The kinds that a swarm chooses from, with their weights. */
+export const SWARM_KINDS: Readonly<Partial<Record<ChaosKind, number>>> = {
   isolate: 4,
   partition: 4,
   cut: 2,

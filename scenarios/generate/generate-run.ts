@@ -37,7 +37,7 @@ import type { Size } from './cluster-size.ts';
 import { generateTiming, generatesTimeouts, electionScale, leaderReturnsWithin } from './raft-timing.ts';
 import type { Timing } from './raft-timing.ts';
 import { generateWorkload } from './client-workload.ts';
-import { given } from '../../sim/format/faults/fault-variant.ts';
+import { given } from '../../sim/format/yaml/given.ts';
 
 /** Where the network has no delay to speak of, clients still wait this long for an answer. */
 const MIN_ATTEMPT: Micros = SECOND / 10;

@@ -4,7 +4,7 @@ import type { Scenario } from '../file/scenario.ts';
 import { memberName } from '../raft-cluster/system.ts';
 import type { NodeSettings } from '../raft-cluster/system.ts';
 import { intIn } from './random-values.ts';
-import { given } from '../../sim/format/faults/fault-variant.ts';
+import { given } from '../../sim/format/yaml/given.ts';
 
 /** In the order in which they are drawn. */
 const OWN_OPTIONS = ['snapshotThreshold', 'trailingLogs', 'maxInflight', 'maxPending'] as const;

@@ -1,12 +1,13 @@
-import { MILLISECOND } from '../../sim/index.ts';
-import type { StrikePoint, Fault, LinkRef, Micros, NodeRef, Stream } from '../../sim/index.ts';
+import { MILLISECOND, drawFault } from '../../sim/index.ts';
+import type { StrikePoint, Fault, FieldDraws, LinkRef, Micros, NodeRef, Stream } from '../../sim/index.ts';
+import type { ChaosFault } from '../file/scenario-words.ts';
 import type { ScenarioAction } from '../file/scenario.ts';
 import { shareIn, times, wordFrom } from './random-values.ts';
 import { faultDuration, anyLink, faultTarget } from './fault-context.ts';
 import type { FaultContext } from './fault-context.ts';
 
 /** The faults that are drawn one by one, without a sequel. */
-type PlainKind = Exclude<Fault['kind'], 'heal' | 'restart' | 'start' | 'diskWipe' | 'diskCorrupt'>;
+type PlainKind = Exclude<ChaosFault, 'diskWipe' | 'diskCorrupt'>;
 
 /** Draws a fault of a kind; several where it takes several, none where the cluster is too small for it. */
 export function generateFault(
@@ -18,43 +19,39 @@ export function generateFault(
   return faultsOf(context, kind, stream).map((fault) => ({ at, fault }));
 }
 
+/** Most kinds are drawn field by field. The others are aimed with knowledge of the cluster. */
 function faultsOf(context: FaultContext, kind: PlainKind, stream: Stream): readonly Fault[] {
-  const node = (): NodeRef => faultTarget(context, stream);
-  const target = (): NodeRef | LinkRef => linkOrNode(context, stream);
-  const duration = (): Micros => faultDuration(context, stream);
-  switch (kind) {
-    case 'isolate':
-      // Mostly clients still reach the one who is cut off: that is how stale answers are caught.
-      return [{ kind, node: node(), ...(stream.chance(0.2) ? { clients: true } : {}), for: duration() }];
-    case 'partition':
-      return generatePartition(context, stream);
-    case 'cut':
-    case 'clog': {
-      const link = anyLink(context, stream);
-      return link === null ? [] : [{ kind, link, for: duration() }];
-    }
-    case 'flap': {
-      const phase = (): Micros => times(stream, context.scale, 0.02, 0.6);
-      return [{ kind, target: target(), up: phase(), down: phase(), for: duration() }];
-    }
-    case 'slow':
-      return [{ kind, target: target(), latency: slowness(context, stream), for: duration() }];
-    case 'lossy':
-      return [{ kind, target: target(), loss: shareIn(stream, [0.05, 0.9]), for: duration() }];
-    case 'duplicate':
-      return [{ kind, target: target(), rate: shareIn(stream, [0.1, 1]), for: duration() }];
-    case 'crash':
-      return [generateCrash(context, stream)];
-    case 'pause':
-    case 'diskFull':
-      return [{ kind, node: node(), for: duration() }];
-    case 'drift':
-      return [{ kind, node: node(), ppm: generateDrift(context, stream) }];
-    case 'diskSlow': {
-      const longest = Math.max(context.diskLatency, times(stream, context.scale, 0.02, 0.5));
-      return [{ kind, node: node(), latency: [0, longest], for: duration() }];
-    }
+  if (kind === 'partition') return generatePartition(context, stream);
+  if (kind === 'crash') return [generateCrash(context, stream)];
+  const draws = { ...fieldDraws(context, stream) };
+  if (kind === 'duplicate') draws.share = () => shareIn(stream, [0.1, 1]);
+  if (kind === 'diskSlow') {
+    const longest = Math.max(context.diskLatency, times(stream, context.scale, 0.02, 0.5));
+    draws.latency = () => [0, longest];
   }
+  const fault = drawFault(kind, draws);
+  return fault === null ? [] : [fault];
+}
+
+function fieldDraws(context: FaultContext, stream: Stream): FieldDraws {
+  return {
+    node: () => faultTarget(context, stream),
+    link: () => anyLink(context, stream),
+    target: () => linkOrNode(context, stream),
+    targetOrAll: () => linkOrNode(context, stream),
+    groups() {
+      const members = stream.shuffle([...context.voters, ...context.spares]);
+      return members.length < 2 ? null : split(members, stream.int(1, members.length - 1));
+    },
+    duration: () => faultDuration(context, stream),
+    period: () => times(stream, context.scale, 0.02, 0.6),
+    latency: () => slowness(context, stream),
+    share: () => shareIn(stream, [0.05, 0.9]),
+    ppm: () => generateDrift(context, stream),
+    // Flags are mostly off. Clients then still reach an isolated member, which is how stale responses are caught.
+    flag: () => stream.chance(0.2) || undefined,
+    trigger: () => undefined,
+  };
 }
 
 /** A crash at once, or armed for a moment between two effects. */

@@ -6,6 +6,7 @@ import type { ChaosKind } from '../file/scenario-words.ts';
 import { generateRun } from './generate-run.ts';
 import type { GeneratedRun } from './generated-run.ts';
 import { openScenario } from './testing/open-scenario.ts';
+import { SWARM_KINDS } from './fault-kinds.ts';
 
 const chaos = openScenario('swarm');
 
@@ -25,7 +26,7 @@ const hasKind = (kind: string) => (generated: GeneratedRun) =>
 const SEQUENCES: readonly ChaosKind[] = ['figure8', 'ambush', 'burst', 'joinTrial'];
 
 describe('a swarm varies what hides bugs', () => {
-  it.each(CHAOS_KINDS.filter((kind) => !SEQUENCES.includes(kind)))(
+  it.each(CHAOS_KINDS.filter((kind) => kind in SWARM_KINDS && !SEQUENCES.includes(kind)))(
     '%s occurs in a good share of the seeds, and in a good share it does not',
     (kind) => {
       const occurs = share(hasKind(kind));

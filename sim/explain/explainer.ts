@@ -1,5 +1,3 @@
-import { faultWord } from '../faults/fault-key.ts';
-import type { FaultWord } from '../faults/fault-key.ts';
 import type { ClientTerms } from '../service/client-waits.ts';
 import { lengthOf } from '../service/client-waits.ts';
 import type { SystemInput } from '../system/input/system-input.ts';
@@ -19,6 +17,7 @@ import type { Cause } from './cause-search.ts';
 import { Experiments, HALF, keptOf, trialWithout } from './experiments.ts';
 import type { Explained, Part, Search } from './experiments.ts';
 import type { Trial, TrialOutcome } from './trial.ts';
+import { descriptorOf } from '../faults/fault-table.ts';
 
 /** Runs without a fault that show what is usual. */
 const CALM_RUNS = 3;
@@ -29,9 +28,6 @@ const MIN_SHARE = 0.2;
 
 /** So many runs a search may make before another one has its turn. */
 const RUNS_IN_TURN = 60;
-
-/** Faults that put right what others have done, and belong to these. */
-const REPAIRS: ReadonlySet<FaultWord> = new Set(['start', 'restart', 'heal']);
 
 /** Finds out by experiment why clients waited in a run. What it knows can be read at any time. */
 export class Explainer {
@@ -110,7 +106,7 @@ export class Explainer {
     const served = firstServed(actual.waits);
     const { faults, requests } = this.explained.input.plan;
     const struck = faults.flatMap(({ at, fault }, position): Part[] =>
-      REPAIRS.has(faultWord(fault)) ? [] : [{ kind: 'fault', position, at }],
+      descriptorOf(fault).isRepair === true ? [] : [{ kind: 'fault', position, at }],
     );
     // What is asked for before anybody is served sets the system up.
     const asked = requests.flatMap(({ at, body }, position): Part[] =>

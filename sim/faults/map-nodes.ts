@@ -1,4 +1,7 @@
 import type { Fault, LinkRef, NodeRef } from '../plan/fault-plan.ts';
+import { descriptorOf } from './fault-table.ts';
+import { valuesOf } from './field-values.ts';
+import type { FieldValue } from './field-values.ts';
 
 /** What a node of a fault, or a link, becomes; null where it becomes nothing. */
 interface NodeMapping {
@@ -9,51 +12,14 @@ interface NodeMapping {
 
 /** The fault among other nodes, named in order; null where it makes no sense without those that become nothing. */
 export function mapNodes(fault: Fault, mapping: NodeMapping): Fault | null {
-  switch (fault.kind) {
-    case 'partition': {
-      const { oneWay, ...both } = fault;
-      const left = fault.groups.map((group) =>
-        group.map((ref) => mapping.node(ref)).filter((ref) => ref !== null),
-      );
-      const groups = left.filter((group) => group.length > 0);
-      if (groups.length < 2) return null;
-      // Only the first group may send; if none of its nodes is left, no other group takes its place.
-      return oneWay === true && left[0]?.length === 0 ? { ...both, groups } : { ...fault, groups };
-    }
-    case 'cut':
-    case 'clog': {
-      const link = linkUnder(fault.link, mapping);
-      return link === null ? null : { ...fault, link };
-    }
-    case 'flap':
-    case 'slow':
-    case 'lossy':
-    case 'duplicate': {
-      const target = targetUnder(fault.target, mapping);
-      return target === null ? null : { ...fault, target };
-    }
-    case 'heal': {
-      const target = fault.target === 'all' ? 'all' : targetUnder(fault.target, mapping);
-      return target === null ? null : { ...fault, target };
-    }
-    case 'isolate':
-    case 'crash':
-    case 'restart':
-    case 'start':
-    case 'pause':
-    case 'drift':
-    case 'diskSlow':
-    case 'diskFull':
-    case 'diskWipe':
-    case 'diskCorrupt': {
-      const node = mapping.node(fault.node);
-      return node === null ? null : { ...fault, node };
-    }
-    default: {
-      const never: never = fault;
-      throw new Error(`unknown fault ${JSON.stringify(never)}`);
-    }
+  let mapped = fault;
+  for (const field of valuesOf(fault)) {
+    const value = mappedValue(field, mapping);
+    if (value === null) return null;
+    mapped = { ...mapped, [field.name]: value };
   }
+  const descriptor = descriptorOf(fault);
+  return descriptor.normalize === undefined ? mapped : descriptor.normalize(mapped);
 }
 
 /** The nodes that a fault names, symbols included, as often as it names them; none for a general healing. */
@@ -66,6 +32,27 @@ export function nodesOfFault(fault: Fault): readonly NodeRef[] {
     },
   });
   return nodes;
+}
+
+function mappedValue({ type, value }: FieldValue, mapping: NodeMapping): FieldValue['value'] | null {
+  switch (type) {
+    case 'node':
+    case 'link':
+    case 'target':
+      return targetUnder(value, mapping);
+    case 'targetOrAll':
+      return value === 'all' ? value : targetUnder(value, mapping);
+    case 'groups':
+      return value.map((group) => group.map((ref) => mapping.node(ref)).filter((ref) => ref !== null));
+    case 'duration':
+    case 'period':
+    case 'latency':
+    case 'share':
+    case 'ppm':
+    case 'flag':
+    case 'trigger':
+      return value;
+  }
 }
 
 function targetUnder(target: NodeRef | LinkRef, mapping: NodeMapping): NodeRef | LinkRef | null {

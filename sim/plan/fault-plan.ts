@@ -142,7 +142,9 @@ export type Fault =
   | { readonly kind: 'diskCorrupt'; readonly node: NodeRef; readonly for: Micros };
 
 /** A fault that can wait for a trigger. */
-export type ArmableFault = Extract<Fault, { readonly kind: 'crash' | 'isolate' }>;
+export type ArmableFault = WithTrigger<Fault>;
+
+type WithTrigger<F> = F extends unknown ? ('when' extends keyof F ? F : never) : never;
 
 /** A fault with its time, in microseconds of true time since the start of the run. */
 export interface TimedFault {

@@ -1,5 +1,5 @@
 import type { Micros } from '../clock/micros.ts';
-import { faultKey } from '../faults/fault-key.ts';
+import { faultKey } from '../faults/descriptor/fault-key.ts';
 import type { Fault } from '../plan/fault-plan.ts';
 import { nodesOfFault } from '../faults/map-nodes.ts';
 import type { NodeIndex, ProcessTypes } from '../process/process.ts';

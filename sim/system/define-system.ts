@@ -1,6 +1,6 @@
 import { MINUTE, SECOND } from '../clock/micros.ts';
 import type { Micros } from '../clock/micros.ts';
-import type { FaultName } from '../faults/fault-key.ts';
+import type { FaultName } from '../faults/released-names.ts';
 import { mapNodes } from '../faults/map-nodes.ts';
 import type { Disk, Process, ProcessTypes, SettlingProcess } from '../process/process.ts';
 import type { Monitor, PropertyFamily, PropertyInfo } from '../property/property.ts';

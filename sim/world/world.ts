@@ -98,7 +98,7 @@ export class World<T extends ProcessTypes> {
     outbox.isDnsDown = () => network.link(outbox.node, outbox.node).cut;
     const readyList = new ReadyList<T>();
     const power = new NodePower<T>(world, lists);
-    const isolate = (fault: ArmableFault & { readonly kind: 'isolate' }): void => {
+    const isolate = (fault: ArmableFault): void => {
       this.injector.isolate(fault);
     };
     const executor = new EffectExecutor<T>({ world, network, power, readyList, lists, outbox, isolate });

@@ -3,6 +3,7 @@ import { asMember } from '../../raft-cluster/types.ts';
 import type { Member, Reporter, View } from '../cluster.ts';
 import { sameMembers } from '../log-reading.ts';
 import type { LeaseTimes } from './lease-times.ts';
+import { descriptorOf } from '../../../sim/index.ts';
 
 /** While members are replaced one by one, some leader holds a lease for at least this share of the time. */
 const SHARE = 0.97;
@@ -35,30 +36,9 @@ export class Replacement {
   /** A fault strikes: the operator starts nodes, and stops and wipes those that are no members. */
   struck(fault: Fault): void {
     this.begin();
-    switch (fault.kind) {
-      case 'start':
-      case 'restart':
-      case 'heal':
-        return;
-      case 'crash':
-      case 'diskWipe':
-        this.spoiled ||= this.latest.some(({ id }) => this.view.name(id) === fault.node);
-        return;
-      case 'clog':
-      case 'cut':
-      case 'diskCorrupt':
-      case 'diskFull':
-      case 'diskSlow':
-      case 'drift':
-      case 'duplicate':
-      case 'flap':
-      case 'isolate':
-      case 'lossy':
-      case 'partition':
-      case 'pause':
-      case 'slow':
-        this.spoiled = true;
-    }
+    if (fault.kind === 'crash' || fault.kind === 'diskWipe')
+      this.spoiled ||= this.latest.some(({ id }) => this.view.name(id) === fault.node);
+    else if (descriptorOf(fault).isRepair !== true) this.spoiled = true;
   }
 
   /** The conditions have changed: perhaps the faults are over. */

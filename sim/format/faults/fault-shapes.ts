@@ -1,131 +1,94 @@
-import type { TimedFault } from '../../index.ts';
-import { armableVariants } from './armable-shapes.ts';
-import { at, given, lasting, latency, limited, variant } from './fault-variant.ts';
+import { FAULTS, FAULT_KEYS, buildFault, fieldsOf, propertiesOf } from '../../index.ts';
+import type { Descriptor, Fault, FaultKey, TimedFault } from '../../index.ts';
 import type { Variant } from '../yaml/keyed-union.ts';
-import { linkFaultVariants } from './link-fault-shapes.ts';
-import type { FaultNames } from './node-name-shapes.ts';
-import { partsPerMillion, single } from '../yaml/quantity.ts';
 import { record, required } from '../yaml/record.ts';
+import type { AnyField } from '../yaml/record.ts';
+import { UNREADABLE, mapped } from '../yaml/shape.ts';
+import type { Shape } from '../yaml/shape.ts';
+import { fieldSyntax, inlineLinkSyntax } from './field-syntax.ts';
+import type { FieldSyntax, Written } from './field-syntax.ts';
+import type { FaultNames } from './node-name-shapes.ts';
+import { at } from './time-fields.ts';
 
-/** Every fault that a scenario can list, by the key that identifies it. */
-export function faultVariants(names: FaultNames): readonly Variant<TimedFault>[] {
-  const { member } = names;
-  const node = required('node', member, 'The target member.');
-  return [
-    ...linkFaultVariants(names),
-    ...armableVariants(names),
-    variant(
-      'restart',
-      record('restart', [at, required('restart', member, 'Starts this member again, if it is down.')]),
-      (r) => ({ kind: 'restart', node: r.restart }),
-      (f) => ({ restart: f.node }),
-    ),
-    variant(
-      'start',
-      record('start', [
-        at,
-        required('start', member, 'Powers on this member, which has never run or is down.'),
-      ]),
-      (r) => ({ kind: 'start', node: r.start }),
-      (f) => ({ start: f.node }),
-    ),
-    variant(
-      'pause',
-      record('pause', [
-        at,
-        required(
-          'pause',
-          record('pause: { node: NODE, for: DURATION }', [node, limited]),
-          'Stalls a member: its clock runs on, nothing is processed, incoming messages are queued.',
-        ),
-      ]),
-      ({ pause }) => ({ kind: 'pause', node: pause.node, for: pause.for }),
-      (f) => ({ pause: { node: f.node, for: f.for } }),
-    ),
-    variant(
-      'suspend',
-      record('suspend', [
-        at,
-        required(
-          'suspend',
-          record('suspend: { node: NODE, for: DURATION }', [node, limited]),
-          "Suspends a member's machine, as a virtual machine can be: its clock stops, nothing is processed, incoming messages are queued.",
-        ),
-      ]),
-      ({ suspend }) => ({ kind: 'pause', node: suspend.node, for: suspend.for, clock: 'stopped' }),
-      (f) => ({ suspend: { node: f.node, for: f.for } }),
-    ),
-    variant(
-      'drift',
-      record('drift', [
-        at,
-        required(
-          'drift',
-          record('drift: { node: NODE, ppm: ERROR }', [
-            node,
-            required('ppm', single(partsPerMillion), 'The rate error from now on; negative is slow.'),
-          ]),
-          "Changes the rate of a member's clock.",
-        ),
-      ]),
-      ({ drift }) => ({ kind: 'drift', node: drift.node, ppm: drift.ppm }),
-      (f) => ({ drift: { node: f.node, ppm: f.ppm } }),
-    ),
-    variant(
-      'diskSlow',
-      record('diskSlow', [
-        at,
-        required(
-          'diskSlow',
-          record('diskSlow: { node: NODE, latency: RANGE }', [
-            node,
-            required('latency', latency, 'How long saves take from now on.'),
-            lasting,
-          ]),
-          "Makes a member's disk slow.",
-        ),
-      ]),
-      ({ diskSlow: d }) => ({ kind: 'diskSlow', node: d.node, latency: d.latency, ...given('for', d.for) }),
-      (f) => ({ diskSlow: { node: f.node, latency: f.latency, ...given('for', f.for) } }),
-    ),
-    variant(
-      'diskFull',
-      record('diskFull', [
-        at,
-        required(
-          'diskFull',
-          record('diskFull: { node: NODE }', [node, lasting]),
-          "Fills a member's disk: the next save fails, which crashes the member; it is back when there is room again.",
-        ),
-      ]),
-      ({ diskFull: d }) => ({ kind: 'diskFull', node: d.node, ...given('for', d.for) }),
-      (f) => ({ diskFull: { node: f.node, ...given('for', f.for) } }),
-    ),
-    variant(
-      'diskWipe',
-      record('diskWipe', [
-        at,
-        required(
-          'diskWipe',
-          record('diskWipe: { node: NODE, for: DURATION }', [node, limited]),
-          'Crashes a member and empties its disk; it restarts blank after that time.',
-        ),
-      ]),
-      ({ diskWipe: d }) => ({ kind: 'diskWipe', node: d.node, for: d.for }),
-      (f) => ({ diskWipe: { node: f.node, for: f.for } }),
-    ),
-    variant(
-      'diskCorrupt',
-      record('diskCorrupt', [
-        at,
-        required(
-          'diskCorrupt',
-          record('diskCorrupt: { node: NODE, for: DURATION }', [node, limited]),
-          'Crashes a member and corrupts its disk; it restarts after that time.',
-        ),
-      ]),
-      ({ diskCorrupt: d }) => ({ kind: 'diskCorrupt', node: d.node, for: d.for }),
-      (f) => ({ diskCorrupt: { node: f.node, for: f.for } }),
-    ),
-  ];
+/** The syntax of a field, with the name of the fault's property that holds its value. */
+type NamedSyntax = FieldSyntax & { readonly name: string };
+
+/** The faults that a scenario can list, by the key that identifies them: those of the given scopes. */
+export function faultVariants(
+  names: FaultNames,
+  scopes: readonly Descriptor['scope'][] = ['any'],
+): readonly Variant<TimedFault>[] {
+  return FAULT_KEYS.filter((key) => scopes.includes(FAULTS[key].scope)).map((key) => ({
+    word: key,
+    shape: FAULTS[key].syntax === 'flat' ? flatShape(key, names) : nestedShape(key, names),
+  }));
+}
+
+/** `{ at: 1s, crash: a, for: 2s }` */
+function flatShape(key: FaultKey, names: FaultNames): Shape<TimedFault> {
+  const fields = syntaxOf(key, names);
+  return mapped(
+    mapping(key, fields, [at]),
+    (written) => ({ at: written['at'] as number, fault: readFault(key, fields, written) }),
+    (timed) => ({ at: timed.at, ...writeFault(timed.fault, fields) }),
+  );
+}
+
+/** `{ at: 1s, pause: { node: a, for: 2s } }` */
+function nestedShape(key: FaultKey, names: FaultNames): Shape<TimedFault> {
+  const fields = syntaxOf(key, names);
+  const inner = mapping(`${key}: { ${fields.flatMap(({ outline }) => outline ?? []).join(', ')} }`, fields);
+  const keys: readonly AnyField[] = [at, required(key, inner, FAULTS[key].doc)];
+  return mapped<Written, TimedFault>(
+    record(key, keys),
+    (written) => ({ at: written['at'] as number, fault: readFault(key, fields, written[key] as Written) }),
+    (timed) => ({ at: timed.at, [key]: writeFault(timed.fault, fields) }),
+  );
+}
+
+/** The written fields of a kind. The keys of a trigger come last. */
+function syntaxOf(key: FaultKey, names: FaultNames): readonly NamedSyntax[] {
+  const { syntax: layout, doc } = FAULTS[key];
+  return fieldsOf(key)
+    .toSorted(([, a], [, b]) => Number(a.type === 'trigger') - Number(b.type === 'trigger'))
+    .flatMap(([name, field], index) => {
+      const syntax =
+        layout === 'nestedLink' && field.type === 'link'
+          ? inlineLinkSyntax(names)
+          : layout === 'flat' && index === 0 && 'doc' in field
+            ? fieldSyntax(key, { ...field, doc }, names)
+            : fieldSyntax(name, field, names);
+      return syntax === null ? [] : [{ ...syntax, name }];
+    });
+}
+
+/** A mapping with the keys of these fields, after those of `before`. */
+function mapping(
+  what: string,
+  fields: readonly FieldSyntax[],
+  before: readonly AnyField[] = [],
+): Shape<Written> {
+  const shape: Shape<Written> = record(what, [...before, ...fields.flatMap(({ keys }) => keys)]);
+  return {
+    ...shape,
+    read(found, place) {
+      const written = shape.read(found, place);
+      if (written === UNREADABLE) return written;
+      const problems = fields.flatMap((field) => field.check?.(written) ?? []);
+      for (const problem of problems) place.complain(found, problem);
+      return problems.length === 0 ? written : UNREADABLE;
+    },
+    schema: () => fields.reduce((schema, field) => ({ ...schema, ...field.schema }), shape.schema()),
+  };
+}
+
+function readFault(key: FaultKey, fields: readonly NamedSyntax[], written: Written): Fault {
+  return buildFault(key, Object.fromEntries(fields.map((field) => [field.name, field.read(written)])));
+}
+
+function writeFault(fault: Fault, fields: readonly NamedSyntax[]): Written {
+  return fields.reduce<Written>((written, field) => {
+    const value = propertiesOf(fault)[field.name];
+    return value === undefined ? written : { ...written, ...field.write(value) };
+  }, {});
 }

@@ -5,6 +5,7 @@ import type { Mention } from '../yaml/place.ts';
 import { record, required } from '../yaml/record.ts';
 import { UNREADABLE } from '../yaml/shape.ts';
 import type { Shape } from '../yaml/shape.ts';
+import type { Field } from '../yaml/record.ts';
 
 /** How the files of a system's scenarios name what faults hit. */
 export interface FaultNames {
@@ -25,10 +26,14 @@ export function groupsOf(member: Shape<NodeRef>, example: string): FaultNames['g
 
 /** A directed link between two nodes. */
 export function linkOf(node: Shape<NodeRef>): Shape<LinkRef> {
-  return record('a link, { from: NODE, to: NODE }', [
-    required('from', node, 'The sender.'),
-    required('to', node, 'The receiver.'),
-  ]);
+  return record('a link, { from: NODE, to: NODE }', linkEnds(node));
+}
+
+/** The two keys of a link. */
+export function linkEnds(
+  node: Shape<NodeRef>,
+): readonly [Field<'from', NodeRef, false>, Field<'to', NodeRef, false>] {
+  return [required('from', node, 'The sender.'), required('to', node, 'The receiver.')];
 }
 
 /** The name of a node: the whole file decides whether there is one. `pattern`: for the JSON schema alone. */

@@ -19,7 +19,7 @@ export interface Field<K extends string, T, O extends boolean> {
 export type AnyField = Field<string, unknown, boolean>;
 
 /** The value of a mapping with these fields. */
-type RecordOf<F extends readonly AnyField[]> = {
+export type RecordOf<F extends readonly AnyField[]> = {
   readonly [E in Extract<F[number], { readonly optional: false }> as E['key']]: FieldValue<E>;
 } & {
   readonly [E in Extract<F[number], { readonly optional: true }> as E['key']]?: FieldValue<E>;

@@ -51,7 +51,7 @@ export class FaultTracker {
       else this.heals.push({ target: fault.target, order: this.order });
       return;
     }
-    if (LASTING.includes(fault.kind)) this.entries.push({ fault, struckAt: at, order: this.order });
+    if (!actsOn(fault, 'node')) this.entries.push({ fault, struckAt: at, order: this.order });
   }
 
   end(fault: Fault): void {
@@ -84,88 +84,48 @@ export class FaultTracker {
     let duplicate = 0;
     let latency: MicrosRange | null = null;
     for (const { fault, struckAt, order } of this.entries) {
-      if (!this.touches(fault, from, to) || this.healedSince(order, from, to)) continue;
-      switch (fault.kind) {
-        case 'isolate':
-        case 'partition':
-        case 'cut':
-          cut = true;
-          break;
-        case 'flap':
-          cut ||= turnOf(fault, now - struckAt) < fault.down;
-          break;
-        case 'clog':
-          clogged = true;
-          break;
-        case 'lossy':
-          loss = Math.max(loss, fault.loss);
-          break;
-        case 'duplicate':
-          duplicate = Math.max(duplicate, fault.rate);
-          break;
-        case 'slow':
-          latency =
-            latency === null
-              ? fault.latency
-              : [Math.max(latency[0], fault.latency[0]), Math.max(latency[1], fault.latency[1])];
-          break;
-        case 'heal':
-        case 'crash':
-        case 'restart':
-        case 'start':
-        case 'pause':
-        case 'drift':
-        case 'diskSlow':
-        case 'diskFull':
-        case 'diskWipe':
-        case 'diskCorrupt':
-          break;
-        default: {
-          const never: never = fault;
-          throw new Error(`unknown fault ${JSON.stringify(never)}`);
-        }
-      }
+      const effect = actsOn(fault, 'links') ? this.onLink(fault, from, to, now - struckAt) : null;
+      if (effect === null || this.healedSince(order, from, to)) continue;
+      cut ||= effect.cut === true;
+      clogged ||= effect.clogged === true;
+      loss = Math.max(loss, effect.loss ?? 0);
+      duplicate = Math.max(duplicate, effect.duplicate ?? 0);
+      latency = slower(latency, effect.latency ?? null);
     }
     return { cut, clogged, loss, duplicate, latency };
   }
 
-  private touches(fault: Fault, from: NodeIndex, to: NodeIndex): boolean {
+  /** What a fault does to a link when it has been in force for `elapsed`; null if it does not touch the link. */
+  private onLink(
+    fault: FaultOn<'links'>,
+    from: NodeIndex,
+    to: NodeIndex,
+    elapsed: Micros,
+  ): Partial<Expected> | null {
     const sender = this.name(from);
     const receiver = this.name(to);
     switch (fault.kind) {
-      case 'isolate':
-        return (
-          (fault.node === sender || fault.node === receiver) &&
-          (fault.clients === true || this.isMember(from) === this.isMember(to))
-        );
+      case 'isolate': {
+        const isAffected = fault.clients === true || this.isMember(from) === this.isMember(to);
+        return isAffected && includes(fault.node, sender, receiver) ? { cut: true } : null;
+      }
       case 'partition': {
         const a = fault.groups.findIndex((group) => group.includes(sender));
         const b = fault.groups.findIndex((group) => group.includes(receiver));
-        return a >= 0 && b >= 0 && a !== b && !(fault.oneWay === true && a === 0);
+        return a >= 0 && b >= 0 && a !== b && !(fault.oneWay === true && a === 0) ? { cut: true } : null;
       }
       case 'cut':
+        return includes(fault.link, sender, receiver) ? { cut: true } : null;
       case 'clog':
-        return fault.link.from === sender && fault.link.to === receiver;
+        return includes(fault.link, sender, receiver) ? { clogged: true } : null;
       case 'flap':
+        return includes(fault.target, sender, receiver) ? { cut: turnOf(fault, elapsed) < fault.down } : null;
       case 'slow':
+        return includes(fault.target, sender, receiver) ? { latency: fault.latency } : null;
       case 'lossy':
+        return includes(fault.target, sender, receiver) ? { loss: fault.loss } : null;
       case 'duplicate':
-        return includes(fault.target, sender, receiver);
-      case 'heal':
-      case 'crash':
-      case 'restart':
-      case 'start':
-      case 'pause':
-      case 'drift':
-      case 'diskSlow':
-      case 'diskFull':
-      case 'diskWipe':
-      case 'diskCorrupt':
-        return false;
-      default: {
-        const never: never = fault;
-        throw new Error(`unknown fault ${JSON.stringify(never)}`);
-      }
+        return includes(fault.target, sender, receiver) ? { duplicate: fault.rate } : null;
     }
   }
 
@@ -176,19 +136,48 @@ export class FaultTracker {
   }
 }
 
-/** The kinds whose `for` says when they end; for the others it says when a node is started again. */
-const LASTING: readonly Fault['kind'][] = [
-  'isolate',
-  'partition',
-  'cut',
-  'flap',
-  'slow',
-  'lossy',
-  'duplicate',
-  'clog',
-  'diskSlow',
-  'diskFull',
-];
+/**
+ * What each kind of fault acts on. Faults of links and disks stay in force until their `for` is over. The monitor follows the
+ * others in its record of the node.
+ */
+const SUBJECTS = {
+  isolate: 'links',
+  partition: 'links',
+  cut: 'links',
+  flap: 'links',
+  slow: 'links',
+  lossy: 'links',
+  duplicate: 'links',
+  clog: 'links',
+  diskSlow: 'disk',
+  diskFull: 'disk',
+  heal: 'node',
+  crash: 'node',
+  restart: 'node',
+  start: 'node',
+  pause: 'node',
+  drift: 'node',
+  diskWipe: 'node',
+  diskCorrupt: 'node',
+} as const satisfies Record<Fault['kind'], 'links' | 'disk' | 'node'>;
+
+/** A fault that acts on this subject. */
+export type FaultOn<Subject> = Extract<
+  Fault,
+  { readonly kind: { [K in Fault['kind']]: (typeof SUBJECTS)[K] extends Subject ? K : never }[Fault['kind']] }
+>;
+
+/** Whether a fault acts on this subject. */
+export function actsOn<Subject extends 'links' | 'disk' | 'node'>(
+  fault: Fault,
+  subject: Subject,
+): fault is FaultOn<Subject> {
+  return SUBJECTS[fault.kind] === subject;
+}
+
+function slower(a: MicrosRange | null, b: MicrosRange | null): MicrosRange | null {
+  return a === null || b === null ? (a ?? b) : [Math.max(a[0], b[0]), Math.max(a[1], b[1])];
+}
 
 /**
  * How far into its present phase a flapping fault is. If its time ends at the very moment of a change, it ends instead

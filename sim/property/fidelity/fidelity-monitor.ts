@@ -7,7 +7,8 @@ import type { WorldView } from '../../world/spec/world-view.ts';
 import type { Monitor, Reporter } from '../property.ts';
 import type { Mismatch } from './mismatch.ts';
 import { DuplicateTracker } from './duplicate-tracker.ts';
-import { FaultTracker } from './fault-tracker.ts';
+import { FaultTracker, actsOn } from './fault-tracker.ts';
+import type { FaultOn } from './fault-tracker.ts';
 import { isFree, outputOf, stepOf } from './idle-node.ts';
 import { LinkRecords } from './link-records.ts';
 import { LossTracker } from './loss-tracker.ts';
@@ -157,12 +158,8 @@ export class FidelityMonitor<T extends ProcessTypes> implements Monitor<T> {
     const { now } = this.view;
     if (ended) this.faultTracker.end(fault);
     else this.faultTracker.strike(fault, now);
-    if (fault.kind === 'pause') this.paused(fault, ended);
-    if (fault.kind === 'drift') this.named(fault.node)?.setDrift(fault.ppm);
-    if (fault.kind === 'crash' || fault.kind === 'diskWipe' || fault.kind === 'diskCorrupt')
-      this.crashedByFault(fault);
-    if (fault.kind === 'isolate' && !ended) this.armedStruck(fault);
-    if (fault.kind === 'heal' && fault.target === 'all') this.allWell();
+    if (actsOn(fault, 'node')) this.followNodeFault(fault, ended);
+    else if ('when' in fault && !ended) this.armedStruck(fault);
     this.refresh();
   }
 
@@ -203,6 +200,27 @@ export class FidelityMonitor<T extends ProcessTypes> implements Monitor<T> {
   private acts(node: NodeIndex, on: StrikePoint['on']): void {
     if (!this.recovered && this.view.now < this.view.recoveryFrom) {
       this.judge(node, this.node(node).armed.did(on));
+    }
+  }
+
+  private followNodeFault(fault: FaultOn<'node'>, ended: boolean): void {
+    switch (fault.kind) {
+      case 'pause':
+        return this.paused(fault, ended);
+      case 'drift':
+        return this.named(fault.node)?.setDrift(fault.ppm);
+      case 'crash':
+      case 'diskWipe':
+      case 'diskCorrupt':
+        return this.crashedByFault(fault);
+      case 'heal':
+        return fault.target === 'all' ? this.allWell() : undefined;
+      case 'start':
+      case 'restart':
+        // The start of the node is an event of its own.
+        return;
+      default:
+        fault satisfies never;
     }
   }
 
@@ -265,8 +283,10 @@ export class FidelityMonitor<T extends ProcessTypes> implements Monitor<T> {
       node.disk.setFull(false);
     }
     for (const fault of this.faultTracker.inForce()) {
+      if (!actsOn(fault, 'disk')) continue;
       if (fault.kind === 'diskSlow') this.named(fault.node)?.slowDisk(fault.latency);
-      if (fault.kind === 'diskFull') this.named(fault.node)?.disk.setFull(true);
+      else if (fault.kind === 'diskFull') this.named(fault.node)?.disk.setFull(true);
+      else fault satisfies never;
     }
     for (const node of this.nodes) node.refreshSave(now);
   }

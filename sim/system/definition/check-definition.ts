@@ -1,4 +1,3 @@
-import type { DrawnFault } from '../../faults/fault-key.ts';
 import { BUILT_IN } from '../../property/built-in.ts';
 import { complaintAboutBounds, isCount } from '../../search/search-subject.ts';
 import type { FaultLimits } from '../../world/faults/fault-model.ts';
@@ -15,6 +14,7 @@ import { findNoJson } from '../values/plain-json.ts';
 import { complaintAboutFunction } from './pure-process.ts';
 import { complaintAboutSettings } from '../input/settings.ts';
 import type { SystemWords } from '../results/system-words.ts';
+import { FAULT_OPTIONS } from '../generate/drawn-faults.ts';
 
 /** A definition whose parts no longer depend on settings. */
 export type SettledDefinition = Omit<SystemDefinition, 'faults'> & Pick<SystemTemplate, 'faults'>;
@@ -22,36 +22,6 @@ export type SettledDefinition = Omit<SystemDefinition, 'faults'> & Pick<SystemTe
 const FUNCTION_OR_ABSENT: readonly string[] = ['undefined', 'function'];
 
 const WORDS: readonly (keyof SystemWords)[] = ['message', 'note', 'state', 'label'];
-
-const FAULTS: Readonly<Record<DrawnFault, true>> = {
-  crash: true,
-  kill: true,
-  clientCrash: true,
-  isolate: true,
-  partition: true,
-  pause: true,
-  cut: true,
-  clog: true,
-  slow: true,
-  lossy: true,
-  duplicate: true,
-  flap: true,
-  drift: true,
-  diskSlow: true,
-  diskFull: true,
-  restart: true,
-  heal: true,
-  suspend: true,
-  diskWipe: true,
-  diskCorrupt: true,
-  start: true,
-  upgrade: true,
-  downgrade: true,
-  reset: true,
-  terminate: true,
-  dns: true,
-  startup: true,
-};
 
 const PARTS: Readonly<Record<keyof SystemTemplate, true>> = {
   nodes: true,
@@ -174,9 +144,9 @@ function complaintAboutFaults(faults: unknown): string | null {
   if (!Array.isArray(except) || !Array.isArray(also) || Object.keys(others).length > 0)
     return 'faults must be a list of kinds of fault, or { except, also } with such lists';
   const kinds = [except, also].flat().map(String);
-  const strange = kinds.find((kind) => !Object.hasOwn(FAULTS, kind));
+  const strange = kinds.find((kind) => !FAULT_OPTIONS.some((option) => option === kind));
   if (strange === undefined) return null;
-  return `there is no kind of fault '${strange}'; available: ${Object.keys(FAULTS).join(', ')}`;
+  return `there is no kind of fault '${strange}'; available: ${FAULT_OPTIONS.join(', ')}`;
 }
 
 const LIMITS: readonly string[] = [

@@ -1,12 +1,12 @@
 import { MILLISECOND } from '../../clock/micros.ts';
 import type { Micros } from '../../clock/micros.ts';
-import type { DrawnFault } from '../../faults/fault-key.ts';
 import type { TimedFault, Version } from '../../plan/fault-plan.ts';
 import type { Stream } from '../../random/stream.ts';
 import { streams } from '../../random/streams.ts';
 import { changeOf } from '../../world/state/machine.ts';
 import type { ConfiguredSystem } from '../definition/configured-system.ts';
 import type { SystemInput } from '../input/system-input.ts';
+import type { FaultOption } from './drawn-faults.ts';
 
 /** A node that a deployment changes. */
 interface Deployed {
@@ -25,7 +25,7 @@ type Change = readonly [deployed: Deployed, to: Version];
 export function withDeployment(
   input: SystemInput,
   system: ConfiguredSystem,
-  kinds: readonly DrawnFault[],
+  kinds: readonly FaultOption[],
 ): SystemInput {
   const stream = streams(input.seed).stream('generate/deployment');
   const order = orderFrom(stream, system);
@@ -84,7 +84,7 @@ function timesFrom(stream: Stream, count: number, chaos: Micros): readonly Micro
 }
 
 /** A migration is over too soon for other faults to hit it: this one waits until it has sent a statement. */
-function crashesFrom(stream: Stream, node: string, kinds: readonly DrawnFault[]): TimedFault['fault'][] {
+function crashesFrom(stream: Stream, node: string, kinds: readonly FaultOption[]): TimedFault['fault'][] {
   if (!(kinds.includes('crash') || kinds.includes('kill')) || stream.chance(0.5)) return [];
   const when = { on: 'send', n: stream.int(1, stream.pick([3, 12])), message: 'data' } as const;
   return kinds.includes('crash') && stream.chance(0.5)

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { MILLISECOND, SECOND } from '../../clock/micros.ts';
-import { FAULT_KINDS } from '../../faults/fault-key.ts';
-import type { DrawnFault } from '../../faults/fault-key.ts';
 import type { TimedFault } from '../../plan/fault-plan.ts';
 import { withEpisodes } from './generate-episodes.ts';
 import { generateInput } from './generate-input.ts';
+import { FAULT_KINDS } from '../../faults/fault-table.ts';
+import type { FaultOption } from './drawn-faults.ts';
 
 const habits = { delays: [2 * SECOND], syncing: ['store'] };
 const span = { chaos: 60 * SECOND, recovery: 0 };
@@ -12,7 +12,7 @@ const times = [5, 6, 7, 20, 21, 22, 40, 41, 42].map((second) => second * SECOND)
 const requests = times.map((at) => ({ at, node: 'ann', body: 'write' }));
 
 /** For each of many seeds, the faults that episodes add to a plan that has none. */
-function episodesOf(faults: readonly DrawnFault[]): readonly (readonly TimedFault[])[] {
+function episodesOf(faults: readonly FaultOption[]): readonly (readonly TimedFault[])[] {
   const nodes = ['api', 'store', 'ann'];
   const choices = { nodes, members: nodes, clients: [], faults: [], requests: {}, span, programs: habits };
   return Array.from({ length: 400 }, (_, seed) => {

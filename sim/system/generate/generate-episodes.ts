@@ -1,6 +1,5 @@
 import { MILLISECOND, SECOND } from '../../clock/micros.ts';
 import type { Micros } from '../../clock/micros.ts';
-import type { DrawnFault } from '../../faults/fault-key.ts';
 import type { Fault, TimedFault } from '../../plan/fault-plan.ts';
 import type { Stream } from '../../random/stream.ts';
 import { streams } from '../../random/streams.ts';
@@ -8,12 +7,13 @@ import { overInTime } from './generate-fault.ts';
 import { durationForPrograms, momentForPrograms, signalForPrograms } from './program-faults.ts';
 import type { ProgramHabits } from './program-faults.ts';
 import type { SystemInput } from '../input/system-input.ts';
+import type { FaultOption } from './drawn-faults.ts';
 
 /** What episodes may consist of. */
 export interface EpisodeChoices {
   /** The nodes that serve others. */
   readonly servers: readonly string[];
-  readonly faults: readonly DrawnFault[];
+  readonly faults: readonly FaultOption[];
   readonly habits: ProgramHabits;
 }
 

@@ -1,11 +1,14 @@
 import { MILLISECOND } from '../../clock/micros.ts';
 import type { Micros } from '../../clock/micros.ts';
-import type { GeneralFault } from './drawn-faults.ts';
+import type { FaultOption } from './drawn-faults.ts';
 import type { Fault, LinkRef, NodeRef, StrikePoint } from '../../plan/fault-plan.ts';
 import type { Stream } from '../../random/stream.ts';
-import { canStop } from '../../world/faults/fault-model.ts';
 import { durationForPrograms, momentForPrograms, signalForPrograms } from './program-faults.ts';
 import type { ProgramHabits } from './program-faults.ts';
+import { FAULTS, stoppedNode } from '../../faults/fault-table.ts';
+import { drawFault } from '../../faults/field-values.ts';
+import type { FieldDraws } from '../../faults/field-values.ts';
+import type { FaultKey } from '../../faults/descriptor/fault-key.ts';
 
 /** The nodes that a fault may hit. */
 export interface FaultTargets {
@@ -24,88 +27,59 @@ export interface FaultTargets {
 const MAX_DRIFT = 500;
 
 /** A fault of a kind, drawn from a stream; null if it makes no sense among so few nodes. */
-export function generateFault(kind: GeneralFault, targets: FaultTargets, stream: Stream): Fault | null {
+export function generateFault(kind: FaultOption, targets: FaultTargets, stream: Stream): Fault | null {
   const { nodes, clients } = targets;
+  // Faults before a service is ready have a generator of their own.
+  if (kind === 'startup') return null;
   if (kind === 'clientCrash')
     return clients.length === 0
       ? null
       : faultOf('crash', { ...targets, nodes: clients, members: [] }, stream);
   const fault = faultOf(kind, targets, stream);
   if (fault === null || targets.sparesClients !== true) return fault;
-  if (!canStop(fault) || !clients.includes(fault.node)) return fault;
+  if (!('node' in fault) || stoppedNode(fault) === null || !clients.includes(fault.node)) return fault;
   // It hits another node instead. That takes no draw, so the faults that follow stay what they are.
   const others = nodes.filter((node) => !clients.includes(node));
   const node = others[clients.indexOf(fault.node) % others.length];
   return node === undefined ? null : { ...fault, node };
 }
 
-function faultOf(
-  kind: Exclude<GeneralFault, 'clientCrash'>,
-  { nodes, members, programs }: FaultTargets,
-  stream: Stream,
-): Fault | null {
+function faultOf(kind: FaultKey, { nodes, members, programs }: FaultTargets, stream: Stream): Fault | null {
   // The cluster is often smaller than the crowd of its clients, and it is what is to be tested.
   const node = stream.pick(members.length > 0 && stream.chance(0.5) ? members : nodes);
   const lasts =
     programs !== null && stream.chance(0.5) ? durationForPrograms(stream, programs) : durationFrom(stream);
-  switch (kind) {
-    case 'crash':
-      return programs === null
-        ? { kind, node, ...momentFrom(stream), for: lasts }
-        : crashOfProgram(stream, node, programs, lasts);
-    case 'kill':
-      return programs === null
-        ? { kind: 'crash', node, ...momentFrom(stream), for: lasts }
-        : { kind: 'crash', node, signal: 'SIGKILL', ...momentForPrograms(stream, node, programs) };
-    case 'isolate':
-      if (members.length < 1 || nodes.length < 2) return null;
-      return {
-        kind,
-        node: stream.pick(members),
-        ...(stream.chance(0.5) ? { clients: true } : {}),
-        for: lasts,
-      };
-    case 'partition': {
-      if (nodes.length < 2) return null;
-      const order = stream.shuffle(nodes);
-      const at = stream.int(1, nodes.length - 1);
-      const groups = [order.slice(0, at), order.slice(at)];
-      return { kind, groups, ...(stream.chance(0.25) ? { oneWay: true } : {}), for: lasts };
-    }
-    case 'pause':
-    case 'diskFull':
-    case 'diskWipe':
-    case 'diskCorrupt':
-      return { kind, node, for: lasts };
-    case 'suspend':
-      return { kind: 'pause', node, for: lasts, clock: 'stopped' };
-    case 'cut':
-    case 'clog':
-      return nodes.length < 2 ? null : { kind, link: linkFrom(stream, nodes), for: lasts };
-    case 'slow':
-      return { kind, target: targetFrom(stream, nodes), latency: [0, durationFrom(stream)], for: lasts };
-    case 'lossy':
-      return { kind, target: targetFrom(stream, nodes), loss: stream.int(1, 20) / 20, for: lasts };
-    case 'duplicate':
-      return { kind, target: targetFrom(stream, nodes), rate: stream.int(1, 20) / 20, for: lasts };
-    case 'flap': {
-      const [up, down] = [durationFrom(stream), durationFrom(stream)];
-      return { kind, target: targetFrom(stream, nodes), up, down, for: lasts };
-    }
-    case 'drift':
-      return { kind, node, ppm: stream.pick([-MAX_DRIFT, MAX_DRIFT, stream.int(-MAX_DRIFT, MAX_DRIFT)]) };
-    case 'diskSlow':
-      return { kind, node, latency: [0, durationFrom(stream)], for: lasts };
-    case 'restart':
-    case 'start':
-      return { kind, node };
-    // A deployment is drawn as a whole.
-    case 'upgrade':
-    case 'downgrade':
-      return null;
-    case 'heal':
-      return { kind, target: stream.pick(['all', node]) };
+  const draws: FieldDraws = {
+    node: () => node,
+    link: () => (nodes.length < 2 ? null : linkFrom(stream, nodes)),
+    target: () => targetFrom(stream, nodes),
+    targetOrAll: () => stream.pick(['all', node]),
+    groups: () => (nodes.length < 2 ? null : groupsFrom(stream, nodes)),
+    duration: () => lasts,
+    period: () => durationFrom(stream),
+    latency: () => [0, durationFrom(stream)],
+    share: () => stream.int(1, 20) / 20,
+    ppm: () => stream.pick([-MAX_DRIFT, MAX_DRIFT, stream.int(-MAX_DRIFT, MAX_DRIFT)]),
+    flag: () => stream.chance(0.25) || undefined,
+    trigger: () => (programs === null ? triggerFrom(stream) : momentForPrograms(stream, node, programs).when),
+  };
+  // A deployment is drawn as a whole.
+  if (FAULTS[kind].scope === 'versions') return null;
+  if (kind === 'crash' && programs !== null) return crashOfProgram(stream, node, programs, lasts);
+  if (kind === 'kill')
+    return programs === null
+      ? drawFault('crash', draws)
+      : { kind: 'crash', node, signal: 'SIGKILL', ...momentForPrograms(stream, node, programs) };
+  if (kind === 'isolate') {
+    if (members.length < 1 || nodes.length < 2) return null;
+    return { kind, node: stream.pick(members), ...(stream.chance(0.5) && { clients: true }), for: lasts };
   }
+  if (kind === 'flap') {
+    // Existing seeds draw the periods before the target.
+    const [up, down] = [durationFrom(stream), durationFrom(stream)];
+    return { kind, target: targetFrom(stream, nodes), up, down, for: lasts };
+  }
+  return drawFault(kind, draws);
 }
 
 /**
@@ -113,7 +87,7 @@ function faultOf(
  * under way for long holds up all that is sent after it, and what must come true in the recovery would come too late.
  */
 export function overInTime(fault: Fault, left: Micros): Fault {
-  if (fault.kind !== 'slow' && fault.kind !== 'diskSlow') return fault;
+  if (!('latency' in fault)) return fault;
   const slowest = Math.min(fault.latency[1], Math.floor(left / 2));
   return { ...fault, latency: [0, slowest], for: Math.min(fault.for ?? left, left - slowest) };
 }
@@ -133,9 +107,16 @@ function durationFrom(stream: Stream): Micros {
 }
 
 /** At once most of the time, else in the middle of a save or of its messages. */
-function momentFrom(stream: Stream): { readonly when?: StrikePoint } {
-  if (stream.chance(0.75)) return {};
-  return { when: { on: stream.pick(['save', 'saved', 'send'] as const), n: stream.int(1, 5) } };
+function triggerFrom(stream: Stream): StrikePoint | undefined {
+  if (stream.chance(0.75)) return undefined;
+  return { on: stream.pick(['save', 'saved', 'send'] as const), n: stream.int(1, 5) };
+}
+
+/** Two groups that hold all nodes between them. */
+function groupsFrom(stream: Stream, nodes: readonly string[]): readonly (readonly NodeRef[])[] {
+  const order = stream.shuffle(nodes);
+  const at = stream.int(1, nodes.length - 1);
+  return [order.slice(0, at), order.slice(at)];
 }
 
 /** A link between two different nodes. */

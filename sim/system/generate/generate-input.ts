@@ -1,6 +1,6 @@
 import { MILLISECOND } from '../../clock/micros.ts';
 import type { Micros } from '../../clock/micros.ts';
-import type { GeneralFault } from './drawn-faults.ts';
+import type { FaultOption } from './drawn-faults.ts';
 import type { TimedFault, TimedRequest } from '../../plan/fault-plan.ts';
 import type { Stream } from '../../random/stream.ts';
 import { streams } from '../../random/streams.ts';
@@ -13,7 +13,7 @@ import type { SystemInput } from '../input/system-input.ts';
 /** What a generated run may consist of. */
 interface InputChoices extends FaultTargets {
   /** The kinds of fault to choose from. */
-  readonly faults: readonly GeneralFault[];
+  readonly faults: readonly FaultOption[];
   /** What each node may be asked for, by its name. */
   readonly requests: Readonly<Record<string, readonly unknown[]>>;
   readonly span: RunSpan;
@@ -28,7 +28,7 @@ const MAX_REQUESTS = 40;
 const STEADY_INTERVALS = [100, 300, 1000];
 
 /** How often a kind is drawn, where it is not once: most bugs of protocols need a restart, or a node that is cut off. */
-const WEIGHTS: Readonly<Partial<Record<GeneralFault, number>>> = {
+const WEIGHTS: Readonly<Partial<Record<FaultOption, number>>> = {
   crash: 4,
   kill: 4,
   isolate: 2,

@@ -1,7 +1,5 @@
 import { MILLISECOND, SECOND } from '../../clock/micros.ts';
 import type { Micros } from '../../clock/micros.ts';
-import { faultWord } from '../../faults/fault-key.ts';
-import type { DrawnFault } from '../../faults/fault-key.ts';
 import type { Fault, SessionPhase, TimedFault, TimedRequest } from '../../plan/fault-plan.ts';
 import type { Stream } from '../../random/stream.ts';
 import { streams } from '../../random/streams.ts';
@@ -9,6 +7,9 @@ import { overInTime } from './generate-fault.ts';
 import { maxBurst } from './service-input.ts';
 import type { Calibration } from './service-input.ts';
 import type { SystemInput } from '../input/system-input.ts';
+import { descriptorOf } from '../../faults/fault-table.ts';
+import { buildFault } from '../../faults/field-values.ts';
+import type { FaultOption } from './drawn-faults.ts';
 
 /** What the faults of a service are drawn from. */
 export interface ServiceChoices {
@@ -16,8 +17,8 @@ export interface ServiceChoices {
   readonly servers: readonly string[];
   readonly databases: readonly string[];
   /** The system's general kinds of fault, and those for services. */
-  readonly general: readonly DrawnFault[];
-  readonly kinds: readonly DrawnFault[];
+  readonly general: readonly FaultOption[];
+  readonly kinds: readonly FaultOption[];
   /** Null if the system is no service. */
   readonly calibration: Calibration | null;
   /** The requests of the system's own workload, which can be repeated. */
@@ -37,9 +38,7 @@ export function withConnectionFaults(input: SystemInput, choices: ServiceChoices
   const ends = connectionEnds(stream, input, choices);
   // A restart would repair a pool before its leak shows, so half of these runs have no general faults.
   const isAlone = ends.length > 0 && stream.chance(0.5);
-  const general = plan.faults.filter(
-    ({ fault }) => !isAlone || ['upgrade', 'downgrade'].includes(faultWord(fault)),
-  );
+  const general = plan.faults.filter(({ fault }) => !isAlone || descriptorOf(fault).scope === 'versions');
   const added = [
     ...ends,
     ...slowLinks(stream, span.chaos, choices),
@@ -115,9 +114,7 @@ function connectionEnds(
 }
 
 function connectionFault(kind: ConnectionFault, node: string, phase: SessionPhase | null, n: number): Fault {
-  const trigger = phase === null ? {} : { when: { on: 'send', n, phase } as const };
-  if (kind === 'kill') return { kind: 'crash', node, signal: 'SIGKILL', ...trigger };
-  return { kind: 'isolate', node, only: kind === 'reset' ? 'connection' : 'session', ...trigger };
+  return buildFault(kind, { node, ...(phase !== null && { when: { on: 'send', n, phase } }) });
 }
 
 /**
@@ -169,7 +166,7 @@ function dnsFailures(
   if (resolving.length === 0 || !kinds.includes('dns') || stream.chance(0.75)) return [];
   return Array.from({ length: stream.int(1, 3) }, () => ({
     at: stream.int(0, Math.floor(chaos / MILLISECOND) - 1) * MILLISECOND,
-    fault: { kind: 'isolate', node: stream.pick(resolving), only: 'dns', for: stream.int(1, 10) * SECOND },
+    fault: buildFault('dns', { node: stream.pick(resolving), for: stream.int(1, 10) * SECOND }),
   }));
 }
 

@@ -27,7 +27,7 @@ import { scheduleSaved } from '../nodes/save-end.ts';
 import { armTimer, disarmTimer, sendSignal } from '../nodes/timer-slot.ts';
 import { DURABLE } from '../state/world-event.ts';
 import type { WorldEvent } from '../state/world-event.ts';
-import { faultKey } from '../../faults/fault-key.ts';
+import { faultKey } from '../../faults/descriptor/fault-key.ts';
 
 /** What an {@link EffectExecutor} works with. */
 export interface EffectExecutorParts<T extends ProcessTypes> {
@@ -37,7 +37,7 @@ export interface EffectExecutorParts<T extends ProcessTypes> {
   readonly readyList: ReadyList<T>;
   readonly lists: EffectListPool<T>;
   readonly outbox: RecordingOutbox<T>;
-  readonly isolate: (fault: ArmableFault & { readonly kind: 'isolate' }) => void;
+  readonly isolate: (fault: ArmableFault) => void;
 }
 
 /** Performs the effects of steps, in order, and holds back what follows a save until that is durable. */
@@ -48,7 +48,7 @@ export class EffectExecutor<T extends ProcessTypes> {
   private readonly readyList: ReadyList<T>;
   private readonly lists: EffectListPool<T>;
   private readonly outbox: RecordingOutbox<T>;
-  private readonly isolate: (fault: ArmableFault & { readonly kind: 'isolate' }) => void;
+  private readonly isolate: (fault: ArmableFault) => void;
 
   constructor({ world, network, power, readyList, lists, outbox, isolate }: EffectExecutorParts<T>) {
     this.world = world;
@@ -316,7 +316,7 @@ export class EffectExecutor<T extends ProcessTypes> {
     machine.armed = machine.armed.filter((armed) => !struck.includes(armed));
     const { world } = this;
     for (const { fault, isTaken = false } of struck) {
-      if (fault.kind === 'isolate') {
+      if (fault.kind !== 'crash') {
         this.isolate(fault);
         continue;
       }

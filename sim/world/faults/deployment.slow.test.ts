@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { SECOND } from '../../clock/micros.ts';
-import { faultWord } from '../../faults/fault-key.ts';
+import { faultKey } from '../../faults/descriptor/fault-key.ts';
 import type { TimedFault, Version } from '../../plan/fault-plan.ts';
 import type { NamedProcess, ProcessTypes } from '../../process/process.ts';
 import { worldFidelity } from '../../property/fidelity/world-fidelity.ts';
@@ -68,7 +68,7 @@ const changesOf = (system: DefinedSystem, seed: number): string =>
   system
     .generate(seed)
     .plan.faults.flatMap(({ fault }) =>
-      'version' in fault ? [`${faultWord(fault) === 'upgrade' ? '+' : '-'}${fault.node}`] : [],
+      'version' in fault ? [`${faultKey(fault) === 'upgrade' ? '+' : '-'}${fault.node}`] : [],
     )
     .join('');
 

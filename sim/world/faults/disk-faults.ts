@@ -4,13 +4,15 @@ import type { Machine } from '../state/machine.ts';
 import type { NodePower } from '../nodes/node-power.ts';
 import { hastenSave } from '../nodes/save-end.ts';
 import type { WorldState } from '../state/world-state.ts';
+import type { FaultEffect } from '../../faults/descriptor/fault-effect.ts';
 
-/** A fault that acts on a disk for a while. */
-type DiskFault = Fault & { readonly kind: 'diskSlow' | 'diskFull' };
+/** An effect that acts on a disk for a while. */
+type DiskEffect = Extract<FaultEffect, { readonly kind: 'slowDisk' | 'fullDisk' }>;
 
 interface ActiveDiskFault<T extends ProcessTypes> {
   readonly serial: number;
-  readonly fault: DiskFault;
+  readonly fault: Fault;
+  readonly effect: DiskEffect;
   readonly machine: Machine<T>;
 }
 
@@ -25,16 +27,16 @@ export class DiskFaults<T extends ProcessTypes> {
     this.power = power;
   }
 
-  impose(serial: number, fault: DiskFault, machine: Machine<T>): void {
+  impose(serial: number, fault: Fault, effect: DiskEffect, machine: Machine<T>): void {
     for (const each of machine.host.nodes) {
-      if (fault.kind === 'diskFull') each.diskFull += 1;
-      else each.diskSlow.push(fault.latency);
+      if (effect.kind === 'fullDisk') each.diskFull += 1;
+      else each.diskSlow.push(effect.latency);
     }
-    this.active.push({ serial, fault, machine });
+    this.active.push({ serial, fault, effect, machine });
   }
 
   /** Ends a fault. Returns it, or null if there is none of that number. */
-  end(serial: number): DiskFault | null {
+  end(serial: number): Fault | null {
     const found = this.active.find((active) => active.serial === serial);
     if (found === undefined) return null;
     this.lift(found);
@@ -42,17 +44,17 @@ export class DiskFaults<T extends ProcessTypes> {
   }
 
   /** Ends them all, and returns them. */
-  heal(): DiskFault[] {
+  heal(): Fault[] {
     const healed = this.active;
     for (const active of healed) this.lift(active);
     return healed.map(({ fault }) => fault);
   }
 
   private lift(lifted: ActiveDiskFault<T>): void {
-    const { fault, machine } = lifted;
+    const { effect, machine } = lifted;
     this.active = this.active.filter((other) => other !== lifted);
-    if (fault.kind === 'diskSlow') {
-      for (const { diskSlow } of machine.host.nodes) diskSlow.splice(diskSlow.indexOf(fault.latency), 1);
+    if (effect.kind === 'slowDisk') {
+      for (const { diskSlow } of machine.host.nodes) diskSlow.splice(diskSlow.indexOf(effect.latency), 1);
       hastenSave(this.world, machine);
       return;
     }

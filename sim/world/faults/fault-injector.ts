@@ -1,10 +1,10 @@
 import type { Micros } from '../../clock/micros.ts';
-import type { ArmableFault, Fault, StrikePoint } from '../../plan/fault-plan.ts';
-import { endsConnection, faultKey } from '../../faults/fault-key.ts';
+import type { ArmableFault, Fault, LinkRef, NodeRef, StrikePoint } from '../../plan/fault-plan.ts';
+import { faultKey } from '../../faults/descriptor/fault-key.ts';
 import type { Disk, ProcessTypes } from '../../process/process.ts';
 import { Deployment } from './deployment.ts';
 import { DiskFaults } from './disk-faults.ts';
-import { canStop, isWithinModel } from './fault-model.ts';
+import { isWithinModel } from './fault-model.ts';
 import type { FaultResolver } from './fault-resolver.ts';
 import type { LinkFaults } from './link-faults.ts';
 import { durableOf } from '../state/machine.ts';
@@ -17,6 +17,8 @@ import type { WorldState } from '../state/world-state.ts';
 import { sendSignal, setDrift, stopClock } from '../nodes/timer-slot.ts';
 import { FAULT, FAULT_END, FLAP, RECOVERY, RESUME } from '../state/world-event.ts';
 import type { WorldEvent } from '../state/world-event.ts';
+import { descriptorOf, effectOf, stoppedNode } from '../../faults/fault-table.ts';
+import type { FaultEffect, LinksEffect } from '../../faults/descriptor/fault-effect.ts';
 
 /** A fault of the plan that has struck, or waits for its moment. */
 interface Struck {
@@ -56,9 +58,10 @@ export class FaultInjector<T extends ProcessTypes> {
 
   /** Whether a fault is a change of version whose turn has not come. */
   mustWait(planned: Fault): boolean {
-    if (planned.kind !== 'restart' || planned.version === undefined) return false;
+    if (effectOf(planned).kind !== 'deploy') return false;
     const fault = this.resolver.resolve(planned);
-    return fault?.kind === 'restart' && this.deployment.mustWait(this.machine(fault.node), planned.version);
+    const effect = fault === null ? null : effectOf(fault);
+    return effect?.kind === 'deploy' && this.deployment.mustWait(this.machine(effect.node), effect.version);
   }
 
   /** A fault of the plan is due: `position` is its place in the plan. */
@@ -67,8 +70,9 @@ export class FaultInjector<T extends ProcessTypes> {
     const fault = this.resolver.resolve(planned);
     world.handle(FAULT, 0, position, fault === null ? 0 : digestOfText(traceLine(fault)));
     if (world.recorder !== null) world.recorder.begin('fault', { position, fault: fault ?? planned });
+    const stopped = fault === null ? null : stoppedNode(fault);
     const isBeyond =
-      fault !== null && canStop(fault) && !isWithinModel(world, fault, this.machine(fault.node));
+      fault !== null && stopped !== null && !isWithinModel(world, fault, this.machine(stopped));
     if (fault === null || isBeyond || !this.apply(fault)) {
       if (world.recorder !== null)
         world.recorder.effect({
@@ -82,21 +86,18 @@ export class FaultInjector<T extends ProcessTypes> {
       world.hooks.armed(fault, planned);
       return;
     }
-    const name = faultKey(fault);
-    world.counts.faults.set(name, (world.counts.faults.get(name) ?? 0) + 1);
-    world.hooks.fault(fault, false);
-    world.conditionsChanged();
+    this.announce(fault);
   }
 
-  /** The moment of an armed isolation has come. */
-  isolate(fault: ArmableFault & { readonly kind: 'isolate' }): void {
-    const { world } = this;
-    if (world.recorder !== null) world.recorder.effect({ isolated: fault.node });
-    this.links.impose(this.begin(fault.for), fault);
+  /** The trigger of an armed network fault has fired. */
+  isolate(fault: ArmableFault): void {
+    const effect = effectOf(fault);
+    if (effect.kind !== 'links')
+      throw new Error(`a fault of the kind ${faultKey(fault)} cannot have a trigger`);
+    this.world.recorder?.effect({ isolated: fault.node });
+    this.imposeOnLinks(fault, effect);
     for (const struck of this.struck.values()) if (struck.fault === fault) struck.serial = this.serial;
-    world.counts.faults.set('isolate', (world.counts.faults.get('isolate') ?? 0) + 1);
-    world.hooks.fault(fault, false);
-    world.conditionsChanged();
+    this.announce(fault);
   }
 
   /** A fault's own time is over. Returns whether it was still acting. */
@@ -123,11 +124,12 @@ export class FaultInjector<T extends ProcessTypes> {
     const down = event.stamp === 1;
     const { number: serial } = event;
     this.world.pool.release(event);
-    const fault = this.links.flap(serial, down);
-    if (fault === null) return false;
+    const turn = this.links.flap(serial, down);
+    if (turn === null) return false;
+    const { fault, next } = turn;
     this.world.handle(FLAP, 0, down ? 1 : 0, serial);
     if (this.world.recorder !== null) this.world.recorder.begin('flap', { fault, down });
-    this.scheduleFlap(serial, !down, down ? fault.down : fault.up);
+    this.scheduleFlap(serial, !down, next);
     this.world.conditionsChanged();
     return true;
   }
@@ -155,6 +157,15 @@ export class FaultInjector<T extends ProcessTypes> {
     this.world.conditionsChanged();
   }
 
+  /** Counts a fault that has taken effect, and notifies the monitors. */
+  private announce(fault: Fault): void {
+    const { world } = this;
+    const key = faultKey(fault);
+    world.counts.faults.set(key, (world.counts.faults.get(key) ?? 0) + 1);
+    world.hooks.fault(fault, false);
+    world.conditionsChanged();
+  }
+
   private endEarly(position: number, { fault, serial }: Struck): void {
     const ended = this.disks.end(serial) ?? this.links.end(serial);
     if (ended !== null) this.world.hooks.fault(ended, true);
@@ -162,7 +173,7 @@ export class FaultInjector<T extends ProcessTypes> {
     const machine = this.machine(fault.node);
     machine.armed = machine.armed.filter((armed) => armed.fault !== fault);
     for (const each of machine.host.nodes) if (each.pause === fault) this.endPause(each);
-    if (fault.kind === 'drift') setDrift(this.world, machine, machine.ownPpm);
+    if (effectOf(fault).kind === 'drift') setDrift(this.world, machine, machine.ownPpm);
     if (!machine.up && machine.starts > 0 && this.lastToStop(machine.name) === position)
       this.power.scheduleStart(machine, this.world.now);
   }
@@ -170,7 +181,7 @@ export class FaultInjector<T extends ProcessTypes> {
   /** The position of the fault that has taken a node down last. */
   private lastToStop(node: string): number | undefined {
     const stopping = [...this.struck].filter(
-      ([, { fault }]) => STOPPING.has(fault.kind) && 'node' in fault && fault.node === node,
+      ([, { fault }]) => stoppedNode(fault) === node && effectOf(fault).kind !== 'fullDisk',
     );
     return stopping.at(-1)?.[0];
   }
@@ -178,74 +189,64 @@ export class FaultInjector<T extends ProcessTypes> {
   /** Lets a resolved fault act; false when it changes nothing. */
   private apply(fault: Fault): boolean {
     if (isArmed(fault)) return this.arm(this.machine(fault.node), fault);
-    if (fault.kind === 'isolate' && fault.only !== undefined) {
-      const machine = this.machine(fault.node);
-      if (machine.program === null) return false;
-      if (endsConnection(fault)) return machine.up && sendSignal(this.world, machine, faultKey(fault));
-    }
-    switch (fault.kind) {
-      case 'isolate':
-      case 'partition':
-      case 'cut':
-      case 'clog':
-      case 'slow':
-      case 'lossy':
-      case 'duplicate':
-        this.links.impose(this.begin(fault.for), fault);
-        return true;
-      case 'flap': {
-        const serial = this.begin(fault.for);
-        this.links.impose(serial, fault);
-        this.scheduleFlap(serial, false, fault.down);
-        return true;
-      }
-      case 'heal':
-        this.heal(fault);
-        return true;
+    const effect = effectOf(fault);
+    const needsProgram = descriptorOf(fault).scope === 'programs';
+    if (needsProgram && 'node' in fault && this.machine(fault.node).program === null) return false;
+    if (effect.kind === 'links') this.imposeOnLinks(fault, effect);
+    else if (effect.kind === 'heal') this.heal(effect.target);
+    else return this.applyToNode(this.machine(effect.node), fault, effect);
+    return true;
+  }
+
+  private applyToNode(machine: Machine<T>, fault: Fault, effect: NodeEffect): boolean {
+    const { world } = this;
+    switch (effect.kind) {
       case 'crash':
-        return this.crash(this.machine(fault.node), fault);
-      case 'restart':
-      case 'start': {
-        const machine = this.machine(fault.node);
-        if ('version' in fault && fault.version !== undefined)
-          return this.deployment.change(machine, fault.version);
+        if (!machine.up) return false;
+        if (!sendSignal(world, machine, effect.signal)) this.power.crash(machine, durationOf(fault));
+        return true;
+      case 'start':
         if (machine.up) return false;
-        this.power.scheduleStart(machine, this.world.now);
+        this.power.scheduleStart(machine, world.now);
         return true;
-      }
+      case 'deploy':
+        return this.deployment.change(machine, effect.version);
       case 'pause':
-        return this.pause(this.machine(fault.node), fault);
+        return this.pause(machine, fault, effect);
       case 'drift':
-        setDrift(this.world, this.machine(fault.node), fault.ppm);
+        setDrift(world, machine, effect.ppm);
         return true;
-      case 'diskSlow':
-      case 'diskFull':
-        this.disks.impose(this.begin(fault.for), fault, this.machine(fault.node));
+      case 'slowDisk':
+      case 'fullDisk':
+        this.disks.impose(this.begin(fault), fault, effect, machine);
         return true;
-      case 'diskWipe':
-      case 'diskCorrupt': {
-        const machine = this.machine(fault.node);
+      case 'loseDisk':
+        world.lostDisks += 1;
         if (machine.up) this.power.crash(machine, undefined);
         // What was to start it before must not do so any more: `for` counts from here.
         for (const each of machine.host.nodes) {
           each.run += 1;
-          each.disk = destroyed(fault.kind, each);
+          each.disk = effect.disk === 'blank' ? { kind: 'blank' } : corrupted(each);
         }
-        if (machine.starts > 0) this.power.scheduleStart(machine, this.world.now + fault.for);
+        if (machine.starts > 0) this.power.scheduleStart(machine, world.now + effect.for);
         return true;
-      }
-      default: {
-        const never: never = fault;
-        throw new Error(`unknown fault ${JSON.stringify(never)}`);
-      }
+      case 'endConnection':
+        return machine.up && sendSignal(world, machine, effect.signal);
     }
   }
 
+  private imposeOnLinks(fault: Fault, effect: LinksEffect): void {
+    const serial = this.begin(fault);
+    this.links.impose(serial, fault, effect);
+    if (effect.cycle !== undefined) this.scheduleFlap(serial, false, effect.cycle.down);
+  }
+
   /** Numbers a fault that lasts, and schedules its end if it has one. */
-  private begin(lasting: Micros | undefined): number {
+  private begin(fault: Fault): number {
     this.serial += 1;
-    if (lasting !== undefined) {
-      const event = this.world.pool.take(this.world.now + lasting, FAULT_END, 0);
+    const duration = durationOf(fault);
+    if (duration !== undefined) {
+      const event = this.world.pool.take(this.world.now + duration, FAULT_END, 0);
       event.number = this.serial;
       this.world.queue.push(event);
     }
@@ -257,12 +258,6 @@ export class FaultInjector<T extends ProcessTypes> {
     event.number = serial;
     event.stamp = down ? 1 : 0;
     this.world.queue.push(event);
-  }
-
-  private crash(machine: Machine<T>, fault: Fault & { readonly kind: 'crash' }): boolean {
-    if (!machine.up) return false;
-    if (!sendSignal(this.world, machine, fault.signal)) this.power.crash(machine, fault.for);
-    return true;
   }
 
   private arm(machine: Machine<T>, fault: Armed): boolean {
@@ -280,20 +275,24 @@ export class FaultInjector<T extends ProcessTypes> {
     return kind;
   }
 
-  private pause(machine: Machine<T>, fault: Fault & { readonly kind: 'pause' }): boolean {
+  private pause(
+    machine: Machine<T>,
+    fault: Fault,
+    effect: FaultEffect & { readonly kind: 'pause' },
+  ): boolean {
     if (!machine.up) return false;
-    const until = this.world.now + fault.for;
-    const stops = fault.clock === 'stopped' && machine.clock.resumesAt < until;
+    const until = this.world.now + effect.for;
+    const stops = effect.stopsClock && machine.clock.resumesAt < until;
     if (stops) stopClock(this.world, machine, until);
     // A machine is suspended with all its nodes.
-    const hit = fault.clock === 'stopped' ? machine.host.nodes.filter(({ up }) => up) : [machine];
+    const hit = effect.stopsClock ? machine.host.nodes.filter(({ up }) => up) : [machine];
     // A longer pause goes on; only the clock is another matter.
     const held = hit.filter(({ paused, pausedUntil }) => !paused || pausedUntil < until);
     for (const each of held) this.hold(each, fault, until);
     return stops || held.length > 0;
   }
 
-  private hold(machine: Machine<T>, fault: Fault & { readonly kind: 'pause' }, until: Micros): void {
+  private hold(machine: Machine<T>, fault: Fault, until: Micros): void {
     machine.paused = true;
     machine.pausedUntil = until;
     machine.pause = fault;
@@ -313,12 +312,12 @@ export class FaultInjector<T extends ProcessTypes> {
     this.executor.resume(machine);
   }
 
-  private heal(fault: Fault & { readonly kind: 'heal' }): void {
-    if (fault.target === 'all') {
+  private heal(target: NodeRef | LinkRef): void {
+    if (target === 'all') {
       this.healAll();
       return;
     }
-    for (const ended of this.links.heal(fault.target)) this.world.hooks.fault(ended, true);
+    for (const ended of this.links.heal(target)) this.world.hooks.fault(ended, true);
   }
 
   private healAll(): void {
@@ -338,12 +337,15 @@ export class FaultInjector<T extends ProcessTypes> {
   }
 }
 
-/** The faults that take a node down. */
-const STOPPING: ReadonlySet<Fault['kind']> = new Set(['crash', 'diskWipe', 'diskCorrupt']);
+/** An effect on one node. */
+type NodeEffect = Extract<FaultEffect, { readonly node: NodeRef }>;
 
-/** What a fault leaves of a disk. */
-function destroyed<T extends ProcessTypes>(by: 'diskWipe' | 'diskCorrupt', machine: Machine<T>): Disk<T> {
-  if (by === 'diskWipe') return { kind: 'blank' };
+function durationOf(fault: Fault): Micros | undefined {
+  return 'for' in fault ? fault.for : undefined;
+}
+
+/** A node's disk after its corruption. A program can still read what it held. */
+function corrupted<T extends ProcessTypes>(machine: Machine<T>): Disk<T> {
   return { kind: 'corrupt', ...(machine.program === null ? {} : { damaged: durableOf(machine.disk) }) };
 }
 
@@ -351,5 +353,5 @@ type Armed = ArmableFault & { readonly when: StrikePoint };
 
 /** Whether the fault does not strike at once, but waits for its moment. */
 function isArmed(fault: Fault): fault is Armed {
-  return (fault.kind === 'crash' || fault.kind === 'isolate') && fault.when !== undefined;
+  return 'when' in fault && fault.when !== undefined;
 }

@@ -2,6 +2,7 @@ import type { Fault } from '../../plan/fault-plan.ts';
 import type { ProcessTypes } from '../../process/process.ts';
 import type { Machine } from '../state/machine.ts';
 import type { WorldState } from '../state/world-state.ts';
+import { effectOf, stoppedNode } from '../../faults/fault-table.ts';
 
 /**
  * A fault model: the most failures that a system is designed to tolerate. An omitted key has no limit.
@@ -33,12 +34,11 @@ export function isWithinModel<T extends ProcessTypes>(
   machine: Machine<T>,
 ): boolean {
   const { faultModel: model } = world.system;
-  if (model === undefined || !canStop(fault)) return true;
-  const struck = (kind: string): number => world.counts.faults.get(kind) ?? 0;
-  const waiting = world.machines.filter(waitsForCrash).length;
-  if (fault.kind === 'crash' && struck('crash') + waiting >= (model.crashes ?? Infinity)) return false;
-  const losesDisk = fault.kind === 'diskWipe' || fault.kind === 'diskCorrupt';
-  if (losesDisk && struck('diskWipe') + struck('diskCorrupt') >= (model.lostDisks ?? Infinity)) return false;
+  if (model === undefined || stoppedNode(fault) === null) return true;
+  const { kind } = effectOf(fault);
+  const crashes = (world.counts.faults.get('crash') ?? 0) + world.machines.filter(waitsForCrash).length;
+  if (kind === 'crash' && crashes >= (model.crashes ?? Infinity)) return false;
+  if (kind === 'loseDisk' && world.lostDisks >= (model.lostDisks ?? Infinity)) return false;
   const isDown = (each: Machine<T>): boolean =>
     each.host === machine.host ||
     (each.up ? waitsForCrash(each) || each.diskFull > 0 || isRecovering(model, each) : each.starts > 0);
@@ -57,13 +57,6 @@ function limitOf<T extends ProcessTypes>({
   if (asks || program?.isClient === true) return 'clientsDown';
   return member ? 'down' : null;
 }
-
-/** Whether a fault takes its node down, now or later. */
-export function canStop(fault: Fault): fault is Extract<Fault, { readonly kind: (typeof STOPPING)[number] }> {
-  return (STOPPING as readonly string[]).includes(fault.kind);
-}
-
-const STOPPING = ['crash', 'diskFull', 'diskWipe', 'diskCorrupt'] as const;
 
 function waitsForCrash<T extends ProcessTypes>({ armed }: Machine<T>): boolean {
   return armed.some(({ fault }) => fault.kind === 'crash');

@@ -1,9 +1,13 @@
-import type { ArmableFault, Fault, LinkRef, MicrosRange, NodeRef } from '../../plan/fault-plan.ts';
+import type { Fault, LinkRef, MicrosRange, NodeRef, StrikePoint } from '../../plan/fault-plan.ts';
 import { isSettling } from '../../process/process.ts';
 import type { ProcessTypes } from '../../process/process.ts';
 import type { RunSpec } from './run-spec.ts';
-import { endsConnection, phaseOf } from '../../faults/fault-key.ts';
 import { SESSION_PHASES } from '../../plan/fault-plan.ts';
+import { phaseOf } from '../../faults/descriptor/fault-key.ts';
+import { FAULTS, descriptorOf, fieldsOf, isFaultKey } from '../../faults/fault-table.ts';
+import { propertiesOf, valuesOf } from '../../faults/field-values.ts';
+import type { FieldValue } from '../../faults/field-values.ts';
+import { MISPLACED_PHASE } from '../../faults/kinds/program-faults.ts';
 
 /** Thrown by `run` for an invalid {@link RunSpec}. */
 export class SpecError extends Error {
@@ -79,103 +83,59 @@ interface Known {
 export function checkFault(path: string, fault: Fault, known: Known): void {
   // A plan may come from a file, where anything can stand.
   if (typeof fault !== 'object' || fault === null) throw new SpecError(path, 'must be a fault');
-  if ('for' in fault && fault.for !== undefined) duration(`${path}.for`, fault.for, 1);
-  checkLimits(path, fault);
-  switch (fault.kind) {
-    case 'restart':
-      node(`${path}.node`, fault.node, known);
-      if (fault.version !== undefined) version(`${path}.version`, fault.version);
-      break;
-    case 'start':
-    case 'diskFull':
-    case 'diskWipe':
-    case 'diskCorrupt':
-      node(`${path}.node`, fault.node, known);
-      break;
-    case 'pause':
-      node(`${path}.node`, fault.node, known);
-      if (fault.clock !== undefined) stopped(`${path}.clock`, fault.clock);
-      break;
-    case 'crash':
-      if (fault.signal !== undefined) signal(`${path}.signal`, fault.signal);
-      node(`${path}.node`, fault.node, known);
-      moment(`${path}.when`, fault.when, known);
-      break;
-    case 'isolate':
-      node(`${path}.node`, fault.node, known);
-      moment(`${path}.when`, fault.when, known);
-      break;
-    case 'drift':
-      node(`${path}.node`, fault.node, known);
-      ppm(`${path}.ppm`, fault.ppm);
-      break;
-    case 'diskSlow':
-      node(`${path}.node`, fault.node, known);
-      range(`${path}.latency`, fault.latency);
-      break;
-    case 'partition':
-      list(`${path}.groups`, fault.groups);
-      fault.groups.forEach((group, g) => {
-        list(`${path}.groups[${g}]`, group);
-        group.forEach((ref, i) => {
-          node(`${path}.groups[${g}][${i}]`, ref, known);
-        });
-      });
-      break;
-    case 'cut':
-    case 'clog':
-      link(`${path}.link`, fault.link, known);
-      break;
-    case 'flap':
-      target(`${path}.target`, fault.target, known);
-      duration(`${path}.up`, fault.up, 1);
-      duration(`${path}.down`, fault.down, 1);
-      break;
-    case 'slow':
-      target(`${path}.target`, fault.target, known);
-      range(`${path}.latency`, fault.latency);
-      break;
-    case 'lossy':
-      target(`${path}.target`, fault.target, known);
-      rate(`${path}.loss`, fault.loss);
-      break;
-    case 'duplicate':
-      target(`${path}.target`, fault.target, known);
-      rate(`${path}.rate`, fault.rate);
-      break;
-    case 'heal':
-      if (fault.target !== 'all') target(`${path}.target`, fault.target, known);
-      break;
-    default: {
-      const never: never = fault;
-      throw new SpecError(path, `unknown fault ${JSON.stringify(never)}`);
-    }
+  if (!isFaultKey(fault.kind) || FAULTS[fault.kind].kind !== fault.kind)
+    throw new SpecError(path, `unknown fault ${JSON.stringify(fault)}`);
+  // These come first, because some of them decide which descriptor applies.
+  for (const [name, field] of fieldsOf(fault.kind))
+    if ('values' in field) choice(`${path}.${name}`, propertiesOf(fault)[name], field.values);
+  for (const field of valuesOf(fault)) checkField(`${path}.${field.name}`, field, known);
+  const descriptor = descriptorOf(fault);
+  const hasMisplacedPhase = phaseOf(fault) !== undefined && descriptor.fields['when']?.type !== 'phase';
+  const problem = descriptor.check?.(fault) ?? (hasMisplacedPhase ? MISPLACED_PHASE : null);
+  if (problem !== null) throw new SpecError(`${path}.${problem[0]}`, problem[1]);
+}
+
+function checkField(path: string, { type, value }: FieldValue, known: Known): void {
+  switch (type) {
+    case 'node':
+      return node(path, value, known);
+    case 'link':
+      return link(path, value, known);
+    case 'target':
+      return target(path, value, known);
+    case 'targetOrAll':
+      return value === 'all' ? undefined : target(path, value, known);
+    case 'groups':
+      return groups(path, value, known);
+    case 'duration':
+    case 'period':
+      return duration(path, value, 1);
+    case 'latency':
+      return range(path, value);
+    case 'share':
+      return rate(path, value);
+    case 'ppm':
+      return ppm(path, value);
+    case 'trigger':
+      return trigger(path, value, known);
+    case 'flag':
   }
 }
 
-/** Checks the parts of a fault that only programs have. */
-function checkLimits(path: string, fault: Fault): void {
-  const only = fault.kind === 'isolate' ? fault.only : undefined;
-  if (only !== undefined && !['connection', 'session', 'dns'].includes(only))
-    throw new SpecError(
-      `${path}.only`,
-      `must be "connection", "session", "dns" or absent, found ${JSON.stringify(only)}`,
-    );
-  if (endsConnection(fault) && 'for' in fault)
-    throw new SpecError(`${path}.for`, 'has no effect on one connection');
-  const phase = phaseOf(fault);
-  if (phase === undefined) {
-    if (only !== undefined && 'when' in fault) throw new SpecError(`${path}.when`, 'must have a phase');
-    return;
-  }
-  if (!SESSION_PHASES.includes(phase))
-    throw new SpecError(`${path}.when.phase`, unknown('phase', phase, SESSION_PHASES));
-  if (!endsConnection(fault) && !(fault.kind === 'crash' && fault.signal === 'SIGKILL'))
-    throw new SpecError(`${path}.when.phase`, 'is only for a SIGKILL, a reset or a terminated session');
+function groups(path: string, value: readonly (readonly NodeRef[])[], known: Known): void {
+  list(path, value);
+  value.forEach((group, g) => {
+    list(`${path}[${g}]`, group);
+    group.forEach((ref, i) => {
+      node(`${path}[${g}][${i}]`, ref, known);
+    });
+  });
 }
 
-function moment(path: string, when: ArmableFault['when'], known: Known): void {
-  if (when === undefined) return;
+function trigger(path: string, when: StrikePoint, known: Known): void {
+  const phase = when.on === 'send' ? when.phase : undefined;
+  if (phase !== undefined && !SESSION_PHASES.includes(phase))
+    throw new SpecError(`${path}.phase`, unknown('phase', phase, SESSION_PHASES));
   duration(`${path}.n`, when.n, 1);
   const message = when.on === 'send' ? when.message : undefined;
   if (message !== undefined && !known.messageKinds.includes(message)) {
@@ -228,19 +188,10 @@ function rate(path: string, value: number): void {
     throw new SpecError(path, `must be a fraction from 0 to 1, found ${value}`);
 }
 
-function signal(path: string, name: string): void {
-  if (name !== 'SIGTERM' && name !== 'SIGKILL')
-    throw new SpecError(path, `must be "SIGTERM", "SIGKILL" or absent, found ${JSON.stringify(name)}`);
-}
-
-function version(path: string, name: string): void {
-  if (name !== 'next' && name !== 'old')
-    throw new SpecError(path, `must be "next", "old" or absent, found ${JSON.stringify(name)}`);
-}
-
-function stopped(path: string, clock: string): void {
-  if (clock !== 'stopped')
-    throw new SpecError(path, `must be "stopped" or absent, found ${JSON.stringify(clock)}`);
+function choice(path: string, value: unknown, values: readonly unknown[]): void {
+  if (value === undefined || values.includes(value)) return;
+  const words = values.map((each) => JSON.stringify(each)).join(', ');
+  throw new SpecError(path, `must be ${words} or absent, found ${JSON.stringify(value)}`);
 }
 
 function ppm(path: string, value: number): void {

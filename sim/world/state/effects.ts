@@ -11,6 +11,7 @@ import type {
 } from '../../process/process.ts';
 import type { ArmedFault } from './machine.ts';
 import type { SessionPhase } from '../../plan/fault-plan.ts';
+import { faultKey } from '../../faults/descriptor/fault-key.ts';
 
 /** What an effect is: small integers, for the switch that performs them. */
 export const SEND = 1;
@@ -171,7 +172,8 @@ export class RecordingOutbox<T extends ProcessTypes> implements HostOutbox<T> {
         armed.left -= 1;
         if (armed.left > 0) continue;
         this.list.add(PHASE, node, undefined);
-        if (armed.fault.kind === 'isolate') ended = armed.fault.only === 'session' ? 'session' : 'connection';
+        const key = faultKey(armed.fault);
+        if (key !== 'kill') ended = key === 'terminate' ? 'session' : 'connection';
       }
     }
     return ended;

@@ -75,7 +75,7 @@ export class Machine<T extends ProcessTypes> {
   paused = false;
   pausedUntil: Micros = 0;
   /** The fault that paused it. */
-  pause: (Fault & { readonly kind: 'pause' }) | null = null;
+  pause: Fault | null = null;
   /** The event that ends the save under way; null if there is none. */
   saving: WorldEvent<T> | null = null;
   savingSince: Micros = -1;

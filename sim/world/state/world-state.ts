@@ -44,6 +44,8 @@ export class WorldState<T extends ProcessTypes> {
   now: Micros = 0;
   /** Number of events handled. */
   events = 0;
+  /** Number of disks that faults have wiped or corrupted. */
+  lostDisks = 0;
   /** See {@link WorldView.conditionVersion}. */
   conditionVersion = 0;
 

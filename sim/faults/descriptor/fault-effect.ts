@@ -1,0 +1,81 @@
+import type { Micros } from '../../clock/micros.ts';
+import type { LinkRef, MicrosRange, NodeRef, Version } from '../../plan/fault-plan.ts';
+
+/** A node as the end of a link. */
+export interface Endpoint {
+  readonly name: NodeRef;
+  /** Whether it is a member of the system, and not a client or a service. */
+  readonly member: boolean;
+}
+
+/** What a fault does to each of its links. Where several faults act on a link, the strongest of each part counts. */
+export interface LinkCondition {
+  /** Nothing arrives, not even what is in flight. */
+  readonly cut?: true;
+  /** Messages are held back until the fault ends. */
+  readonly clogged?: true;
+  /** The share of messages that are lost. */
+  readonly loss?: number;
+  /** The share of messages that arrive twice. */
+  readonly duplicate?: number;
+  /** The one-way delay that replaces the usual one. */
+  readonly latency?: MicrosRange;
+}
+
+/** The effect of a network fault. It ends after the fault's `for`, or when its links are healed. */
+export interface LinksEffect {
+  readonly kind: 'links';
+  /** Selects the affected links, given all nodes of the run. */
+  readonly links: (nodes: readonly Endpoint[]) => readonly LinkRef[];
+  readonly condition: LinkCondition;
+  /** If present, the condition holds for `down`, is lifted for `up`, and so on in turn. */
+  readonly cycle?: { readonly up: Micros; readonly down: Micros };
+}
+
+/** What a fault does, as data. The world performs it, and reports read from it what a fault can have caused. */
+export type FaultEffect =
+  | LinksEffect
+  /** Ends the network faults of a node or a link, or all faults. */
+  | { readonly kind: 'heal'; readonly target: NodeRef | LinkRef }
+  /** Cuts the node's power until the fault's `for` is over, or sends its program a signal. */
+  | { readonly kind: 'crash'; readonly node: NodeRef; readonly signal: string | undefined }
+  /** Starts the node if it is down. */
+  | { readonly kind: 'start'; readonly node: NodeRef }
+  /** Restarts the node with a version, at its turn in the deployment. */
+  | { readonly kind: 'deploy'; readonly node: NodeRef; readonly version: Version }
+  /** Stalls the node, whose inputs queue up. */
+  | { readonly kind: 'pause'; readonly node: NodeRef; readonly for: Micros; readonly stopsClock: boolean }
+  /** Sets the error of the node's clock rate. */
+  | { readonly kind: 'drift'; readonly node: NodeRef; readonly ppm: number }
+  /** Replaces the latency of the node's saves until the fault's `for` is over. */
+  | { readonly kind: 'slowDisk'; readonly node: NodeRef; readonly latency: MicrosRange }
+  /** Makes the node's saves fail until the fault's `for` is over. */
+  | { readonly kind: 'fullDisk'; readonly node: NodeRef }
+  /** Crashes the node, and restarts it after `for` on a blank or corrupt disk. */
+  | {
+      readonly kind: 'loseDisk';
+      readonly node: NodeRef;
+      readonly disk: 'blank' | 'corrupt';
+      readonly for: Micros;
+    }
+  /** Makes the node's program end one connection. `signal` tells it how. */
+  | { readonly kind: 'endConnection'; readonly node: NodeRef; readonly signal: string };
+
+/** The links between a node and each of the others, in both directions. */
+export function linksOfNode(node: NodeRef, others: readonly Endpoint[]): readonly LinkRef[] {
+  return others.flatMap(({ name }) =>
+    name === node
+      ? []
+      : [
+          { from: node, to: name },
+          { from: name, to: node },
+        ],
+  );
+}
+
+/** Whether a link is the target, or has it at one end. */
+export function isLinkOf(target: NodeRef | LinkRef, { from, to }: LinkRef): boolean {
+  return typeof target === 'string'
+    ? target === from || target === to
+    : target.from === from && target.to === to;
+}

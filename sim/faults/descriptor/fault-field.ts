@@ -1,0 +1,88 @@
+import type { Micros } from '../../clock/micros.ts';
+import type { LinkRef, MicrosRange, NodeRef, StrikePoint } from '../../plan/fault-plan.ts';
+
+/**
+ * The types of field that faults have, each with its values. Validation, the file syntax, the generators and the
+ * replacement of nodes handle each type once, for all kinds of fault.
+ */
+export interface FieldValues {
+  /** A node that runs the system under test. */
+  readonly node: NodeRef;
+  /** A directed link. */
+  readonly link: LinkRef;
+  /** A directed link, or a node that stands for all of its links. */
+  readonly target: NodeRef | LinkRef;
+  /** A target, or `all`. */
+  readonly targetOrAll: NodeRef | LinkRef;
+  /** Two or more groups of nodes. */
+  readonly groups: readonly (readonly NodeRef[])[];
+  /** How long the fault lasts. */
+  readonly duration: Micros;
+  /** The length of a phase that repeats. */
+  readonly period: Micros;
+  /** A range of delays. */
+  readonly latency: MicrosRange;
+  /** A fraction from 0 to 1. */
+  readonly share: number;
+  /** The error of a clock's rate, in parts per million. */
+  readonly ppm: number;
+  /** An option that is off unless it is present. */
+  readonly flag: boolean;
+  /** A save or a send that the fault waits for. Only crashes and faults of links can have one. */
+  readonly trigger: StrikePoint;
+}
+
+/** A type of field that generators can draw. */
+export type FieldType = keyof FieldValues;
+
+/** A field of one of the types in {@link FieldValues}. */
+export interface ValueField<T extends FieldType = FieldType> {
+  readonly type: T;
+  /** One sentence for the JSON schema and the reference of scenario files. */
+  readonly doc: string;
+  readonly optional?: boolean;
+}
+
+/** A field that the generators do not draw by its type. */
+type SpecialField<V> =
+  /** An optional choice among words. */
+  | { readonly type: 'choice'; readonly values: readonly (V & string)[]; readonly doc: string }
+  /** An optional trigger that waits for a phase of a session. */
+  | { readonly type: 'phase' }
+  /** A field whose presence makes the fault one of another kind. It is validated, and otherwise left to that kind. */
+  | { readonly type: 'selector'; readonly values: readonly (V & string)[] }
+  /** The value of such a field in that other kind. */
+  | { readonly type: 'constant'; readonly value: V & string };
+
+/** Any field of a fault. */
+export type FaultField = ValueField | SpecialField<string>;
+
+/** The types of field that have exactly the values `V`. */
+type TypesOf<V> = {
+  [T in FieldType]: [V, FieldValues[T]] extends [FieldValues[T], V] ? T : never;
+}[FieldType];
+
+/** A field that fits a property of type `V`. */
+type FieldFor<V> =
+  | (ValueField<TypesOf<NonNullable<V>>> &
+      (undefined extends V ? { readonly optional: true } : { readonly optional?: false }))
+  | SpecialField<NonNullable<V>>;
+
+/** A field for each property of the fault `F`, in the order in which faults of that kind are built and drawn. */
+export type FieldsOf<F> = { readonly [P in Exclude<keyof F, 'kind'>]: FieldFor<F[P]> };
+
+/** The node that a fault hits. */
+export const NODE = { type: 'node', doc: 'The target member.' } as const;
+
+/** The `for` of a fault that must have an end. */
+export const DURATION = { type: 'duration', doc: 'How long it lasts.' } as const;
+
+/** The `for` of a fault that may last until it is healed. */
+export const OPTIONAL_DURATION = {
+  type: 'duration',
+  doc: 'How long it lasts; without it, until it is healed.',
+  optional: true,
+} as const;
+
+/** The `when` of a fault that can be deferred. */
+export const TRIGGER = { type: 'trigger', doc: 'What the fault waits for.', optional: true } as const;

@@ -1,0 +1,41 @@
+import type { Fault, SessionPhase } from '../../plan/fault-plan.ts';
+
+/**
+ * The kinds that plans and traces store as a form of another kind, each with the `kind` that is stored. `kill` is a
+ * SIGKILL that waits for a phase of a session.
+ */
+export interface StoredKinds {
+  readonly suspend: 'pause';
+  readonly upgrade: 'restart';
+  readonly downgrade: 'restart';
+  readonly reset: 'isolate';
+  readonly terminate: 'isolate';
+  readonly dns: 'isolate';
+  readonly kill: 'crash';
+}
+
+/** The name of a kind of fault: its key in the table of descriptors, in scenario files and in counts. */
+export type FaultKey = Fault['kind'] | keyof StoredKinds;
+
+/** A fault of one kind, as plans and traces store it. */
+export type FaultOf<K extends FaultKey> = Extract<
+  Fault,
+  { readonly kind: K extends keyof StoredKinds ? StoredKinds[K] : K }
+>;
+
+const KEY_OF_ONLY = { connection: 'reset', session: 'terminate', dns: 'dns' } as const;
+
+/** The kind of a stored fault. */
+export function faultKey(fault: Fault): FaultKey {
+  if (fault.kind === 'isolate' && fault.only !== undefined) return KEY_OF_ONLY[fault.only];
+  if (fault.kind === 'crash' && phaseOf(fault) !== undefined) return 'kill';
+  if (fault.kind === 'pause' && fault.clock === 'stopped') return 'suspend';
+  if (fault.kind === 'restart' && fault.version !== undefined)
+    return fault.version === 'next' ? 'upgrade' : 'downgrade';
+  return fault.kind;
+}
+
+/** The phase of a session that a fault waits for, if any. */
+export function phaseOf(fault: Fault): SessionPhase | undefined {
+  return 'when' in fault && fault.when?.on === 'send' ? fault.when.phase : undefined;
+}

@@ -1,0 +1,99 @@
+import type { Fault, NodeRef } from '../plan/fault-plan.ts';
+import type { Descriptor, FaultDescriptor } from './descriptor/fault-descriptor.ts';
+import type { FaultEffect } from './descriptor/fault-effect.ts';
+import type { FaultField } from './descriptor/fault-field.ts';
+import { faultKey } from './descriptor/fault-key.ts';
+import type { FaultKey } from './descriptor/fault-key.ts';
+import { diskCorrupt, diskFull, diskSlow, diskWipe } from './kinds/disk-faults.ts';
+import { clog, cut, duplicate, flap, isolate, lossy, partition, slow } from './kinds/network-faults.ts';
+import { crash, downgrade, drift, pause, suspend, upgrade } from './kinds/node-faults.ts';
+import { dns, kill, reset, terminate } from './kinds/program-faults.ts';
+import { heal, restart, start } from './kinds/repairs.ts';
+import type { FaultName } from './released-names.ts';
+
+/** The descriptor of each kind of fault, in the order in which reports list them. */
+export const FAULTS: Readonly<Record<FaultKey, Descriptor>> = {
+  partition,
+  isolate,
+  cut,
+  flap,
+  slow,
+  lossy,
+  duplicate,
+  clog,
+  reset,
+  terminate,
+  dns,
+  crash,
+  kill,
+  pause,
+  suspend,
+  drift,
+  diskSlow,
+  diskFull,
+  diskWipe,
+  diskCorrupt,
+  upgrade,
+  downgrade,
+  start,
+  restart,
+  heal,
+} satisfies { readonly [K in FaultKey]: FaultDescriptor<K> };
+
+/**
+ * The default kinds of fault, which any protocol should tolerate. It omits disk loss, which few protocols survive;
+ * `suspend`, which breaks every lease; and `start`, which only powers on a node.
+ */
+export const FAULT_KINDS: readonly FaultName[] = [
+  'crash',
+  'isolate',
+  'partition',
+  'pause',
+  'cut',
+  'clog',
+  'slow',
+  'lossy',
+  'duplicate',
+  'flap',
+  'drift',
+  'diskSlow',
+  'diskFull',
+  'restart',
+  'heal',
+];
+
+/** All kinds of fault, in the order of the table. */
+export const FAULT_KEYS = Object.keys(FAULTS) as readonly FaultKey[];
+
+/** Whether a name is that of a kind of fault. */
+export function isFaultKey(name: string): name is FaultKey {
+  return Object.hasOwn(FAULTS, name);
+}
+
+/** The descriptor of a fault's kind. */
+export function descriptorOf(fault: Fault): Descriptor {
+  return FAULTS[faultKey(fault)];
+}
+
+/** The fields of a kind with their names, in the order of its descriptor. */
+export function fieldsOf(key: FaultKey): readonly (readonly [name: string, field: FaultField])[] {
+  return Object.entries(FAULTS[key].fields);
+}
+
+/** What a fault does. */
+export function effectOf(fault: Fault): FaultEffect {
+  return descriptorOf(fault).effect(fault);
+}
+
+/** The node that a fault takes down, now or at its next save; null if it takes none down. */
+export function stoppedNode(fault: Fault): NodeRef | null {
+  const effect = effectOf(fault);
+  return effect.kind === 'crash' || effect.kind === 'fullDisk' || effect.kind === 'loseDisk'
+    ? effect.node
+    : null;
+}
+
+/** Whether a fault ends one connection, and so has no duration. */
+export function endsConnection(fault: Fault): boolean {
+  return effectOf(fault).kind === 'endConnection';
+}

@@ -1,0 +1,80 @@
+import type { FaultDescriptor, FaultProblem } from '../descriptor/fault-descriptor.ts';
+import { NODE, OPTIONAL_DURATION } from '../descriptor/fault-field.ts';
+import { phaseOf } from '../descriptor/fault-key.ts';
+import type { FaultOf } from '../descriptor/fault-key.ts';
+import { simplerTriggers } from './simpler-fields.ts';
+import { crash } from './node-faults.ts';
+
+/** The problem of a fault that waits for a phase of a session, and cannot. */
+export const MISPLACED_PHASE: FaultProblem = [
+  'when.phase',
+  'is only for a SIGKILL, a reset or a terminated session',
+];
+
+/** The reset of one TCP connection. */
+export const reset: FaultDescriptor<'reset'> = {
+  kind: 'isolate',
+  scope: 'programs',
+  fields: { node: NODE, only: { type: 'constant', value: 'connection' }, when: { type: 'phase' } },
+  syntax: 'flat',
+  doc: 'Resets one TCP connection of this node.',
+  noun: ['connection reset', 'connection resets'],
+  label: 'connection reset',
+  describe: ({ node, when }, text) => `reset a connection of ${node}${text.trigger(when)}`,
+  effect: ({ node }) => ({ kind: 'endConnection', node, signal: 'reset' }),
+  simpler: simplerTriggers,
+  check: checkConnectionEnd,
+};
+
+/** A server's termination of one session. */
+export const terminate: FaultDescriptor<'terminate'> = {
+  kind: 'isolate',
+  scope: 'programs',
+  fields: { node: NODE, only: { type: 'constant', value: 'session' }, when: { type: 'phase' } },
+  syntax: 'flat',
+  doc: 'Terminates one session of this database.',
+  noun: ['terminated session', 'terminated sessions'],
+  label: 'terminated session',
+  describe: ({ node, when }, text) => `terminate a session of ${node}${text.trigger(when)}`,
+  effect: ({ node }) => ({ kind: 'endConnection', node, signal: 'terminate' }),
+  simpler: simplerTriggers,
+  check: checkConnectionEnd,
+};
+
+/** A SIGKILL in a phase of a session. Runs count it as a crash. */
+export const kill: FaultDescriptor<'kill'> = {
+  ...crash,
+  scope: 'programs',
+  fields: { node: NODE, signal: { type: 'constant', value: 'SIGKILL' }, when: { type: 'phase' } },
+  doc: 'Sends SIGKILL to this database, or to this client of one.',
+  noun: ['kill', 'kills'],
+  check: ({ signal }) => (signal === 'SIGKILL' ? null : MISPLACED_PHASE),
+};
+
+/** A failure of a program's name lookups. */
+export const dns: FaultDescriptor<'dns'> = {
+  kind: 'isolate',
+  scope: 'programs',
+  fields: { node: NODE, only: { type: 'constant', value: 'dns' }, for: OPTIONAL_DURATION },
+  syntax: 'flat',
+  doc: 'Name lookups of this node fail with EAI_AGAIN.',
+  noun: ['DNS outage', 'DNS outages'],
+  label: 'DNS outage',
+  describe: (fault, text) => `fail the DNS lookups of ${fault.node}${text.lasting(fault.for)}`,
+  // A program sends nothing on the link to itself, which stands for the path to its resolver.
+  effect: ({ node }) => ({
+    kind: 'links',
+    links: () => [{ from: node, to: node }],
+    condition: { cut: true },
+  }),
+  simpler: () => [],
+  check: checkTrigger,
+};
+
+function checkConnectionEnd(fault: FaultOf<'reset' | 'terminate'>): FaultProblem | null {
+  return 'for' in fault ? ['for', 'has no effect on one connection'] : checkTrigger(fault);
+}
+
+function checkTrigger(fault: FaultOf<'isolate'>): FaultProblem | null {
+  return 'when' in fault && phaseOf(fault) === undefined ? ['when', 'must have a phase'] : null;
+}

@@ -1,0 +1,184 @@
+import { MILLISECOND, SESSION_PHASES } from '../../index.ts';
+import type { FaultField, LinkRef, NodeRef, StrikePoint } from '../../index.ts';
+import { given } from '../yaml/given.ts';
+import { durationRange, durations, partsPerMillion, percentages, single } from '../yaml/quantity.ts';
+import { optional, record, required } from '../yaml/record.ts';
+import type { AnyField, RecordOf } from '../yaml/record.ts';
+import { count, oneOf, truth } from '../yaml/scalars.ts';
+import type { JsonSchema, Shape } from '../yaml/shape.ts';
+import { linkEnds, linkOf } from './node-name-shapes.ts';
+import type { FaultNames } from './node-name-shapes.ts';
+import { span } from './time-fields.ts';
+
+/** The values of a mapping in a scenario file, by key. */
+export type Written = Readonly<Record<string, unknown>>;
+
+/** How a scenario file writes one field of a fault: with one key, or with several. */
+export interface FieldSyntax<Value = unknown, Keys = Written> {
+  readonly keys: readonly AnyField[];
+  /** The field in the outline of its fault, such as `for: DURATION`. An optional field has none. */
+  readonly outline?: string;
+  /** Further rules of the JSON schema, for the mapping that has the keys. */
+  readonly schema?: JsonSchema;
+  read(written: Keys): Value | undefined;
+  write(value: Value): Keys;
+  /** Checks that the keys fit together. */
+  check?(written: Keys): { readonly found: string; readonly expected: string } | null;
+}
+
+const COUNT = count(1, 1_000_000);
+
+/** The syntax of a field whose key is `key`. Null if files do not write it, because it follows from the kind. */
+export function fieldSyntax(key: string, field: FaultField, names: FaultNames): FieldSyntax | null {
+  const plain = (shape: Shape<unknown>, placeholder: string): FieldSyntax => {
+    const doc = 'doc' in field ? field.doc : '';
+    const isOptional = field.type === 'choice' || ('optional' in field && field.optional === true);
+    return {
+      keys: [(isOptional ? optional : required)(key, shape, doc)],
+      ...(!isOptional && { outline: `${key}: ${placeholder}` }),
+      read: (written) => written[key],
+      write: (value) => ({ [key]: value }),
+    };
+  };
+  switch (field.type) {
+    case 'node':
+      return plain(names.member, 'NODE');
+    case 'link':
+      return plain(linkOf(names.anyNode), 'LINK');
+    case 'target':
+      return targetSyntax(names, field.doc);
+    case 'targetOrAll':
+      return plain(targetOrAll(names), 'TARGET');
+    case 'groups':
+      return plain(names.groups, 'GROUPS');
+    case 'duration':
+      return plain(span, 'DURATION');
+    case 'period':
+      return plain(single(durations, [MILLISECOND, Infinity]), 'DURATION');
+    case 'latency':
+      return plain(durationRange(0, Infinity), 'RANGE');
+    case 'share':
+      return plain(single(percentages), 'SHARE');
+    case 'ppm':
+      return plain(single(partsPerMillion), 'ERROR');
+    case 'flag':
+      return plain(truth, 'BOOLEAN');
+    case 'choice':
+      return plain(oneOf(field.values), 'WORD');
+    case 'trigger':
+      return triggerSyntax(names);
+    case 'phase':
+      return phaseSyntax();
+    case 'selector':
+    case 'constant':
+      return null;
+  }
+}
+
+/** A link whose `from` and `to` stand among the other keys of its fault. */
+export function inlineLinkSyntax({ anyNode }: FaultNames): FieldSyntax {
+  return withKeys(linkEnds(anyNode), {
+    outline: 'from: NODE, to: NODE',
+    read: ({ from, to }): LinkRef => ({ from, to }),
+    write: (link: LinkRef) => link,
+  });
+}
+
+/** Types the functions of a syntax by its keys. */
+function withKeys<const F extends readonly AnyField[], Value>(
+  keys: F,
+  syntax: Omit<FieldSyntax<Value, RecordOf<F>>, 'keys'>,
+): FieldSyntax {
+  return { keys, ...syntax };
+}
+
+/** Exactly one of `link` and `node`. */
+function targetSyntax({ anyNode }: FaultNames, docOfNode: string): FieldSyntax {
+  const keys = [
+    optional('link', linkOf(anyNode), 'The target link (directed); alternatively `node`.'),
+    optional('node', anyNode, `${docOfNode}; alternatively \`link\`.`),
+  ] as const;
+  return withKeys(keys, {
+    outline: 'link or node',
+    schema: { oneOf: [{ required: ['link'] }, { required: ['node'] }] },
+    read: ({ link, node }) => link ?? node,
+    write: (target: NodeRef | LinkRef) => (typeof target === 'string' ? { node: target } : { link: target }),
+    check({ link, node }) {
+      if ((link === undefined) !== (node === undefined)) return null;
+      const found = link === undefined ? 'neither link nor node' : 'both link and node';
+      return { found, expected: 'one of the two' };
+    },
+  });
+}
+
+function targetOrAll({ anyNode }: FaultNames): Shape<NodeRef | LinkRef> {
+  const link = linkOf(anyNode);
+  return {
+    expected: 'all, a node, or a link { from: NODE, to: NODE }',
+    read(found, place) {
+      if ('items' in found) return link.read(found, place);
+      return found.value === 'all' ? 'all' : anyNode.read(found, place);
+    },
+    print: (value) => (typeof value === 'string' ? value : link.print(value)),
+    schema: () => ({ anyOf: [{ const: 'all' }, anyNode.schema(), link.schema()] }),
+  };
+}
+
+/** At most one of four keys. */
+function triggerSyntax({ message }: FaultNames): FieldSyntax {
+  const send = record('{ message: KIND, n: COUNT }', [
+    optional('message', message, 'The kind of message; without it, any kind.'),
+    optional('n', COUNT, 'After how many of them; without it, after the first.'),
+  ]);
+  const keys = [
+    optional(
+      'onSave',
+      COUNT,
+      'Injected not immediately, but when the n-th save from now starts; a crash loses that save.',
+    ),
+    optional(
+      'afterSave',
+      COUNT,
+      'Injected when the n-th save from now is durable, before any later effect leaves the node.',
+    ),
+    optional('afterChange', COUNT, "Injected right after a program's n-th file change from now."),
+    optional(
+      'afterSend',
+      send,
+      'Injected right after the n-th message of a kind from now; an isolation drops that message in flight.',
+    ),
+  ] as const;
+  return withKeys(keys, {
+    read({ onSave, afterSave, afterChange, afterSend }): StrikePoint | undefined {
+      if (onSave !== undefined) return { on: 'save', n: onSave };
+      if (afterSave !== undefined) return { on: 'saved', n: afterSave };
+      if (afterChange !== undefined) return { on: 'save', of: 'change', n: afterChange };
+      return afterSend && { on: 'send', n: afterSend.n ?? 1, ...given('message', afterSend.message) };
+    },
+    write(when: StrikePoint) {
+      if (when.on === 'send') return { afterSend: { ...given('message', when.message), n: when.n } };
+      if (when.on === 'saved') return { afterSave: when.n };
+      return when.of === 'change' ? { afterChange: when.n } : { onSave: when.n };
+    },
+    check: (written) =>
+      keys.filter(({ key }) => written[key] !== undefined).length <= 1
+        ? null
+        : { found: 'several triggers', expected: `one of ${keys.map(({ key }) => key).join(', ')}` },
+  });
+}
+
+/** A count without a phase counts statements. */
+function phaseSyntax(): FieldSyntax {
+  const keys = [
+    optional('phase', oneOf(SESSION_PHASES), 'The phase of a database session that the fault waits for.'),
+    optional('n', COUNT, 'Which time that phase is reached; without it, the next.'),
+  ] as const;
+  return withKeys(keys, {
+    read: ({ phase, n }): StrikePoint | undefined =>
+      phase === undefined && n === undefined
+        ? undefined
+        : { on: 'send', n: n ?? 1, phase: phase ?? 'statement' },
+    write: (when: StrikePoint) =>
+      when.on === 'send' ? { ...given('phase', when.phase), ...(when.n > 1 && { n: when.n }) } : {},
+  });
+}

@@ -1,0 +1,15 @@
+import type { Micros } from '../../index.ts';
+import { durations, single } from '../yaml/quantity.ts';
+import { required } from '../yaml/record.ts';
+import type { Field } from '../yaml/record.ts';
+import type { Shape } from '../yaml/shape.ts';
+
+/** A duration above 0. */
+export const span: Shape<Micros> = single(durations, [1, Infinity]);
+
+/** The time of a fault, a request or an operator's action. */
+export const at: Field<'at', Micros, false> = required(
+  'at',
+  single(durations),
+  'When, counted from the start of the run.',
+);
