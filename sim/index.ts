@@ -269,7 +269,7 @@ export { witnessSearch } from './witness/witness-search.ts';
 
 // Shrinking: something smaller that fails in the same way.
 export type { Failing, Pass, Search } from './shrink/shrink-search.ts';
-export { eachTried, firstOf, inTurn, redrawn, repeated } from './shrink/shrink-search.ts';
+export { eachTried, firstOf, followedBy, inTurn, redrawn, repeated } from './shrink/shrink-search.ts';
 export { calmerProfiles } from './shrink/calmer-profile.ts';
 export { farFewerItems, fewerItems } from './shrink/shrink-list.ts';
 export type { ListOf } from './shrink/shrink-list.ts';

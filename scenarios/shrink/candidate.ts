@@ -1,5 +1,6 @@
 import { SECOND, eachTried } from '../../sim/index.ts';
 import type { Failing, Pass, Violation } from '../../sim/index.ts';
+import { alone } from '../configuration/defaults.ts';
 import type { Scenario } from '../file/scenario.ts';
 
 /**
@@ -12,7 +13,7 @@ export interface Candidate {
 }
 
 /** A candidate that fails as it should. */
-type FailingRun = Failing<Candidate, Violation>;
+export type FailingRun = Failing<Candidate, Violation>;
 
 /** A way of making a candidate smaller. */
 export type RunPass = Pass<Candidate, Violation>;
@@ -38,11 +39,33 @@ export function otherDraws(
   memberSeconds: number,
 ): (candidate: Candidate) => Iterable<Candidate> {
   return ({ scenario, seed }) => {
-    const members = (scenario.cluster?.nodes?.[0] ?? 1) + (scenario.cluster?.spares?.[0] ?? 0);
-    const seconds = ((scenario.duration?.[1] ?? 0) + (scenario.recovery ?? 0)) / SECOND;
-    const count = Math.max(2, Math.min(most, Math.floor(memberSeconds / Math.max(1, members * seconds))));
+    const count = Math.max(2, Math.min(most, Math.floor(memberSeconds / costOf(scenario))));
     return Array.from({ length: count }, (_, index) => index + 1)
       .filter((other) => other !== seed)
       .map((other) => ({ scenario, seed: other }));
+  };
+}
+
+/** What a run of a frozen scenario costs, in member-seconds: its members times its virtual time, and at least 1. */
+export function costOf({ cluster, duration, recovery = 0 }: Scenario): number {
+  const members = (cluster?.nodes?.[0] ?? 1) + (cluster?.spares?.[0] ?? 0);
+  return Math.max(1, (members * ((duration?.[1] ?? 0) + recovery)) / SECOND);
+}
+
+/**
+ * The same draws in a run that is a quarter longer. A run is cut off at its failure, which comes later with half of all seeds.
+ * Only for passes that remove something else than time.
+ */
+export function withRoom(
+  draws: (candidate: Candidate) => Iterable<Candidate>,
+): (candidate: Candidate) => Iterable<Candidate> {
+  return (candidate) => {
+    const { scenario, seed } = candidate;
+    // A recovery is the room already, and a longer duration would delay it.
+    if (scenario.recovery !== 0) return draws(candidate);
+    return draws({
+      scenario: { ...scenario, duration: alone(Math.ceil(1.25 * (scenario.duration?.[1] ?? 0))) },
+      seed,
+    });
   };
 }

@@ -27,11 +27,13 @@ export const fewerNodes: RunPass = scenariosTried(function* ({ candidate: { scen
   }
 });
 
-function votersOf({ cluster }: Scenario): number {
+/** The number of voters at the start of a frozen scenario. */
+export function votersOf({ cluster }: Scenario): number {
   return cluster?.nodes?.[0] ?? 1;
 }
 
-function sparesOf({ cluster }: Scenario): number {
+/** The number of spares of a frozen scenario. */
+export function sparesOf({ cluster }: Scenario): number {
   return cluster?.spares?.[0] ?? 0;
 }
 
@@ -45,7 +47,8 @@ function byWeight(scenario: Scenario, { node, others }: Violation, count: number
   return weights.toSorted((a, b) => b.weight - a.weight || a.index - b.index).map(({ index }) => index);
 }
 
-function namesIn(action: ScenarioAction): readonly NodeRef[] {
+/** The nodes and roles that an action names. */
+export function namesIn(action: ScenarioAction): readonly NodeRef[] {
   return 'fault' in action ? nodesOfFault(action.fault) : namedBy(action.operator);
 }
 

@@ -31,6 +31,16 @@ export const farLessWork: RunPass = farFewerItems<Candidate, Violation, Scenario
 /** Fewer requests of fewer clients. */
 export const lessWork: RunPass = inTurn(fewerClients, fewerRequests, fewerClients);
 
+/** No workload at all. */
+export const noWork: RunPass = scenariosTried(function* ({ candidate: { scenario } }) {
+  if (clientsOf(scenario) > 0 || scenario.workload?.visits !== undefined) yield withoutWorkload(scenario);
+});
+
+/** The scenario without clients and without visits of the health checks. */
+export function withoutWorkload(scenario: Scenario): Scenario {
+  return withSetting(withClients(scenario, []), ['workload', 'visits'], undefined);
+}
+
 function clientsOf({ workload }: Scenario): number {
   return workload?.clients?.[0] ?? 0;
 }

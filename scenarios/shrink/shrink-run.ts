@@ -2,6 +2,7 @@ import {
   Shrinker,
   farFewerItems,
   fewerItems,
+  followedBy,
   inTurn,
   redrawn,
   repeated,
@@ -16,11 +17,12 @@ import { parseScenario } from '../file/parse-scenario.ts';
 import type { Vocabulary } from '../file/check-scenario.ts';
 import { printScenario } from '../file/scenario-shape.ts';
 import { calmer, rounderSettings } from './calmer.ts';
-import { keyOf, otherDraws } from './candidate.ts';
+import { keyOf, otherDraws, withRoom } from './candidate.ts';
 import type { Candidate, RunPass } from './candidate.ts';
 import { fewerNodes } from './fewer-nodes.ts';
 import { lastMoments, lessWaiting, rounderMoments, roundLength, simplerActions, trimmed } from './times.ts';
-import { farLessWork, lessWork } from './less-work.ts';
+import { farLessWork, lessWork, noWork } from './less-work.ts';
+import { FEW_FAULTS, smallRuns } from './small-runs.ts';
 
 const actions: ListOf<Candidate, ScenarioAction> = {
   read: ({ scenario }) => scenario.faults ?? [],
@@ -37,29 +39,51 @@ const many = otherDraws(24, 600);
 /** What is left of a long story may need luck. */
 const plenty = otherDraws(60, 1500);
 
-/** First what makes every further run quicker, then what takes many runs, at last what is only easier to read. */
-const everything: RunPass = inTurn(
-  trimmed,
+/** The large cuts, one at a time. Each makes every further run quicker. */
+const largeCuts: RunPass = inTurn(
+  trimmedAfter(redrawn(noWork, withRoom(some))),
   trimmedAfter(redrawn(lastMoments, plenty)),
   trimmedAfter(farFewerActions),
-  trimmedAfter(redrawn(fewerNodes, some)),
+  trimmedAfter(redrawn(fewerNodes, withRoom(some))),
   repeated(inTurn(trimmedAfter(fewerActions), trimmedAfter(fewerNodes), trimmedAfter(lessWork), calmer), 3),
-  repeated(
-    inTurn(
-      trimmedAfter(redrawn(lastMoments, many)),
-      trimmedAfter(redrawn(fewerNodes, many)),
-      trimmedAfter(redrawn(fewerActions, many)),
-      trimmedAfter(redrawn(farLessWork, many)),
-      trimmedAfter(lessWork),
-      trimmedAfter(redrawn(calmer, some)),
-      trimmedAfter(simplerActions),
-      trimmedAfter(redrawn(lessWaiting, many)),
-    ),
-  ),
-  rounderSettings,
-  rounderMoments,
-  roundLength,
 );
+
+/** The small cuts, which take many runs. */
+const smallCuts: RunPass = repeated(
+  inTurn(
+    trimmedAfter(redrawn(lastMoments, many)),
+    trimmedAfter(redrawn(noWork, withRoom(many))),
+    trimmedAfter(redrawn(fewerNodes, withRoom(many))),
+    trimmedAfter(redrawn(fewerActions, withRoom(many))),
+    trimmedAfter(redrawn(farLessWork, many)),
+    trimmedAfter(lessWork),
+    trimmedAfter(redrawn(calmer, some)),
+    trimmedAfter(simplerActions),
+    trimmedAfter(redrawn(lessWaiting, many)),
+  ),
+);
+
+/** Budgets for small runs, in member-seconds. Controllers take one or two seconds of CPU time for 10,000. */
+const QUICK_TRY = 10_000;
+const LONG_TRY = 80_000;
+
+/** First all large cuts at once, then one cut at a time, at last what is only easier to read. */
+const everything: RunPass = function* (from) {
+  const original = yield* inTurn(trimmed, trimmedAfter(noWork))(from);
+  const quickTry = trimmedAfter(smallRuns(original, () => QUICK_TRY));
+  const longTry = trimmedAfter(smallRuns(original, (faults) => (faults > FEW_FAULTS ? LONG_TRY : QUICK_TRY)));
+  return yield* inTurn(
+    quickTry,
+    largeCuts,
+    // The small cuts can take all the time that there is, and seldom remove several faults.
+    followedBy(longTry, largeCuts),
+    smallCuts,
+    followedBy(quickTry, inTurn(largeCuts, smallCuts)),
+    rounderSettings,
+    rounderMoments,
+    roundLength,
+  )(original);
+};
 
 /** A shrinker of runs: begins with one that fails, whose scenario leaves nothing to be drawn that could be written down. */
 export function runShrinker(

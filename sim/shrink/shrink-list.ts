@@ -34,6 +34,27 @@ export function lastItems<C, F, A>(list: ListOf<C, A>): Pass<C, F> {
   };
 }
 
+/** Of so many last items, {@link oneOrTwoItems} tries each and each pair. */
+const LAST = 5;
+
+/**
+ * One of the last items alone, then two of them, the latest first; nothing for a list of two or fewer. It finds what
+ * {@link fewerItems} cannot reach because the failure is lost on the way there.
+ */
+export function oneOrTwoItems<C, F, A>(list: ListOf<C, A>): Pass<C, F> {
+  return function* (from) {
+    const items = list.read(from.candidate);
+    if (items.length <= 2) return from;
+    const late = items.slice(-LAST).toReversed();
+    const pairs = late.flatMap((second, index) => late.slice(index + 1).map((first) => [first, second]));
+    const few = [...late.map((item) => [item]), ...pairs];
+    return yield* firstOf(
+      from,
+      few.map((kept) => list.write(from.candidate, kept)),
+    );
+  };
+}
+
 function lessOf<C, F, A>(list: ListOf<C, A>, smallestPiece: (items: number) => number): Pass<C, F> {
   return function* (from) {
     const items = list.read(from.candidate);

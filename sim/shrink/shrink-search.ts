@@ -32,6 +32,14 @@ export function inTurn<C, F>(...passes: readonly Pass<C, F>[]): Pass<C, F> {
   };
 }
 
+/** A pass, and then `next` only if that pass has found something. */
+export function followedBy<C, F>(pass: Pass<C, F>, next: Pass<C, F>): Pass<C, F> {
+  return function* (from) {
+    const found = yield* pass(from);
+    return found === from ? from : yield* next(found);
+  };
+}
+
 /** Repeats a pass until it finds nothing more, or for at most `rounds` rounds. */
 export function repeated<C, F>(pass: Pass<C, F>, rounds = Infinity): Pass<C, F> {
   return function* (from) {

@@ -28,3 +28,19 @@ it('keeps a plan that fails with most seeds instead of a smaller one that needs 
 it('tries many seeds for a smaller plan if the failure is rare anyway', () => {
   expect(shrunk((seed) => seed === 1 || seed > 4)).toEqual([1, 30]);
 });
+
+it('finds a single fault that fails only with another seed, and later than the whole plan', () => {
+  const faults = [1, 2, 3, 4].map((at) => ({ at, fault: { kind: 'start', node: `node${at}` } as const }));
+  const start = { ...candidate, span: { chaos: 1001, recovery: 0 }, plan: { faults, requests: [] } };
+  const shrinker = inputShrinker({ candidate: start, failure });
+  for (let next = shrinker.next; next !== null; next = shrinker.next) {
+    const { plan, seed, span } = next;
+    const nodes = plan.faults.map(({ fault }) => (fault.kind === 'start' ? fault.node : '')).join();
+    const failsLater = nodes === 'node2' && seed === 5 && span.chaos > 1500;
+    shrinker.tell(failsLater ? { ...failure, atMicros: 1500 } : null);
+  }
+  expect(shrinker.best.candidate).toMatchObject({
+    seed: 5,
+    plan: { faults: [{ fault: { node: 'node2' } }] },
+  });
+});

@@ -4,9 +4,9 @@ import { someSteps } from '../../plan/event-order.ts';
 import type { Fault, FaultPlan, TimedFault, TimedRequest } from '../../plan/fault-plan.ts';
 import { calmerProfiles } from '../../shrink/calmer-profile.ts';
 import { prolonged } from '../../shrink/retime.ts';
-import { eachTried, inTurn, redrawn, repeated } from '../../shrink/shrink-search.ts';
+import { eachTried, followedBy, inTurn, redrawn, repeated } from '../../shrink/shrink-search.ts';
 import type { Failing, Pass } from '../../shrink/shrink-search.ts';
-import { farFewerItems, fewerItems, lastItems } from '../../shrink/shrink-list.ts';
+import { farFewerItems, fewerItems, lastItems, oneOrTwoItems } from '../../shrink/shrink-list.ts';
 import type { ListOf } from '../../shrink/shrink-list.ts';
 import { Shrinker } from '../../shrink/shrinker.ts';
 import { simplerFaults } from '../../shrink/simpler-fault.ts';
@@ -128,29 +128,35 @@ function unlessReliable(pass: InputPass): InputPass {
 
 const endingThere = (pass: InputPass): InputPass => inTurn(pass, endsThere);
 
+/** Other seeds for a run that has been cut off at its failure, which may come later with them. */
+const otherSeedsProlonged = (input: SystemInput): Iterable<SystemInput> => otherSeeds(prolonged(input, 2));
+
 /**
  * First what makes every further run quicker, then what takes many runs, at last what is only easier to read. `own`: the
  * system's own way.
  */
-const everything = (own: InputPass): InputPass =>
-  inTurn(
+function everything(own: InputPass): InputPass {
+  const smallCuts = repeated(
+    inTurn(
+      endingThere(redrawn(fewerItems(faults), otherSeeds)),
+      endingThere(redrawn(fewerItems(requests), otherSeeds)),
+      endingThere(redrawn(own, otherSeeds)),
+      endingThere(redrawn(lessWaiting, otherSeeds)),
+      endingThere(redrawn(calmer, otherSeeds)),
+      endingThere(plainerFaults),
+    ),
+  );
+  return inTurn(
     endsThere,
     endingThere(farFewerItems(faults)),
     endingThere(redrawn(lastItems(requests), otherSeeds)),
     endingThere(farFewerItems(requests)),
-    repeated(
-      inTurn(
-        endingThere(redrawn(fewerItems(faults), otherSeeds)),
-        endingThere(redrawn(fewerItems(requests), otherSeeds)),
-        endingThere(redrawn(own, otherSeeds)),
-        endingThere(redrawn(lessWaiting, otherSeeds)),
-        endingThere(redrawn(calmer, otherSeeds)),
-        endingThere(plainerFaults),
-      ),
-    ),
+    smallCuts,
+    followedBy(redrawn(oneOrTwoItems(faults), otherSeedsProlonged), inTurn(endsThere, smallCuts)),
     endingThere(unlessReliable(redrawn(fewerItems(requests), manySeeds))),
     roundTimes,
   );
+}
 
 /**
  * Looks for a smaller input whose run fails in the same way, beginning with one that does. `simpler`: what the system itself

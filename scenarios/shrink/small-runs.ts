@@ -1,0 +1,219 @@
+import { firstOf, mapNodes, nodesOfFault, repeated, streams } from '../../sim/index.ts';
+import type { Fault, Micros, NodeRef, Stream, TimedFault, Violation } from '../../sim/index.ts';
+import { alone } from '../configuration/defaults.ts';
+import { DEFAULTS } from '../file/defaults.ts';
+import type { Scenario, ScenarioAction } from '../file/scenario.ts';
+import { memberName } from '../raft-cluster/system.ts';
+import { costOf, keyOf } from './candidate.ts';
+import type { Candidate, FailingRun, RunPass } from './candidate.ts';
+import { namesIn, sparesOf, votersOf, withMembers } from './fewer-nodes.ts';
+import { withoutWorkload } from './less-work.ts';
+
+/** A small run has at most this many faults. */
+export const FEW_FAULTS = 2;
+
+/** The seeds of small runs are drawn from 1 to this number, so that they are short to write. */
+const MAX_SEED = 99;
+
+/** The least that a run counts against a budget, in member-seconds. */
+const MIN_COST = 50;
+
+/** What is spent on small runs before giving up, in member-seconds, by the number of faults that are left. */
+type Budget = (faults: number) => number;
+
+/**
+ * Makes all large cuts at once. It draws small runs from the parts of the `original` run and of the smallest one so far: at most
+ * {@link FEW_FAULTS} faults, on few nodes, soon after the start, and each with another seed. All have fewer faults than the
+ * smallest run.
+ *
+ * Removing one part at a time gets stuck where the other faults only bring the cluster into the state that the failure needs,
+ * for example by making a certain node the leader. A small run reaches that state by chance, and costs a fraction of a long one.
+ */
+export function smallRuns(original: FailingRun, budget: Budget): RunPass {
+  return repeated((from) => firstOf(from, drawnRuns([original, from], budget)));
+}
+
+/** The faults of a scenario, without its operator actions. */
+export function faultsOf({ faults = [] }: Scenario): readonly TimedFault[] {
+  return faults.filter((action) => 'fault' in action);
+}
+
+function* drawnRuns(
+  [original, best]: readonly [FailingRun, FailingRun],
+  budget: Budget,
+): Generator<Candidate> {
+  const faults = faultsOf(best.candidate.scenario).length;
+  if (faults === 0) return;
+  const stream = streams(keyOf(best.candidate)).stream('shrink/small-runs');
+  for (let spent = 0; spent < budget(faults);) {
+    const scenario = drawRun(stream.pick([original, best]), Math.min(FEW_FAULTS, faults - 1), stream);
+    // A run of a few milliseconds still has to be prepared.
+    spent += Math.max(MIN_COST, costOf(scenario));
+    yield { scenario, seed: stream.int(1, MAX_SEED) };
+  }
+}
+
+function drawRun(
+  { candidate: { scenario }, failure }: FailingRun,
+  maxFaults: number,
+  stream: Stream,
+): Scenario {
+  const all = scenario.faults ?? [];
+  const lead = firstElectionOf(scenario);
+  const chosen = chooseActions(scenario, maxFaults, failure, stream);
+  const actions = reschedule(
+    chosen.map((action) => rescale(action, stream)),
+    lead,
+    stream,
+  );
+  const chaos = scenario.duration?.[1] ?? 0;
+  // The failure may need as long after the last action as it did, or may only come after a fault has ended.
+  const last = actions.at(-1)?.at ?? 0;
+  const duration = lead + Math.max(last + chaos - (all.at(-1)?.at ?? 0), ...actions.map(endOf));
+  const shift = last - (chosen.at(-1)?.at ?? 0);
+  const requests = (scenario.requests ?? [])
+    .map((request) => ({ ...request, at: request.at + shift }))
+    .filter(({ at }) => at >= 0 && at < duration);
+  const moved = { ...scenario, duration: alone(duration), faults: actions, requests };
+  return onFewNodes(stream.chance(0.3) ? withoutWorkload(moved) : moved, failure, stream);
+}
+
+/** The time within which a new cluster has a leader as a rule, even if the votes of its first round are split. */
+function firstElectionOf({ cluster }: Scenario): Micros {
+  const { heartbeatTimeout, electionTimeout } = cluster?.config?.raft ?? {};
+  const { raft } = DEFAULTS;
+  return (
+    2 * ((heartbeatTimeout?.[0] ?? raft.heartbeatTimeout) + (electionTimeout?.[0] ?? raft.electionTimeout))
+  );
+}
+
+/** Chooses few faults, and in half of the runs some operator actions. They keep their order. */
+function chooseActions(
+  scenario: Scenario,
+  maxFaults: number,
+  failure: Violation,
+  stream: Stream,
+): readonly ScenarioAction[] {
+  const all = scenario.faults ?? [];
+  const faults = faultsOf(scenario);
+  const operations = all.filter((action) => 'operator' in action);
+  const chosen = new Set([
+    ...chooseLikely(
+      faults,
+      stream.chance(0.1) ? 0 : stream.int(Math.min(1, maxFaults), maxFaults),
+      failure,
+      stream,
+    ),
+    ...chooseLikely(operations, stream.chance(0.5) ? 0 : stream.int(1, 3), failure, stream),
+  ]);
+  return all.filter((action) => chosen.has(action));
+}
+
+/** Chooses up to `count` actions. It prefers the late ones, and those that name a node of the violation. */
+function chooseLikely(
+  actions: readonly ScenarioAction[],
+  count: number,
+  failure: Violation,
+  stream: Stream,
+): readonly ScenarioAction[] {
+  let left = actions.map((action, index) => {
+    const isInvolved = namesIn(action).some((name) => isNamedBy(failure, name));
+    return [action, Math.ceil((isInvolved ? 200 : 100) / (actions.length - index))] as const;
+  });
+  const chosen: ScenarioAction[] = [];
+  while (chosen.length < count && left.length > 0) {
+    const next = stream.weighted(left);
+    chosen.push(next);
+    left = left.filter(([action]) => action !== next);
+  }
+  return chosen;
+}
+
+function isNamedBy({ node, others }: Violation, name: NodeRef): boolean {
+  return node === name || others.includes(name);
+}
+
+/** The action, in half of the runs shorter or longer: one long fault can replace several that overlap. */
+function rescale(action: ScenarioAction, stream: Stream): ScenarioAction {
+  if (!('fault' in action) || !('for' in action.fault) || action.fault.for === undefined) return action;
+  const factor = stream.weighted([
+    [1, 3],
+    [0.25, 1],
+    [3, 2],
+  ]);
+  return { at: action.at, fault: { ...action.fault, for: Math.ceil(factor * action.fault.for) } };
+}
+
+/**
+ * Moves the actions to the start. Each follows the one before it as closely as it did, or at a drawn time: while that one
+ * lasts, or soon after its end.
+ */
+function reschedule(
+  actions: readonly ScenarioAction[],
+  lead: Micros,
+  stream: Stream,
+): readonly ScenarioAction[] {
+  const moved: ScenarioAction[] = [];
+  for (const [index, action] of actions.entries()) {
+    const before = moved.at(-1);
+    if (before === undefined) {
+      moved.push({ ...action, at: stream.int(Math.floor(lead / 2), lead) });
+      continue;
+    }
+    const gap = action.at - (actions[index - 1]?.at ?? 0);
+    const end = endOf(before);
+    const soon = stream.int(0, Math.floor(lead / stream.pick([1, 2, 4, 8])));
+    const drawn = stream.chance(0.4) ? stream.int(before.at, end) : end + soon;
+    const keepsGap = before.at + gap <= end + lead && stream.chance(0.5);
+    moved.push({ ...action, at: keepsGap ? before.at + gap : drawn });
+  }
+  return moved;
+}
+
+function endOf(action: ScenarioAction): Micros {
+  const lasting = 'fault' in action ? action.fault : action.operator;
+  return action.at + ('for' in lasting ? (lasting.for ?? 0) : 0);
+}
+
+/**
+ * Keeps up to four voters, preferring those that the actions name, and the spares that a fault starts. Another seed elects
+ * another leader, so half of the faults go to a role instead of their node.
+ */
+function onFewNodes(scenario: Scenario, failure: Violation, stream: Stream): Scenario {
+  const voters = votersOf(scenario);
+  const nodes = Array.from({ length: voters + sparesOf(scenario) }, (_, index) => index);
+  const started = new Set(
+    faultsOf(scenario).flatMap(({ fault }) => (fault.kind === 'start' ? [fault.node] : [])),
+  );
+  const spares = nodes.slice(voters).filter((node) => started.has(memberName(node)));
+  const gone = new Set(
+    nodes
+      .slice(voters)
+      .filter((node) => !spares.includes(node))
+      .map(memberName),
+  );
+  const actions = (scenario.faults ?? []).map((action) =>
+    'fault' in action ? { at: action.at, fault: retarget(action.fault, gone, stream) } : action,
+  );
+  const named = new Set(actions.flatMap(namesIn));
+  const rank = (node: number): number =>
+    (named.has(memberName(node)) ? 2 : 0) + (isNamedBy(failure, memberName(node)) ? 1 : 0);
+  const ranked = stream.shuffle(nodes.slice(0, voters)).toSorted((a, b) => rank(b) - rank(a));
+  const count = stream.weighted([
+    [1, 1],
+    [2, 3],
+    [3, 4],
+    // A majority of more than two voters can matter.
+    [4, 1],
+  ]);
+  return withMembers({ ...scenario, faults: actions }, [...ranked.slice(0, count), ...spares]);
+}
+
+/** The fault, perhaps at the leader or a follower instead; always so if its node is `gone`. */
+function retarget(fault: Fault, gone: ReadonlySet<NodeRef>, stream: Stream): Fault {
+  if (fault.kind === 'start') return fault;
+  const [first, ...others] = nodesOfFault(fault);
+  if (first === undefined || others.length > 1 || (!gone.has(first) && stream.chance(0.5))) return fault;
+  const [role, other] = stream.shuffle(['@leader', '@follower']);
+  return mapNodes(fault, { node: (ref) => (ref === first ? role : other) ?? ref }) ?? fault;
+}
