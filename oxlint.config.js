@@ -37,7 +37,11 @@ const ALLOWED_IMPORTS = {
     packages: ['bson'],
     node: true,
   },
-  exports: { modules: ['core', 'sim', 'programs', 'check/experiment', 'live'], packages: [], node: false },
+  exports: {
+    modules: ['core', 'sim', 'scenarios', 'programs', 'check/experiment', 'live'],
+    packages: [],
+    node: true,
+  },
   runner: {
     // `exports`, so that a user's system gets this same code as `lockstep`.
     modules: ['sim', 'sim/format', 'programs', 'reports', 'exports'],
@@ -62,7 +66,7 @@ const ALLOWED_IMPORTS = {
   examples: { modules: [], packages: ['lockstep'], node: false },
 };
 
-/** The only file outside `scenarios` and `dev/bench` that imports a system: it names the one that runs by default. */
+/** The only file outside `scenarios`, `exports` and `dev/bench` that imports a system: it names the one that runs by default. */
 const DEFAULT_SYSTEM = 'runner/built-in/default-system.ts';
 
 /** Tests can import what they need, but reach that system as the command does, or through what it has for tests. */
@@ -178,7 +182,7 @@ export default defineConfig({
     })),
     {
       files: [DEFAULT_SYSTEM],
-      rules: moduleRules({ ...ALLOWED_IMPORTS.runner, modules: ['scenarios'] }),
+      rules: moduleRules({ ...ALLOWED_IMPORTS.runner, modules: ['scenarios', 'exports'] }),
     },
     {
       files: ['sim', 'reports', 'runner', 'check', 'cli', 'gates'].flatMap((module) =>

@@ -22,6 +22,7 @@ function project(
       alias: [
         { find: /^lockstep$/, replacement: source('exports/index.ts') },
         { find: /^lockstep\/assert$/, replacement: source('exports/assert.ts') },
+        { find: /^lockstep\/controllers$/, replacement: source('exports/controllers.ts') },
         { find: /^lockstep\/raft$/, replacement: source('exports/raft.ts') },
         { find: /^lockstep\/vitest$/, replacement: source('gates/index.ts') },
       ],

@@ -81,13 +81,15 @@ try {
   writeIn('ring.test.ts', pageBlock('ring.test.ts'));
   writeIn('ring-seeds.ts', pageBlock('ring-seeds.ts'));
   writeIn('member.ts', MEMBER);
+  for (const file of ['leader-online.ts', 'leader-online.test.ts'])
+    writeIn(file, pageBlock(file, 'docs/cluster-properties.md'));
   const compilerOptions = {
     ...{ strict: true, skipLibCheck: false, noEmit: true, types: [] },
     ...{ target: 'es2023', module: 'nodenext', allowImportingTsExtensions: true },
   };
   writeIn(
     'tsconfig.json',
-    JSON.stringify({ compilerOptions, files: ['entries.ts', 'ring.ts', 'member.ts'] }),
+    JSON.stringify({ compilerOptions, files: ['entries.ts', 'ring.ts', 'member.ts', 'leader-online.ts'] }),
   );
   called('npx', ['tsc', '--project', '.'], environment);
 
@@ -106,6 +108,19 @@ try {
   const gate = called('npx', ['vitest', 'run', 'ring.test.ts'], environment, 1);
   assert.match(gate.stdout + gate.stderr, /VIOLATED {2}one-holder/);
   assert.match(gate.stdout + gate.stderr, /LOCKSTEP_REPLAY=\S+ npx vitest run ring\.test\.ts/);
+
+  // A property of one's own on the built-in cluster: in a campaign, as a shrunk scenario, in a replay and in a gate.
+  const violated = /VIOLATED {2}no-controller-lists-its-leader-as-offline/;
+  const campaign = ['--system', './leader-online.ts', '--seeds', '1..1', '--shrink-for', '10s'];
+  called('npx', ['lockstep', ...campaign], environment, 1);
+  const failure = 'reports/out/leader-online-1';
+  for (const args of [
+    ['--scenario', `${failure}/scenario.yaml`],
+    ['replay', `${failure}/shrunk/trace.jsonl`],
+  ])
+    assert.match(called('npx', ['lockstep', ...args], environment, 1).stdout, violated);
+  const clusterGate = called('npx', ['vitest', 'run', 'leader-online.test.ts'], environment, 1);
+  assert.match(clusterGate.stdout + clusterGate.stderr, violated);
 
   // Only those who use a queue install BullMQ.
   const queue = ['lockstep', 'worker', '--queue', 'redis://queue.invalid:6379'];
@@ -169,13 +184,13 @@ function writeIn(file, text) {
 }
 
 /** @param {string} file */
-function pageBlock(file) {
+function pageBlock(file, page = 'docs/testing.md') {
   const start = `<!-- file: ${file} -->`;
   const [, code] =
-    readFileSync('docs/testing.md', 'utf8')
+    readFileSync(page, 'utf8')
       .split(start)[1]
       ?.match(/```\w+\n([^]*?)```/) ?? [];
-  assert(code, `docs/testing.md has no block for ${file}`);
+  assert(code, `${page} has no block for ${file}`);
   return code;
 }
 

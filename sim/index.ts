@@ -139,6 +139,7 @@ export type { EventOrder, OrderedStep } from './plan/event-order.ts';
 export type { Bound, SearchBounds, SearchDefaults, SearchSubject } from './search/search-subject.ts';
 export type { InvariantDetails, InvariantView, InvariantWithMemory } from './system/invariants/always.ts';
 export type { AnsweredRequest } from './system/invariants/responses.ts';
+export { withKnownHooks } from './system/invariants/known-hooks.ts';
 export type { StateView } from './system/invariants/state-view.ts';
 export { lookAlikeIn } from './trace/look-alikes.ts';
 export { isFrozenWrite } from './system/values/deep-freeze.ts';

@@ -101,7 +101,7 @@ async function provide(sandbox: Sandbox, argv: readonly string[], page: string):
 /** Whether a page has a file of this name, which is a system if it has to be. */
 function hasFile(page: string, name: string, isSystem: boolean): boolean {
   if (!page.includes(`<!-- file: ${name} -->`)) return false;
-  return !isSystem || block(name, page).includes('defineSystem(');
+  return !isSystem || /(?:defineSystem|controllerCluster)\(/.test(block(name, page));
 }
 
 /** What stands for a name of the reader's own. */

@@ -4,7 +4,7 @@ import {
   failureSummary,
   plainPaint,
   finalNodeStates,
-  plainVocabulary,
+  vocabularyOf,
 } from '../../reports/index.ts';
 import type { RunReport, Vocabulary } from '../../reports/index.ts';
 import { createWorld } from '../../sim/index.ts';
@@ -37,7 +37,7 @@ export function reportedRun<T extends ProcessTypes>(
   reportOptions: ReportOptions,
   sink?: TraceSink,
 ): ReportedRun {
-  const timeline = new FailureTimeline(reportOptions.vocabulary ?? plainVocabulary);
+  const timeline = new FailureTimeline(reportOptions.vocabulary ?? vocabularyOf(spec.words));
   const world = createWorld({
     ...spec,
     trace: {

@@ -3,6 +3,7 @@ import {
   FALLBACK_SCENARIO,
   obstacleToDefault,
 } from '../../scenarios/system/default-scenario.ts';
+import * as controllers from '../../exports/controllers.ts';
 import controllerCluster from '../../scenarios/index.ts';
 import { SEARCHED } from '../../scenarios/search/raft-systems.ts';
 import { scenarioFolder } from './scenario-folder.ts';
@@ -32,6 +33,8 @@ export const DEFAULT_SYSTEM = {
   obstacleToDefault,
   /** Parts of it that are small enough for a search of every order, by name. */
   searched: SEARCHED,
+  /** The import path by which a user's module extends it, with its exports. */
+  entryPoint: ['lockstep/controllers', controllers] as const,
 };
 
 // What tells of running controllers.

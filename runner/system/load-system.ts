@@ -30,6 +30,7 @@ import type { LoadedSystem } from '../backend/loaded-system.ts';
 const PROVIDED: ReadonlyMap<string, unknown> = new Map<string, unknown>([
   ['lockstep', lockstep],
   ['lockstep/raft', raft],
+  DEFAULT_SYSTEM.entryPoint,
 ]);
 
 /**
@@ -184,7 +185,7 @@ function exported(code: string, { file, path, places, inputs }: Loading): Export
     const provided = PROVIDED.get(name);
     if (provided !== undefined) return provided;
     if (name.startsWith('lockstep/'))
-      throw new Error(`a system can import ${[...PROVIDED.keys()].join(' and ')}, and not ${name}`);
+      throw new Error(`a system can import ${[...PROVIDED.keys()].join(', ')}, and not ${name}`);
     return inputs.moduleFor(name, own(name));
   };
   try {

@@ -150,7 +150,7 @@ export function plainForm(
 }
 
 /** Distinguishes traces of users' systems from those of the built-in clusters. */
-const MODULE = 'module';
+export const MODULE = 'module';
 
 /** What the header of a trace holds of a user's system, beside what every header has. */
 export interface SystemConfiguration {

@@ -29,6 +29,7 @@ import type { Host } from '../host/host.ts';
 import { preparedRun } from '../run/prepared-run.ts';
 import { inSlices } from '../run/run-world.ts';
 import { blame, blamed } from './blame.ts';
+import { extendingForm } from './extending-form.ts';
 import { causesOfDifference } from './first-difference.ts';
 import type { LoadedSystem } from '../backend/loaded-system.ts';
 import { located } from './located.ts';
@@ -50,7 +51,9 @@ const LEFT_BEHIND =
 
 /** What the scenarios of a system say. */
 export function formOf(loaded: LoadedSystem, { directory }: Pick<Host, 'directory'>): AnyForm {
-  return loaded.system.form ?? plainForm(loaded, directory);
+  const { form } = loaded.system;
+  if (form === undefined) return plainForm(loaded, directory);
+  return form.extendsSystem === undefined ? form : extendingForm(form, form.extendsSystem, loaded, directory);
 }
 
 /** A run of a system, ready to be started. `quick`: without holding a user's processes to being pure, which takes time. */

@@ -50,17 +50,18 @@ export function propertiesOf(system: SystemKind, objectives: Objectives = {}): r
   return [...ALL_PROPERTIES.filter(({ id }) => has(system, id)), ...objectiveProperties(objectives)];
 }
 
-/** What is wrong with the first id that no property of such a system has; null if there is none. */
+/** What is wrong with the first id that no property of such a system has; null if there is none. `own`: a user's properties. */
 export function complaintAbout(
   ids: readonly string[],
   system: SystemKind,
   objectives: Objectives = {},
+  own: readonly PropertyInfo[] = [],
 ): string | null {
   const foreign = ids.find((id) => !has(system, id));
   if (foreign !== undefined) {
     return `'${foreign}' is a property of controllers, and this scenario simulates plain Raft members`;
   }
-  const known = [...ALL_PROPERTIES, ...objectiveProperties(objectives)].map(({ id }) => id);
+  const known = [...ALL_PROPERTIES, ...objectiveProperties(objectives), ...own].map(({ id }) => id);
   const unknown = ids.find((id) => !known.includes(id));
   if (unknown === undefined) return null;
   const nearest = nearestWord(unknown, known);

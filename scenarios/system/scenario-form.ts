@@ -1,6 +1,6 @@
 import { mistakesOf } from '../../sim/format/yaml/problem.ts';
 import { objectiveProperties, shrunkTitle } from '../../sim/index.ts';
-import type { NodeConfiguration, ScenarioForm } from '../../sim/index.ts';
+import type { NodeConfiguration, PropertyInfo, ScenarioForm } from '../../sim/index.ts';
 import { settingsOf } from '../configuration/node-settings.ts';
 import { parseConfiguration } from '../configuration/parse-configuration.ts';
 import { parseScenario } from '../file/parse-scenario.ts';
@@ -34,68 +34,80 @@ const configuration: NodeConfiguration<Scenario> = {
 };
 
 /** How a scenario of controllers, or of plain Raft members, becomes the input of a run, and back. */
-export const scenarioForm: ScenarioForm<Scenario, GeneratedRun, Candidate> = {
-  configuration,
-  plainest: { name: 'cluster', summary: 'The defaults.', system: 'either' },
-  read(file, text) {
-    const parsed = parseScenario(file, text, VOCABULARY);
-    return parsed.ok ? { value: parsed.scenario } : { mistakes: mistakesOf(parsed.problems) };
-  },
-  complaintAbout(scenario, { properties, durationMicros }) {
-    const unknown = complaintAbout(properties ?? [], scenario.system ?? 'raft', scenario.objectives);
-    if (unknown !== null) return `--properties: ${unknown}`;
-    const excess = durationMicros === null ? null : tooLarge(scenario, durationMicros);
-    if (excess === null) return null;
-    return `--duration: ${excess.path.join('.')} of ${scenario.name} asks for ${excess.found}, expected ${excess.expected}`;
-  },
-  propertiesOf: ({ system = 'raft', objectives }) => propertiesOf(system, objectives),
-  propertiesIn: ({ controller, objectives }) =>
-    propertiesOf(controller === undefined ? 'raft' : 'controllers', objectives),
-  // What the user left out is not asked for either; what the user has named is, whatever the scenario requires.
-  required({ exercise = [], objectives = {} }, chosen) {
-    const promised = objectiveProperties(objectives).map(({ id }) => id);
-    return [...new Set([...exercise, ...promised, ...(chosen ?? [])])];
-  },
-  inputOf: (scenario, seed, { nodes, durationMicros }) =>
-    generateRun(scenario, seed, {
-      ...(nodes === null ? {} : { nodes }),
-      ...(durationMicros === null ? {} : { duration: durationMicros }),
-    }),
-  reduce(scenario, generated, violation, _directory, simulator) {
-    const title = {
-      ...shrunkTitle(scenario.name, generated.seed, violation),
-      ...(simulator !== undefined && { shrunkWith: { simulator, property: violation.property } }),
-    };
-    return {
-      name: title.name,
-      // Everything in it that was generated.
-      start: {
-        scenario: { ...frozen(scenario, generated, violation.property), ...title },
-        seed: generated.seed,
-      },
-      inputOf: (candidate) => generateRun(candidate.scenario, candidate.seed),
-      withPlanOf,
-      isSame: (other) => sameFailure(other, violation),
-      search: ({ candidate, failure }) => runShrinker(candidate.scenario, candidate.seed, failure),
-      fileOf: (candidate) => fileOf(candidate, VOCABULARY),
-    };
-  },
-  configurationOf({ input: { scenario: _scenario, seed: _seed, plan: _plan, ...drawn }, selected }) {
-    return configurationOf(drawn, selected);
-  },
-  inputIn(header) {
-    const found = runInputOf(header);
-    if (typeof found === 'string') return found;
-    const strange = strangeRequest(header.plan.requests);
-    if (strange !== null) return `the header's plan cannot be executed: ${strange}`;
-    const { generated, selected } = found;
-    const checked = selected ?? generated.properties ?? [];
-    // Where a scenario simulates either, it may name properties that say nothing of what was generated.
-    const unknown = complaintAbout(checked, 'either', generated.objectives);
-    if (unknown !== null) return unknown;
-    return { input: generated, selected: checked.length === 0 ? null : checked };
-  },
-};
+export const scenarioForm = clusterForm({ name: 'cluster', summary: 'The defaults.', system: 'either' }, []);
+
+/** The form of a cluster that runs `plainest` where no scenario is named, and has the properties of `own` too. */
+export function clusterForm(
+  plainest: Scenario,
+  own: readonly PropertyInfo[],
+): ScenarioForm<Scenario, GeneratedRun, Candidate> {
+  const ownIds = own.map(({ id }) => id);
+  const vocabulary = { ...VOCABULARY, properties: [...VOCABULARY.properties, ...ownIds] };
+  return {
+    configuration,
+    plainest,
+    read(file, text) {
+      const parsed = parseScenario(file, text, vocabulary);
+      return parsed.ok ? { value: parsed.scenario } : { mistakes: mistakesOf(parsed.problems) };
+    },
+    complaintAbout(scenario, { properties, durationMicros }) {
+      const unknown = complaintAbout(properties ?? [], scenario.system ?? 'raft', scenario.objectives, own);
+      if (unknown !== null) return `--properties: ${unknown}`;
+      const excess = durationMicros === null ? null : tooLarge(scenario, durationMicros);
+      if (excess === null) return null;
+      return `--duration: ${excess.path.join('.')} of ${scenario.name} asks for ${excess.found}, expected ${excess.expected}`;
+    },
+    propertiesOf: ({ system = 'raft', objectives }) => [...propertiesOf(system, objectives), ...own],
+    propertiesIn: ({ controller, objectives }) => [
+      ...propertiesOf(controller === undefined ? 'raft' : 'controllers', objectives),
+      ...own,
+    ],
+    // What the user left out is not asked for either; what the user has named is, whatever the scenario requires.
+    required({ exercise = [], objectives = {} }, chosen) {
+      const promised = objectiveProperties(objectives).map(({ id }) => id);
+      return [...new Set([...exercise, ...promised, ...ownIds, ...(chosen ?? [])])];
+    },
+    inputOf: (scenario, seed, { nodes, durationMicros }) =>
+      generateRun(scenario, seed, {
+        ...(nodes === null ? {} : { nodes }),
+        ...(durationMicros === null ? {} : { duration: durationMicros }),
+      }),
+    reduce(scenario, generated, violation, _directory, simulator) {
+      const title = {
+        ...shrunkTitle(scenario.name, generated.seed, violation),
+        ...(simulator !== undefined && { shrunkWith: { simulator, property: violation.property } }),
+      };
+      return {
+        name: title.name,
+        // Everything in it that was generated.
+        start: {
+          scenario: { ...frozen(scenario, generated, violation.property), ...title },
+          seed: generated.seed,
+        },
+        inputOf: (candidate) => generateRun(candidate.scenario, candidate.seed),
+        withPlanOf,
+        isSame: (other) => sameFailure(other, violation),
+        search: ({ candidate, failure }) => runShrinker(candidate.scenario, candidate.seed, failure),
+        fileOf: (candidate) => fileOf(candidate, vocabulary),
+      };
+    },
+    configurationOf({ input: { scenario: _scenario, seed: _seed, plan: _plan, ...drawn }, selected }) {
+      return configurationOf(drawn, selected);
+    },
+    inputIn(header) {
+      const found = runInputOf(header);
+      if (typeof found === 'string') return found;
+      const strange = strangeRequest(header.plan.requests);
+      if (strange !== null) return `the header's plan cannot be executed: ${strange}`;
+      const { generated, selected } = found;
+      const checked = selected ?? generated.properties ?? [];
+      // Where a scenario simulates either, it may name properties that say nothing of what was generated.
+      const unknown = complaintAbout(checked, 'either', generated.objectives, own);
+      if (unknown !== null) return unknown;
+      return { input: generated, selected: checked.length === 0 ? null : checked };
+    },
+  };
+}
 
 /**
  * The scenario with every controller configured as a file says, with the defaults for what the file leaves out, so that a

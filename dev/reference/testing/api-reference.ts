@@ -16,6 +16,7 @@ export const ENTRY_POINTS: readonly EntryPoint[] = [
   { specifier: 'lockstep/vitest', source: 'gates/index.ts', page: 'api-vitest.md' },
   { specifier: 'lockstep/assert', source: 'exports/assert.ts', page: 'api-assert.md' },
   { specifier: 'lockstep/raft', source: 'exports/raft.ts', page: 'api-raft.md' },
+  { specifier: 'lockstep/controllers', source: 'exports/controllers.ts', page: 'api-controllers.md' },
 ];
 
 /** Types that users only pass on: their members are the simulator's. */

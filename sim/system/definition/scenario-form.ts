@@ -34,6 +34,11 @@ export interface ChosenInput<I extends SystemInput> {
 export interface ScenarioForm<S extends CommonScenario, I extends SystemInput, C> {
   /** The scenario that states nothing. */
   readonly plainest: S;
+  /**
+   * The value of `system:` in the files that this form reads and writes, if it extends a built-in system. The command then
+   * puts the path of the user's module in its place in scenario files, and records the module in traces.
+   */
+  readonly extendsSystem?: string;
   /** Reads a file. `file` is its name, for messages. */
   read(file: string, text: string): Reading<S>;
   /** What is wrong with the options for a scenario, as a sentence; null if nothing is. */

@@ -1,3 +1,4 @@
+import type { SystemWords } from '../../system/results/system-words.ts';
 import type { Micros } from '../../clock/micros.ts';
 import type { EventOrder } from '../../plan/event-order.ts';
 import type { FaultPlan } from '../../plan/fault-plan.ts';
@@ -24,6 +25,8 @@ export interface RunSpec<T extends ProcessTypes> {
   readonly watch?: Watch<T> | readonly Watch<T>[];
   /** Receives every event as a flat record, in order. Default: no trace is built. */
   readonly trace?: TraceSink;
+  /** How the report of a gate describes messages and notes, unless the gate has a `vocabulary`. Default: as raw data. */
+  readonly words?: SystemWords;
 }
 
 /** Receives a run's events as JSON-serialisable records (see `reports/trace-format.md`). Return false to stop the run. */

@@ -1,0 +1,145 @@
+import { SpecError, objectiveProperties, withKnownHooks } from '../../sim/index.ts';
+import type {
+  DefinedSystem,
+  FaultPlan,
+  Micros,
+  ProcessTypes,
+  PropertyFamily,
+  PropertyInfo,
+  RunSpec,
+  StateView,
+  TimedRequest,
+} from '../../sim/index.ts';
+import type { ControllerState } from '../../core/controller/index.ts';
+import { alone } from '../configuration/defaults.ts';
+import { actionOf } from '../file/scenario.ts';
+import type { Scenario, ScenarioAction } from '../file/scenario.ts';
+import { generateRun } from '../generate/generate-run.ts';
+import type { GeneratedRun } from '../generate/generated-run.ts';
+import { clusterWords } from '../labels/cluster-labels.ts';
+import { HEADLINES } from '../properties/headlines.ts';
+import type { ClusterRequest } from '../raft-cluster/system.ts';
+import { asController } from '../raft-cluster/types.ts';
+import type { ClusterTypes } from '../raft-cluster/types.ts';
+import { withSetting } from '../shrink/settings.ts';
+import { strangeRequest } from '../trace/plan-requests.ts';
+import { clusterSystem } from './cluster-system.ts';
+import { ALL_PROPERTIES } from './known-properties.ts';
+import { clusterOf } from './prepare.ts';
+import { clusterForm } from './scenario-form.ts';
+
+/** A property of the cluster: an invariant that `always` has declared, or a family with a monitor. */
+export type ClusterProperty = PropertyFamily<ProcessTypes> | PropertyFamily<ClusterTypes>;
+
+/** A run of the cluster with a given plan. The scenario provides the settings, the network and the clients. */
+export interface PlannedRun {
+  /** Decides delays, timeouts, the clients' requests, and the settings for which the scenario has a range. */
+  readonly seed: number | string;
+  /** The number of voters at the start, which are named `ctrl1`, `ctrl2` and so on. */
+  readonly nodes: number;
+  /** The number of further controllers with blank disks, which a `start` fault powers on. Default: 0. */
+  readonly spares?: number;
+  /** Duration of fault injection, in microseconds. The scenario's recovery follows. */
+  readonly duration: Micros;
+  /** The faults, instead of the scenario's. The body of each request is an `OperatorAction`. */
+  readonly plan: FaultPlan;
+}
+
+/** The built-in cluster of controllers with further properties. */
+export interface ControllerCluster extends DefinedSystem {
+  /**
+   * Builds the run of a plan, for `gate({ of, spec })` and `run`.
+   *
+   * @throws {SpecError} if the plan names a node that the run does not have, or lasts longer than the run
+   */
+  specOf(run: PlannedRun): RunSpec<ProcessTypes>;
+}
+
+/** A controller whose process runs. */
+export interface RunningController {
+  /** The node's name, such as `ctrl1`. */
+  readonly name: string;
+  /** Its state after its last step whose saves are durable. */
+  readonly state: ControllerState;
+}
+
+/** Lists the controllers that run, in the order of their ids. Clients, services and nodes that are down are left out. */
+export function controllersOf(world: StateView<unknown>): readonly RunningController[] {
+  return world.nodes.flatMap((name) => {
+    // The world of a cluster has no other states.
+    const state = asController(world.state(name) as ClusterTypes['State'] | undefined);
+    return state === undefined ? [] : [{ name, state }];
+  });
+}
+
+/**
+ * Defines a cluster of controllers that runs `scenario` and checks `properties` beside the built-in ones.
+ *
+ * @throws {TypeError} if one of them is no property, or has the id of another
+ */
+export function withOwnProperties(
+  scenario: Scenario,
+  properties: readonly ClusterProperty[],
+): ControllerCluster {
+  const own = ownInfos(properties);
+  // Only the user's properties have to be exercised: a run with other options may leave out built-in ones.
+  const base: Scenario = { ...scenario, system: 'controllers', properties: 'all', exercise: [] };
+  const families = properties.map((family) => withKnownHooks(family as PropertyFamily<ProcessTypes>));
+  const system = clusterSystem(
+    { form: { ...clusterForm(base, own), extendsSystem: 'controllers' } },
+    families,
+  );
+  return Object.assign(system, {
+    specOf: (run: PlannedRun) => {
+      const input = plannedInput(base, run);
+      return {
+        ...system.build(input, true),
+        words: clusterWords(clusterOf(input).nodes.map(({ name }) => name)),
+      };
+    },
+  });
+}
+
+/** Describes the user's properties. Each gets a headline, so that summaries do not count it among the built-in ones. */
+function ownInfos(families: readonly ClusterProperty[]): readonly PropertyInfo[] {
+  const taken = new Set([...ALL_PROPERTIES, ...objectiveProperties()].map(({ id }) => id));
+  const infos = families.flatMap((family, index) => {
+    if (isFamily(family)) return family.properties;
+    throw new TypeError(
+      `controllerCluster: properties[${index}] is not a property; declare one with always()`,
+    );
+  });
+  return infos.map((info, index) => {
+    if (taken.has(info.id))
+      throw new TypeError(`controllerCluster: there already is a property '${info.id}'`);
+    taken.add(info.id);
+    return { ...info, headline: { title: info.id, position: HEADLINES.length + index, kind: 'main' } };
+  });
+}
+
+function isFamily(value: unknown): boolean {
+  return typeof value === 'object' && value !== null && 'monitor' in value && 'properties' in value;
+}
+
+function plannedInput(base: Scenario, { seed, nodes, spares = 0, duration, plan }: PlannedRun): GeneratedRun {
+  const wrong = strangeRequest(plan.requests);
+  if (wrong !== null) throw new SpecError('plan', wrong);
+  const scenario: Scenario = {
+    ...withSetting(base, ['chaos'], undefined),
+    cluster: { ...base.cluster, spares: alone(spares) },
+    faults: [...plan.faults, ...plan.requests.map(operatorAction)],
+  };
+  const input = generateRun(scenario, seed, { nodes, duration });
+  const [skipped] = input.plan.skipped ?? [];
+  if (skipped === undefined) return input;
+  const why = skipped.why === 'late' ? 'comes after the duration' : 'names a node that the run does not have';
+  throw new SpecError('plan', `${JSON.stringify(skipped.what)} ${why}`);
+}
+
+function operatorAction({ at, body }: TimedRequest): ScenarioAction {
+  // strangeRequest has checked the body.
+  const operator = actionOf(body as ClusterRequest);
+  if (operator === undefined)
+    throw new SpecError('plan', `${JSON.stringify(body)} is not an operator action`);
+  return { at, operator };
+}
