@@ -65,6 +65,9 @@ export type {
   Stream as RandomSource,
   SystemInput,
   SystemWords,
+  Subsystem,
+  StateFields,
+  ClockFormat,
 } from '../sim/index.ts';
 
 // Programs.

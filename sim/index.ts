@@ -210,6 +210,7 @@ export type {
   WorstClients,
 } from './system/results/service-level.ts';
 export type { Cell, Column, Ink, Paint, ReportLayout, ReportText } from './system/results/report-text.ts';
+export type { ClockFormat, StateFields, Subsystem } from './property/subsystem.ts';
 export type { OperatorAnswers, SystemWords } from './system/results/system-words.ts';
 export { inputShrinker } from './system/input/simplify-input.ts';
 

@@ -29,6 +29,7 @@ export type {
 export type { ControllerSettings, HeartbeatSettings, LeaderlessSettings } from './settings.ts';
 export type { ControllerDurable, ControllerState } from './state.ts';
 export type { LeaderView, StatusHeartbeat, StatusState } from './status/status-state.ts';
+export { deadlineOf, timeoutOf } from './status/status-state.ts';
 export { isOnline, isOnlineLocally } from './status/status.ts';
 export type { Charter, FoundingDurable } from './founding/index.ts';
 export type { DiscoverySettings, Hint } from './discovery/index.ts';

@@ -47,9 +47,7 @@ export function checklistOf(checked: CheckedResults): Checklist {
   const titles = new Set(headlines.map(({ title }) => title));
   const infos = new Map(checked.infos.map((info) => [info.id, info]));
   const isUnderHeadline = (id: string): boolean => titles.has(infos.get(id)?.headline?.title ?? '');
-  const violations = checked.violations.filter(
-    ({ property, protects }) => !isUnderHeadline(protects ?? property),
-  );
+  const violations = checked.violations.filter((each) => !titles.has(headlineOf(each, checked.infos) ?? ''));
   const violated = new Set(violations.map(({ property }) => property));
   const own = checked.results.filter(
     ({ id }) => !isUnderHeadline(id) && !BUILT_IN.some((info) => info.id === id),
@@ -73,7 +71,11 @@ export function headlineOf(
   { property, protects }: Pick<Violation, 'property' | 'protects'>,
   infos: readonly PropertyInfo[],
 ): string | undefined {
-  return infos.find(({ id }) => id === (protects ?? property))?.headline?.title;
+  const atStake = protects ?? property;
+  return (
+    infos.find(({ id }) => id === atStake)?.headline?.title ??
+    infos.find(({ id }) => id === property)?.uncheckedHeadlines?.[atStake]
+  );
 }
 
 function headlineRows({ infos, results, measures, violations }: CheckedResults): readonly ChecklistRow[] {

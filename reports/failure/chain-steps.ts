@@ -1,10 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Micros, TraceEvent } from '../../sim/index.ts';
+import type { Micros, StateFields, TraceEvent } from '../../sim/index.ts';
 import { durationOfMicros } from '../../sim/format/text/number-format.ts';
 import type { Vocabulary } from '../text/vocabulary.ts';
 import { cause, consequences } from './described-event.ts';
 import { endedBetween } from './ended-between.ts';
 import { canBeSame } from './same-thing.ts';
+import type { FieldChange } from './subsystem-history.ts';
 import type { Effect } from './trace-fields.ts';
 import {
   effectsOf,
@@ -33,6 +34,18 @@ export interface ChainStep {
   readonly isEvidence?: true;
   /** A node has noted something, or it is about what several steps change, such as a file: others are left out first. */
   readonly isAction?: true;
+  /** The entry of a missed deadline. Its node is null if the whole system missed it. */
+  readonly isDeadline?: true;
+  /** What it changed in the state that the violated property reads. Absent if that state is not known. */
+  readonly changes?: readonly FieldChange[];
+  /** On the last step: that state, of each node involved. */
+  readonly states?: readonly NodeFieldList[];
+}
+
+/** Some fields of a node's state. */
+export interface NodeFieldList {
+  readonly node: string;
+  readonly fields: StateFields;
 }
 
 /** The greater, the longer a step is kept where there is little room. */

@@ -2,6 +2,7 @@ import { nodesOfFault } from '../../sim/index.ts';
 import type { Fault, Micros, TraceEvent } from '../../sim/index.ts';
 import { formatFault } from '../../sim/format/text/fault.ts';
 import type { Vocabulary } from '../text/vocabulary.ts';
+import { duplicateOf } from './duplicates.ts';
 import type { Effect } from './trace-fields.ts';
 import { effectsOf, isNote, sinceOf } from './trace-fields.ts';
 
@@ -74,11 +75,12 @@ export function toldInOrder(
 /** What happened, without what followed. */
 export function cause(event: TraceEvent, vocabulary: Vocabulary): string {
   const text = (field: string): string => String(event[field]);
+  const copy = duplicateOf(event) === null ? '' : 'a duplicate of ';
   switch (event.e) {
     case 'deliver':
-      return `receives ${vocabulary.payload(event['message'])} from ${text('from')}`;
+      return `receives ${copy}${vocabulary.payload(event['message'])} from ${text('from')}`;
     case 'request': {
-      const received = `receives request ${vocabulary.payload(event['body'])}`;
+      const received = `receives ${copy}request ${vocabulary.payload(event['body'])}`;
       if (event['from'] !== null) return `${received} from ${text('from')}`;
       return vocabulary.request?.(event['body']) ?? `${received} from the workload`;
     }
@@ -100,6 +102,8 @@ export function cause(event: TraceEvent, vocabulary: Vocabulary): string {
       return `fault ends: ${formatFault(event['fault'] as Fault)}`;
     case 'flap':
       return `${event['down'] === true ? 'down' : 'up'}: ${formatFault(event['fault'] as Fault)}`;
+    case 'deadline':
+      return text('description');
     case 'resume':
       return 'resumes after its pause';
     case 'recovery':

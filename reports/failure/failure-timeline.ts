@@ -7,6 +7,10 @@ import { chainSteps } from './chain-steps.ts';
 import type { ChainStep, Witness } from './chain-steps.ts';
 import { describeEvent } from './described-event.ts';
 import type { DescribedEvent } from './described-event.ts';
+import { duplicateOf, withFirstCopies } from './duplicates.ts';
+import { withinSubsystem } from './node-steps.ts';
+import { subsystemChain } from './subsystem-chain.ts';
+import type { SubsystemStates } from './subsystem-history.ts';
 import { leftOfPlan, leftSteps } from './left-of-plan.ts';
 import { effectsOf, isNoted, isOfPlan, nodeOf, shapeOf } from './trace-fields.ts';
 import { withFiredFaults } from './fired-faults.ts';
@@ -54,6 +58,8 @@ export interface KnownOfViolation {
   readonly losses?: readonly NeededLoss[];
   /** What has come too late: an event that the run would have had next. Absent or null: there is none. */
   readonly next?: TraceEvent | null;
+  /** The subsystem that the violated property reads, with its state over the run. Absent or null: the whole system. */
+  readonly states?: SubsystemStates | null | undefined;
 }
 
 /** How many events and faults a report shows. */
@@ -86,15 +92,49 @@ export class FailureTimeline {
   context(
     violation: Violation,
     nodeStates: readonly FinalNodeState[],
-    { isShrunk = false, witnesses = [], steps = null, losses = [], next = null }: KnownOfViolation = {},
+    known: KnownOfViolation = {},
   ): FailureContext {
-    const { node, others } = violation;
-    const nodes = [...new Set(node === null ? others : [node, ...others])];
-    const events = this.explaining();
-    const seen = witnesses.map(({ event }) => event);
+    const { next = null, states = null } = known;
+    const nodes = nodesOf(violation);
+    const all = this.explaining();
+    const deadline = all.findLast(({ e }) => e === 'deadline');
+    const events = all.filter((event) => event !== deadline);
+    const generic = this.genericChain(events, violation, known);
+    const ending = deadline === undefined ? [] : [this.deadlineStep(deadline)];
+    const late = next === null ? [] : chainSteps([next], this.vocabulary);
     const chain =
+      states?.subsystem.state === undefined
+        ? [...generic, ...ending, ...late.map((step) => ({ ...step, words: `later: ${step.words}` }))]
+        : subsystemChain(events, violation, states, this.vocabulary, {
+            generic,
+            ending,
+            witnesses: known.witnesses?.map(({ event }) => event) ?? [],
+          });
+    return {
+      nodes,
+      chain,
+      events: this.lastEvents(nodes),
+      faults: this.faults.slice(-FAULTS_SHOWN).map((event) => describeEvent(event, this.vocabulary)),
+      faultCount: this.faults.length,
+      nodeStates,
+    };
+  }
+
+  /** The chain that follows from messages, timers and faults alone, without knowing which state the property reads. */
+  private genericChain(
+    events: readonly TraceEvent[],
+    violation: Violation,
+    { isShrunk = false, witnesses = [], steps = null, losses = [], states = null }: KnownOfViolation,
+  ): readonly ChainStep[] {
+    const seen = witnesses.map(({ event }) => event);
+    const whole =
       steps === null ? causalChain(events, violation, seen) : neededChain(events, violation, steps);
-    const left = isShrunk ? leftOfPlan(events, chain) : [];
+    const decisive = [...(violation.evidence ?? []), ...seen];
+    const chain = withFirstCopies(
+      states === null ? whole : withinSubsystem(whole, states.subsystem, decisive),
+      events,
+    );
+    const left = isShrunk || states?.subsystem.state !== undefined ? leftOfPlan(events, chain) : [];
     const causes = new Causes(events, events.length - 1);
     const { isAnswer, isRoutine } = this.vocabulary;
     const asksNothing = (message: unknown): boolean =>
@@ -109,21 +149,16 @@ export class FailureTimeline {
       }).map((step): ChainStep =>
         violation.evidence?.includes(step.n) === true ? { ...step, isEvidence: true } : step,
       ),
-      ...leftSteps(left, { events, chain, nodes }, this.vocabulary),
+      ...leftSteps(left, { events, chain, nodes: nodesOf(violation) }, this.vocabulary),
       ...lostSteps(losses, events, this.vocabulary),
       ...notedFaults(chain, isShrunk ? events : [], this.vocabulary),
     ];
-    const inOrder = withFiredFaults(told, events).toSorted((a, b) => a.n - b.n);
-    const faults = this.faults.slice(-FAULTS_SHOWN).map((event) => describeEvent(event, this.vocabulary));
-    const late = next === null ? [] : chainSteps([next], this.vocabulary);
-    return {
-      nodes,
-      chain: [...inOrder, ...late.map((step) => ({ ...step, words: `later: ${step.words}` }))],
-      events: this.lastEvents(nodes),
-      faults,
-      faultCount: this.faults.length,
-      nodeStates,
-    };
+    return withFiredFaults(told, events).toSorted((a, b) => a.n - b.n);
+  }
+
+  private deadlineStep(event: TraceEvent): ChainStep {
+    const { n, at, node, words } = describeEvent(event, this.vocabulary);
+    return { n, at, node, words, isEvidence: true, isDeadline: true };
   }
 
   /** Faults can have struck long before the events that are kept. */
@@ -144,6 +179,10 @@ export class FailureTimeline {
     }
     return chosen.reverse();
   }
+}
+
+function nodesOf({ node, others }: Violation): readonly string[] {
+  return [...new Set(node === null ? others : [node, ...others])];
 }
 
 function matters(event: DescribedEvent, nodes: readonly string[], chosen: number): boolean {
@@ -222,7 +261,11 @@ function neededChain(
     return true;
   });
   const isTurn = (event: TraceEvent): boolean =>
-    isNoted(event) || isOfPlan(event) || event.e === 'start' || changeOf(event.n) !== null;
+    isNoted(event) ||
+    isOfPlan(event) ||
+    event.e === 'start' ||
+    duplicateOf(event) !== null ||
+    changeOf(event.n) !== null;
   const last = new Map(chain.map((event) => [shapeOf(event), event]));
   return chain.filter(
     (event, at) =>

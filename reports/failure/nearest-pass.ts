@@ -1,9 +1,30 @@
 import type { DescribedEvent } from './described-event.ts';
 
+const NOTHING_MORE = 'does nothing more';
+
 /** Where a run that passes departs from a run that fails, and is the same before. */
 export interface NearestPass {
   /** The first event of the failing run that the other one does not have. */
   readonly event: DescribedEvent;
   /** What happens there in the run that passes. */
   readonly instead: DescribedEvent;
+}
+
+/**
+ * The first part in which the two steps read differently: their inputs, or else their first differing effect. Null if
+ * they differ only in their time. `passing` is null if the failing step is a fault that the other run does not have there.
+ */
+export function differenceOf({
+  event,
+  instead,
+}: NearestPass): { readonly failing: string; readonly passing: string | null } | null {
+  const [failing = [], passing = []] = [event, instead].map(({ words }) =>
+    words.replace(/^FAULT /, '').split('; '),
+  );
+  if (event.node === null && instead.node !== null) return { failing: failing[0] ?? '', passing: null };
+  if (event.node !== instead.node || failing[0] !== passing[0])
+    return { failing: failing[0] ?? '', passing: passing[0] ?? '' };
+  const at = [...failing, ''].findIndex((part, position) => part !== (passing[position] ?? ''));
+  if (at === -1) return null;
+  return { failing: failing[at] ?? NOTHING_MORE, passing: passing[at] ?? NOTHING_MORE };
 }

@@ -1,4 +1,5 @@
 import type { NodeIndex, ProcessTypes, SystemWords, TraceEvent, Violation, Watch } from '../../sim/index.ts';
+import { DuplicateDetector } from './duplicates.ts';
 import { effectsOf } from './trace-fields.ts';
 import type { Effect } from './trace-fields.ts';
 import { withRunTimes } from '../../sim/format/text/run-times.ts';
@@ -11,7 +12,7 @@ interface Step {
 
 /**
  * The events of a run as reports take them: with what a node's state is called from then on, where that is something else than
- * before, and with messages whole that were sent in pieces.
+ * before, with messages whole that were sent in pieces, and with duplicated messages marked.
  */
 export class ReportedEvents<T extends ProcessTypes> {
   /** To be given to the world. */
@@ -22,6 +23,7 @@ export class ReportedEvents<T extends ProcessTypes> {
   private readonly states = new Map<number, Step>();
   /** By event: what its node has answered. */
   private readonly answers = new Map<number, object>();
+  private readonly duplicates = new DuplicateDetector();
   private readonly whole = new WeakMap<object, unknown>();
 
   constructor(words: SystemWords = {}) {
@@ -39,8 +41,10 @@ export class ReportedEvents<T extends ProcessTypes> {
   }
 
   /** The next event of the run, after it has been handled. */
-  reported(event: TraceEvent): TraceEvent {
+  reported(traced: TraceEvent): TraceEvent {
     const { labels } = this;
+    const duplicateOf = this.duplicates.firstCopyOf(traced);
+    const event = duplicateOf === null ? traced : { ...traced, duplicateOf };
     for (const { respond, body } of effectsOf(event))
       if (respond !== undefined && typeof body === 'object' && body !== null) this.answers.set(event.n, body);
     const sent = this.joined(effectsOf(event));

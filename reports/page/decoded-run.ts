@@ -47,6 +47,11 @@ export interface DecodedRun {
   isRoutine(n: number): boolean;
 }
 
+/** The number of events that the simulator handled. The entry for a missed deadline is not one of them. */
+export function simulatedEvents(run: DecodedRun): number {
+  return run.event(run.eventCount).kind === 'deadline' ? run.eventCount - 1 : run.eventCount;
+}
+
 type Columns = Readonly<Record<Column, ByteReader>>;
 
 /** Reads what `dataBlock` in `page-file.ts` has written, after it was decompressed. */

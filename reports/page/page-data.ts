@@ -1,6 +1,7 @@
 import type { FailureShare, Finding, Micros } from '../../sim/index.ts';
 import type { ChecklistEntry } from '../checklist/checklist-entries.ts';
 import type { NearestPass } from '../failure/nearest-pass.ts';
+import type { FieldChange } from '../failure/subsystem-history.ts';
 
 /** What a page knows of a run, beside its events and states. */
 export interface PageRun {
@@ -17,6 +18,8 @@ export interface PageRun {
   readonly violation: PageViolation | null;
   /** Numbers of the events on the way from a fault to the violation. */
   readonly chain: readonly number[];
+  /** The same events as the terminal describes them, where the state that the property reads is known. */
+  readonly steps?: readonly PageStep[];
   /** The properties, as the terminal summary lists them. Empty if the run could not be repeated. */
   readonly checklist: readonly ChecklistEntry[];
   /** The network's latency and the faults by kind. Absent: not known. */
@@ -32,6 +35,13 @@ export interface PageRun {
   readonly nearestPass?: NearestPass;
   /** How often the run failed again when it went another way after some of its events. Absent: not tried. */
   readonly curve?: readonly FailureShare[];
+}
+
+/** A step of the causal chain, limited to the subsystem that the violated property reads. */
+export interface PageStep {
+  readonly event: number;
+  readonly words: string;
+  readonly changes: readonly FieldChange[];
 }
 
 /** A time in which clients waited longer than without faults, and why. */
@@ -54,7 +64,7 @@ export interface PageViolation {
   readonly expected: string;
   readonly seen: string;
   readonly nodes: readonly string[];
-  /** Number of the event after which it was seen. */
+  /** Number of the event after which it was seen, or of the entry for its missed deadline. */
   readonly event: number;
   readonly waitingFor: string | null;
   /** What the nodes ran, in words. Absent: they have one version. */
@@ -122,9 +132,10 @@ export const EVENT_KINDS = [
   'resume',
   'recovery',
   'skipped',
+  'deadline',
 ] as const;
 
-/** What happened in an event (see `reports/trace-format.md`). */
+/** What happened in an event (see `reports/trace-format.md`). A `deadline` is the entry that reports add for a missed one. */
 export type EventKind = (typeof EVENT_KINDS)[number];
 
 /** The columns of numbers, in the order in which they are written: of the events, and of the histories of states. */

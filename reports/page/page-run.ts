@@ -50,6 +50,8 @@ export function pageRunOf(
 ): PageRun {
   const { seed, result, plan, files, rerun, mutant, replay } = report;
   const { counts } = result;
+  const chain = context?.chain ?? [];
+  const last = chain.find(({ isDeadline }) => isDeadline)?.n ?? result.violation?.event ?? 0;
   const clients = clientLines(report.service, evidenceOf(report)).map((parts) => parts.join('; '));
   const findings = report.account?.().summary ?? mostUsefulFirst(report.findings ?? []);
   return {
@@ -61,8 +63,8 @@ export function pageRunOf(
     virtualMicros: result.virtualMicros,
     faultCount: plan.faults.length,
     requestCount: plan.requests.length,
-    violation: violationOf(report),
-    chain: mostTelling(context?.chain ?? [], result.violation?.event ?? 0),
+    violation: violationOf(report, last),
+    ...(chain.at(-1)?.states === undefined ? { chain: mostTelling(chain, last) } : wholeChain(chain)),
     checklist: checklistEntries(runChecklist(report), 'held'),
     ...(counts !== undefined && {
       injected: formatInjected(runInjected({ ...report, result: { ...result, counts } }), Infinity),
@@ -89,10 +91,21 @@ function mostTelling(chain: readonly ChainStep[], last: number): readonly number
   return [...new Set(events)].slice(0, STEPS_MAX).sort((a, b) => a - b);
 }
 
-function violationOf({ result, properties }: PagedRun): PageViolation | null {
+/** A chain that shows states was selected to be read whole. Entries of the same event become one step. */
+function wholeChain(chain: readonly ChainStep[]): Pick<PageRun, 'chain' | 'steps'> {
+  const events = [...new Set(chain.map(({ n }) => n))];
+  const steps = events.map((event) => {
+    const entries = chain.filter(({ n }) => n === event);
+    const words = entries.map((entry) => entry.words).join('; ');
+    return { event, words, changes: entries.flatMap(({ changes = [] }) => changes) };
+  });
+  return { chain: events, steps };
+}
+
+function violationOf({ result, properties }: PagedRun, event: number): PageViolation | null {
   const { violation, waitingFor } = result;
   if (violation === null) return null;
-  const { property, node, others, event } = violation;
+  const { property, node, others } = violation;
   const versions = formatVersions(violation);
   const headline = headlineOf(violation, properties);
   return {

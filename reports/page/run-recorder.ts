@@ -1,7 +1,16 @@
 import { nodesOfFault } from '../../sim/index.ts';
-import type { Fault, ProcessTypes, SystemWords, TraceEvent, Watch, WorldView } from '../../sim/index.ts';
+import type {
+  Fault,
+  ProcessTypes,
+  StateFields,
+  SystemWords,
+  TraceEvent,
+  Watch,
+  WorldView,
+} from '../../sim/index.ts';
 import { formatFault } from '../../sim/format/text/fault.ts';
 import { consequences, toldInOrder } from '../failure/described-event.ts';
+import type { SubsystemStates } from '../failure/subsystem-history.ts';
 import { effectsOf, isLost } from '../failure/trace-fields.ts';
 import type { Effect } from '../failure/trace-fields.ts';
 import { vocabularyOf } from '../text/vocabulary.ts';
@@ -33,6 +42,7 @@ export class RunRecorder<T extends ProcessTypes> {
   readonly watch: Watch<T>;
   private readonly words: SystemWords;
   private readonly vocabulary: Vocabulary;
+  private readonly states: SubsystemStates | null;
   /** What happened, and what the states contain. */
   private readonly texts = new StringTable();
   private readonly values = new StringTable();
@@ -54,7 +64,13 @@ export class RunRecorder<T extends ProcessTypes> {
   private readonly nodeOf = [-1];
   private statesUntil: number | null = null;
 
-  constructor(words: SystemWords = {}, vocabulary = vocabularyOf(words)) {
+  /** `states`: the subsystem whose fields the page shows, instead of those of `words.state`. */
+  constructor(
+    words: SystemWords = {},
+    vocabulary = vocabularyOf(words),
+    states: SubsystemStates | null = null,
+  ) {
+    this.states = states;
     this.words = words;
     this.vocabulary = vocabulary;
     this.watch = (view) => {
@@ -180,11 +196,20 @@ export class RunRecorder<T extends ProcessTypes> {
     stepped.clear();
   }
 
+  /** The first of the system's own fields always stays, because it determines the node's colour. */
+  private factsOf(node: string, state: unknown): StateFields | undefined {
+    const own = this.words.state?.(state);
+    const fields = this.states?.latest(node)?.state;
+    return fields === undefined
+      ? own
+      : { ...Object.fromEntries(Object.entries(own ?? {}).slice(0, 1)), ...fields };
+  }
+
   private recordNode(view: WorldView<T>, node: number, event: number): void {
     while (this.histories.length <= node) this.histories.push(new StateHistory(this.values));
     const state: unknown = view.state(node);
     const label = state === undefined ? undefined : this.words.label?.(state);
-    const facts = state === undefined ? undefined : this.words.state?.(state);
+    const facts = state === undefined ? undefined : this.factsOf(view.name(node), state);
     const operator =
       state === undefined || !view.isUp(node)
         ? undefined

@@ -1,6 +1,7 @@
 import type { DecodedRun, PageEvent } from './decoded-run.ts';
 import { WHOLE, changeAt, factsAt, plainAt, valueAt } from './decoded-state.ts';
 import type { ValueHistory } from './decoded-state.ts';
+import type { PageStep } from './page-data.ts';
 
 /** Most steps of a story: it has to fit onto one screen. */
 export const STEPS_MAX = 14;
@@ -17,6 +18,8 @@ export interface StoryStep {
   readonly sentBy: PageEvent | null;
   /** What has changed at its node, in words. */
   readonly changes: readonly string[];
+  /** The step as the causal chain describes it. Absent: the event's own text is shown. */
+  readonly described?: PageStep;
   readonly isFault: boolean;
   readonly isViolation: boolean;
 }
@@ -33,9 +36,13 @@ export interface Story {
  * and the messages that led to these. A run that violates nothing has no story.
  */
 export function storyOf(run: DecodedRun): Story | null {
-  const { violation, chain } = run.run;
+  const { violation, chain, steps: described } = run.run;
   if (violation === null) return null;
   const last = Math.min(chain.at(-1) ?? violation.event, run.eventCount);
+  if (described !== undefined) {
+    const steps = described.map((step) => describedStep(run, step, step.event === last));
+    return { steps, nodes: participants(run, steps) };
+  }
   const told = new Set([last, ...chain]);
   const chosen = new Set<number>();
   for (const events of candidates(run, last)) {
@@ -124,6 +131,16 @@ function merged(
       const isEnd = event.kind === 'durable' && event.cause > 0;
       return { event, began: isEnd ? run.event(event.cause) : null };
     });
+}
+
+/** Its sentence lists all changes, so the node's line is labelled only with a new role. */
+function describedStep(run: DecodedRun, described: PageStep, isViolation: boolean): StoryStep {
+  const event = run.event(described.event);
+  let began = event;
+  while (began.kind === 'durable' && began.cause > 0) began = run.event(began.cause);
+  const step = stepOf(run, event, began === event ? null : began, isViolation);
+  const role = plainAt(colourOf(run, event.node), event.n);
+  return { ...step, described, changes: step.changes.filter((change) => change === role) };
 }
 
 function stepOf(run: DecodedRun, event: PageEvent, began: PageEvent | null, isViolation: boolean): StoryStep {

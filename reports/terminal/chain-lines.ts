@@ -3,6 +3,7 @@ import type { ChainStep } from '../failure/chain-steps.ts';
 import type { Cell } from './columns.ts';
 import { TERMINAL_WIDTH, clipped, columns, wrapped, wrappedInto } from './columns.ts';
 import type { Paint } from './paint.ts';
+import { changeLines, stateLines } from './state-lines.ts';
 import { counted, moment } from '../../sim/format/text/number-format.ts';
 
 /** Most lines of a chain in a summary. */
@@ -30,6 +31,14 @@ export function chainLines(
   most = Infinity,
   isNumbered = false,
 ): string[] {
+  const states = chain.at(-1)?.states;
+  // A chain that shows states was selected to be read whole.
+  return states === undefined
+    ? stepLines(chain, paint, most, isNumbered)
+    : [...stepLines(chain, paint, Infinity, isNumbered), ...stateLines(states, paint)];
+}
+
+function stepLines(chain: readonly ChainStep[], paint: Paint, most: number, isNumbered: boolean): string[] {
   const layouts = LINES_OF_STEP.map((lines) => shownSteps(chain, lines, isNumbered));
   const steps = layouts.find((each) => lineCount(each) <= most) ?? layouts.at(-1) ?? [];
   let left = 0;
@@ -61,11 +70,14 @@ export function chainLines(
 
 /** The steps with so many lines each at the most. */
 function shownSteps(chain: readonly ChainStep[], most: number, isNumbered: boolean): ShownStep[] {
-  const names = chain.map(({ node }) => node ?? 'fault');
+  const names = chain.map(({ node, isDeadline }) => node ?? (isDeadline === true ? '' : 'fault'));
   const times = chain.map(({ at }, i) => (isNumbered ? String(i + 1) : moment(at)));
   const width = Math.max(20, TERMINAL_WIDTH - 2 - widest(times) - 2 - widest(names) - 2);
   return chain.map((step, i) => {
-    const lines = shortened(step.words, { width, most, isLast: i === chain.length - 1 });
+    const lines =
+      step.changes === undefined
+        ? shortened(step.words, { width, most, isLast: i === chain.length - 1 })
+        : [...wrapped(step.words, width), ...changeLines(step.changes, width)];
     const [name = '', time = ''] = [names[i], times[i]];
     return { name, time, isFault: step.node === null, weight: weightOf(step), lines };
   });

@@ -1,4 +1,5 @@
 import type { DescribedEvent } from '../failure/described-event.ts';
+import { differenceOf } from '../failure/nearest-pass.ts';
 import type { NearestPass } from '../failure/nearest-pass.ts';
 import type { RunSize, ShrunkReport } from '../run/shrunk-report.ts';
 import { decisionCommand, replayCommand } from '../seed.ts';
@@ -49,15 +50,13 @@ export function shrunkTables(shrunk: ShrunkReport, paint: Paint): string[] {
 
 /** The first event in which the failing run differs from the most similar passing run, as each of them has it. */
 export function nearestPassLines(nearest: NearestPass | undefined): string[] {
-  if (nearest === undefined) return [];
-  const words = ({ at, node, words }: DescribedEvent): string => {
-    const [opening = ''] = words.replace(/^FAULT /, '').split('; ');
-    return `${moment(at)} ${node ?? 'fault'} ${opening}`;
-  };
+  const difference = nearest === undefined ? null : differenceOf(nearest);
+  if (nearest === undefined || difference === null) return [];
+  const place = ({ at, node }: DescribedEvent): string => `${moment(at)} ${node ?? 'fault'}`;
   const lines = [
     'from a similar run that passes, at this event:',
-    `failing: ${words(nearest.event)}`,
-    `passing: ${words(nearest.instead)}`,
+    `failing: ${place(nearest.event)} ${difference.failing}`,
+    `passing: ${difference.passing === null ? 'no such fault at this time' : `${place(nearest.instead)} ${difference.passing}`}`,
   ];
   return lines.flatMap((line) => wrappedInto(1, line, SUMMARY_WIDTH));
 }

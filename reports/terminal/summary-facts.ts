@@ -17,7 +17,7 @@ export function summaryFacts(rows: readonly SummaryFact[], paintName: Ink): stri
   return rows.flatMap(([name, lines]) =>
     lines.map((line, i) => {
       const title = i === 0 ? name : '';
-      return `  ${paintName(title)}${' '.repeat(NAME - title.length)}  ${line}`;
+      return `  ${paintName(title)}${' '.repeat(Math.max(0, NAME - title.length))}  ${line}`;
     }),
   );
 }

@@ -1,4 +1,4 @@
-import type { NeededLoss, NeededSteps, Witness } from '../../reports/index.ts';
+import type { NeededLoss, NeededSteps, SubsystemStates, Witness } from '../../reports/index.ts';
 import type { TraceEvent } from '../../sim/index.ts';
 
 /** What is found out about a violation by repeating its run. */
@@ -11,4 +11,6 @@ export interface Explained {
   readonly losses: readonly NeededLoss[];
   /** What has come too late to keep the violation away; null: nothing is known to. */
   readonly next: TraceEvent | null;
+  /** The subsystem that the property reads, with its state over the run. Absent or null: it reads the whole system. */
+  readonly states?: SubsystemStates | null;
 }

@@ -135,7 +135,7 @@ async function contextOf(
 ): Promise<FailureContext | null> {
   if (violation === null) return null;
   const timeline = new FailureTimeline(prepared.vocabulary);
-  const { nodeStates, witnesses, steps, losses, next } = await guarded(file, () =>
+  const { nodeStates, witnesses, steps, losses, next, states } = await guarded(file, () =>
     prepared.trace(
       () => undefined,
       (event) => {
@@ -150,6 +150,7 @@ async function contextOf(
     steps,
     losses,
     next,
+    states,
   });
 }
 

@@ -80,9 +80,9 @@ export async function repeatedRun(
   };
   try {
     const outcome = await prepared.trace(() => undefined, onEvent, yieldNow, true);
-    const { result, recorded, witnesses, steps, losses, next, account } = outcome;
+    const { result, recorded, witnesses, steps, losses, next, states, account } = outcome;
     const isSame = result.hash === footer.hash && result.events === footer.events;
-    const known = { witnesses, steps, losses, next };
+    const known = { witnesses, steps, losses, next, states };
     const observed = { ...evidenceIn(outcome), ...(account && { account }) };
     return isSame && recorded !== undefined ? { result, recorded, timeline, known, observed } : null;
   } catch (error) {

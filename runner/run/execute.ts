@@ -170,6 +170,7 @@ async function writeFailureFiles(
       steps: failed.steps,
       losses: failed.losses,
       next: failed.next,
+      states: failed.states,
     });
     const path = fileOf(prepared, execution, 'report.txt');
     const { gate } = execution.host;

@@ -1,4 +1,4 @@
-import type { ReportedEvents } from '../../reports/index.ts';
+import type { ReportedEvents, SubsystemStates } from '../../reports/index.ts';
 import { isShrunk } from '../../sim/index.ts';
 import type { ProcessTypes, SystemRun, TraceEvent, Violation } from '../../sim/index.ts';
 import type { Explained } from '../backend/explained.ts';
@@ -9,11 +9,19 @@ import { neededSteps } from './needed-steps.ts';
 import { nextChange } from './next-change.ts';
 import { witnessesOf } from './witnesses.ts';
 
-/** Explains a violation. `last`: the last event of its run. What `yieldNow` leaves no time for is not known. */
+/** What was observed during the traced run. */
+interface Observed<T extends ProcessTypes> {
+  readonly reported: ReportedEvents<T>;
+  /** Its last event, or the entry for its missed deadline. */
+  readonly last: TraceEvent | null;
+  readonly states?: SubsystemStates | null;
+}
+
+/** Explains a violation. What `yieldNow` leaves no time for is not known. */
 export async function explained<T extends ProcessTypes>(
   run: Pick<SystemRun<T>, 'scenario' | 'spec'>,
   violation: Violation,
-  { reported, last }: { readonly reported: ReportedEvents<T>; readonly last: TraceEvent | null },
+  { reported, last, states = null }: Observed<T>,
   yieldNow: YieldNow,
 ): Promise<Explained> {
   let isOver = false;
@@ -28,13 +36,16 @@ export async function explained<T extends ProcessTypes>(
   const seen = await found((until) => witnessesOf(run, violation, until), []);
   const changeOf = (event: number): string | null => reported.stateChange(event);
   const isSmall = isShrunk(run.scenario);
-  const needed = isSmall ? await found((until) => neededSteps(run, violation, seen, until), null) : null;
+  // Where the state that the property reads is known, its changes select the steps.
+  const isSearched = isSmall && states?.subsystem.state === undefined;
+  const needed = isSearched ? await found((until) => neededSteps(run, violation, seen, until), null) : null;
   const makers = reported.makersOf(violation).filter((event) => needed?.includes(event) ?? true);
-  const events = new Set([...seen, ...makers, violation.event]);
+  const events = new Set([...seen, ...makers, ...(last?.e === 'deadline' ? [] : [violation.event])]);
   return {
     witnesses: [...events].map((event) => ({ event, change: changeOf(event) })),
     steps: needed === null ? null : { events: needed, changeOf },
     losses: isSmall ? await found((until) => neededLosses(run, violation, until), []) : [],
     next: await found((until) => nextChange(run, violation, last, until), null),
+    states,
   };
 }

@@ -1,7 +1,9 @@
 import {
   ReportedEvents,
   RunRecorder,
+  SubsystemHistory,
   finalNodeStates,
+  missedDeadline,
   substituteOf,
   vocabularyOf,
 } from '../../reports/index.ts';
@@ -9,6 +11,7 @@ import { BranchedRun, TRACE_SCHEMA, createWorld, isSettling, kindOfFailure } fro
 import type { ProcessTypes, SystemRun, TraceEvent, TraceHeader } from '../../sim/index.ts';
 import type { PreparedRun } from '../backend/simulation-backend.ts';
 import type { Host } from '../host/host.ts';
+import type { YieldNow } from '../host/slices.ts';
 import { limited } from '../host/time-limit.ts';
 import { explained } from './explained.ts';
 import { recorded } from './recorded-run.ts';
@@ -48,8 +51,9 @@ export function preparedRun<T extends ProcessTypes>(
       guarded(async () => {
         const header = headerOf(run, host);
         const reported = new ReportedEvents<T>(words);
-        const recorder = records ? new RunRecorder<T>(words) : null;
-        const watches = recorder === null ? [reported.watch] : [reported.watch, recorder.watch];
+        const states = await subsystemHistory(run, yieldNow);
+        const recorder = records ? new RunRecorder<T>(words, vocabularyOf(words), states) : null;
+        const watches = [reported, states, recorder].flatMap((observer) => observer?.watch ?? []);
         let last: TraceEvent | null = null;
         const tell = (event: TraceEvent): void => {
           const shown = reported.reported(event);
@@ -61,13 +65,18 @@ export function preparedRun<T extends ProcessTypes>(
           runWorld(run, spec, true, yieldNow, ...watches),
         );
         const { violation } = outcome.result;
+        const deadline = missedDeadline(violation, last, {
+          span: run.spec().span,
+          subsystem: states?.subsystem,
+        });
+        if (deadline !== null) tell(deadline);
         const inItsTime = limited(() => host.clock(), explainMs, yieldNow);
         return {
           ...outcome,
           nodeStates: finalNodeStates(world.view, violation, words),
           ...(violation === null
             ? { witnesses: [], steps: null, losses: [], next: null }
-            : await explained(run, violation, { reported, last }, inItsTime)),
+            : await explained(run, violation, { reported, last, states }, inItsTime)),
           ...(recorder === null ? {} : { recorded: recorder.finish() }),
         };
       }),
@@ -80,6 +89,19 @@ export function preparedRun<T extends ProcessTypes>(
         return found !== null && kindOfFailure(found, spec) === kindOfFailure(violation, spec);
       }),
   };
+}
+
+/** Which state is worth recording depends on the violation, so an untraced run, which is much faster, comes first. */
+async function subsystemHistory<T extends ProcessTypes>(
+  run: SystemRun<T>,
+  yieldNow: YieldNow,
+): Promise<SubsystemHistory<T> | null> {
+  if (run.words?.subsystem === undefined) return null;
+  const world = createWorld(run.spec());
+  await inSlices(world, yieldNow);
+  const { violation } = world.result();
+  const subsystem = violation === null ? undefined : run.words.subsystem(violation);
+  return subsystem === undefined ? null : new SubsystemHistory<T>(subsystem);
 }
 
 function headerOf<T extends ProcessTypes>(run: SystemRun<T>, { version, codeDigest }: Host): TraceHeader {

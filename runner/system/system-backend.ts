@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { resolve } from 'node:path';
 import { seedsOfScenario } from '../../sim/format/seed.ts';
+import { selectProperties } from '../../sim/property/headline.ts';
 import { BUILT_IN, REQUESTS_DELIVERED } from '../../sim/index.ts';
 import type { CommonScenario, PropertyInfo, SystemInput, Trace } from '../../sim/index.ts';
 import { CommandError } from '../host/command-error.ts';
@@ -173,7 +174,7 @@ function selectedOf(all: readonly PropertyInfo[], ids: 'all' | readonly string[]
 /** The properties with these ids, and those that every run has; null: all. */
 function checkedOf(all: readonly PropertyInfo[], ids: readonly string[] | null): readonly PropertyInfo[] {
   const always = BUILT_IN.map(({ id }) => id);
-  return all.filter(({ id }) => ids === null || ids.includes(id) || always.includes(id));
+  return ids === null ? all : selectProperties(all, [...ids, ...always]);
 }
 
 /** Writes a range of one value as the single value that it was in the first release: its records are to fit. */

@@ -131,7 +131,7 @@ describe('what members observe, in words', () => {
     ],
     [
       { kind: 'configuration', committed: false, configuration: { index: 5, members: [] } },
-      'new configuration at 5: ',
+      'new configuration at 5: none',
     ],
     [{ kind: 'truncated', from: 9 }, 'truncates its log from 9'],
     [{ kind: 'compacted', index: 9 }, 'compacts its log up to 9'],
@@ -150,8 +150,8 @@ describe('in real runs', () => {
     const bench = createBackend(sandbox.host());
     const told = new Set<string>();
     const changes = { nodes: null, durationMicros: 60_000_000, config: null, properties: null };
-    for (const seed of [1, 2, 3]) {
-      const run = bench.open('membership', changes).prepare(seed);
+    for (const scenario of ['membership', 'join-validation']) {
+      const run = bench.open(scenario, changes).prepare(1);
       const { vocabulary } = run;
       await run.trace(
         () => undefined,

@@ -5,8 +5,10 @@ import { isVoter, lastIndex } from '../../core/raft/index.ts';
 import type { OperatorAction } from '../raft-cluster/operator-action.ts';
 import { asMember } from '../raft-cluster/types.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
+import { NodeNames } from './field-format.ts';
 import { MessageWords } from './message-labels.ts';
 import { operatorAnswers } from './operator-responses.ts';
+import { subsystemOf } from './subsystems/subsystem-of.ts';
 
 /** The words for everything that reports tell of the controller cluster. `names`: those of the nodes, by their index. */
 export function clusterWords(names: readonly string[]): SystemWords {
@@ -16,6 +18,7 @@ export function clusterWords(names: readonly string[]): SystemWords {
       isOperatorAction(message) ? formatAction(message) : words.message(message),
     note: (note: ControllerNote) => words.note(note),
     state: (state: ClusterTypes['State']) => formatState(state, names),
+    subsystem: (violation) => subsystemOf(violation, new NodeNames(names)),
     operator: (state: ClusterTypes['State'], now) => operatorAnswers(state, now, names),
   };
 }

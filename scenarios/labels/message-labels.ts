@@ -1,4 +1,4 @@
-import type { Configuration, Entry, MembershipChange } from '../../core/raft/index.ts';
+import type { Entry, MembershipChange } from '../../core/raft/index.ts';
 import { goDuration, leaderlessLine, logLineText } from '../../core/controller/index.ts';
 import type { ClusterEvent, ControllerNote, LeaderView, Replicated } from '../../core/controller/index.ts';
 import { formatDuration } from '../../sim/index.ts';
@@ -6,6 +6,8 @@ import type { Lie } from '../discovery/service-state.ts';
 import type { ClientOperation, ClientOutcome } from '../raft-cluster/client-state.ts';
 import { isMembershipNote, isMembershipPayload } from '../raft-cluster/membership-words.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
+import { NodeNames } from './field-format.ts';
+import { formatMembershipNote, formatMembershipPayload, formatVerb } from './membership-labels.ts';
 
 type Payload = ClusterTypes['Message'] | ClusterTypes['Request'] | ClusterTypes['Response'];
 
@@ -23,17 +25,16 @@ const LIE_WORDS: Readonly<Record<Lie, string>> = {
 
 /** What members and clients of the cluster send and observe, in words; nodes by name. */
 export class MessageWords {
-  private readonly names: readonly string[];
+  private readonly names: NodeNames;
 
   /** `names`: those of the nodes, by their index. */
   constructor(names: readonly string[]) {
-    this.names = names;
+    this.names = new NodeNames(names);
   }
 
   /** A message, request or response; undefined where its data are told as they are. */
   message(payload: Payload): string | undefined {
-    // What is said about membership is rare, and told as it is.
-    if (isMembershipPayload(payload)) return undefined;
+    if (isMembershipPayload(payload)) return formatMembershipPayload(payload, this.names);
     switch (payload.kind) {
       case 'vote': {
         const what = payload.preVote ? 'pre-vote request' : 'vote request';
@@ -67,13 +68,13 @@ export class MessageWords {
       case 'open-session':
         return 'request for a session';
       case 'command':
-        return `${formatCommand(payload.command)} (session ${payload.session}, number ${payload.sequence})`;
+        return `${formatCommand(payload.command, this.names)} (session ${payload.session}, number ${payload.sequence})`;
       case 'read':
         return `read of key ${payload.query.key}`;
       case 'change':
         return this.change(payload.change);
       case 'transfer':
-        return `transfer of leadership to ${payload.target === null ? 'anyone' : this.name(payload.target)}`;
+        return `transfer of leadership to ${payload.target === null ? 'anyone' : this.names.of(payload.target)}`;
       case 'session':
         return `session ${payload.session}`;
       case 'result':
@@ -85,13 +86,13 @@ export class MessageWords {
       case 'transferred':
         return 'leadership transferred';
       case 'refused': {
-        const leader = payload.leader === null ? '' : `, try ${this.name(payload.leader)}`;
+        const leader = payload.leader === null ? '' : `, try ${this.names.of(payload.leader)}`;
         return `refusal ${payload.reason}${leader}`;
       }
       case 'heartbeat':
-        return `heartbeat${payload.view === null ? '' : `, ${this.view(payload.view)}`}`;
+        return `status heartbeat${payload.view === null ? '' : `, ${this.view(payload.view)}`}`;
       case 'sync-request':
-        return `request to compare the records of ${payload.nodes.map((node) => this.name(node)).join(' ')}`;
+        return `request to compare the records of ${payload.nodes.map((node) => this.names.of(node)).join(' ')}`;
       case 'sync-response':
         return `response to a sync request, ${this.view(payload.view)}`;
       case 'connect':
@@ -125,7 +126,7 @@ export class MessageWords {
 
   /** What a member has observed of itself, after its name; undefined where its data are told as they are. */
   note(note: ControllerNote): string | undefined {
-    if (isMembershipNote(note)) return undefined;
+    if (isMembershipNote(note)) return formatMembershipNote(note, this.names);
     switch (note.kind) {
       case 'pre-candidate':
         return `starts pre-vote for term ${note.term}`;
@@ -138,24 +139,24 @@ export class MessageWords {
       case 'leader-known':
         return note.leader < 0
           ? `knows no leader in term ${note.term}`
-          : `follows ${this.name(note.leader)} in term ${note.term}`;
+          : `follows ${this.names.of(note.leader)} in term ${note.term}`;
       case 'configuration':
-        return `${note.committed ? 'committed' : 'new'} configuration at ${note.configuration.index}: ${this.members(note.configuration)}`;
+        return `${note.committed ? 'committed' : 'new'} configuration at ${note.configuration.index}: ${this.names.members(note.configuration)}`;
       case 'truncated':
         return `truncates its log from ${note.from}`;
       case 'compacted':
         return `compacts its log up to ${note.index}`;
       case 'snapshot-installed':
-        return `installs the snapshot up to ${note.index} of ${this.name(note.from)}`;
+        return `installs the snapshot up to ${note.index} of ${this.names.of(note.from)}`;
       case 'transfer-started':
-        return `transfers leadership of term ${note.term} to ${this.name(note.target)}`;
+        return `transfers leadership of term ${note.term} to ${this.names.of(note.target)}`;
       case 'removed':
         return `learns that it was removed from the configuration at ${note.index}`;
       case 'local-status':
-        return `sees ${this.name(note.node)} ${note.online ? 'come' : 'go'}`;
+        return `sees ${this.names.of(note.node)} go ${note.online ? 'online' : 'offline'}`;
       case 'audit': {
         const { number, node, before, after, cause } = note.audit;
-        return `audit ${number}: ${this.name(node)} ${before} → ${after} (${cause})`;
+        return `audit ${number}: ${this.names.of(node)} ${before} → ${after} (${cause})`;
       }
       case 'leaderless':
         return logLineText(leaderlessLine(note.level, note.timeSinceLeader));
@@ -168,15 +169,15 @@ export class MessageWords {
 
   private event({ eventType, index, peers, leader }: ClusterEvent): string {
     const at = index === undefined ? '' : ` at ${index}`;
-    const whom = peers === undefined ? '' : `: ${peers.map(({ id }) => this.name(id)).join(' ')}`;
-    const who = leader === undefined ? '' : `: ${this.name(leader)}`;
+    const whom = peers === undefined ? '' : `: ${peers.map(({ id }) => this.names.of(id)).join(' ')}`;
+    const who = leader === undefined ? '' : `: ${this.names.of(leader)}`;
     return `event ${eventType}${at}${whom}${who}`;
   }
 
   private view(view: LeaderView): string {
     const offline: string[] = [];
     view.online.forEach((online, node) => {
-      if (online === false) offline.push(this.name(node));
+      if (online === false) offline.push(this.names.of(node));
     });
     const seen = offline.length === 0 ? 'all online' : `offline: ${offline.join(' ')}`;
     return `as leader of term ${view.term} sees ${seen}`;
@@ -192,7 +193,7 @@ export class MessageWords {
       case 'noop':
         return `no-op of term ${entry.term}`;
       case 'command':
-        return `${formatCommand(entry.command)} of term ${entry.term}`;
+        return `${formatCommand(entry.command, this.names)} of term ${entry.term}`;
       case 'open-session':
         return `session of term ${entry.term}`;
       case 'configuration':
@@ -211,46 +212,31 @@ export class MessageWords {
       case 'change':
         return this.change(operation.change);
       case 'transfer':
-        return `transfer leadership to ${operation.target === null ? 'anyone' : this.name(operation.target)}`;
+        return `transfer leadership to ${operation.target === null ? 'anyone' : this.names.of(operation.target)}`;
       case 'verb': {
         const { verb } = operation;
-        if (verb.kind === 'join') return `join ${this.name(verb.node)} as ${verb.suffrage}`;
-        const { wish: requested } = verb;
-        if (requested.verb === 'transfer-leadership') {
-          return `transfer leadership to ${requested.to === null ? 'anyone' : this.name(requested.to)}`;
-        }
-        const how = requested.verb === 'set-suffrage' ? ` (${requested.suffrage})` : '';
-        return `${requested.verb} ${this.name(requested.node)}${how}`;
+        if (verb.kind === 'join') return `join ${this.names.of(verb.node)} as ${verb.suffrage}`;
+        return formatVerb(verb.wish, this.names);
       }
     }
   }
 
   private change(change: MembershipChange): string {
-    const who = this.name(change.id);
+    const who = this.names.of(change.id);
     return change.kind === 'add' ? `add ${who} as ${change.as}` : `${change.kind} ${who}`;
-  }
-
-  private members({ members }: Configuration): string {
-    return members
-      .map(({ id, suffrage }) => (suffrage === 'voter' ? this.name(id) : `${this.name(id)} (${suffrage})`))
-      .join(' ');
-  }
-
-  private name(id: number): string {
-    return this.names[id] ?? `node ${id}`;
   }
 }
 
-function formatCommand(command: Replicated['Command']): string {
+function formatCommand(command: Replicated['Command'], names: NodeNames): string {
   switch (command.kind) {
     case 'put':
       return formatPut(command);
     case 'cas':
       return formatCas(command);
     case 'bound':
-      return `record that node ${command.node} is bound at ${command.address}`;
+      return `record that ${names.of(command.node)} is bound at ${command.address}`;
     case 'status':
-      return `record node ${command.node} as ${command.online ? 'online' : 'offline'}`;
+      return `record ${names.of(command.node)} as ${command.online ? 'online' : 'offline'}`;
   }
 }
 

@@ -1,8 +1,8 @@
 import type { Headline } from '../../sim/index.ts';
 
 /**
- * The four documented properties. A related property is a step of the argument for its headline: it is violated at once,
- * where the headline itself may need luck or time to be.
+ * The four documented properties. A related property checks one part of the mechanism behind its headline, and usually
+ * notices a bug before the main property does. Every other property is listed in {@link WITHOUT_HEADLINE}.
  */
 export const HEADLINES: readonly Headline[] = [
   {
@@ -25,6 +25,8 @@ export const HEADLINES: readonly Headline[] = [
         'votes-are-answered',
       ],
       ...['votes-for-up-to-date', 'waits-after-vote', 'counts-only-members', 'configuration-discipline'],
+      ...['leader-completeness', 'vote-kept-until-committed', 'ignores-other-incarnations'],
+      ...['removed-members-are-silent', 'durable-quorum'],
       // Roles follow terms, and a leader that has been replaced or has lost its majority steps down.
       ...[
         'role-transitions',
@@ -34,11 +36,14 @@ export const HEADLINES: readonly Headline[] = [
         'leader-belief',
       ],
       ...['tells-stale-leaders', 'leader-steps-down', 'steps-down-for-a-reason', 'leadership-starts-afresh'],
+      ...['heeds-only-members', 'answers-its-leader', 'leadership-events'],
       // A lease ends before another leader can be elected.
       ...['one-answer-200', 'lease-covered', 'lease-sound', 'vote-guard', 'contact-is-with-the-leader'],
       ...['responses-count-as-sent', 'endpoint-exact', 'obeys-timeout-now', 'transfer-ends'],
+      ...['reads-by-lease', 'transfers-when-caught-up', 'transfer-moves-leadership'],
       // There is a leader.
-      ...['leader-returns', 'leader-stays', 'stands-when-leader-is-silent'],
+      ...['leader-returns', 'leader-stays', 'stands-when-leader-is-silent', 'heartbeats-reach-every-member'],
+      ...['timers-keep-running', 'timers-as-configured'],
     ],
   },
   {
@@ -50,7 +55,7 @@ export const HEADLINES: readonly Headline[] = [
       ...['lists-are-right', 'record-converges', 'dynamic-threshold', 'nobody-offline-when-slow'],
       ...['nobody-offline-when-calm', 'newest-word', 'heard-leader-counts', 'active-sync', 'status-audit'],
       ...['audit-reasons', 'beats-reach-every-peer', 'echoes-prove-life', 'peers-are-the-members'],
-      ...['word-goes-with-its-leader', 'differences-are-proposed'],
+      ...['word-goes-with-its-leader', 'differences-are-proposed', 'peer-events'],
     ],
   },
   {
@@ -67,7 +72,7 @@ export const HEADLINES: readonly Headline[] = [
         'never-warns-under-a-leader',
         'warns-once',
       ],
-      ...['episode-history', 'repairs-when-warned', 'leader-forgotten'],
+      ...['episode-history', 'repairs-when-warned', 'leader-forgotten', 'leader-events'],
     ],
   },
   {
@@ -96,6 +101,51 @@ export const HEADLINES: readonly Headline[] = [
         'unfinished-joins-come-first',
         'deadlines-as-configured',
       ],
+      // A join ends with the promotion of the new member, or with its removal.
+      ...['promoted-when-caught-up', 'removed-for-a-reason'],
     ],
   },
 ];
+
+/**
+ * The properties that belong to no headline, by subject. Some step rules cover several subsystems: they choose a headline
+ * for each violation, with `protects`. Coverage properties (`sometimes`) cannot be violated, and are not listed.
+ */
+export const WITHOUT_HEADLINE = {
+  /** The replicated log, and what clients see of it. */
+  replication: [
+    ...['log-matching', 'terms-monotone-along-log', 'leader-append-only', 'truncation-discipline'],
+    ...['match-index-sound', 'match-monotonic', 'index-order', 'bounded-windows', 'bounded-resends'],
+    ...['state-machine-safety', 'commit-own-term', 'commit-applied-monotonic', 'state-digest', 'catches-up'],
+    ...['snapshot-fold', 'snapshot-sessions', 'snapshot-configuration', 'snapshots-take-effect'],
+    ...['appends-are-answered', 'appends-take-effect', 'appends-tell-the-truth', 'entries-leave-at-once'],
+    ...['lost-messages-are-sent-again', 'refusals-move-back', 'compacts-as-configured'],
+    ...['exactly-once', 'acknowledged-is-durable', 'refused-has-no-effect', 'refuses-for-a-reason'],
+    ...['read-index-sound', 'reads-return-the-state', 'reads-wait-for-a-new-round'],
+    ...['answered', 'read-your-writes', 'linearizable'],
+  ],
+  /** How controllers find each other and bootstrap a cluster. */
+  discovery: [
+    ...['forms', 'founding-agrees', 'founders-are-blank', 'proposer-reports-to-itself'],
+    ...['searches-in-order', 'seeds-are-remembered', 'gossip-spreads', 'gossip-buries', 'newer-rumours-win'],
+    ...['suspects-get-time', 'suspects-only-the-silent', 'the-dead-are-probed', 'probes-are-passed-on'],
+  ],
+  /** Removals, evictions, and the other requests of operators. */
+  membership: [
+    ...['departed-are-left', 'changes-leave-a-quorum', 'removal-is-final', 'changes-are-not-forgotten'],
+    ...['eviction-keeps-quorum', 'evicts', 'evictions-count-voters', 'replacement-without-downtime'],
+    ...['wish-is-committed', 'wish-is-visible', 'wish-answered', 'refused-wish-changes-nothing'],
+    ...['suffrage-is-asked-for', 'hands-over-to-preferred', 'preferred-leads'],
+  ],
+  /** The events and member lists that operators read. */
+  reporting: [
+    ...['membership-events', 'events-are-changes', 'membership-remembered', 'listed-members'],
+    ...['mode-events', 'listed-fields'],
+  ],
+  /** Rules that name the headline at stake when they are violated. */
+  shared: ['gossip-decides-nothing', 'questions-are-answered', 'controller-timers-keep-running', 'no-storm'],
+  /** The cluster as a whole: a bug in any subsystem can violate these. */
+  cluster: ['no-crash', 'recovers', 'serves'],
+  /** The simulator and its load balancer, which are not under test. */
+  simulator: ['world-fidelity', 'balancer-follows', 'balancer-counts'],
+} as const satisfies Readonly<Record<string, readonly string[]>>;

@@ -13,6 +13,7 @@ import { digestOf, kindOf, payloadKinds, sizeOf } from './digest.ts';
 import { FOREIGN, foreignController } from './foreign-controller.ts';
 import { isDirectRequest, directRequest, operationOf, verbOf } from './operator-action.ts';
 import type { OperatorAction } from './operator-action.ts';
+import { propertyServedBy } from './property-served-by.ts';
 import { resolveSymbol } from './resolve-symbol.ts';
 import { stateParts } from './state-parts.ts';
 import type { ClusterTypes } from './types.ts';
@@ -174,6 +175,7 @@ export function raftCluster(shape: ClusterShape): System<ClusterTypes> {
     digestOf,
     sizeOf,
     stateParts,
+    propertyServedBy,
     resolve: (symbol, view) => resolveSymbol(symbol, view, memberCount),
     roles: ['@leader'],
     translate(node, body, view) {

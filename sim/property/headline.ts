@@ -51,6 +51,20 @@ export function withHeadlines(
   });
 }
 
+/** The properties with these ids. Each keeps the headlines of the others, since its violation may name one with `protects`. */
+export function selectProperties(
+  all: readonly PropertyInfo[],
+  ids: readonly string[],
+): readonly PropertyInfo[] {
+  const titles = all.flatMap(({ id, headline }) =>
+    headline === undefined || ids.includes(id) ? [] : [[id, headline.title] as const],
+  );
+  const selected = all.filter(({ id }) => ids.includes(id));
+  if (titles.length === 0) return selected;
+  const uncheckedHeadlines = Object.fromEntries(titles);
+  return selected.map((info) => ({ ...info, uncheckedHeadlines }));
+}
+
 /** Ids of the headline's property and of those related to it. */
 export function propertiesUnder(headline: Headline): readonly string[] {
   return rolesIn(headline, 0).map(([id]) => id);

@@ -28,6 +28,8 @@ export interface PropertyInfo {
   readonly measureDescriptions?: Readonly<Record<string, string>>;
   /** Its role in one of the system's headlines, if any. Set by `defineSystem`. */
   readonly headline?: HeadlineRole;
+  /** In a run that checks only some properties: the headline titles of the others, by their ids. Set by Lockstep. */
+  readonly uncheckedHeadlines?: Readonly<Record<string, string>>;
 }
 
 /**
@@ -161,6 +163,8 @@ export interface ViolationDetail {
   readonly pattern?: string;
   /** Numbers of earlier events that prove it. */
   readonly evidence?: readonly number[];
+  /** For a missed deadline: the true time at which its clock started. Reports mark the event at that time. */
+  readonly since?: Micros;
   /** Observations that may explain it. A replay does not compare them. */
   readonly clues?: readonly Clue[];
   /** Computes expensive details. Called only for the violation that counts. */

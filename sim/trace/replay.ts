@@ -152,11 +152,13 @@ function textOf(value: unknown): string {
 
 /** A violation without what an earlier version did not tell of it. */
 function asRecorded(violation: Violation, recorded: Violation | null): Violation {
-  const { cause, remedy, pattern, ...told } = violation;
+  const { cause, remedy, pattern, protects, since, ...told } = violation;
   return {
     ...told,
     ...(cause === undefined || recorded?.cause === undefined ? {} : { cause }),
     ...(remedy === undefined || recorded?.remedy === undefined ? {} : { remedy }),
     ...(pattern === undefined || recorded?.pattern === undefined ? {} : { pattern }),
+    ...(protects === undefined || recorded?.protects === undefined ? {} : { protects }),
+    ...(since === undefined || recorded?.since === undefined ? {} : { since }),
   };
 }

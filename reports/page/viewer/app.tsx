@@ -15,6 +15,8 @@ import { Sequence } from './sequence.tsx';
 import { StateTree } from './state-tree.tsx';
 import { Timeline } from './timeline.tsx';
 
+const RUN_NAMES = { found: 'original run', shrunk: 'shrunk run' } as const;
+
 /** The whole page. One moment is selected, and every part shows it. */
 export function App({
   runs,
@@ -73,7 +75,21 @@ export function App({
 
   if (run === undefined || timelineRun === undefined) return <p>This report contains no run.</p>;
   const found = runs.get('found') ?? run;
-  const details = <EventDetails run={run} event={selection.event} select={select} />;
+  const runName = runs.size > 1 ? RUN_NAMES[run.run.role] : null;
+  const details = <EventDetails run={run} runName={runName} event={selection.event} select={select} />;
+  const tree = (
+    <StateTree
+      runName={runName}
+      run={run}
+      event={selection.event}
+      node={inspected}
+      field={field}
+      chooseField={setField}
+      select={select}
+    />
+  );
+  // The tables already show the fields that the property reads, so they get the width and the raw state is folded.
+  const isFocused = run.run.steps !== undefined;
   return (
     <>
       <Headline found={found} shrunk={runs.get('shrunk') ?? null} />
@@ -82,6 +98,7 @@ export function App({
           <Sequence
             run={runs.get(main) ?? run}
             story={story}
+            caption={runs.size > 1 ? 'Steps to the violation in the shrunk run' : null}
             selected={selection.role === main ? selection.event : null}
             select={(event) => {
               select(event, main, false);
@@ -130,17 +147,23 @@ export function App({
           }}
         />
       </section>
-      <div class={story === null ? 'states with-details' : 'states'}>
+      <div class={story === null ? 'states with-details' : isFocused ? 'states focused' : 'states'}>
         {story === null && details}
-        <NodeTable run={run} event={selection.event} inspected={inspected} inspect={setNode} />
-        <StateTree
+        <NodeTable
           run={run}
+          runName={runName}
           event={selection.event}
-          node={inspected}
-          field={field}
-          chooseField={setField}
-          select={select}
+          inspected={inspected}
+          inspect={setNode}
         />
+        {isFocused ? (
+          <details>
+            <summary>Raw state of {run.nodes[inspected]?.name}</summary>
+            {tree}
+          </details>
+        ) : (
+          tree
+        )}
       </div>
       <KeyHelp />
     </>

@@ -1,11 +1,16 @@
 import type { JSX } from 'preact';
 import { count, counted, durationOfMicros, moment } from '../../../sim/format/text/number-format.ts';
+import { simulatedEvents } from '../decoded-run.ts';
 import type { DecodedRun, PageEvent } from '../decoded-run.ts';
 import { factsAt } from '../decoded-state.ts';
 import { effectsOfEvent } from '../event-effects.ts';
+import { RunName } from './run-name.tsx';
 
 /** Most effects that are listed. */
 const EFFECTS_SHOWN = 8;
+
+/** Most fields of a state that are compared. */
+const FACTS_COMPARED = 12;
 
 /** Most nodes that are compared. */
 const NODES_COMPARED = 3;
@@ -18,14 +23,26 @@ interface Details {
 }
 
 /** The selected event: what happened, why, what followed, and the states of the nodes that it concerns. */
-export function EventDetails({ run, event: n, select }: Details): JSX.Element {
+export function EventDetails({
+  run,
+  runName,
+  event: n,
+  select,
+}: Details & { readonly runName: string | null }): JSX.Element {
   const event = run.event(n);
   const effects = effectsOfEvent(run, n);
   return (
     <section class="details" aria-label="Selected event">
       <header>
         <h2>
-          Event {count(n)} <small>of {count(run.eventCount)}</small>
+          {event.kind === 'deadline' ? (
+            'Missed deadline'
+          ) : (
+            <>
+              Event {count(n)} <small>of {count(simulatedEvents(run))}</small>
+            </>
+          )}
+          <RunName name={runName} />
         </h2>
         <time>{moment(event.at)}</time>
         <span class="steps">
@@ -136,7 +153,7 @@ function Comparison({
   readonly event: PageEvent;
 }): JSX.Element | null {
   const columns = columnsOf(run, event);
-  const names = [...new Set(columns.flatMap(({ facts }) => [...facts.keys()]))].slice(0, 10);
+  const names = [...new Set(columns.flatMap(({ facts }) => [...facts.keys()]))].slice(0, FACTS_COMPARED);
   if (names.length === 0) return null;
   return (
     <div class="scrolls">

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { count, counted, duration, moment } from '../../../sim/format/text/number-format.ts';
 import { STATUS_MARKS } from '../../checklist/checklist-entries.ts';
+import { simulatedEvents } from '../decoded-run.ts';
 import type { DecodedRun } from '../decoded-run.ts';
 import type { PageRun } from '../page-data.ts';
 
@@ -40,11 +41,14 @@ export function Headline({
       <p class="about">
         <strong class="violated">✗ Violated</strong>{' '}
         <strong>{headline === undefined ? property : `${headline} › ${property}`}</strong> <span>{name}</span>{' '}
-        <span>
-          found at {moment(found.times[eventCount] ?? 0)}, after {counted(eventCount, 'event')}
-        </span>
-        {shrunk !== null && <span>{` ${shrunkWords(found, shrunk)}`}</span>}
+        {shrunk === null && <span>found {whenFound(found)}</span>}
       </p>
+      {shrunk !== null && (
+        <p class="which-run">
+          <strong>Shrunk run</strong>{' '}
+          <span>{`${shrunkWords(found, shrunk)}, fails ${whenFound(shrunk)}:`}</span>
+        </p>
+      )}
       <h1>{message}</h1>
       {sentence !== expected && <p class="sentence">{sentence}</p>}
       <dl class="difference">
@@ -71,9 +75,17 @@ export function Headline({
           </div>
         )}
       </dl>
-      <Facts run={run} />
-      <Findings run={run} />
-      <Commands run={(shrunk ?? found).run} />
+      {shrunk !== null && <Commands run={shrunk.run} />}
+      <div class={shrunk === null ? 'context' : 'context original'}>
+        {shrunk !== null && (
+          <p class="which-run">
+            <strong>Original run</strong> <span>fails {whenFound(found)}</span>
+          </p>
+        )}
+        <Facts run={run} />
+        <Findings run={run} />
+        {shrunk === null && <Commands run={run} />}
+      </div>
     </header>
   );
 }
@@ -124,8 +136,11 @@ function Findings({ run: { findings = [] } }: { readonly run: PageRun }): JSX.El
 }
 
 function shrunkWords(found: DecodedRun, shrunk: DecodedRun): string {
-  const faults = `${counted(shrunk.run.faultCount, 'fault')} of ${count(found.run.faultCount)}`;
-  return `shrunk to ${faults}, ${counted(shrunk.eventCount, 'event')}`;
+  return `${counted(shrunk.run.faultCount, 'fault')} of ${count(found.run.faultCount)}`;
+}
+
+function whenFound(run: DecodedRun): string {
+  return `at ${moment(run.times[run.eventCount] ?? 0)}, after ${counted(simulatedEvents(run), 'event')}`;
 }
 
 /** The command that makes the run again which the diagram shows. */

@@ -4,9 +4,10 @@ import { factsAt, plainAt, valueAt } from '../decoded-state.ts';
 import { inFlight } from '../event-effects.ts';
 import { paletteOf, wordAt } from './colours.ts';
 import { OperatorAnswers } from './operator-answers.tsx';
+import { RunName } from './run-name.tsx';
 
 /** Most facts of a node that have a column. */
-const FACTS_SHOWN = 8;
+const FACTS_SHOWN = 10;
 
 /** Most messages in flight that are listed. */
 const MESSAGES_SHOWN = 12;
@@ -14,11 +15,13 @@ const MESSAGES_SHOWN = 12;
 /** All nodes after the selected event, and the messages between them. */
 export function NodeTable({
   run,
+  runName,
   event,
   inspected,
   inspect,
 }: {
   readonly run: DecodedRun;
+  readonly runName: string | null;
   readonly event: number;
   readonly inspected: number;
   readonly inspect: (node: number) => void;
@@ -33,7 +36,10 @@ export function NodeTable({
   const palette = paletteOf(run);
   return (
     <section class="nodes" aria-label="All nodes">
-      <h2>All nodes</h2>
+      <h2>
+        All nodes
+        <RunName name={runName} />
+      </h2>
       <div class="scrolls">
         <table>
           <thead>

@@ -1,7 +1,9 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { moment } from '../../../sim/format/text/number-format.ts';
+import { differenceOf } from '../../failure/nearest-pass.ts';
 import type { NearestPass } from '../../failure/nearest-pass.ts';
+import type { FieldChange } from '../../failure/subsystem-history.ts';
 import type { DecodedRun } from '../decoded-run.ts';
 import type { Story, StoryStep } from '../story.ts';
 import { paletteOf } from './colours.ts';
@@ -12,11 +14,14 @@ import type { RowPlace } from './sequence-lines.tsx';
 export function Sequence({
   run,
   story,
+  caption,
   selected,
   select,
 }: {
   readonly run: DecodedRun;
   readonly story: Story;
+  /** Says which run this is, if the page has two. */
+  readonly caption: string | null;
   readonly selected: number | null;
   readonly select: (event: number) => void;
 }): JSX.Element {
@@ -47,6 +52,7 @@ export function Sequence({
       aria-label="Steps to the violation"
       style={{ '--nodes': String(story.nodes.length) }}
     >
+      {caption !== null && <h2>{caption}</h2>}
       <div class="lanes" ref={names} aria-hidden="true">
         {story.nodes.map((node) => (
           <b key={node} title={run.nodes[node]?.name}>
@@ -70,9 +76,10 @@ export function Sequence({
                 <time>{moment(step.event.at)}</time>
                 <span class="gap" />
                 <span>
-                  <span class="sentence">
+                  <span class={step.described === undefined ? 'sentence' : 'sentence whole'}>
                     <Sentence run={run} step={step} />
                   </span>
+                  <Changes changes={step.described?.changes ?? []} />
                   {nearestPass?.event.n === step.event.n && <Instead nearest={nearestPass} />}
                 </span>
               </button>
@@ -85,12 +92,30 @@ export function Sequence({
 }
 
 /** What a run does that is the same up to here, and passes. */
-function Instead({ nearest: { instead } }: { readonly nearest: NearestPass }): JSX.Element {
+function Instead({ nearest }: { readonly nearest: NearestPass }): JSX.Element | null {
+  const { instead } = nearest;
+  const difference = differenceOf(nearest);
+  if (difference === null) return null;
+  if (difference.passing === null)
+    return <small class="instead">A similar run that passes does not have this fault at this time.</small>;
   return (
     <small class="instead">
       A similar run that passes has this step instead: <time>{moment(instead.at)}</time> <b>{instead.node}</b>{' '}
-      {instead.words.replace(/^FAULT /, 'fault: ').replace(/; .*$/s, '')}
+      {instead.node === null ? `fault: ${difference.passing}` : difference.passing}
     </small>
+  );
+}
+
+/** The fields that a step changed, each with its value before and after. */
+function Changes({ changes }: { readonly changes: readonly FieldChange[] }): JSX.Element | null {
+  return changes.length === 0 ? null : (
+    <span class="field-changes">
+      {changes.map(({ name, before, after }) => (
+        <span key={name}>
+          {name}: {before} → <b>{after}</b>
+        </span>
+      ))}
+    </span>
   );
 }
 
@@ -103,10 +128,10 @@ function classOf({ isFault, isViolation }: StoryStep): string {
 }
 
 function Sentence({ run, step }: { readonly run: DecodedRun; readonly step: StoryStep }): JSX.Element {
-  const { event, began, isFault } = step;
+  const { event, began, isFault, described } = step;
   const told = event.effects.filter((words) => words !== 'saves');
   const opening = (began ?? event).text;
-  const words = [opening, ...(isFault ? [] : told)].join('; ');
+  const words = described?.words ?? [opening, ...(isFault ? [] : told)].join('; ');
   const name = run.nodes[event.node]?.name;
   return (
     <>

@@ -6,6 +6,7 @@ import { changeAt, isThere, plainAt, valueAt } from '../decoded-state.ts';
 import type { ValueHistory } from '../decoded-state.ts';
 import { LIST } from '../page-data.ts';
 import { change } from './keys.ts';
+import { RunName } from './run-name.tsx';
 
 /** Longer lists show their end only. */
 const ITEMS_SHOWN = 50;
@@ -22,6 +23,7 @@ interface Tree {
 /** The whole state of one node after the selected event. */
 export function StateTree({
   run,
+  runName,
   event,
   node,
   field,
@@ -29,6 +31,7 @@ export function StateTree({
   select,
 }: Omit<Tree, 'latest'> & {
   readonly run: DecodedRun;
+  readonly runName: string | null;
   readonly node: number;
   readonly select: (event: number) => void;
 }): JSX.Element {
@@ -40,7 +43,10 @@ export function StateTree({
   return (
     <section class="tree" aria-label="State">
       <header>
-        <h2>State of {run.nodes[node]?.name}</h2>
+        <h2>
+          State of {run.nodes[node]?.name}
+          <RunName name={runName} />
+        </h2>
         <span class="steps">
           <span>{field === null ? 'any change' : field.slice(1).join(' › ')}</span>
           <button

@@ -87,12 +87,14 @@ class Deciding implements ClusterMonitor {
   ): void {
     if (known(after) !== configuration.members.length) this.report.exercise('gossip-decides-nothing');
     if (majority(configuration, holds)) return;
-    this.violate(
+    const supporters = configuration.members.filter(({ id, suffrage }) => suffrage === 'voter' && holds(id));
+    this.report.violate('gossip-decides-nothing', {
       node,
-      `${this.view.name(node)} ${what} without a majority of the voters of its configuration.`,
-      `${majorityOf(configuration.members)} of {${describeMembers(configuration.members, this.view)}}`,
-      `fewer, and it knows ${known(after)} nodes`,
-    );
+      message: `${this.view.name(node)} ${what} without a majority of the voters of its configuration.`,
+      expected: `${majorityOf(configuration.members)} of {${describeMembers(configuration.members, this.view)}}`,
+      seen: `only {${describeMembers(supporters, this.view)}}`,
+      protects: 'one-leader-per-term',
+    });
   }
 
   private founding(

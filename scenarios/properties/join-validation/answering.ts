@@ -3,7 +3,7 @@ import type {
   MembershipNote,
   MembershipResponse,
 } from '../../../core/controller/index.ts';
-import type { Micros } from '../../../sim/index.ts';
+import type { Micros, ViolationDetail } from '../../../sim/index.ts';
 import type { Reporter, View } from '../cluster.ts';
 import type { Connectivity } from '../connectivity.ts';
 import { Deadlines } from '../alarms.ts';
@@ -23,6 +23,8 @@ interface Question {
 interface Pace {
   readonly join: number;
   readonly step: Step;
+  /** True time at which the step began. */
+  readonly since: Micros;
   /** By the leader's own clock. */
   readonly deadline: Micros;
 }
@@ -112,17 +114,23 @@ export class Answering {
   }
 
   private enters(node: number, join: number, step: Step): void {
-    this.paces[node] = { join, step, deadline: this.deadlines.after(node, this.stepTimeout) };
+    this.paces[node] = {
+      join,
+      step,
+      since: this.view.now,
+      deadline: this.deadlines.after(node, this.stepTimeout),
+    };
   }
 
   /** Looks for what is overdue. */
   look(): void {
-    for (const [id, { node, target, deadline }] of this.questions) {
+    for (const [id, { node, target, askedAt, deadline }] of this.questions) {
       if (!this.deadlines.isMissed(node, deadline)) continue;
       this.questions.delete(id);
       this.violate(node, target, `has not responded to the request to join ${this.view.name(target)}`, {
         expected: `a response within ${this.timeout} µs`,
         seen: 'none',
+        since: askedAt,
       });
     }
     for (const [node, pace] of this.paces.entries()) {
@@ -131,6 +139,7 @@ export class Answering {
       this.violate(node, node, `is still in step ${pace.step} of a join`, {
         expected: `at most ${this.stepTimeout} µs`,
         seen: 'no end of it',
+        since: pace.since,
       });
     }
   }
@@ -139,9 +148,9 @@ export class Answering {
     node: number,
     target: number,
     what: string,
-    { expected, seen }: { readonly expected: string; readonly seen: string },
+    detail: Pick<ViolationDetail, 'expected' | 'seen' | 'since'>,
   ): void {
     const message = `${this.view.name(node)} ${what}.`;
-    this.report.violate('join-bounded', { node, others: [target], message, expected, seen });
+    this.report.violate('join-bounded', { node, others: [target], message, ...detail });
   }
 }

@@ -37,7 +37,7 @@ export class JoinChecks {
     const progress = this.progressOf(leader, join, target);
     const due = STEPS[progress.passed];
     if (due === layer && !progress.over) return;
-    this.violate('join-order', leader, target, `asks ${this.name(target)} for its ${layer}`, {
+    this.violate('join-order', leader, target, `asks ${this.name(target)} for its ${layer} out of order`, {
       expected: progress.over ? 'no further check' : `the check of ${due ?? 'nothing'}`,
       seen: `${layer}, ${told(progress)}`,
     });

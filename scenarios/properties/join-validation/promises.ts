@@ -262,8 +262,8 @@ export class Reservations {
     this.promises.exercise();
     if (clock < expiresAt) return;
     this.promises.violate(node, 'is bound by an expired reservation', {
-      expected: `bound before ${expiresAt} by its own clock, or not at all`,
-      seen: `asked to at ${clock}`,
+      expected: 'bound before the reservation expires, or not at all',
+      seen: `asked to ${clock - expiresAt} µs after it expired, by its own clock`,
     });
   }
 }

@@ -1,6 +1,6 @@
 import type { ControllerState } from '../../../core/controller/index.ts';
 import { SECOND } from '../../../sim/index.ts';
-import type { Micros } from '../../../sim/index.ts';
+import type { Micros, ViolationDetail } from '../../../sim/index.ts';
 import { asController } from '../../raft-cluster/types.ts';
 import type { AboveRaft } from '../../raft-cluster/system.ts';
 import { livenessIsJudged, longestRoundTrip } from '../bounds.ts';
@@ -24,6 +24,8 @@ interface Unsettled {
 interface Held {
   readonly node: number;
   readonly ticket: number;
+  /** True time at which it was granted. */
+  readonly since: Micros;
   /** By the node's own clock. */
   readonly deadline: Micros;
 }
@@ -121,7 +123,7 @@ export class Settling {
     }
     if (reservation === null) return;
     const deadline = this.view.localClock(node) + this.reservationTime;
-    this.held.set(node, { node, ticket: reservation.ticket, deadline });
+    this.held.set(node, { node, ticket: reservation.ticket, since: this.view.now, deadline });
     this.report.wakeAt(this.view.trueTimeOf(node, deadline) + SECOND);
   }
 
@@ -152,7 +154,7 @@ export class Settling {
 
   private lookAtReservations(): void {
     const { view } = this;
-    for (const { node, ticket, deadline } of this.held.values()) {
+    for (const { node, ticket, since, deadline } of this.held.values()) {
       if (sliceOf(view.durable(node))?.reservation?.ticket !== ticket) {
         this.held.delete(node);
         continue;
@@ -166,6 +168,7 @@ export class Settling {
       this.held.delete(node);
       this.violate(node, 'keeps a reservation beyond its timeout', {
         expected: `gone ${this.reservationTime} µs after it was given`,
+        since,
         seen: `ticket ${ticket} still reserved`,
       });
     }
@@ -181,6 +184,8 @@ export class Settling {
       if (sliceOf(view.durable(node))?.reservation?.ticket !== ticket) continue;
       this.violate(node, `is still reserved although ${view.name(leader)} has refused the join`, {
         expected: 'released',
+        others: [leader],
+        since,
         seen: `ticket ${ticket} still reserved`,
       });
     }
@@ -212,6 +217,8 @@ export class Settling {
         {
           expected: `bound and recorded, or removed, within ${this.bindBound} µs`,
           seen: `member ${incarnation}, ${bound ? 'bound' : 'not bound'}`,
+          others: [leader],
+          since,
         },
       );
     }
@@ -237,6 +244,8 @@ export class Settling {
       this.violate(node, `is still bound to cluster ${cluster}, which has removed it`, {
         expected: `blank again within ${this.leaveBound} µs, for it has never voted`,
         seen: `bound by ticket ${ticket}`,
+        others: [leader],
+        since,
       });
     }
   }
@@ -267,9 +276,9 @@ export class Settling {
   private violate(
     node: number,
     what: string,
-    { expected, seen }: { readonly expected: string; readonly seen: string },
+    detail: Pick<ViolationDetail, 'expected' | 'seen' | 'since' | 'others'>,
   ): void {
     const message = `${this.view.name(node)} ${what}.`;
-    this.report.violate('join-settles', { node, message, expected, seen });
+    this.report.violate('join-settles', { node, message, ...detail });
   }
 }

@@ -1,4 +1,9 @@
-import type { ControllerNote, LeaderlessSettings } from '../../../core/controller/index.ts';
+import type {
+  ControllerNote,
+  LeaderlessEpisode,
+  LeaderlessSettings,
+} from '../../../core/controller/index.ts';
+import { moment } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 import { asController } from '../../raft-cluster/types.ts';
 import type { MemberState, Reporter, View } from '../cluster.ts';
@@ -21,7 +26,7 @@ const PRECISION: Micros = 1_000;
 /** As many episodes are remembered. */
 const REMEMBERED = 16;
 
-/** One controller: what it said against when it knew a leader. */
+/** Compares one controller's warnings with the periods in which it knew no leader. */
 export class Watched {
   private readonly view: View;
   private readonly report: Reporter;
@@ -34,6 +39,8 @@ export class Watched {
   /** Ended episodes that have been reported. */
   private recorded = 0;
   private wakeAt = -1;
+  /** True time at which the current episode began. */
+  private episodeStart: Micros = 0;
 
   constructor(
     view: View,
@@ -78,7 +85,7 @@ export class Watched {
     const belonged = this.belongs;
     this.belongs = belongsToCluster(now);
     if (!this.belongs) {
-      if (belonged) this.left(at);
+      if (belonged) this.left();
       return;
     }
     if (now.leader < 0 && (was.leader >= 0 || !belonged)) {
@@ -123,10 +130,10 @@ export class Watched {
   }
 
   /** It belongs to no cluster any more: the present episode ends untold, and those that have ended stay remembered. */
-  private left(at: Micros): void {
+  private left(): void {
     this.account.leave();
     if (this.account.ended.length > 0) this.report.exercise('episode-history');
-    this.remembers(at);
+    this.remembers();
   }
 
   private lost(at: Micros): void {
@@ -134,12 +141,20 @@ export class Watched {
     const before = account.since;
     const untold = account.ended[this.recorded];
     if (untold !== undefined) {
-      this.wrong('episode-history', 'has not reported an ended episode', inWords(untold), 'nothing');
+      this.wrong(
+        'episode-history',
+        'has not reported an ended episode',
+        this.formatEpisode(untold),
+        'nothing',
+      );
     }
     account.lost(at);
-    if (account.since !== before) this.overdue.reset();
+    if (account.since !== before) {
+      this.overdue.reset();
+      this.episodeStart = this.view.now;
+    }
     this.overdue.lost(at);
-    this.remembers(at);
+    this.remembers();
     this.arm();
   }
 
@@ -197,20 +212,20 @@ export class Watched {
       expected.length !== episode.length ||
       expected.level !== episode.level
     ) {
-      const due = expected === undefined ? 'no ended episode' : inWords(expected);
+      const due = expected === undefined ? 'no ended episode' : this.formatEpisode(expected);
       this.wrong(
         'episode-history',
         'reports an episode that differs from the real one',
         due,
-        inWords(episode),
+        this.formatEpisode(episode),
       );
     }
     this.recorded += 1;
-    this.remembers(at);
+    this.remembers();
   }
 
   /** What the controller remembers, against every episode that has ended by then. */
-  private remembers(at: Micros): void {
+  private remembers(): void {
     const { account, view, node } = this;
     const history = asController(view.state(node))?.leaderless.history;
     if (history === undefined) return;
@@ -222,8 +237,13 @@ export class Watched {
         return seen?.since === each.since && seen.length === each.length && seen.level === each.level;
       });
     if (right) return;
-    const missing = `remembers its leaderless episodes wrongly (own clock ${at})`;
-    this.wrong('episode-history', missing, due.map(inWords).join('; '), history.map(inWords).join('; '));
+    const missing = 'remembers its leaderless episodes wrongly';
+    this.wrong(
+      'episode-history',
+      missing,
+      due.map((each) => this.formatEpisode(each)).join('; ') || 'none',
+      history.map((each) => this.formatEpisode(each)).join('; ') || 'none',
+    );
   }
 
   private silent(): void {
@@ -239,7 +259,14 @@ export class Watched {
     const age = this.view.localClock(this.node) - account.since;
     const past = this.overdue.past(account.said);
     const seen = `nothing after ${age} µs, ${past} µs of them running past the threshold`;
-    this.wrong(id, `does not report ${level}, although it runs and knows no leader`, expected, seen);
+    const message = `${this.view.name(this.node)} does not report ${level}, although it runs and knows no leader.`;
+    this.report.violate(id, { node: this.node, message, expected, seen, since: this.episodeStart });
+  }
+
+  /** The start is converted from the controller's own clock to the time of the run. */
+  private formatEpisode({ since, length, level }: LeaderlessEpisode): string {
+    const start = Math.max(0, Math.round(this.view.now + since - this.view.localClock(this.node)));
+    return `from ${moment(start)} for ${length} µs, level ${level}`;
   }
 
   private wrong(property: string, what: string, expected: string, seen: string): void {
@@ -251,12 +278,4 @@ export class Watched {
 /** Whether it is initialised, and has not learnt that it was removed. */
 function belongsToCluster(state: MemberState): boolean {
   return state.configuration.members.length > 0 && !state.durable.removed;
-}
-
-function inWords(episode: {
-  readonly since: Micros;
-  readonly length: Micros;
-  readonly level: string;
-}): string {
-  return `since ${episode.since} for ${episode.length} µs, level ${episode.level}`;
 }

@@ -97,6 +97,7 @@ export class Returning {
       message: `There is no leader that commits, although nothing has changed for ${this.view.now - this.since} µs and a majority works.`,
       expected: 'a leader with a lease, known to all that work with it, that commits',
       seen: this.describe(),
+      since: this.since,
     });
   }
 

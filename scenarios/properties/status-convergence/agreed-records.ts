@@ -161,6 +161,7 @@ export class AgreedRecords {
       message: `The record of ${view.name(b)} on ${view.name(a)} differs from the view of the leader ${view.name(leader)}, although nothing has changed for ${this.bound} µs.`,
       expected: word(expected),
       seen: record === undefined ? 'no record' : word(record.online),
+      since: view.now - this.bound,
     });
   }
 }

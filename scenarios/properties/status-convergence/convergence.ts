@@ -239,6 +239,7 @@ export class Convergence {
       message: `${view.name(a)} lists ${view.name(b)} wrongly, although nothing has changed for ${view.now - truth.since} µs.`,
       expected: `${word(truth.online === true)}, ${reference}`,
       seen: `${word(isOnline(state.status, a, b))} ${source}; its own evidence says ${word(peer?.online === true)}`,
+      since: truth.since,
     });
   }
 }

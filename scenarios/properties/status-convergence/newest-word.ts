@@ -49,8 +49,8 @@ export class NewestWord {
       node,
       others: [from],
       message: `${view.name(node)} uses an older update of ${view.name(from)}, although a newer one has arrived.`,
-      expected: wordsOf(newest),
-      seen: wordsOf(told.view),
+      expected: formatView(newest, view),
+      seen: formatView(told.view, view),
     });
   }
 
@@ -59,8 +59,8 @@ export class NewestWord {
   }
 }
 
-function wordsOf(view: LeaderView | null): string {
-  if (view === null) return 'no update';
-  const online = view.online.map((each) => (each === undefined ? '?' : each ? 'on' : 'off'));
-  return `of term ${view.term}: ${online.join(' ')}`;
+function formatView(update: LeaderView | null, view: View): string {
+  if (update === null) return 'no update';
+  const offline = update.online.flatMap((online, id) => (online === false ? [view.name(id)] : []));
+  return `the view of term ${update.term}: ${offline.length === 0 ? 'all online' : `${offline.join(', ')} offline`}`;
 }

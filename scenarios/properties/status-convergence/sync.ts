@@ -73,6 +73,7 @@ export class ActiveSync {
       message: `${view.name(first.node)} sees ${view.name(first.about)} differently from the agreed record and does not ask the leader to compare.`,
       expected: `a sync request to ${view.name(first.leader)} at once`,
       seen: 'none',
+      evidence: [first.event],
     });
   }
 

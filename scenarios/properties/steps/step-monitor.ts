@@ -1,6 +1,9 @@
 import type { ControllerState } from '../../../core/controller/index.ts';
 import { counterOf } from '../../../sim/index.ts';
 import type { Counter, Input, Micros } from '../../../sim/index.ts';
+import { NodeNames } from '../../labels/field-format.ts';
+import { formatMembershipPayload } from '../../labels/membership-labels.ts';
+import { isMembershipPayload } from '../../raft-cluster/membership-words.ts';
 import { asController, asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterMonitor, MemberState, Payload, Reporter, View } from '../cluster.ts';
@@ -278,7 +281,7 @@ export class StepMonitor implements ClusterMonitor {
         others: step.from < 0 ? [] : [step.from],
         message: `${step.name(step.node)} ${wrong}.`,
         expected: rule.expected,
-        seen: describe(step),
+        seen: describe(step, this.view),
         evidence: [this.releasedIn],
       });
     }
@@ -286,10 +289,13 @@ export class StepMonitor implements ClusterMonitor {
 }
 
 /** The step in a line, such as `vote from ctrl2: follower in term 3 → follower in term 4; sent vote-response`. */
-function describe(step: Step): string {
-  const { cause, from, before, after, sent } = step;
+function describe(step: Step, view: View): string {
+  const names = new NodeNames(Array.from({ length: view.nodeCount }, (_, node) => view.name(node)));
+  const label = (payload: Payload): string =>
+    isMembershipPayload(payload) ? formatMembershipPayload(payload, names) : payload.kind;
+  const { cause, from, message, before, after, sent } = step;
   const [was, is] = [before, after].map(({ role, durable }) => `${role.kind} in term ${durable.term}`);
-  const kinds = [...new Set(sent.map(({ message }) => message.kind))].join(', ');
-  const input = from < 0 ? cause : `${cause} from ${step.name(from)}`;
+  const kinds = [...new Set(sent.map((each) => label(each.message)))].join(', ');
+  const input = from < 0 || message === undefined ? cause : `${label(message)} from ${step.name(from)}`;
   return `${input}: ${was === is ? is : `${was} → ${is}`}; sent ${kinds === '' ? 'nothing' : kinds}`;
 }

@@ -1,5 +1,6 @@
 import type { ControllerState } from '../../../core/controller/index.ts';
 import type { Micros } from '../../../sim/index.ts';
+import { propertyServedBy } from '../../raft-cluster/property-served-by.ts';
 import type { MemberState } from '../cluster.ts';
 import { startsCandidacy } from './election-rules.ts';
 import { BIT, controllerRule, raftRule, sentTo, TIMERS } from './step.ts';
@@ -44,15 +45,6 @@ export const RAFT_TIMER_RULES: readonly Rule<Step>[] = [
   }),
 ];
 
-/** The documented property that depends on each timer of a controller. */
-const PROTECTED_BY_TIMER: Readonly<Record<string, string>> = {
-  beat: 'converges-in-3s',
-  expiry: 'converges-in-3s',
-  repair: 'converges-in-3s',
-  leaderless: 'warns-when-leaderless',
-  joining: 'join-bounded',
-};
-
 /** The same for the timers above Raft. */
 export const CONTROLLER_TIMER_RULES: readonly Rule<ControllerStep>[] = [
   controllerRule({
@@ -71,7 +63,7 @@ export const CONTROLLER_TIMER_RULES: readonly Rule<ControllerStep>[] = [
     protects(step) {
       const lacking = neededByController(step.is, step.armed) & ~step.armed;
       // With none missing, the interval of the heartbeats or of the repair task is wrong.
-      return PROTECTED_BY_TIMER[lacking === 0 ? 'beat' : nameOf(lacking)];
+      return propertyServedBy(lacking === 0 ? 'beat' : nameOf(lacking));
     },
     expected: 'a timer for everything that it waits for, as its settings say',
   }),

@@ -1,3 +1,6 @@
+import type { Subsystem } from '../../property/subsystem.ts';
+import type { Violation } from '../../world/spec/run-spec.ts';
+
 /**
  * Formatters for a system's messages, notes and states in reports. All are optional; the default is the raw data.
  * Parameters can have the system's own types.
@@ -49,6 +52,8 @@ export interface SystemWords {
    * microseconds.
    */
   operator?(state: unknown, now: number): OperatorAnswers | undefined;
+  /** The part of the system that a violated property reads. Reports concentrate on it. Default: the whole system. */
+  subsystem?(violation: Violation): Subsystem | undefined;
 }
 
 /** A node's responses to an operator: `{ 'health check': '200', 'list controllers': { ctrl1: 'leader, online' } }`. */

@@ -13,6 +13,8 @@ interface Busy {
   readonly words: string;
   /** Whose doing it is first, then who else has to do with it. */
   readonly nodes: readonly NodeIndex[];
+  /** The kind of the message, or the name of the timer. Absent for other activities. */
+  readonly subject?: string;
   times: number;
 }
 
@@ -49,13 +51,13 @@ export class EventRateRecorder<T extends ProcessTypes> implements Monitor<T> {
   onSend(from: NodeIndex, to: NodeIndex, payload: Payload<T>): void {
     const { system } = this.world;
     const kind = system.messageKinds[system.kindOf(payload)] ?? 'messages';
-    this.count(`${this.name(from)} sends ${this.name(to)} ${kind}`, [from, to]);
+    this.count(`${this.name(from)} sends ${this.name(to)} ${kind}`, [from, to], kind);
   }
 
   onStep(node: NodeIndex, _before: T['State'] | undefined, _after: T['State'], input: Input<T> | null): void {
     if (input?.kind !== 'timer') return;
     const timer = this.world.machine(node).process.timers[input.timer] ?? '';
-    this.count(`timer ${timer} of ${this.name(node)} fires`, [node]);
+    this.count(`timer ${timer} of ${this.name(node)} fires`, [node], timer);
   }
 
   onStart(node: NodeIndex): void {
@@ -66,9 +68,10 @@ export class EventRateRecorder<T extends ProcessTypes> implements Monitor<T> {
     this.count('faults come and go', []);
   }
 
-  private count(words: string, nodes: readonly NodeIndex[]): void {
+  private count(words: string, nodes: readonly NodeIndex[], subject?: string): void {
     const present = this.counted.get(words);
-    if (present === undefined) this.counted.set(words, { words, nodes, times: 1 });
+    if (present === undefined)
+      this.counted.set(words, { words, nodes, ...(subject !== undefined && { subject }), times: 1 });
     else present.times += 1;
   }
 

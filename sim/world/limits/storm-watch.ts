@@ -68,7 +68,10 @@ export class StormWatch<T extends ProcessTypes> {
     const most = first === undefined ? '' : ` Most frequent: ${first.words}.`;
     const doings = busiest.map(({ words, times }) => `${words} (${times} times)`);
     const last = `of the last ${recorder?.events ?? 0} events, within ${world.now - (recorder?.since ?? 0)} µs`;
+    const protects =
+      first?.subject === undefined ? undefined : world.system.propertyServedBy?.(first.subject);
     return {
+      ...(protects !== undefined && { protects }),
       node: first?.nodes[0] ?? null,
       others: first?.nodes.slice(1) ?? [],
       message: `Event storm: ${limit} events within ${world.now - this.blockStart} µs.${most}`,

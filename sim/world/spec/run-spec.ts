@@ -76,6 +76,8 @@ export interface Violation {
   readonly event: number;
   /** Numbers of earlier events that prove it. Missing if it follows from the nodes' states. */
   readonly evidence?: readonly number[];
+  /** For a missed deadline: the true time at which its clock started, if the property states it. */
+  readonly since?: Micros;
   /** The version that each upgradable node was running, by name. */
   readonly versions?: Readonly<Record<string, VersionState>>;
   /** What else was observed that may explain it. */

@@ -1,0 +1,40 @@
+import { durationOfMicros, moment } from '../../sim/format/text/number-format.ts';
+import type { RunSpan, Subsystem, TraceEvent, Violation } from '../../sim/index.ts';
+import { nodeOf } from './trace-fields.ts';
+
+/** What a run says about the property that it violated. */
+interface DeadlineContext {
+  readonly span: Pick<RunSpan, 'chaos' | 'recovery'>;
+  readonly subsystem: Subsystem | undefined;
+}
+
+/**
+ * The entry with which reports end a run that missed a deadline, or null if a step or a final check revealed the violation.
+ * The entry follows the run's `last` event, and is not part of the trace.
+ */
+export function missedDeadline(
+  violation: Violation | null,
+  last: TraceEvent | null,
+  context: DeadlineContext,
+): TraceEvent | null {
+  if (violation === null || last === null) return null;
+  if (!isRevealedByTime(violation, last) || !hasDeadline(violation, context)) return null;
+  const { event, atMicros, node, since } = violation;
+  const clock =
+    since === undefined
+      ? ''
+      : `, ${durationOfMicros(atMicros - since)} after the clock started at ${moment(since)}`;
+  const description = `${node === null ? 'the deadline passes' : 'misses its deadline'}${clock}`;
+  return { n: event + 1, t: atMicros, e: 'deadline', ...(node !== null && { node }), description };
+}
+
+/** The last event can have the same time by coincidence: deadlines and periodic timers both fall on round numbers. */
+function isRevealedByTime({ atMicros, node, since }: Violation, last: TraceEvent): boolean {
+  return atMicros > last.t || (since !== undefined && (node === null || nodeOf(last) !== node));
+}
+
+/** What a property of a subsystem finds when the run ends is a final check, and not a deadline. */
+function hasDeadline({ node, since, atMicros }: Violation, { span, subsystem }: DeadlineContext): boolean {
+  if (since !== undefined) return true;
+  return node !== null && subsystem !== undefined && atMicros < span.chaos + span.recovery;
+}

@@ -1,0 +1,38 @@
+import type { ControllerState } from '../../../core/controller/index.ts';
+import { durationOfMicros } from '../../../sim/format/text/number-format.ts';
+import type { ClockFormat, StateFields } from '../../../sim/index.ts';
+import { NONE, formatFlag, formatTime } from '../field-format.ts';
+import type { NodeNames } from '../field-format.ts';
+
+/** The leaderless clock, and the inputs that start and stop it. */
+export function leaderlessState(
+  { raft, leaderless }: ControllerState,
+  names: NodeNames,
+  time: ClockFormat,
+): StateFields {
+  const { since, sightedAt, level, history } = leaderless;
+  const last = history.at(-1);
+  return {
+    leader: names.of(raft.leader),
+    'leaderless since': formatTime(since, time),
+    'leader sighted at': formatTime(sightedAt, time),
+    'level reported': level,
+    'episodes recorded': String(history.length),
+    'last episode':
+      last === undefined
+        ? NONE
+        : `${durationOfMicros(last.length)} from ${time(last.since)}, level ${last.level}`,
+    'in a cluster': formatFlag(raft.configuration.members.length > 0 && !raft.durable.removed),
+  };
+}
+
+/** The thresholds of the leaderless clock, and the last contact with a leader. */
+export function leaderlessDetails({ fixed, raft }: ControllerState, time: ClockFormat): StateFields {
+  const { warnAfter, criticalAfter, settledAfter } = fixed.settings.leaderless;
+  return {
+    'leader heard at': formatTime(raft.heardAt, time),
+    'warning after': durationOfMicros(warnAfter),
+    'critical after': durationOfMicros(criticalAfter),
+    'leader settled after': durationOfMicros(settledAfter),
+  };
+}

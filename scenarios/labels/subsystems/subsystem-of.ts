@@ -1,0 +1,137 @@
+import type { ControllerNote, ControllerState } from '../../../core/controller/index.ts';
+import type { ClockFormat, StateFields, Subsystem, Violation } from '../../../sim/index.ts';
+import { propertiesUnder } from '../../../sim/property/headline.ts';
+import type { MemberState } from '../../properties/cluster.ts';
+import { HEADLINES, WITHOUT_HEADLINE } from '../../properties/headlines.ts';
+import { MEMBERSHIP_KINDS } from '../../raft-cluster/membership-words.ts';
+import { asController, asMember } from '../../raft-cluster/types.ts';
+import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import type { NodeNames } from '../field-format.ts';
+import { electionDetails, electionState } from './election-fields.ts';
+import { joinDetails, joinState } from './join-fields.ts';
+import { leaderlessDetails, leaderlessState } from './leaderless-fields.ts';
+import { statusDetails, statusState } from './status-fields.ts';
+
+type Payload = ClusterTypes['Message'] | ClusterTypes['Request'] | ClusterTypes['Response'];
+
+/** The kind of a message, request, response or note. */
+type Kind = (Payload | ControllerNote)['kind'];
+
+/** A {@link Subsystem} whose messages and notes are listed by kind. */
+interface Definition extends Omit<Subsystem, 'includes'> {
+  readonly kinds: readonly Kind[];
+}
+
+const startingWith = (...prefixes: readonly string[]): readonly Kind[] =>
+  MEMBERSHIP_KINDS.filter((kind) => prefixes.some((prefix) => kind.startsWith(prefix)));
+
+const RAFT_TIMERS = ['election', 'heartbeat', 'transfer'];
+
+const CLIENT_TIMERS = ['attempt', 'backoff'];
+
+const ELECTION_KINDS: readonly Kind[] = [
+  ...(['vote', 'vote-response', 'append', 'append-response', 'snapshot', 'timeout-now'] as const),
+  ...(['transfer', 'transferred', 'transfer-started', 'leadership-lost', 'removed'] as const),
+];
+
+const RAFT_KINDS: readonly Kind[] = [
+  ...ELECTION_KINDS,
+  ...(['open-session', 'command', 'read', 'change', 'operation', 'outcome'] as const),
+  ...(['session', 'result', 'answer', 'changed', 'refused', 'balancer-refusal'] as const),
+  ...(['pre-candidate', 'candidate', 'leadership-gained', 'leader-known'] as const),
+  ...(['configuration', 'truncated', 'compacted', 'snapshot-installed'] as const),
+];
+
+/** What single properties read beyond the subsystem of their headline. */
+const ALSO_READS: Readonly<Record<string, readonly Kind[]>> = {
+  'endpoint-exact': ['http', 'http-response'],
+  'reads-by-lease': ['read', 'answer'],
+  'transfer-ends': ['refused'],
+  'transfer-moves-leadership': [...startingWith('operate'), 'operator-wish'],
+  'leadership-events': ['cluster-event'],
+  'peer-events': ['cluster-event'],
+  'leader-events': ['cluster-event'],
+  'repairs-when-warned': ['hello'],
+  'one-cluster-id': [...startingWith('founding', 'init'), 'rival-cluster'],
+  'late-answers-change-nothing': startingWith('founding', 'operate'),
+  'asks-are-redirected': startingWith('operate'),
+  'verdicts-are-informed': startingWith('operate'),
+};
+
+/** The subsystem that a violated property reads. Undefined if it reads all of them, or is not one of the cluster's own. */
+export function subsystemOf(violation: Violation, names: NodeNames): Subsystem | undefined {
+  const id = violation.protects ?? violation.property;
+  const subject =
+    HEADLINES.find((headline) => propertiesUnder(headline).includes(id))?.title ??
+    Object.entries<readonly string[]>(WITHOUT_HEADLINE)
+      .sort(([a], [b]) => (a < b ? -1 : 1))
+      .find(([, ids]) => ids.includes(id))?.[0];
+  const definition = definitions(violation, names)[subject ?? ''];
+  if (definition === undefined) return undefined;
+  const { kinds, ...rest } = definition;
+  const included = new Set<string>([...kinds, ...(ALSO_READS[violation.property] ?? [])]);
+  return { ...rest, includes: ({ kind }: { readonly kind: string }) => included.has(kind) };
+}
+
+/** The subsystems, by the title of their headline or by their key in {@link WITHOUT_HEADLINE}. */
+function definitions({ node, others }: Violation, names: NodeNames): Readonly<Record<string, Definition>> {
+  const isInvolved = (name: string): boolean => others.length === 0 || name === node || others.includes(name);
+  return {
+    'single leader': {
+      kinds: ELECTION_KINDS,
+      timers: RAFT_TIMERS,
+      state: ofMember((member) => electionState(member, names)),
+      details: ofMember((member, time) => electionDetails(member, names, time)),
+    },
+    'status convergence': {
+      kinds: ['heartbeat', 'sync-request', 'sync-response', 'local-status', 'audit'],
+      timers: ['beat', 'expiry', 'repair'],
+      state: ofController((controller) => statusState(controller, names)),
+      details: ofController((controller, time) => statusDetails(controller, names, time, isInvolved)),
+    },
+    'leaderless warning': {
+      kinds: ['leaderless', 'leaderless-ended'],
+      timers: ['leaderless'],
+      state: ofController((controller, time) => leaderlessState(controller, names, time)),
+      details: ofController(leaderlessDetails),
+    },
+    'join validation': {
+      kinds: [
+        ...startingWith('join'),
+        'join-audit',
+        'join-ended',
+        'join-reservation',
+        'join-binding',
+        'join-given-up',
+      ],
+      timers: ['joining'],
+      state: ofController((controller) => joinState(controller, names)),
+      details: ofController((controller, time) => joinDetails(controller, names, time)),
+    },
+    replication: { kinds: RAFT_KINDS, timers: [...RAFT_TIMERS, 'apply', ...CLIENT_TIMERS] },
+    discovery: {
+      kinds: [...startingWith('hello', 'lookup', 'register', 'founding', 'gossip', 'init'), 'gossip', 'lie'],
+      timers: ['discovery', 'founding', 'gossip'],
+    },
+    membership: {
+      kinds: [...RAFT_KINDS, ...startingWith('operate', 'join'), 'evicted', 'preferred-handover'],
+      timers: [...RAFT_TIMERS, 'joining', 'operating', 'eviction', 'preference', ...CLIENT_TIMERS],
+    },
+  };
+}
+
+type Fields<State> = (state: State, time: ClockFormat) => StateFields;
+
+function ofMember(fields: Fields<MemberState>): NonNullable<Subsystem['state']> {
+  return (state: ClusterTypes['State'], time) => {
+    const member = asMember(state);
+    return member === undefined ? undefined : fields(member, time);
+  };
+}
+
+function ofController(fields: Fields<ControllerState>): NonNullable<Subsystem['state']> {
+  return (state: ClusterTypes['State'], time) => {
+    const controller = asController(state);
+    return controller === undefined ? undefined : fields(controller, time);
+  };
+}
