@@ -81,9 +81,21 @@ const LAYERS_ABOVE = {
   node: ['services', 'properties'],
 };
 
+/** The subfolders of `sim/`, from the lowest to the highest. Each imports only from those before it. */
+const SIM_LAYERS = [
+  ...['clock', 'random', 'slices', 'values', 'plan', 'process'],
+  ...['faults/descriptor', 'faults/kinds', 'faults'],
+  ...['linearizability/spec', 'linearizability/models', 'linearizability/search', 'linearizability'],
+  ...['property', 'world/spec', 'world/state', 'world/network', 'world/nodes', 'world/limits'],
+  ...['world/faults', 'world/events', 'world', 'fidelity', 'trace', 'branch', 'witness'],
+  ...['results', 'released', 'service', 'input', 'invariants', 'shrink', 'search', 'explain'],
+  ...['system/definition', 'system/generate', 'system'],
+].map((folder) => `sim/${folder}`);
+
 /** Where every run must follow from its seed alone. */
 const DETERMINISTIC = [
   ...['core', 'sim', 'scenarios'].map((folder) => `${folder}/**/*.ts`),
+  'programs/runtime/generate-service-faults.ts',
   // In folders of their own there are ordinary programs.
   'examples/*.ts',
 ];
@@ -208,6 +220,11 @@ export default defineConfig({
       rules: { 'import/no-cycle': ['error', { ignoreTypes: false }] },
     },
     ...Object.entries(LAYERS_ABOVE).map(([layer, above]) => layerRule(layer, above)),
+    {
+      files: ['sim/*/**/*.ts'],
+      excludeFiles: [...TESTS, 'sim/format/**'],
+      rules: { 'lockstep/layers': ['error', SIM_LAYERS] },
+    },
     { files: DETERMINISTIC, excludeFiles: TESTS, rules: determinismRules(SYNTAX) },
     {
       files: ['sim/**/*.ts'],
@@ -224,7 +241,7 @@ export default defineConfig({
       // What is written out as an object is listed in the order of the source. Users' names for which that is not so are refused.
       files: [
         'sim/faults/fault-table.ts',
-        'sim/system/values/as-written.ts',
+        'sim/values/as-written.ts',
         'scenarios/configuration/node-settings.ts',
         'scenarios/trace/plan-requests.ts',
       ],

@@ -3,7 +3,7 @@ import { MILLISECOND } from './clock/micros.ts';
 import { say } from './testing/scripted-process.ts';
 import type { Script } from './testing/scripted-process.ts';
 import { runScripted } from './testing/scripted-run.ts';
-import { traceLine } from './trace/trace-line.ts';
+import { traceLine } from './values/trace-line.ts';
 
 /** `a` pings `b` every 4 ms; `b` saves what it hears, notes it and answers; a client asks `b` once. */
 const pingPong: Script = {

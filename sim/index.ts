@@ -11,7 +11,8 @@ export {
 } from './clock/duration.ts';
 
 // What a run is made from: processes, plans, systems.
-export { HiddenState, UnseenState, isSettling } from './process/process.ts';
+export { HiddenState, UnseenState } from './process/process.ts';
+export { isSettling } from './world/spec/settling-process.ts';
 export type {
   Disk,
   DiskMoment,
@@ -24,9 +25,9 @@ export type {
   Outbox,
   Process,
   ProcessTypes,
-  SettlingProcess,
   ToldAction,
 } from './process/process.ts';
+export type { SettlingProcess } from './world/spec/settling-process.ts';
 export type {
   Fault,
   FaultPlan,
@@ -41,8 +42,8 @@ export type {
 export { SESSION_PHASES } from './plan/fault-plan.ts';
 export type { SessionPhase } from './plan/fault-plan.ts';
 export type { FaultKey } from './faults/descriptor/fault-key.ts';
-export type { Calibration } from './system/generate/service-input.ts';
-export type { Clue } from './world/spec/run-spec.ts';
+export type { Calibration } from './input/calibration.ts';
+export type { Clue } from './process/clue.ts';
 export { faultKey, phaseOf } from './faults/descriptor/fault-key.ts';
 export { faultName, faultWord } from './faults/released-names.ts';
 export type { FaultName, FaultWord } from './faults/released-names.ts';
@@ -66,10 +67,10 @@ export type { FieldDraws } from './faults/field-values.ts';
 export type { ArmableFault } from './plan/fault-plan.ts';
 export type { Version } from './plan/fault-plan.ts';
 export type { NodeVersion } from './process/process.ts';
-export { DEPLOYMENT_COMPLETES } from './system/invariants/deployment-steps.ts';
-export type { DeploymentSteps } from './system/invariants/deployment-steps.ts';
+export { DEPLOYMENT_COMPLETES } from './invariants/deployment-steps.ts';
+export type { DeploymentSteps } from './invariants/deployment-steps.ts';
 export { withProcesses } from './world/spec/system.ts';
-export type { VersionState } from './world/spec/world-view.ts';
+export type { VersionState } from './property/world-view.ts';
 export { mapNodes, nodesOfFault } from './faults/map-nodes.ts';
 export type {
   ClockProfile,
@@ -90,7 +91,7 @@ export type {
   Violation,
   WorldCounts,
 } from './world/spec/run-spec.ts';
-export type { LinkView, WorldView } from './world/spec/world-view.ts';
+export type { LinkView, WorldView } from './property/world-view.ts';
 export { SpecError } from './world/spec/spec-check.ts';
 
 // Why clients waited.
@@ -115,7 +116,8 @@ export {
 } from './service/client-waits.ts';
 export { clientObserver } from './service/client-observer.ts';
 export { formatOutageFault } from './service/outage-fault.ts';
-export type { ClientTerms, ClientWait, Span } from './service/client-waits.ts';
+export type { ClientTerms, Span } from './service/client-waits.ts';
+export type { ClientWait } from './results/client-wait.ts';
 
 // What clients are promised.
 export { objectiveFamily } from './service/objective-family.ts';
@@ -131,18 +133,18 @@ export {
 export type { Objectives, StatedObjectives } from './service/objectives.ts';
 
 // Systems of one's own, defined in one go.
-export { always, propertyIdOf } from './system/invariants/always.ts';
-export type { ProgramHabits } from './system/generate/program-faults.ts';
-export type { FaultSelection } from './system/generate/drawn-faults.ts';
-export type { FaultLimits } from './world/faults/fault-model.ts';
+export { always, propertyIdOf } from './invariants/always.ts';
+export type { ProgramHabits } from './input/calibration.ts';
+export type { FaultSelection } from './input/drawn-faults.ts';
+export type { FaultLimits } from './world/spec/fault-limits.ts';
 export type { EventOrder, OrderedStep } from './plan/event-order.ts';
 export type { Bound, SearchBounds, SearchDefaults, SearchSubject } from './search/search-subject.ts';
-export type { InvariantDetails, InvariantView, InvariantWithMemory } from './system/invariants/always.ts';
-export type { AnsweredRequest } from './system/invariants/responses.ts';
-export { withKnownHooks } from './system/invariants/known-hooks.ts';
-export type { StateView } from './system/invariants/state-view.ts';
+export type { InvariantDetails, InvariantView, InvariantWithMemory } from './invariants/always.ts';
+export type { AnsweredRequest } from './invariants/responses.ts';
+export { withKnownHooks } from './invariants/known-hooks.ts';
+export type { StateView } from './invariants/state-view.ts';
 export { lookAlikeIn } from './trace/look-alikes.ts';
-export { isFrozenWrite } from './system/values/deep-freeze.ts';
+export { isFrozenWrite } from './values/deep-freeze.ts';
 export { strictly } from './system/definition/strict-run.ts';
 export type { ImpureCall, StepObserver } from './system/definition/strict-run.ts';
 export { LocatedError } from './process/located-error.ts';
@@ -155,7 +157,7 @@ export type {
   RunFinder,
   SystemDefinition,
   SystemParts,
-} from './system/define-system.ts';
+} from './system/definition/system-definition.ts';
 export type {
   AnyForm,
   ChosenInput,
@@ -164,12 +166,12 @@ export type {
   ScenarioForm,
   SystemWithForm,
 } from './system/definition/scenario-form.ts';
-export { drawnFrom } from './system/input/settings.ts';
-export type { Setting, SettingValues, Settings, StatedSettings } from './system/input/settings.ts';
-export { REQUESTS_DELIVERED } from './system/invariants/delivery.ts';
-export type { PropertyWithWorkload, Workload, WorkloadRun } from './system/input/workload.ts';
-export type { InputParts } from './system/input/input-parts.ts';
-export type { SystemInput } from './system/input/system-input.ts';
+export { drawnFrom } from './input/settings.ts';
+export type { Setting, SettingValues, Settings, StatedSettings } from './input/settings.ts';
+export { REQUESTS_DELIVERED } from './invariants/delivery.ts';
+export type { PropertyWithWorkload, Workload, WorkloadRun } from './input/workload.ts';
+export type { InputParts } from './input/input-parts.ts';
+export type { SystemInput } from './input/system-input.ts';
 export type {
   CatalogueEntry,
   FileMistake,
@@ -187,18 +189,18 @@ export type {
   SystemScenario,
   Variables,
 } from './system/definition/system-module.ts';
-export type { ProgramRecord, SystemRun, RunFindings, RunObserver } from './system/results/system-run.ts';
-export { AttemptCounter } from './system/results/attempts.ts';
-export type { AlikeAttempts, AttemptKind, Attempts, FailedAttempts } from './system/results/attempts.ts';
-export type { Finding, FindingSection, RunAccount, RunCounts } from './system/results/finding.ts';
+export type { ProgramRecord, SystemRun, RunFindings, RunObserver } from './results/system-run.ts';
+export { AttemptCounter } from './results/attempts.ts';
+export type { AlikeAttempts, AttemptKind, Attempts, FailedAttempts } from './results/attempts.ts';
+export type { Finding, FindingSection, RunAccount, RunCounts } from './results/finding.ts';
 export type {
   Attention,
   NonMember,
-  Outage,
   RefusedRequest,
   Remark,
   UnservedOperations,
-} from './system/results/attention.ts';
+} from './released/attention.ts';
+export type { Outage } from './results/outage.ts';
 export type {
   Absence,
   DownServers,
@@ -208,11 +210,11 @@ export type {
   ServiceLevel,
   SlowestOperation,
   WorstClients,
-} from './system/results/service-level.ts';
-export type { Cell, Column, Ink, Paint, ReportLayout, ReportText } from './system/results/report-text.ts';
+} from './results/service-level.ts';
+export type { Cell, Column, Ink, Paint, ReportLayout, ReportText } from './results/report-text.ts';
+export type { OperatorAnswers, SystemWords } from './process/system-words.ts';
+export { inputShrinker } from './shrink/simplify-input.ts';
 export type { ClockFormat, StateFields, Subsystem } from './property/subsystem.ts';
-export type { OperatorAnswers, SystemWords } from './system/results/system-words.ts';
-export { inputShrinker } from './system/input/simplify-input.ts';
 
 // Randomness.
 export { streams } from './random/streams.ts';
@@ -222,8 +224,8 @@ export type { Stream } from './random/stream.ts';
 // Running.
 export { run, createWorld } from './world/run.ts';
 export { World } from './world/world.ts';
-export { digestOfPayload } from './system/values/payloads.ts';
-export { continuedDigest, digestOfText, digestWith } from './world/state/rolling-hash.ts';
+export { digestOfPayload } from './values/payloads.ts';
+export { continuedDigest, digestOfText, digestWith } from './values/rolling-hash.ts';
 
 // Properties.
 export { isShare, shareOf } from './property/measure.ts';
@@ -244,7 +246,7 @@ export type {
 } from './property/property.ts';
 export { summarise } from './property/summary.ts';
 export { BUILT_IN, NO_CRASH, NO_STORM } from './property/built-in.ts';
-export { WORLD_FIDELITY, worldFidelity } from './property/fidelity/world-fidelity.ts';
+export { WORLD_FIDELITY, worldFidelity } from './fidelity/world-fidelity.ts';
 
 // Traces.
 export { parseInSlices, parseTrace } from './trace/trace-parser.ts';
@@ -252,7 +254,7 @@ export { TraceError } from './trace/trace-error.ts';
 export { TRACE_SCHEMA } from './trace/trace-format.ts';
 export type { Trace, TraceEvents, TraceFooter, TraceHeader, TraceText } from './trace/trace-format.ts';
 export { TraceWriter } from './trace/trace-writer.ts';
-export { traceLine } from './trace/trace-line.ts';
+export { traceLine } from './values/trace-line.ts';
 export { beginReplay, replayTrace } from './trace/replay.ts';
 export type { Divergence, Replay, ReplayInProgress } from './trace/replay.ts';
 
@@ -295,9 +297,9 @@ export type {
 export { LinearizabilityWatch } from './linearizability/linearizability-watch.ts';
 export type { WatchOptions } from './linearizability/linearizability-watch.ts';
 export type { BadWindow } from './linearizability/window.ts';
-export { HistoryError } from './linearizability/history.ts';
-export type { History, HistoryEvent, Operation, ProcessName } from './linearizability/history.ts';
-export type { SequentialModel } from './linearizability/sequential-model.ts';
+export { HistoryError } from './linearizability/spec/history.ts';
+export type { History, HistoryEvent, Operation, ProcessName } from './linearizability/spec/history.ts';
+export type { SequentialModel } from './linearizability/spec/sequential-model.ts';
 export { register } from './linearizability/models/register.ts';
 export type { RegisterInput, RegisterOutput } from './linearizability/models/register.ts';
 export { compareAndSetRegister } from './linearizability/models/compare-and-set-register.ts';
@@ -324,3 +326,6 @@ export { wordsWithin } from './search/seen-states.ts';
 export { shortened } from './search/shortened.ts';
 
 export { OUT_OF_MEMORY, RunawayError } from './process/runaway-error.ts';
+export { overInTime } from './system/generate/generate-fault.ts';
+export { maxBurst } from './system/generate/service-input.ts';
+export type { ServiceChoices, WithServiceFaults } from './system/generate/service-faults.ts';

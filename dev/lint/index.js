@@ -3,6 +3,7 @@ import { exactMath } from './exact-math.js';
 import { exportedDoc } from './exported-doc.js';
 import { allowedImports } from './allowed-imports.js';
 import { fileNames } from './file-names.js';
+import { layers } from './layers.js';
 import { noInlineConfig } from './no-inline-config.js';
 
 /** @import { Plugin } from '@oxlint/plugins' */
@@ -19,6 +20,7 @@ export default {
     'exact-math': exactMath,
     'exported-doc': exportedDoc,
     'allowed-imports': allowedImports,
+    layers,
     'file-names': fileNames,
     'no-inline-config': noInlineConfig,
   },

@@ -98,10 +98,23 @@ describe.concurrent('imports run one way', () => {
   });
 });
 
+describe.concurrent('the subfolders of sim have a direction', () => {
+  test.each([
+    ['sim/world/state/planted.ts', '../../plan/fault-plan.ts', []],
+    ['sim/world/state/planted.ts', './link.ts', []],
+    ['sim/plan/planted.ts', '../world/state/link.ts', ['lockstep/layers']],
+    ['sim/world/state/planted.ts', '../world.ts', ['lockstep/layers']],
+    ['sim/system/planted.ts', '../index.ts', ['lockstep/layers']],
+    ['sim/unlisted/planted.ts', '../plan/fault-plan.ts', ['lockstep/layers']],
+  ])('%s importing a type from %s breaks %j', async (file, source, broken) => {
+    expect(await brokenRules(file, `export type { X } from '${source}';`)).toEqual(broken);
+  });
+});
+
 describe.concurrent('files and folders are named for their concept', () => {
   test.each([
     'core/utils.ts',
-    'sim/helpers/log.ts',
+    'core/helpers/log.ts',
     'cli/common/x.ts',
     'reports/misc.ts',
     'core/log-util.ts',

@@ -1,9 +1,9 @@
-import type { ProcessTypes, SettlingProcess, Process } from '../../sim/index.ts';
+import type { ProcessTypes, SettlingProcess, WithServiceFaults, Process } from '../../sim/index.ts';
 import type { InitialFiles } from '../os/disk/initial-files.ts';
 import { isSettling } from '../../sim/index.ts';
 
 /** A node that runs a program, a server or a mock: the result of `program`, `postgres`, `httpService` and the like. */
-export interface ProgramProcess extends SettlingProcess<ProcessTypes> {
+export interface ProgramProcess extends SettlingProcess<ProcessTypes>, Partial<WithServiceFaults> {
   /** Only on a shared disk: its initial files. */
   readonly sharedFiles?: InitialFiles;
   /** Only on a database, once loaded: the paths of its schema files. */

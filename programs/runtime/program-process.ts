@@ -28,6 +28,7 @@ import { defaultProperties } from '../properties/default-properties.ts';
 import { programOf, programsByState } from './program-states.ts';
 import { serviceFaultIn } from '../services/service-faults.ts';
 import { processOf } from '../node/process/process.ts';
+import { withConnectionFaults, withStartupFaults } from './generate-service-faults.ts';
 
 /** Marker that replaces the state JSON of a program that has run to completion. */
 const FINISHED = 'finished';
@@ -140,6 +141,7 @@ export function createProgramProcess(
     faultIn: serviceFaultIn,
     requestProperties: responseProperties,
     defaultProperties,
+    serviceFaults: { withConnectionFaults, withStartupFaults },
     async load(folderOf, earlier) {
       code ??= await load(folderOf, earlier);
       code = { ...code, ...code.loaded?.() };

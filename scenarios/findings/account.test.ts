@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { NonMember, RefusedRequest } from '../../sim/index.ts';
 import { accountOf, countsOf } from './account.ts';
 import type { Found } from './account.ts';
+import type { NonMember, RefusedRequest } from './attention.ts';
 
 const refusal = (node: number, code: string, fields: Partial<RefusedRequest> = {}): RefusedRequest => ({
   verb: 'join',

@@ -1,18 +1,9 @@
 import { count, counted, durationOfMicros, moment } from '../../sim/format/text/number-format.ts';
 import { outcomeOf } from '../../sim/format/text/outcome.ts';
-import type {
-  Absence,
-  Finding,
-  FindingSection,
-  NonMember,
-  RefusedRequest,
-  RunAccount,
-  RunCounts,
-  RunFacts,
-  UnservedOperations,
-} from '../../sim/index.ts';
+import type { Absence, Finding, FindingSection, RunAccount, RunCounts, RunFacts } from '../../sim/index.ts';
 import { enumerated } from '../../sim/format/text/enumeration.ts';
 import { formatNames } from './names-in-words.ts';
+import type { NonMember, RefusedRequest, UnservedOperations } from './attention.ts';
 
 /** What an operator has to look at after a run, whatever its verdict is. */
 export interface Found {

@@ -1,8 +1,9 @@
 import { AttemptCounter } from '../../sim/index.ts';
-import type { Attempts, NodeIndex, UnservedOperations } from '../../sim/index.ts';
+import type { Attempts, NodeIndex } from '../../sim/index.ts';
 import type { ClusterMonitor } from '../properties/cluster.ts';
 import { clientTerms } from '../raft-cluster/client-terms.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
+import type { UnservedOperations } from './attention.ts';
 
 /** Why an operation was not served whose client still waited as the run ended. */
 const OPEN = 'NO_ANSWER';

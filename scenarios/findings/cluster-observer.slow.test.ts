@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Remark } from '../../sim/index.ts';
 import { SECOND } from '../../sim/index.ts';
 import { attentionAfter } from './testing/attention-after.ts';
+import type { Remark } from './attention.ts';
 
 describe('what needs attention although a run has passed', () => {
   it('is a controller that is removed and refused when it is added back', () => {

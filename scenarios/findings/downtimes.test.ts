@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Remark } from '../../sim/index.ts';
 import { attentionAfter } from './testing/attention-after.ts';
+import type { Remark } from './attention.ts';
 
 const IDLE = '{ clients: 1, rate: 0/s }';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { Remark } from '../../sim/index.ts';
 import { attentionAfter } from './testing/attention-after.ts';
+import type { Remark } from './attention.ts';
 
 const remarksWith = (settings: string): readonly Remark[] => {
   const cluster = `{ nodes: 3 }\nbalancer: { profile: standard, ${settings} }`;

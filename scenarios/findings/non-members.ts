@@ -1,11 +1,12 @@
 import type { ControllerNote, ControllerState } from '../../core/controller/index.ts';
-import type { NodeIndex, NonMember } from '../../sim/index.ts';
+import type { NodeIndex } from '../../sim/index.ts';
 import { duration, moment } from '../../sim/format/text/number-format.ts';
 import type { Facts } from '../facts/facts.ts';
 import { clusterConfigurations, votersOf, memberNodes } from '../facts/members.ts';
 import type { ClusterMonitor, Configuration, MemberState } from '../properties/cluster.ts';
 import { majorityOf, takesPart } from '../properties/log-reading.ts';
 import { asController, asMember } from '../raft-cluster/types.ts';
+import type { NonMember } from './attention.ts';
 
 type Refused = Extract<ControllerNote, { readonly kind: 'join-ended' }>;
 

@@ -1,4 +1,4 @@
-import type { FaultPlan, Micros, RefusedRequest } from '../../sim/index.ts';
+import type { FaultPlan, Micros } from '../../sim/index.ts';
 import type { ClusterMonitor, View } from '../properties/cluster.ts';
 import type { ClientOutcome, Verb } from '../raft-cluster/client-state.ts';
 import type { OperatorAction } from '../raft-cluster/operator-action.ts';
@@ -8,6 +8,7 @@ import type { ClusterTypes } from '../raft-cluster/types.ts';
 import { formatAction, joining } from '../labels/cluster-labels.ts';
 import type { MembershipChange } from '../../core/raft/index.ts';
 import { namedBy, actionOf } from '../file/scenario.ts';
+import type { RefusedRequest } from './attention.ts';
 
 type Outcome = Extract<ClientOutcome, { readonly status: 'failed' | 'unknown' }>;
 type Refusal = Pick<RefusedRequest, 'code' | 'found' | 'remedy'>;

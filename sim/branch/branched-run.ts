@@ -2,7 +2,7 @@ import type { Micros } from '../clock/micros.ts';
 import type { ProcessTypes } from '../process/process.ts';
 import type { KeptPlan } from '../world/events/agenda.ts';
 import type { World } from '../world/world.ts';
-import type { WorldView } from '../world/spec/world-view.ts';
+import type { WorldView } from '../property/world-view.ts';
 
 /** Where a run is left, and how it goes on from there. */
 export interface Branch {

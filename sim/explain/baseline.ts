@@ -2,8 +2,9 @@ import { SECOND } from '../clock/micros.ts';
 import type { Micros } from '../clock/micros.ts';
 import type { NodeIndex } from '../process/process.ts';
 import { joined, lengthOf, outagesIn, overlapOf, waitedIn } from '../service/client-waits.ts';
-import type { ClientWait, Span } from '../service/client-waits.ts';
+import type { Span } from '../service/client-waits.ts';
 import type { TrialOutcome } from './trial.ts';
+import type { ClientWait } from '../results/client-wait.ts';
 
 /** What clients wait for when nothing goes wrong. */
 export interface Baseline {

@@ -1,6 +1,6 @@
 import type { Micros } from '../clock/micros.ts';
 import { mapNodes, nodesOfFault } from '../faults/map-nodes.ts';
-import type { SystemInput } from '../system/input/system-input.ts';
+import type { SystemInput } from '../input/system-input.ts';
 import type { KeptPlan } from '../world/events/agenda.ts';
 import { harmIn } from './baseline.ts';
 import type { Baseline, Disturbance } from './baseline.ts';

@@ -1,6 +1,6 @@
 import type { ClientTerms } from '../service/client-waits.ts';
 import { lengthOf } from '../service/client-waits.ts';
-import type { SystemInput } from '../system/input/system-input.ts';
+import type { SystemInput } from '../input/system-input.ts';
 import {
   ZERO_BASELINE,
   baselineOf,

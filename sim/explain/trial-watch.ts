@@ -3,9 +3,9 @@ import type { ProcessTypes } from '../process/process.ts';
 import type { Watch } from '../property/property.ts';
 import { ClientWaits } from '../service/client-waits.ts';
 import type { ClientTerms } from '../service/client-waits.ts';
-import type { SystemInput } from '../system/input/system-input.ts';
+import type { SystemInput } from '../input/system-input.ts';
 import type { System } from '../world/spec/system.ts';
-import type { WorldView } from '../world/spec/world-view.ts';
+import type { WorldView } from '../property/world-view.ts';
 import type { Strike, TrialOutcome } from './trial.ts';
 
 /** Notes of a run what an explanation needs: how long clients waited, and how things stood when its faults struck. */

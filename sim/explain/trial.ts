@@ -1,7 +1,7 @@
 import type { Branch } from '../branch/branched-run.ts';
 import type { Micros } from '../clock/micros.ts';
-import type { ClientWait } from '../service/client-waits.ts';
-import type { SystemInput } from '../system/input/system-input.ts';
+import type { SystemInput } from '../input/system-input.ts';
+import type { ClientWait } from '../results/client-wait.ts';
 
 /** A run that is to be made. */
 export interface Trial {

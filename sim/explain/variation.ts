@@ -1,4 +1,4 @@
-import type { SystemInput } from '../system/input/system-input.ts';
+import type { SystemInput } from '../input/system-input.ts';
 
 /** A run with another value for one of its settings, to see whether that would have helped. */
 export interface Variation {

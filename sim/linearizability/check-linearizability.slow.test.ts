@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { Stream } from '../random/stream.ts';
 import { checkLinearizability } from './check-linearizability.ts';
-import type { History, HistoryEvent } from './history.ts';
-import { HistoryError } from './history.ts';
+import type { History, HistoryEvent } from './spec/history.ts';
+import { HistoryError } from './spec/history.ts';
 import { compareAndSetRegister } from './models/compare-and-set-register.ts';
 import { keyValueStore } from './models/key-value-store.ts';
 import type { RegisterInput, RegisterOutput } from './models/register.ts';
 import { register } from './models/register.ts';
 import type { ScalarState } from './models/scalar.ts';
 import { ANYTHING } from './models/scalar.ts';
-import type { SequentialModel } from './sequential-model.ts';
+import type { SequentialModel } from './spec/sequential-model.ts';
 import { bruteForce } from './testing/brute-force.ts';
 import { drawnCompareAndSet, drawnKeyValue, drawnRegister } from './testing/drawings.ts';
 import { manyOrders, twoWrongAnswers } from './testing/hard-histories.ts';

@@ -1,6 +1,6 @@
 import type { Sliced } from '../slices/sliced.ts';
 import { atOnce } from '../slices/sliced.ts';
-import type { History } from './history.ts';
+import type { History } from './spec/history.ts';
 import { beginningWith, otherInitial } from './initial-state.ts';
 import { operationsOf } from './operations-of.ts';
 import type { ObjectHistory } from './search/object-history.ts';
@@ -8,7 +8,7 @@ import { between, timelineOf } from './search/object-history.ts';
 import type { Budget } from './search/step-budget.ts';
 import { Search } from './search/order-search.ts';
 import { searched } from './search/searched.ts';
-import type { SequentialModel } from './sequential-model.ts';
+import type { SequentialModel } from './spec/sequential-model.ts';
 import type { BadWindow } from './window.ts';
 import { badWindow, firstBadAnswer } from './window.ts';
 

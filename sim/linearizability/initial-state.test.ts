@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checkLinearizability } from './check-linearizability.ts';
-import type { HistoryEvent } from './history.ts';
+import type { HistoryEvent } from './spec/history.ts';
 import { LinearizabilityWatch } from './linearizability-watch.ts';
 import { compareAndSetRegister } from './models/compare-and-set-register.ts';
 import type { CompareAndSetInput } from './models/compare-and-set-register.ts';

@@ -4,7 +4,7 @@ import { timelineOf } from './search/object-history.ts';
 import { Search } from './search/order-search.ts';
 import { searched } from './search/searched.ts';
 import type { Budget } from './search/step-budget.ts';
-import type { SequentialModel } from './sequential-model.ts';
+import type { SequentialModel } from './spec/sequential-model.ts';
 
 /** The same model, whose objects begin with another state. */
 export function beginningWith<State, Input, Output>(

@@ -1,10 +1,10 @@
 import { atOnce } from '../slices/sliced.ts';
 import type { LinearizabilityVerdict } from './check-linearizability.ts';
-import type { Operation, ProcessName } from './history.ts';
+import type { Operation, ProcessName } from './spec/history.ts';
 import { beginningWith } from './initial-state.ts';
 import { Search } from './search/order-search.ts';
 import { Timeline } from './search/timeline.ts';
-import type { SequentialModel } from './sequential-model.ts';
+import type { SequentialModel } from './spec/sequential-model.ts';
 import type { BadWindow } from './window.ts';
 import { badWindow } from './window.ts';
 

@@ -1,7 +1,7 @@
 import type { Sliced } from '../slices/sliced.ts';
-import type { History, Operation, ProcessName } from './history.ts';
-import { HistoryError } from './history.ts';
-import type { SequentialModel } from './sequential-model.ts';
+import type { History, Operation, ProcessName } from './spec/history.ts';
+import { HistoryError } from './spec/history.ts';
+import type { SequentialModel } from './spec/sequential-model.ts';
 import type { ObjectHistory } from './search/object-history.ts';
 
 /** Events sorted without a pause: some hundredths of a second. */

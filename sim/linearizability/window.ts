@@ -1,12 +1,12 @@
 import type { Sliced } from '../slices/sliced.ts';
-import type { Operation } from './history.ts';
+import type { Operation } from './spec/history.ts';
 import { beginningWith } from './initial-state.ts';
 import type { ObjectHistory } from './search/object-history.ts';
 import { between, timelineOf } from './search/object-history.ts';
 import type { Budget } from './search/step-budget.ts';
 import { Search } from './search/order-search.ts';
 import { searched } from './search/searched.ts';
-import type { SequentialModel } from './sequential-model.ts';
+import type { SequentialModel } from './spec/sequential-model.ts';
 
 /** The part of a history that cannot be linearized. */
 export interface BadWindow<Input, Output> {

@@ -1,4 +1,4 @@
-import type { Clue } from '../world/spec/run-spec.ts';
+import type { Clue } from './clue.ts';
 
 /** The `cause` of a violation by a program that has exhausted the memory. When that is detected depends on the machine. */
 export const OUT_OF_MEMORY = 'out of memory';

@@ -1,4 +1,4 @@
-import { traceLine } from '../trace/trace-line.ts';
+import { traceLine } from '../values/trace-line.ts';
 import { textsIn } from './code-texts.ts';
 import type { CodeText } from './code-texts.ts';
 

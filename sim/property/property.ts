@@ -1,10 +1,10 @@
 import type { Micros } from '../clock/micros.ts';
 import type { ArmableFault, Fault } from '../plan/fault-plan.ts';
 import type { Disk, Input, NodeIndex, ProcessTypes } from '../process/process.ts';
-import type { WorldView } from '../world/spec/world-view.ts';
 import type { HeadlineRole } from './headline.ts';
 import type { Measure } from './measure.ts';
-import type { Clue } from '../world/spec/run-spec.ts';
+import type { WorldView } from './world-view.ts';
+import type { Clue } from '../process/clue.ts';
 
 /**
  * - `always`: an invariant, which holds after every event.

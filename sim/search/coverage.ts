@@ -1,6 +1,6 @@
 import type { ProcessTypes } from '../process/process.ts';
 import type { Watch } from '../property/property.ts';
-import { kindOfPayload } from '../system/values/payloads.ts';
+import { kindOfPayload } from '../values/payloads.ts';
 import type { SearchSubject } from './search-subject.ts';
 
 /** What has occurred in a search or a run, by name. Each list is sorted. */

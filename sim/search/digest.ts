@@ -1,5 +1,5 @@
-import { keysAsWritten } from '../system/values/as-written.ts';
-import { refuseChanges } from '../system/values/deep-freeze.ts';
+import { keysAsWritten } from '../values/as-written.ts';
+import { refuseChanges } from '../values/deep-freeze.ts';
 import { Unread } from './assumptions.ts';
 import { SearchError } from './search-error.ts';
 

@@ -1,6 +1,6 @@
 import { FIRST_READING } from '../plan/event-order.ts';
-import type { InvariantView } from '../system/invariants/always.ts';
-import type { AnsweredRequest } from '../system/invariants/responses.ts';
+import type { InvariantView } from '../invariants/always.ts';
+import type { AnsweredRequest } from '../invariants/responses.ts';
 import type { NeedWatch } from './assumptions.ts';
 import { DigestMap } from './digest.ts';
 import type { Digest, Digests } from './digest.ts';

@@ -1,5 +1,5 @@
 import type { EventOrder, OrderedStep } from '../plan/event-order.ts';
-import { kindOfPayload } from '../system/values/payloads.ts';
+import { kindOfPayload } from '../values/payloads.ts';
 import type { Outcome, Stimulus } from './parts.ts';
 import type { SearchSubject } from './search-subject.ts';
 import type { StateSpace } from './state-space.ts';

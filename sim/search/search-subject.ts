@@ -1,6 +1,6 @@
+import type { Invariant } from '../invariants/always.ts';
 import type { ProcessTypes } from '../process/process.ts';
-import type { Invariant } from '../system/invariants/always.ts';
-import type { FaultModel } from '../world/faults/fault-model.ts';
+import type { FaultModel } from '../world/spec/fault-limits.ts';
 import type { NodeSpec } from '../world/spec/system.ts';
 
 /** Max occurrences on one path of a search. */

@@ -1,6 +1,6 @@
 import type { EventOrder } from '../plan/event-order.ts';
-import { inputShrinker } from '../system/input/simplify-input.ts';
-import type { SystemInput } from '../system/input/system-input.ts';
+import { inputShrinker } from '../shrink/simplify-input.ts';
+import type { SystemInput } from '../input/system-input.ts';
 import type { Violation } from '../world/spec/run-spec.ts';
 import { SearchError } from './search-error.ts';
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { SECOND } from '../clock/micros.ts';
 import type { Process, ProcessTypes } from '../process/process.ts';
-import { always } from '../system/invariants/always.ts';
+import { always } from '../invariants/always.ts';
 import { defineSystem } from '../system/define-system.ts';
-import type { RunFindings } from '../system/results/system-run.ts';
+import type { RunFindings } from '../results/system-run.ts';
 import { createWorld } from '../world/run.ts';
 import { clientObserver } from './client-observer.ts';
 import type { ClientTerms } from './client-waits.ts';

@@ -1,7 +1,7 @@
 import type { FaultPlan } from '../plan/fault-plan.ts';
 import type { ProcessTypes } from '../process/process.ts';
-import type { RunObserver } from '../system/results/system-run.ts';
-import type { WorldView } from '../world/spec/world-view.ts';
+import type { RunObserver } from '../results/system-run.ts';
+import type { WorldView } from '../property/world-view.ts';
 import { ANY_CLIENT, ClientWaits } from './client-waits.ts';
 import type { ClientTerms } from './client-waits.ts';
 import { longestOf, outagesOf, serviceOf } from './service-of.ts';

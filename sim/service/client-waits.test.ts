@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import type { ClientWait } from '../index.ts';
 import { joined, outagesIn, waitedIn } from './client-waits.ts';
-import type { ClientWait } from './client-waits.ts';
 
 const [ANN, BOB] = [0, 1];
 const asked = (client: number, from: number, until: number, isServed = until < Infinity): ClientWait => {

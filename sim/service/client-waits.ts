@@ -1,7 +1,8 @@
 import type { Micros } from '../clock/micros.ts';
 import type { NodeIndex, ProcessTypes } from '../process/process.ts';
 import type { Monitor } from '../property/property.ts';
-import type { WorldView } from '../world/spec/world-view.ts';
+import type { WorldView } from '../property/world-view.ts';
+import type { ClientWait } from '../results/client-wait.ts';
 
 /** What a system's clients ask for, and which answers serve them. */
 export interface ClientTerms {
@@ -17,19 +18,6 @@ export interface ClientTerms {
 
 /** Where nothing is known of a system, every request of the plan is a client's, and every answer serves it. */
 export const ANY_CLIENT: ClientTerms = { asks: () => '', isServed: () => true };
-
-/** One thing that a client asked for. */
-export interface ClientWait {
-  readonly client: NodeIndex;
-  /** See {@link ClientTerms.asks}. */
-  readonly what: string;
-  readonly from: Micros;
-  /** The number of the last event before that. */
-  readonly after: number;
-  /** When it was answered; Infinity: never. */
-  until: Micros;
-  isServed: boolean;
-}
 
 /** Whether the client still waits. */
 export function isOpen({ until }: Pick<ClientWait, 'until'>): boolean {

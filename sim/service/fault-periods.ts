@@ -4,7 +4,7 @@ import type { Fault } from '../plan/fault-plan.ts';
 import { nodesOfFault } from '../faults/map-nodes.ts';
 import type { NodeIndex, ProcessTypes } from '../process/process.ts';
 import type { Monitor } from '../property/property.ts';
-import type { WorldView } from '../world/spec/world-view.ts';
+import type { WorldView } from '../property/world-view.ts';
 import type { ClientTerms, Span } from './client-waits.ts';
 
 /** The time in which a fault was active. `until` is Infinity while it still is. */

@@ -1,7 +1,7 @@
 import type { Micros } from '../clock/micros.ts';
 import { isOpen } from './client-waits.ts';
-import type { ClientWait } from './client-waits.ts';
 import type { ObjectiveReport, ObjectiveWatch } from './objective-report.ts';
+import type { ClientWait } from '../results/client-wait.ts';
 
 /** Whether so many requests in a hundred are answered in time: reported as soon as too few can be. */
 export class LateWatch implements ObjectiveWatch {

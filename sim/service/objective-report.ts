@@ -2,9 +2,10 @@ import { moment } from '../clock/duration.ts';
 import type { Micros } from '../clock/micros.ts';
 import type { NodeIndex, ProcessTypes } from '../process/process.ts';
 import type { Reporter, ViolationDetail } from '../property/property.ts';
-import type { WorldView } from '../world/spec/world-view.ts';
+import type { WorldView } from '../property/world-view.ts';
 import { isOpen } from './client-waits.ts';
-import type { ClientWait, ClientWaits } from './client-waits.ts';
+import type { ClientWaits } from './client-waits.ts';
+import type { ClientWait } from '../results/client-wait.ts';
 
 /** The process of a client may well have got what it asked for, and not say so. */
 const UNANSWERED = 'No request got a response: a node responds to a request with out.respond(input.id, …).';

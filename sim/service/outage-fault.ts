@@ -1,10 +1,10 @@
 import { moment } from '../clock/duration.ts';
 import { SECOND } from '../clock/micros.ts';
 import type { Micros } from '../clock/micros.ts';
+import type { Finding } from '../results/finding.ts';
+import type { Outage, OutageFault } from '../results/outage.ts';
 import type { Span } from './client-waits.ts';
 import type { FaultPeriod } from './fault-periods.ts';
-import type { Outage, OutageFault } from '../system/results/attention.ts';
-import type { Finding } from '../system/results/finding.ts';
 
 /** A request that is sent this shortly before a fault can be delayed by it, so that the outage begins before its fault. */
 const LEAD = SECOND;

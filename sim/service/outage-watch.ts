@@ -1,11 +1,11 @@
 import { moment } from '../clock/duration.ts';
 import type { Micros } from '../clock/micros.ts';
+import type { OutageFault } from '../results/outage.ts';
 import { isOpen, outagesIn } from './client-waits.ts';
-import type { ClientWait } from './client-waits.ts';
-import type { ObjectiveReport, ObjectiveWatch } from './objective-report.ts';
 import type { FaultPeriod } from './fault-periods.ts';
+import type { ObjectiveReport, ObjectiveWatch } from './objective-report.ts';
 import { faultBefore, formatOutageFault } from './outage-fault.ts';
-import type { OutageFault } from '../system/results/attention.ts';
+import type { ClientWait } from '../results/client-wait.ts';
 
 /** Whether there is ever a time of that length in which nobody is served: reported as soon as it has lasted so long. */
 export class OutageWatch implements ObjectiveWatch {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { SECOND } from '../clock/micros.ts';
-import type { ClientWait } from './client-waits.ts';
+import type { ClientWait } from '../index.ts';
 import { serviceOf } from './service-of.ts';
 
 const [ANN, BOB] = [0, 1];

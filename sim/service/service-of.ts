@@ -1,12 +1,12 @@
 import { SECOND } from '../clock/micros.ts';
 import type { Micros } from '../clock/micros.ts';
 import type { NodeIndex } from '../process/process.ts';
-import type { Outage } from '../system/results/attention.ts';
-import type { ServedOperations, ServiceLevel, WorstClients } from '../system/results/service-level.ts';
+import type { Outage } from '../results/outage.ts';
+import type { ServedOperations, ServiceLevel, WorstClients } from '../results/service-level.ts';
 import { lengthOf, outagesIn } from './client-waits.ts';
-import type { ClientWait } from './client-waits.ts';
 import type { FaultPeriod } from './fault-periods.ts';
 import { faultBefore } from './outage-fault.ts';
+import type { ClientWait } from '../results/client-wait.ts';
 
 /** From this length on, a time in which clients ask and none is served is called an outage: one answer may take as long. */
 const OUTAGE = SECOND;

@@ -1,8 +1,8 @@
 import { SECOND } from '../clock/micros.ts';
 import type { Micros } from '../clock/micros.ts';
 import { isOpen } from './client-waits.ts';
-import type { ClientWait } from './client-waits.ts';
 import type { ObjectiveReport, ObjectiveWatch } from './objective-report.ts';
+import type { ClientWait } from '../results/client-wait.ts';
 
 /** A request that is open at the end was in vain after this long. What would have become of the others, nobody knows. */
 const PATIENCE: Micros = 10 * SECOND;

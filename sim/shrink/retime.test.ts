@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { SystemInput } from '../system/input/system-input.ts';
+import type { SystemInput } from '../input/system-input.ts';
 import { intervalsOf, prolonged, retimed, roundDuration, withIntervals } from './retime.ts';
 
 const input: SystemInput = {

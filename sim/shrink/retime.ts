@@ -1,7 +1,7 @@
 import type { Micros } from '../clock/micros.ts';
 import type { Fault } from '../plan/fault-plan.ts';
 import { streams } from '../random/streams.ts';
-import type { SystemInput } from '../system/input/system-input.ts';
+import type { SystemInput } from '../input/system-input.ts';
 
 /** Start of the run, start and end of each fault, each request, and end of the chaos: distinct and ascending. */
 function momentsOf({ plan, span }: SystemInput): Micros[] {

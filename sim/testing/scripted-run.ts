@@ -2,12 +2,12 @@ import { MILLISECOND, SECOND } from '../clock/micros.ts';
 import type { Fault, NodeRef, TimedFault, TimedRequest } from '../plan/fault-plan.ts';
 import type { Disk, NodeIndex } from '../process/process.ts';
 import type { PropertyFamily } from '../property/property.ts';
-import { digestOfText } from '../world/state/rolling-hash.ts';
+import { digestOfText } from '../values/rolling-hash.ts';
 import type { RunResult, RunSpec, TraceEvent } from '../world/spec/run-spec.ts';
 import { createWorld } from '../world/run.ts';
 import type { NetworkProfile, System } from '../world/spec/system.ts';
 import type { World } from '../world/world.ts';
-import type { WorldView } from '../world/spec/world-view.ts';
+import type { WorldView } from '../property/world-view.ts';
 import { scripted } from './scripted-process.ts';
 import type { Script, ScriptTypes, Word } from './scripted-process.ts';
 

@@ -4,8 +4,8 @@ import { createWorld } from '../world/run.ts';
 import type { World } from '../world/world.ts';
 import { footerOf } from './trace-format.ts';
 import type { Trace, TraceFooter, TraceHeader } from './trace-format.ts';
-import { toPortable } from './portable-json.ts';
-import { traceLine } from './trace-line.ts';
+import { toPortable } from '../values/portable-json.ts';
+import { traceLine } from '../values/trace-line.ts';
 
 /** Where a run stopped following its trace. */
 export interface Divergence {

@@ -2,13 +2,13 @@ import type { Sliced } from '../slices/sliced.ts';
 import { atOnce } from '../slices/sliced.ts';
 import type { TraceEvent } from '../world/spec/run-spec.ts';
 import { findJsonFault } from './json-syntax.ts';
-import { fromPortable } from './portable-json.ts';
-import type { Json } from './portable-json.ts';
+import { fromPortable } from '../values/portable-json.ts';
+import type { Json } from '../values/portable-json.ts';
 import { TraceError } from './trace-error.ts';
 import type { Trace, TraceText } from './trace-format.ts';
 import { LineReader } from './line-reader.ts';
 import { readFooter, readHeader } from './trace-frame.ts';
-import { digestOfLine, traceLine } from './trace-line.ts';
+import { digestOfLine, traceLine } from '../values/trace-line.ts';
 
 /**
  * Reads a trace. Throws a {@link TraceError} if the text is none, is of another version, or breaks off. Whether what

@@ -1,7 +1,7 @@
 import type { TraceEvent, TraceSink } from '../world/spec/run-spec.ts';
 import { footerOf } from './trace-format.ts';
 import type { TraceHeader, TracedResult } from './trace-format.ts';
-import { digestOfLine, traceLine } from './trace-line.ts';
+import { digestOfLine, traceLine } from '../values/trace-line.ts';
 
 /**
  * Writes a trace as JSON Lines: one line at a time, without its line break, to a function of the caller's. Make it

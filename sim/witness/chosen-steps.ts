@@ -1,15 +1,15 @@
 import type { Micros } from '../clock/micros.ts';
 import type { MicrosRange } from '../plan/fault-plan.ts';
-import { isSettling } from '../process/process.ts';
 import type { Input, NodeIndex, Outbox, Process, ProcessTypes } from '../process/process.ts';
 import type { Watch } from '../property/property.ts';
+import type { WorldView } from '../property/world-view.ts';
 import { RepeatedDraws, drawKey } from '../random/repeated-draws.ts';
 import { createWorld } from '../world/run.ts';
 import type { RunSpec } from '../world/spec/run-spec.ts';
 import type { System } from '../world/spec/system.ts';
 import type { Payload } from '../world/state/world-event.ts';
 import type { World } from '../world/world.ts';
-import type { WorldView } from '../world/spec/world-view.ts';
+import { isSettling } from '../world/spec/settling-process.ts';
 
 /** A step that a node has taken. */
 export interface SeenStep {

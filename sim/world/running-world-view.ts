@@ -3,7 +3,7 @@ import type { NodeIndex, ProcessTypes } from '../process/process.ts';
 import { durableOf } from './state/machine.ts';
 import type { Network } from './network/network.ts';
 import type { WorldState } from './state/world-state.ts';
-import type { LinkView, VersionState, WorldView } from './spec/world-view.ts';
+import type { LinkView, VersionState, WorldView } from '../property/world-view.ts';
 
 /** {@link WorldView} over a running world. */
 export class RunningWorldView<T extends ProcessTypes> implements WorldView<T> {

@@ -2,34 +2,34 @@ import type { Micros } from '../clock/micros.ts';
 import { incarnationInOrder } from '../plan/event-order.ts';
 import type { ArmableFault } from '../plan/fault-plan.ts';
 import type { ProcessTypes } from '../process/process.ts';
-import { PropertyChecker } from '../property/property-checker.ts';
+import type { WorldView } from '../property/world-view.ts';
 import { streams } from '../random/streams.ts';
 import type { Streams } from '../random/streams.ts';
 import { Additions } from './events/additions.ts';
 import { Agenda } from './events/agenda.ts';
 import type { KeptPlan } from './events/agenda.ts';
-import { EventRecorder } from './state/event-recorder.ts';
-import { EffectListPool, RecordingOutbox } from './state/effects.ts';
+import { EffectExecutor } from './events/effect-executor.ts';
+import { EventDispatcher, PROGRAMS_TAKE_TIME } from './events/event-dispatcher.ts';
+import { GivenOrder, NO_CHANCE } from './events/given-order.ts';
 import { FaultInjector } from './faults/fault-injector.ts';
 import { FaultResolver } from './faults/fault-resolver.ts';
-import { GivenOrder, NO_CHANCE } from './events/given-order.ts';
-import { Hooks } from './state/hooks.ts';
-import { peerOf } from './state/host.ts';
-import { incarnations } from './nodes/incarnations.ts';
-import { EventDispatcher, PROGRAMS_TAKE_TIME } from './events/event-dispatcher.ts';
 import { LinkFaults } from './faults/link-faults.ts';
-import type { Machine } from './state/machine.ts';
-import { machineOf } from './nodes/machines.ts';
-import { Network } from './network/network.ts';
-import { EffectExecutor } from './events/effect-executor.ts';
-import { NodePower } from './nodes/node-power.ts';
-import { ReadyList } from './nodes/ready-list.ts';
-import type { RunResult, RunSpec } from './spec/run-spec.ts';
-import { checkSpec } from './spec/spec-check.ts';
-import { WorldState } from './state/world-state.ts';
 import { StallWatch } from './limits/stall-watch.ts';
 import { StormWatch, defaultEventsPerSecond } from './limits/storm-watch.ts';
+import { Network } from './network/network.ts';
+import { peerOf } from './network/peer-condition.ts';
+import { incarnations } from './nodes/incarnations.ts';
+import { machineOf } from './nodes/machines.ts';
+import { NodePower } from './nodes/node-power.ts';
+import { ReadyList } from './nodes/ready-list.ts';
+import { PropertyChecker } from './property-checker.ts';
 import { RunningWorldView } from './running-world-view.ts';
+import type { RunResult, RunSpec } from './spec/run-spec.ts';
+import { checkSpec } from './spec/spec-check.ts';
+import { EffectListPool, RecordingOutbox } from './state/effects.ts';
+import { EventRecorder } from './state/event-recorder.ts';
+import { Hooks } from './state/hooks.ts';
+import type { Machine } from './state/machine.ts';
 import {
   CLIENT_REQUEST,
   DROP,
@@ -46,7 +46,7 @@ import {
   TIMER,
 } from './state/world-event.ts';
 import type { WorldEvent } from './state/world-event.ts';
-import type { WorldView } from './spec/world-view.ts';
+import { WorldState } from './state/world-state.ts';
 
 /** A run in progress. */
 export class World<T extends ProcessTypes> {

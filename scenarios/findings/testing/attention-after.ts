@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import type { Attention } from '../../../sim/index.ts';
 import { watchedScenario } from './watched-scenario.ts';
+import type { Attention } from '../attention.ts';
 
 /** What needs attention after a minute of a calm cluster in which operators do this. */
 export function attentionAfter(

@@ -1,5 +1,5 @@
 import { createWorld } from '../../../sim/index.ts';
-import type { Attention, RunFacts, RunResult } from '../../../sim/index.ts';
+import type { RunFacts, RunResult } from '../../../sim/index.ts';
 import type { OperatorView } from '../../operator/operator-view.ts';
 import { VOCABULARY } from '../../system/known-properties.ts';
 import { generateRun } from '../../generate/generate-run.ts';
@@ -9,6 +9,7 @@ import { describeProblem } from '../../../sim/format/yaml/problem.ts';
 import { operatorWatch } from '../../operator/operator-watch.ts';
 import { findingsWatch } from '../cluster-observer.ts';
 import type { Found } from '../account.ts';
+import type { Attention } from '../attention.ts';
 
 /** A run with what its operators see. */
 interface WatchedRun {

@@ -1,4 +1,4 @@
-import type { SequentialModel } from '../sequential-model.ts';
+import type { SequentialModel } from '../spec/sequential-model.ts';
 import type { Scalar, ScalarState } from './scalar.ts';
 import { ANYTHING, afterRead, keyOfScalar, kindOfRead } from './scalar.ts';
 

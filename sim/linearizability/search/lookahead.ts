@@ -1,4 +1,4 @@
-import type { SequentialModel } from '../sequential-model.ts';
+import type { SequentialModel } from '../spec/sequential-model.ts';
 import type { Budget } from './step-budget.ts';
 import { OPEN } from './timeline.ts';
 import type { Timeline } from './timeline.ts';

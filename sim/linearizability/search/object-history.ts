@@ -1,6 +1,6 @@
 import type { Sliced } from '../../slices/sliced.ts';
-import type { Operation } from '../history.ts';
-import type { SequentialModel } from '../sequential-model.ts';
+import type { Operation } from '../spec/history.ts';
+import type { SequentialModel } from '../spec/sequential-model.ts';
 import { Timeline } from './timeline.ts';
 
 /** What happened to one object. */

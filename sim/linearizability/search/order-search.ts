@@ -1,4 +1,4 @@
-import type { SequentialModel } from '../sequential-model.ts';
+import type { SequentialModel } from '../spec/sequential-model.ts';
 import { clearBit, hasBit, setBit } from './bit-set.ts';
 import type { Budget } from './step-budget.ts';
 import { DeadConfigurations } from './dead-configurations.ts';

@@ -1,4 +1,4 @@
-import type { SequentialModel } from '../sequential-model.ts';
+import type { SequentialModel } from '../spec/sequential-model.ts';
 
 /** Where an operation returns that has not, or never will. */
 export const OPEN = 2 ** 31 - 1;

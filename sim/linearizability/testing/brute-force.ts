@@ -1,5 +1,5 @@
-import type { History } from '../history.ts';
-import type { SequentialModel } from '../sequential-model.ts';
+import type { History } from '../spec/history.ts';
+import type { SequentialModel } from '../spec/sequential-model.ts';
 
 /** Whether a history is linearizable, found out by trying every order of its operations, whatever their objects. */
 export function bruteForce<State, Input, Output>(

@@ -1,4 +1,4 @@
-import type { History, HistoryEvent } from '../history.ts';
+import type { History, HistoryEvent } from '../spec/history.ts';
 import type { KeyValueInput, KeyValueOutput } from '../models/key-value-store.ts';
 
 type Events = History<KeyValueInput, KeyValueOutput>;

@@ -1,5 +1,5 @@
-import type { History, HistoryEvent } from '../history.ts';
-import type { SequentialModel } from '../sequential-model.ts';
+import type { History, HistoryEvent } from '../spec/history.ts';
+import type { SequentialModel } from '../spec/sequential-model.ts';
 
 /** Draws an integer from 0 to below a bound. */
 export type Dice = (bound: number) => number;

@@ -1,20 +1,20 @@
+import { complaintAboutSettings } from '../../input/settings.ts';
+import { REQUESTS_DELIVERED } from '../../invariants/delivery.ts';
+import { complaintAboutDeployment, complaintAboutNext } from '../../invariants/deployment-steps.ts';
+import type { ProcessTypes } from '../../process/process.ts';
+import { complaintAboutFunction } from '../../world/spec/pure-process.ts';
+import type { SystemWords } from '../../process/system-words.ts';
 import { BUILT_IN } from '../../property/built-in.ts';
+import type { PropertyFamily, PropertyInfo } from '../../property/property.ts';
 import { complaintAboutBounds, isCount } from '../../search/search-subject.ts';
-import type { FaultLimits } from '../../world/faults/fault-model.ts';
 import { objectiveProperties } from '../../service/objectives.ts';
 import type { StatedObjectives } from '../../service/objectives.ts';
-import { entriesAsWritten, looksLikeInteger } from '../values/as-written.ts';
-import type { PropertyFamily, PropertyInfo } from '../../property/property.ts';
-import type { ProcessTypes } from '../../process/process.ts';
+import { entriesAsWritten, looksLikeInteger } from '../../values/as-written.ts';
+import { findNoJson } from '../../values/plain-json.ts';
+import { FAULT_OPTIONS } from '../../input/drawn-faults.ts';
 import { headlineFormError } from './check-headlines.ts';
-import type { SystemDefinition, SystemTemplate } from '../define-system.ts';
-import { REQUESTS_DELIVERED } from '../invariants/delivery.ts';
-import { complaintAboutDeployment, complaintAboutNext } from '../invariants/deployment-steps.ts';
-import { findNoJson } from '../values/plain-json.ts';
-import { complaintAboutFunction } from './pure-process.ts';
-import { complaintAboutSettings } from '../input/settings.ts';
-import type { SystemWords } from '../results/system-words.ts';
-import { FAULT_OPTIONS } from '../generate/drawn-faults.ts';
+import type { SystemDefinition, SystemTemplate } from './system-definition.ts';
+import type { FaultLimits } from '../../world/spec/fault-limits.ts';
 
 /** A definition whose parts no longer depend on settings. */
 export type SettledDefinition = Omit<SystemDefinition, 'faults'> & Pick<SystemTemplate, 'faults'>;

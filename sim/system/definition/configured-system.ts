@@ -1,21 +1,22 @@
+import type { SettingValues, Settings } from '../../input/settings.ts';
+import type { SystemInput } from '../../input/system-input.ts';
+import { isInvariant } from '../../invariants/always.ts';
 import type { FaultPlan } from '../../plan/fault-plan.ts';
-import { isSettling } from '../../process/process.ts';
-import type { Process, ProcessTypes, SettlingProcess } from '../../process/process.ts';
+import type { Process, ProcessTypes } from '../../process/process.ts';
+import { pureProcess } from '../../world/spec/pure-process.ts';
 import type { PropertyFamily } from '../../property/property.ts';
-import { fromPortable, toPortable } from '../../trace/portable-json.ts';
 import type { SearchSubject } from '../../search/search-subject.ts';
-import type { FaultModel } from '../../world/faults/fault-model.ts';
+import { entriesAsWritten } from '../../values/as-written.ts';
+import { PayloadKinds, digestOfPayload } from '../../values/payloads.ts';
+import { fromPortable, toPortable } from '../../values/portable-json.ts';
+import type { FaultModel } from '../../world/spec/fault-limits.ts';
+import type { SettlingProcess } from '../../world/spec/settling-process.ts';
 import type { NodeSpec, System } from '../../world/spec/system.ts';
-import { isInvariant } from '../invariants/always.ts';
-import { entriesAsWritten } from '../values/as-written.ts';
+import { drawnFaults, sparesClients } from '../../input/drawn-faults.ts';
 import { checkDefinition } from './check-definition.ts';
 import type { SettledDefinition } from './check-definition.ts';
-import { drawnFaults, sparesClients } from '../generate/drawn-faults.ts';
-import { PayloadKinds, digestOfPayload } from '../values/payloads.ts';
-import { pureProcess } from './pure-process.ts';
-import type { SettingValues, Settings } from '../input/settings.ts';
-import type { SystemInput } from '../input/system-input.ts';
-import type { Given, SystemTemplate } from '../define-system.ts';
+import type { Given, SystemTemplate } from './system-definition.ts';
+import { isSettling } from '../../world/spec/settling-process.ts';
 
 /** The parts of a system with the settings of a run. */
 export interface ConfiguredSystem {

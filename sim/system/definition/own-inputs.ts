@@ -1,15 +1,15 @@
 import { nodesOfFault } from '../../faults/map-nodes.ts';
+import { PARTS, inTime, partsOf, withParts } from '../../input/input-parts.ts';
+import type { InputParts } from '../../input/input-parts.ts';
+import type { SystemInput } from '../../input/system-input.ts';
 import type { ProcessTypes } from '../../process/process.ts';
 import { streams } from '../../random/streams.ts';
+import { entriesAsWritten } from '../../values/as-written.ts';
+import { DeepFreeze } from '../../values/deep-freeze.ts';
+import { findNoJson } from '../../values/plain-json.ts';
 import { SpecError, checkSpec } from '../../world/spec/spec-check.ts';
 import type { System } from '../../world/spec/system.ts';
-import { entriesAsWritten } from '../values/as-written.ts';
-import { DeepFreeze } from '../values/deep-freeze.ts';
-import type { SystemDefinition } from '../define-system.ts';
-import { PARTS, inTime, partsOf, withParts } from '../input/input-parts.ts';
-import type { InputParts } from '../input/input-parts.ts';
-import { findNoJson } from '../values/plain-json.ts';
-import type { SystemInput } from '../input/system-input.ts';
+import type { SystemDefinition } from './system-definition.ts';
 
 type OwnFunctions = Pick<SystemDefinition, 'generate' | 'simplify'>;
 

@@ -1,5 +1,4 @@
 import { ImpureProcessError } from '../../process/impure-process-error.ts';
-import { isSettling } from '../../process/process.ts';
 import type {
   Input,
   NamedOutbox,
@@ -8,10 +7,11 @@ import type {
   Process,
   ProcessTypes,
 } from '../../process/process.ts';
+import { DeepFreeze, isFrozenWrite } from '../../values/deep-freeze.ts';
+import { kindOfPayload } from '../../values/payloads.ts';
 import type { RunSpec } from '../../world/spec/run-spec.ts';
 import { withProcesses } from '../../world/spec/system.ts';
-import { DeepFreeze, isFrozenWrite } from '../values/deep-freeze.ts';
-import { kindOfPayload } from '../values/payloads.ts';
+import { isSettling } from '../../world/spec/settling-process.ts';
 
 /** A call whose result no seed decides. */
 export interface ImpureCall {

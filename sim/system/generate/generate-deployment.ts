@@ -5,8 +5,8 @@ import type { Stream } from '../../random/stream.ts';
 import { streams } from '../../random/streams.ts';
 import { changeOf } from '../../world/state/machine.ts';
 import type { ConfiguredSystem } from '../definition/configured-system.ts';
-import type { SystemInput } from '../input/system-input.ts';
-import type { FaultOption } from './drawn-faults.ts';
+import type { SystemInput } from '../../input/system-input.ts';
+import type { FaultOption } from '../../input/drawn-faults.ts';
 
 /** A node that a deployment changes. */
 interface Deployed {

@@ -4,7 +4,7 @@ import type { TimedFault } from '../../plan/fault-plan.ts';
 import { withEpisodes } from './generate-episodes.ts';
 import { generateInput } from './generate-input.ts';
 import { FAULT_KINDS } from '../../faults/fault-table.ts';
-import type { FaultOption } from './drawn-faults.ts';
+import type { FaultOption } from '../../input/drawn-faults.ts';
 
 const habits = { delays: [2 * SECOND], syncing: ['store'] };
 const span = { chaos: 60 * SECOND, recovery: 0 };

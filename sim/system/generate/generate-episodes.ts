@@ -1,13 +1,13 @@
 import { MILLISECOND, SECOND } from '../../clock/micros.ts';
 import type { Micros } from '../../clock/micros.ts';
+import type { SystemInput } from '../../input/system-input.ts';
 import type { Fault, TimedFault } from '../../plan/fault-plan.ts';
 import type { Stream } from '../../random/stream.ts';
 import { streams } from '../../random/streams.ts';
+import type { FaultOption } from '../../input/drawn-faults.ts';
 import { overInTime } from './generate-fault.ts';
 import { durationForPrograms, momentForPrograms, signalForPrograms } from './program-faults.ts';
-import type { ProgramHabits } from './program-faults.ts';
-import type { SystemInput } from '../input/system-input.ts';
-import type { FaultOption } from './drawn-faults.ts';
+import type { ProgramHabits } from '../../input/calibration.ts';
 
 /** What episodes may consist of. */
 export interface EpisodeChoices {

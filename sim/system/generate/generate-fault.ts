@@ -1,14 +1,14 @@
 import { MILLISECOND } from '../../clock/micros.ts';
 import type { Micros } from '../../clock/micros.ts';
-import type { FaultOption } from './drawn-faults.ts';
-import type { Fault, LinkRef, NodeRef, StrikePoint } from '../../plan/fault-plan.ts';
-import type { Stream } from '../../random/stream.ts';
-import { durationForPrograms, momentForPrograms, signalForPrograms } from './program-faults.ts';
-import type { ProgramHabits } from './program-faults.ts';
+import type { FaultKey } from '../../faults/descriptor/fault-key.ts';
 import { FAULTS, stoppedNode } from '../../faults/fault-table.ts';
 import { drawFault } from '../../faults/field-values.ts';
 import type { FieldDraws } from '../../faults/field-values.ts';
-import type { FaultKey } from '../../faults/descriptor/fault-key.ts';
+import type { Fault, LinkRef, NodeRef, StrikePoint } from '../../plan/fault-plan.ts';
+import type { Stream } from '../../random/stream.ts';
+import type { FaultOption } from '../../input/drawn-faults.ts';
+import { durationForPrograms, momentForPrograms, signalForPrograms } from './program-faults.ts';
+import type { ProgramHabits } from '../../input/calibration.ts';
 
 /** The nodes that a fault may hit. */
 export interface FaultTargets {

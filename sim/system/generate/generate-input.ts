@@ -1,6 +1,6 @@
 import { MILLISECOND } from '../../clock/micros.ts';
 import type { Micros } from '../../clock/micros.ts';
-import type { FaultOption } from './drawn-faults.ts';
+import type { FaultOption } from '../../input/drawn-faults.ts';
 import type { TimedFault, TimedRequest } from '../../plan/fault-plan.ts';
 import type { Stream } from '../../random/stream.ts';
 import { streams } from '../../random/streams.ts';
@@ -8,7 +8,7 @@ import type { RunSpan, WorldProfile } from '../../world/spec/system.ts';
 import { generateFault, overInTime } from './generate-fault.ts';
 import type { FaultTargets } from './generate-fault.ts';
 import { lateCallbacks } from './program-faults.ts';
-import type { SystemInput } from '../input/system-input.ts';
+import type { SystemInput } from '../../input/system-input.ts';
 
 /** What a generated run may consist of. */
 interface InputChoices extends FaultTargets {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { SECOND } from '../../clock/micros.ts';
 import { FAULT_KINDS } from '../../faults/fault-table.ts';
+import type { ProgramHabits } from '../../index.ts';
 import type { Fault, TimedFault } from '../../plan/fault-plan.ts';
 import { generateInput } from './generate-input.ts';
-import type { ProgramHabits } from './program-faults.ts';
 
 const NODES = ['server', 'ann', 'bob'];
 

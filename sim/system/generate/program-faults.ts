@@ -2,20 +2,7 @@ import { MILLISECOND, SECOND } from '../../clock/micros.ts';
 import type { Micros } from '../../clock/micros.ts';
 import type { Fault, StrikePoint, TimedFault } from '../../plan/fault-plan.ts';
 import type { Stream } from '../../random/stream.ts';
-
-/** What is known of the ordinary programs of a system, so that its faults hit them where it matters. */
-export interface ProgramHabits {
-  /** How long the programs wait for something, as their timers say: timeouts, leases, delays before another try. */
-  readonly delays: readonly Micros[];
-  /** The nodes whose programs have files synced to the disk. */
-  readonly syncing: readonly string[];
-  /** The nodes that send nothing: a fault that waits for their next message would never strike. Absent: none. */
-  readonly silent?: readonly string[];
-  /** By node, the functions that a plan can call, where that is known. Absent: nowhere. */
-  readonly functions?: ReadonlyMap<string, readonly string[]>;
-  /** The nodes whose programs change files. Absent: none. */
-  readonly changing?: readonly string[];
-}
+import type { ProgramHabits } from '../../input/calibration.ts';
 
 const MAX_DURATION = 30 * SECOND;
 

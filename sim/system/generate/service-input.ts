@@ -1,25 +1,12 @@
 import { MILLISECOND, SECOND } from '../../clock/micros.ts';
 import type { Micros } from '../../clock/micros.ts';
-import type { SessionPhase, TimedRequest } from '../../plan/fault-plan.ts';
+import type { Calibration } from '../../input/calibration.ts';
+import type { SystemInput } from '../../input/system-input.ts';
+import type { TimedRequest } from '../../plan/fault-plan.ts';
 import type { Stream } from '../../random/stream.ts';
 import { streams } from '../../random/streams.ts';
 import type { WorldProfile } from '../../world/spec/system.ts';
 import type { ConfiguredSystem } from '../definition/configured-system.ts';
-import type { ProgramHabits } from './program-faults.ts';
-import type { SystemInput } from '../input/system-input.ts';
-
-/** What a fault-free run has shown of a service: a system with a database or an HTTP client. */
-export interface Calibration {
-  /** When requests and faults start, in microseconds: the service is ready by then. */
-  readonly start: Micros;
-  /** How long one request keeps the service from serving others, in microseconds. */
-  readonly serviceTime: Micros;
-  /** False if a program fails at every start: faults would only hide that. */
-  readonly starts: boolean;
-  /** By database, the phases that its sessions have reached. */
-  readonly phases: ReadonlyMap<string, readonly SessionPhase[]>;
-  readonly habits: ProgramHabits;
-}
 
 /** The slowest network and disks that a service gets without a fault. It is calibrated on these. */
 export const SLOWEST_DATA_CENTER: WorldProfile = {

@@ -5,7 +5,7 @@ import { FIRST_READING } from '../../plan/event-order.ts';
 import type { EventOrder, OrderedStep } from '../../plan/event-order.ts';
 import type { ProcessTypes } from '../../process/process.ts';
 import type { Monitor } from '../../property/property.ts';
-import { kindOfPayload } from '../../system/values/payloads.ts';
+import { kindOfPayload } from '../../values/payloads.ts';
 import type { Agenda } from './agenda.ts';
 import { isWithinModel } from '../faults/fault-model.ts';
 import type { Machine } from '../state/machine.ts';
@@ -14,7 +14,7 @@ import type { WorldProfile } from '../spec/system.ts';
 import { CLIENT_REQUEST, MESSAGE, TIMER } from '../state/world-event.ts';
 import type { WorldEvent } from '../state/world-event.ts';
 import type { WorldState } from '../state/world-state.ts';
-import type { WorldView } from '../spec/world-view.ts';
+import type { WorldView } from '../../property/world-view.ts';
 
 /** In a given order, chance has no say: nothing is lost or repeated by itself, and saves take no time. */
 export const NO_CHANCE: WorldProfile = {

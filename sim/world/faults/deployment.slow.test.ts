@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { SECOND } from '../../clock/micros.ts';
 import { faultKey } from '../../faults/descriptor/fault-key.ts';
+import { worldFidelity } from '../../fidelity/world-fidelity.ts';
+import type { DefinedSystem, SystemParts } from '../../index.ts';
+import { always } from '../../invariants/always.ts';
 import type { TimedFault, Version } from '../../plan/fault-plan.ts';
 import type { NamedProcess, ProcessTypes } from '../../process/process.ts';
-import { worldFidelity } from '../../property/fidelity/world-fidelity.ts';
-import { always } from '../../system/invariants/always.ts';
 import { defineSystem } from '../../system/define-system.ts';
-import type { DefinedSystem, SystemParts } from '../../system/define-system.ts';
 import { run } from '../run.ts';
 
 /** Writes its version on its disk, behind those that have run before. Each version has other timers. */

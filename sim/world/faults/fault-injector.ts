@@ -9,10 +9,9 @@ import type { FaultResolver } from './fault-resolver.ts';
 import type { LinkFaults } from './link-faults.ts';
 import { durableOf } from '../state/machine.ts';
 import type { Machine } from '../state/machine.ts';
-import type { EffectExecutor } from '../events/effect-executor.ts';
 import type { NodePower } from '../nodes/node-power.ts';
-import { traceLine } from '../../trace/trace-line.ts';
-import { digestOfText } from '../state/rolling-hash.ts';
+import { traceLine } from '../../values/trace-line.ts';
+import { digestOfText } from '../../values/rolling-hash.ts';
 import type { WorldState } from '../state/world-state.ts';
 import { sendSignal, setDrift, stopClock } from '../nodes/timer-slot.ts';
 import { FAULT, FAULT_END, FLAP, RECOVERY, RESUME } from '../state/world-event.ts';
@@ -27,11 +26,16 @@ interface Struck {
   serial: number;
 }
 
+/** Lets a node continue after a pause. */
+interface Resumer<T extends ProcessTypes> {
+  resume(machine: Machine<T>): void;
+}
+
 /** Makes the plan's faults strike, and undoes them. */
 export class FaultInjector<T extends ProcessTypes> {
   private readonly world: WorldState<T>;
   private readonly power: NodePower<T>;
-  private readonly executor: EffectExecutor<T>;
+  private readonly executor: Resumer<T>;
   private readonly resolver: FaultResolver<T>;
   private readonly links: LinkFaults<T>;
   private readonly disks: DiskFaults<T>;
@@ -43,7 +47,7 @@ export class FaultInjector<T extends ProcessTypes> {
   constructor(
     world: WorldState<T>,
     power: NodePower<T>,
-    executor: EffectExecutor<T>,
+    executor: Resumer<T>,
     resolver: FaultResolver<T>,
     links: LinkFaults<T>,
   ) {

@@ -2,7 +2,7 @@ import type { Fault, LinkRef, NodeRef } from '../../plan/fault-plan.ts';
 import { mapNodes } from '../../faults/map-nodes.ts';
 import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
 import type { WorldState } from '../state/world-state.ts';
-import type { WorldView } from '../spec/world-view.ts';
+import type { WorldView } from '../../property/world-view.ts';
 
 /**
  * Puts names in place of the symbols of a fault, as they stand when it strikes. Within one fault each mention stands

@@ -1,7 +1,7 @@
 import type { Micros } from '../../clock/micros.ts';
 import type { ProcessTypes } from '../../process/process.ts';
 import type { RunSpan, System } from '../spec/system.ts';
-import type { WorldView } from '../spec/world-view.ts';
+import type { WorldView } from '../../property/world-view.ts';
 
 /** Watches whether the system gets anywhere once the faults have stopped. */
 export class StallWatch<T extends ProcessTypes> {

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MILLISECOND, SECOND } from '../../clock/micros.ts';
 import type { Fault } from '../../plan/fault-plan.ts';
-import { worldFidelity } from '../../property/fidelity/world-fidelity.ts';
+import { worldFidelity } from '../../fidelity/world-fidelity.ts';
 import { talk } from '../../testing/conversation.ts';
 import { deliveries, runScripted, specOf } from '../../testing/scripted-run.ts';
 import type { ScriptedRun } from '../../testing/scripted-run.ts';

@@ -5,13 +5,6 @@ import { OUTDATED } from '../state/world-event.ts';
 import type { WorldEvent } from '../state/world-event.ts';
 import type { WorldState } from '../state/world-state.ts';
 
-/** A message in the event queue that was sent while a fault slowed its link. */
-export interface SlowedMessage<T extends ProcessTypes> {
-  /** Belongs to this message until `arrival`; after that it may have been used for another. */
-  readonly event: WorldEvent<T>;
-  readonly arrival: Micros;
-}
-
 /**
  * A link that keeps order may be faster again: what is under way takes no longer than what is sent now. The link stands
  * for a connection, which sends again what got stuck; otherwise one slow message would hold up all later ones as long.

@@ -1,9 +1,9 @@
 import { NodeClock } from '../../clock/node-clock.ts';
-import { isSettling } from '../../process/process.ts';
 import type { ProcessTypes } from '../../process/process.ts';
 import type { Streams } from '../../random/streams.ts';
-import { Machine, TimerSlot } from '../state/machine.ts';
 import type { NodeSpec, WorldProfile } from '../spec/system.ts';
+import { Machine, TimerSlot } from '../state/machine.ts';
+import { isSettling } from '../spec/settling-process.ts';
 
 /** A node's clock shows up to this much at the start of the run, so that no two nodes' readings can be compared. */
 const CLOCK_OFFSET_MAX_MICROS = 60_000_000;

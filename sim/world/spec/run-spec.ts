@@ -1,11 +1,12 @@
-import type { SystemWords } from '../../system/results/system-words.ts';
 import type { Micros } from '../../clock/micros.ts';
 import type { EventOrder } from '../../plan/event-order.ts';
 import type { FaultPlan } from '../../plan/fault-plan.ts';
 import type { ProcessTypes } from '../../process/process.ts';
+import type { SystemWords } from '../../process/system-words.ts';
 import type { Measure, PropertyFamily, PropertyKind, Watch } from '../../property/property.ts';
+import type { VersionState } from '../../property/world-view.ts';
 import type { RunSpan, System, WorldProfile } from './system.ts';
-import type { VersionState } from './world-view.ts';
+import type { Clue } from '../../process/clue.ts';
 
 /** Everything that determines a run. The same spec gives the same events on every machine. */
 export interface RunSpec<T extends ProcessTypes> {
@@ -82,13 +83,6 @@ export interface Violation {
   readonly versions?: Readonly<Record<string, VersionState>>;
   /** What else was observed that may explain it. */
   readonly clues?: readonly Clue[];
-}
-
-/** An observation that reports show beside a violation, such as the holder of a lock. */
-export interface Clue {
-  /** At most 9 characters, such as `waits for`. */
-  readonly label: string;
-  readonly lines: readonly string[];
 }
 
 /** Event counts of a run. */

@@ -1,13 +1,13 @@
-import type { Fault, LinkRef, MicrosRange, NodeRef, StrikePoint } from '../../plan/fault-plan.ts';
-import { isSettling } from '../../process/process.ts';
-import type { ProcessTypes } from '../../process/process.ts';
-import type { RunSpec } from './run-spec.ts';
-import { SESSION_PHASES } from '../../plan/fault-plan.ts';
 import { phaseOf } from '../../faults/descriptor/fault-key.ts';
 import { FAULTS, descriptorOf, fieldsOf, isFaultKey } from '../../faults/fault-table.ts';
 import { propertiesOf, valuesOf } from '../../faults/field-values.ts';
 import type { FieldValue } from '../../faults/field-values.ts';
 import { MISPLACED_PHASE } from '../../faults/kinds/program-faults.ts';
+import { SESSION_PHASES } from '../../plan/fault-plan.ts';
+import type { Fault, LinkRef, MicrosRange, NodeRef, StrikePoint } from '../../plan/fault-plan.ts';
+import type { ProcessTypes } from '../../process/process.ts';
+import type { RunSpec } from './run-spec.ts';
+import { isSettling } from './settling-process.ts';
 
 /** Thrown by `run` for an invalid {@link RunSpec}. */
 export class SpecError extends Error {

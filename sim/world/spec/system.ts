@@ -1,8 +1,8 @@
 import type { Micros } from '../../clock/micros.ts';
 import type { MicrosRange, NodeRef } from '../../plan/fault-plan.ts';
 import type { Disk, NodeIndex, Process, ProcessTypes } from '../../process/process.ts';
-import type { FaultModel } from '../faults/fault-model.ts';
-import type { WorldView } from './world-view.ts';
+import type { WorldView } from '../../property/world-view.ts';
+import type { FaultModel } from './fault-limits.ts';
 
 /** One node of a {@link System}. */
 export interface NodeSpec<T extends ProcessTypes> {

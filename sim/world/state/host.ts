@@ -1,35 +1,8 @@
-import type { NodeIndex, PeerCondition, ProcessTypes } from '../../process/process.ts';
-import { diskConditionOf } from './machine.ts';
+import type { ProcessTypes } from '../../process/process.ts';
 import type { Machine } from './machine.ts';
-import type { Network } from '../network/network.ts';
-import type { WorldState } from './world-state.ts';
 
 /** What has one power supply, one clock and one disk. Most have one node; programs can share theirs. */
 export interface Host<T extends ProcessTypes> {
   readonly nodes: Machine<T>[];
   powerLosses: number;
-}
-
-/** What a node finds when it turns to another one. */
-export function peerOf<T extends ProcessTypes>(
-  world: WorldState<T>,
-  network: Network<T>,
-  node: NodeIndex,
-  other: NodeIndex,
-): PeerCondition<T> {
-  const peer = world.machine(other);
-  const links = [network.link(node, other), network.link(other, node)];
-  const most = (of: (link: (typeof links)[number]) => number): number => Math.max(...links.map(of));
-  const loss = most((link) => link.loss);
-  // One that is about to start for the first time counts as there.
-  const runs = (peer.up && !peer.paused) || (peer.starts === 0 && world.now === 0);
-  return {
-    process: peer.process,
-    isReached: runs && loss < 1 && !links.some(({ cut, clogged }) => cut || clogged),
-    isPoweredOff: !peer.up && peer.starts > 0,
-    latency: [most((link) => link.latencyMin), most((link) => link.latencyMax)],
-    loss,
-    clock: peer.clock.read(world.now),
-    disk: diskConditionOf(peer, world.profile.disk.latency),
-  };
 }

@@ -1,10 +1,9 @@
 import type { Micros } from '../../clock/micros.ts';
 import type { MicrosRange } from '../../plan/fault-plan.ts';
 import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
+import type { LinkView } from '../../property/world-view.ts';
 import type { Stream } from '../../random/stream.ts';
-import type { SlowedMessage } from '../network/slowed-messages.ts';
 import type { WorldEvent } from './world-event.ts';
-import type { LinkView } from '../spec/world-view.ts';
 
 /** What one fault does to one link. Of several with the same effect the strongest counts. */
 export interface LinkEffect {
@@ -137,4 +136,11 @@ export class Link<T extends ProcessTypes> {
 /** The slower of two latencies, end by end. */
 export function slower(a: MicrosRange | null, b: MicrosRange): MicrosRange {
   return a === null ? b : [Math.max(a[0], b[0]), Math.max(a[1], b[1])];
+}
+
+/** A message in the event queue that was sent while a fault slowed its link. */
+export interface SlowedMessage<T extends ProcessTypes> {
+  /** Belongs to this message until `arrival`; after that it may have been used for another. */
+  readonly event: WorldEvent<T>;
+  readonly arrival: Micros;
 }

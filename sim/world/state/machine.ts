@@ -1,7 +1,6 @@
 import type { Micros } from '../../clock/micros.ts';
 import type { NodeClock } from '../../clock/node-clock.ts';
-import type { ArmableFault, Fault, MicrosRange, StrikePoint } from '../../plan/fault-plan.ts';
-import { isSettling } from '../../process/process.ts';
+import type { ArmableFault, Fault, MicrosRange, SessionPhase, StrikePoint } from '../../plan/fault-plan.ts';
 import type {
   Disk,
   DiskCondition,
@@ -10,15 +9,15 @@ import type {
   NodeVersion,
   Process,
   ProcessTypes,
-  SettlingProcess,
 } from '../../process/process.ts';
 import type { Stream } from '../../random/stream.ts';
+import type { SettlingProcess } from '../spec/settling-process.ts';
+import type { NodeSpec } from '../spec/system.ts';
 import type { EffectList } from './effects.ts';
 import type { Host } from './host.ts';
 import { slower } from './link.ts';
-import type { NodeSpec } from '../spec/system.ts';
 import type { WorldEvent } from './world-event.ts';
-import type { SessionPhase } from '../../plan/fault-plan.ts';
+import { isSettling } from '../spec/settling-process.ts';
 
 /** A timer of a node. At most one live event stands for it in the queue, however often it is armed again. */
 export class TimerSlot<T extends ProcessTypes> {

@@ -5,7 +5,7 @@ import type { Streams } from '../../random/streams.ts';
 import type { Hooks } from './hooks.ts';
 import type { Machine } from './machine.ts';
 import type { EventRecorder } from './event-recorder.ts';
-import { RollingHash } from './rolling-hash.ts';
+import { RollingHash } from '../../values/rolling-hash.ts';
 import type { System, WorldProfile } from '../spec/system.ts';
 import { EventPool } from './world-event.ts';
 import type { WorldEvent } from './world-event.ts';

@@ -1,0 +1,168 @@
+import {
+  MILLISECOND,
+  SECOND,
+  buildFault,
+  descriptorOf,
+  maxBurst,
+  overInTime,
+  streams,
+} from '../../sim/index.ts';
+import type {
+  Fault,
+  Micros,
+  ServiceChoices,
+  SessionPhase,
+  Stream,
+  SystemInput,
+  TimedFault,
+  TimedRequest,
+} from '../../sim/index.ts';
+
+type ConnectionFault = 'reset' | 'terminate' | 'kill';
+
+/** More requests than the 10 connections that most pools have. */
+const BURST = 16;
+
+/** The input with faults of single connections, slow links and DNS failures, each in some of the runs. */
+export function withConnectionFaults(input: SystemInput, choices: ServiceChoices): SystemInput {
+  const { plan, span } = input;
+  if (span.chaos < SECOND || choices.servers.length === 0) return input;
+  const stream = streams(input.seed).stream('generate/connections');
+  const ends = connectionEnds(stream, input, choices);
+  // A restart would repair a pool before its leak shows, so half of these runs have no general faults.
+  const isAlone = ends.length > 0 && stream.chance(0.5);
+  const general = plan.faults.filter(({ fault }) => !isAlone || descriptorOf(fault).scope === 'versions');
+  const added = [
+    ...ends,
+    ...slowLinks(stream, span.chaos, choices),
+    ...dnsFailures(stream, span.chaos, choices),
+  ];
+  const bursts = stream.chance(0.5) ? ends.slice(0, 4).map((end) => burstAt(stream, end, choices)) : [];
+  return {
+    ...input,
+    plan: {
+      ...plan,
+      faults: inOrder([...general, ...added, ...bursts.flatMap(({ faults }) => faults)]),
+      requests: inOrder([...plan.requests, ...bursts.flatMap(({ requests }) => requests)]),
+    },
+  };
+}
+
+/** The input with faults before the service is ready, in a quarter of the runs. */
+export function withStartupFaults(
+  input: SystemInput,
+  { servers, databases, general, kinds, calibration }: ServiceChoices,
+): SystemInput {
+  const start = calibration?.start ?? 0;
+  const stream = streams(input.seed).stream('generate/startup');
+  if (start === 0 || servers.length === 0 || !kinds.includes('startup') || stream.chance(0.75)) return input;
+  const faults = Array.from({ length: stream.int(1, 2) }, (): TimedFault => {
+    // The service is often ready well before the calibrated time.
+    const at = stream.int(0, Math.floor(start / stream.pick([1, 2, 4])));
+    const node = stream.pick(servers);
+    if (databases.includes(node) && kinds.includes('reset') && stream.chance(0.5))
+      return { at, fault: connectionFault('reset', node, 'statement', 1) };
+    const losesPower = general.includes('crash') && stream.chance(0.3);
+    return {
+      at,
+      fault: {
+        kind: 'crash',
+        node,
+        ...(losesPower ? { for: stream.int(1, 20) * 100 * MILLISECOND } : { signal: 'SIGKILL' }),
+      },
+    };
+  });
+  return { ...input, plan: { ...input.plan, faults: inOrder([...faults, ...input.plan.faults]) } };
+}
+
+/** The same fault again and again, each just before a request: a pool that loses one connection each time runs dry. */
+function connectionEnds(
+  stream: Stream,
+  { plan, span }: SystemInput,
+  choices: ServiceChoices,
+): readonly TimedFault[] {
+  const { servers, databases, calibration } = choices;
+  const usable = (['reset', 'terminate', 'kill'] as const).filter(
+    (kind) =>
+      choices.kinds.includes(kind) && (kind === 'reset' || (databases.length > 0 && calibration !== null)),
+  );
+  if (usable.length === 0 || !stream.chance(databases.length > 0 ? 0.6 : 0.3)) return [];
+  const kind = stream.weighted(usable.map((each) => [each, each === 'kill' ? 1 : 2] as const));
+  const server = stream.pick(databases.length > 0 ? databases : servers);
+  const phases = calibration?.phases.get(server) ?? [];
+  if (kind === 'kill' && phases.length === 0) return [];
+  // Null: any connection, most likely an idle one.
+  const phase = stream.pick<SessionPhase | null>(kind === 'kill' ? phases : [null, ...phases]);
+  const asked = plan.requests.map(({ at }) => at).filter((at) => at > 0 && at < span.chaos);
+  const count = kind === 'kill' ? stream.int(1, 4) : stream.pick([1, 4, 16]);
+  return Array.from({ length: count }, () => {
+    const at = asked.length > 0 ? stream.pick(asked) : stream.int(1, span.chaos - 1);
+    const node = kind === 'kill' ? stream.pick(servers) : server;
+    const n = phase === 'transaction' || phase === 'statement' ? stream.int(1, 4) : 1;
+    return {
+      at: Math.max(0, Math.floor(at / MILLISECOND) - 1) * MILLISECOND,
+      fault: connectionFault(kind, node, phase, n),
+    };
+  });
+}
+
+function connectionFault(kind: ConnectionFault, node: string, phase: SessionPhase | null, n: number): Fault {
+  return buildFault(kind, { node, ...(phase !== null && { when: { on: 'send', n, phase } }) });
+}
+
+/**
+ * A burst that exhausts a pool at the time of a fault. It repeats one request, because in a mixture the quick ones free
+ * their connections. One of its transactions also loses its connection, which the pool then gives to a waiting request.
+ */
+function burstAt(
+  stream: Stream,
+  { at }: TimedFault,
+  { repeatable, calibration, databases, kinds }: ServiceChoices,
+): { readonly requests: readonly TimedRequest[]; readonly faults: readonly TimedFault[] } {
+  if (repeatable.length === 0 || calibration === null) return { requests: [], faults: [] };
+  const size = Math.min(BURST, maxBurst(calibration.serviceTime));
+  const request = { at, ...stream.pick(repeatable) };
+  const requests = Array.from({ length: size }, () => request);
+  const targets = databases.filter((node) => calibration.phases.get(node)?.includes('transaction') === true);
+  const usable = (['reset', 'terminate'] as const).filter((kind) => kinds.includes(kind));
+  if (targets.length === 0 || usable.length === 0) return { requests, faults: [] };
+  // `n` counts over all sessions, and the first few are only the pauses after BEGIN.
+  const n = stream.int(1, 2 * size);
+  const fault = connectionFault(stream.pick(usable), stream.pick(targets), 'transaction', n);
+  return { requests, faults: [{ at, fault }] };
+}
+
+/** A server that is far away for a long time, which widens the window of every race. */
+function slowLinks(
+  stream: Stream,
+  chaos: Micros,
+  { servers, general, calibration }: ServiceChoices,
+): readonly TimedFault[] {
+  if (calibration === null || !general.includes('slow') || stream.chance(0.6)) return [];
+  const at = stream.int(0, Math.floor(chaos / 2 / MILLISECOND)) * MILLISECOND;
+  const latency = [0, stream.pick([20, 50, 200]) * MILLISECOND] as const;
+  const fault = {
+    kind: 'slow',
+    target: stream.pick(servers),
+    latency,
+    for: stream.int(5, 30) * SECOND,
+  } as const;
+  return [{ at, fault: overInTime(fault, chaos - at) }];
+}
+
+function dnsFailures(
+  stream: Stream,
+  chaos: Micros,
+  { servers, databases, kinds }: ServiceChoices,
+): readonly TimedFault[] {
+  const resolving = servers.filter((node) => !databases.includes(node));
+  if (resolving.length === 0 || !kinds.includes('dns') || stream.chance(0.75)) return [];
+  return Array.from({ length: stream.int(1, 3) }, () => ({
+    at: stream.int(0, Math.floor(chaos / MILLISECOND) - 1) * MILLISECOND,
+    fault: buildFault('dns', { node: stream.pick(resolving), for: stream.int(1, 10) * SECOND }),
+  }));
+}
+
+function inOrder<A extends { readonly at: Micros }>(items: readonly A[]): readonly A[] {
+  return items.toSorted((a, b) => a.at - b.at);
+}

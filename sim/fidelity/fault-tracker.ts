@@ -1,0 +1,195 @@
+import type { Micros } from '../clock/micros.ts';
+import type { Fault, LinkRef, MicrosRange, NodeRef } from '../plan/fault-plan.ts';
+import type { NodeIndex } from '../process/process.ts';
+
+/** What a link ought to be like, going by the faults alone. */
+export interface Expected {
+  readonly cut: boolean;
+  readonly clogged: boolean;
+  readonly loss: number;
+  readonly duplicate: number;
+  readonly latency: MicrosRange | null;
+}
+
+interface Entry {
+  readonly fault: Fault;
+  readonly struckAt: Micros;
+  /** Order of striking among all faults, heals included. */
+  readonly order: number;
+}
+
+interface Heal {
+  readonly target: NodeRef | LinkRef;
+  readonly order: number;
+}
+
+/**
+ * The faults in force by name, and what each link should be like under them. Written from the meaning of the faults,
+ * without the network's own code, so that the two can be compared.
+ */
+export class FaultTracker {
+  private entries: Entry[] = [];
+  private heals: Heal[] = [];
+  private order = 0;
+  private readonly name: (node: NodeIndex) => string;
+  private readonly isMember: (node: NodeIndex) => boolean;
+
+  constructor(name: (node: NodeIndex) => string, isMember: (node: NodeIndex) => boolean) {
+    this.name = name;
+    this.isMember = isMember;
+  }
+
+  /** Whether any fault in force changes its effect with time. */
+  get flapping(): boolean {
+    return this.entries.some(({ fault }) => fault.kind === 'flap');
+  }
+
+  strike(fault: Fault, at: Micros): void {
+    this.order += 1;
+    if (fault.kind === 'heal') {
+      if (fault.target === 'all') this.clear();
+      else this.heals.push({ target: fault.target, order: this.order });
+      return;
+    }
+    if (!actsOn(fault, 'node')) this.entries.push({ fault, struckAt: at, order: this.order });
+  }
+
+  end(fault: Fault): void {
+    this.entries = this.entries.filter((entry) => entry.fault !== fault);
+    if (this.entries.length === 0) this.heals = [];
+  }
+
+  clear(): void {
+    this.entries = [];
+    this.heals = [];
+  }
+
+  /** The faults in force. */
+  inForce(): readonly Fault[] {
+    return this.entries.map(({ fault }) => fault);
+  }
+
+  /** A fault that should have ended before `now`, if there is one. */
+  overdue(now: Micros): Fault | null {
+    const late = this.entries.find(
+      ({ fault, struckAt }) => 'for' in fault && fault.for !== undefined && struckAt + fault.for < now,
+    );
+    return late?.fault ?? null;
+  }
+
+  expected(from: NodeIndex, to: NodeIndex, now: Micros): Expected {
+    let cut = false;
+    let clogged = false;
+    let loss = 0;
+    let duplicate = 0;
+    let latency: MicrosRange | null = null;
+    for (const { fault, struckAt, order } of this.entries) {
+      const effect = actsOn(fault, 'links') ? this.onLink(fault, from, to, now - struckAt) : null;
+      if (effect === null || this.healedSince(order, from, to)) continue;
+      cut ||= effect.cut === true;
+      clogged ||= effect.clogged === true;
+      loss = Math.max(loss, effect.loss ?? 0);
+      duplicate = Math.max(duplicate, effect.duplicate ?? 0);
+      latency = slower(latency, effect.latency ?? null);
+    }
+    return { cut, clogged, loss, duplicate, latency };
+  }
+
+  /** What a fault does to a link when it has been in force for `elapsed`; null if it does not touch the link. */
+  private onLink(
+    fault: FaultOn<'links'>,
+    from: NodeIndex,
+    to: NodeIndex,
+    elapsed: Micros,
+  ): Partial<Expected> | null {
+    const sender = this.name(from);
+    const receiver = this.name(to);
+    switch (fault.kind) {
+      case 'isolate': {
+        const isAffected = fault.clients === true || this.isMember(from) === this.isMember(to);
+        return isAffected && includes(fault.node, sender, receiver) ? { cut: true } : null;
+      }
+      case 'partition': {
+        const a = fault.groups.findIndex((group) => group.includes(sender));
+        const b = fault.groups.findIndex((group) => group.includes(receiver));
+        return a >= 0 && b >= 0 && a !== b && !(fault.oneWay === true && a === 0) ? { cut: true } : null;
+      }
+      case 'cut':
+        return includes(fault.link, sender, receiver) ? { cut: true } : null;
+      case 'clog':
+        return includes(fault.link, sender, receiver) ? { clogged: true } : null;
+      case 'flap':
+        return includes(fault.target, sender, receiver) ? { cut: turnOf(fault, elapsed) < fault.down } : null;
+      case 'slow':
+        return includes(fault.target, sender, receiver) ? { latency: fault.latency } : null;
+      case 'lossy':
+        return includes(fault.target, sender, receiver) ? { loss: fault.loss } : null;
+      case 'duplicate':
+        return includes(fault.target, sender, receiver) ? { duplicate: fault.rate } : null;
+    }
+  }
+
+  private healedSince(order: number, from: NodeIndex, to: NodeIndex): boolean {
+    const sender = this.name(from);
+    const receiver = this.name(to);
+    return this.heals.some((heal) => heal.order > order && includes(heal.target, sender, receiver));
+  }
+}
+
+/**
+ * What each kind of fault acts on. Faults of links and disks stay in force until their `for` is over. The monitor follows the
+ * others in its record of the node.
+ */
+const SUBJECTS = {
+  isolate: 'links',
+  partition: 'links',
+  cut: 'links',
+  flap: 'links',
+  slow: 'links',
+  lossy: 'links',
+  duplicate: 'links',
+  clog: 'links',
+  diskSlow: 'disk',
+  diskFull: 'disk',
+  heal: 'node',
+  crash: 'node',
+  restart: 'node',
+  start: 'node',
+  pause: 'node',
+  drift: 'node',
+  diskWipe: 'node',
+  diskCorrupt: 'node',
+} as const satisfies Record<Fault['kind'], 'links' | 'disk' | 'node'>;
+
+/** A fault that acts on this subject. */
+export type FaultOn<Subject> = Extract<
+  Fault,
+  { readonly kind: { [K in Fault['kind']]: (typeof SUBJECTS)[K] extends Subject ? K : never }[Fault['kind']] }
+>;
+
+/** Whether a fault acts on this subject. */
+export function actsOn<Subject extends 'links' | 'disk' | 'node'>(
+  fault: Fault,
+  subject: Subject,
+): fault is FaultOn<Subject> {
+  return SUBJECTS[fault.kind] === subject;
+}
+
+function slower(a: MicrosRange | null, b: MicrosRange | null): MicrosRange | null {
+  return a === null || b === null ? (a ?? b) : [Math.max(a[0], b[0]), Math.max(a[1], b[1])];
+}
+
+/**
+ * How far into its present phase a flapping fault is. If its time ends at the very moment of a change, it ends instead
+ * of changing; until that event it stays as it was.
+ */
+function turnOf(fault: Fault & { readonly kind: 'flap' }, elapsed: Micros): Micros {
+  const last = fault.for === undefined ? elapsed : Math.min(elapsed, fault.for - 1);
+  return last % (fault.down + fault.up);
+}
+
+function includes(target: NodeRef | LinkRef, sender: string, receiver: string): boolean {
+  return typeof target === 'string'
+    ? target === sender || target === receiver
+    : target.from === sender && target.to === receiver;
+}

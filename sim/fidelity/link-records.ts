@@ -1,0 +1,36 @@
+import type { Micros } from '../clock/micros.ts';
+import type { NodeIndex, ProcessTypes } from '../process/process.ts';
+import type { NetworkProfile } from '../world/spec/system.ts';
+import type { WorldView } from '../property/world-view.ts';
+import type { FaultTracker } from './fault-tracker.ts';
+import { LinkRecord } from './link-record.ts';
+
+/** What a monitor remembers of each link. */
+export class LinkRecords {
+  private readonly nodeCount: number;
+  private readonly links: LinkRecord[] = [];
+
+  constructor(network: NetworkProfile, view: WorldView<ProcessTypes>) {
+    this.nodeCount = view.nodeCount;
+    for (let from = 0; from < this.nodeCount; from += 1) {
+      for (let to = 0; to < this.nodeCount; to += 1) {
+        const between = view.isMember(from) && view.isMember(to);
+        const latency = between ? network.latency : (network.clientLatency ?? network.latency);
+        this.links.push(new LinkRecord(latency, network.loss, network.duplicate));
+      }
+    }
+  }
+
+  between(from: NodeIndex, to: NodeIndex): LinkRecord {
+    const link = this.links[from * this.nodeCount + to];
+    if (link === undefined) throw new Error(`there is no link from ${from} to ${to}`);
+    return link;
+  }
+
+  /** Works out anew what the faults in force mean for them. */
+  refresh(faults: FaultTracker, now: Micros): void {
+    for (let from = 0; from < this.nodeCount; from += 1)
+      for (let to = 0; to < this.nodeCount; to += 1)
+        this.between(from, to).update(faults.expected(from, to, now), now);
+  }
+}

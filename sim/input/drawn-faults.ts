@@ -1,0 +1,73 @@
+import type { FaultKey } from '../faults/descriptor/fault-key.ts';
+import { FAULT_KEYS, FAULT_KINDS } from '../faults/fault-table.ts';
+import type { FaultLimits } from '../world/spec/fault-limits.ts';
+
+/**
+ * An entry of a system's option `faults`: a kind of fault, or one of two ways to aim faults. `clientCrash` crashes a node of
+ * the group `client`, which the default kinds never do. `startup` injects faults before a service is ready. `kill` sends
+ * SIGKILL to a program's process, and is a plain crash for other nodes.
+ */
+export type FaultOption = FaultKey | 'clientCrash' | 'startup';
+
+/** Every {@link FaultOption}, the default kinds first. */
+export const FAULT_OPTIONS: readonly FaultOption[] = [
+  ...new Set([...FAULT_KINDS, ...FAULT_KEYS]),
+  'clientCrash',
+  'startup',
+];
+
+/** The options that services get in addition to the default kinds. They have a generator of their own. */
+const SERVICE_FAULTS: readonly FaultOption[] = ['reset', 'terminate', 'dns', 'startup'];
+
+/**
+ * Changes to the default kinds of fault. Unlike a list, it includes the kinds that later releases add.
+ *
+ * ```ts
+ * const noPauses: FaultSelection = { except: ['pause'] };
+ * ```
+ */
+export interface FaultSelection {
+  /** Default kinds to leave out. */
+  readonly except?: readonly FaultOption[];
+  /** Kinds to add. */
+  readonly also?: readonly FaultOption[];
+}
+
+/** The kinds of fault of a system: a list, or changes to the default. */
+export type StatedFaults = readonly FaultOption[] | FaultSelection;
+
+/** The kinds of fault for connections and start-up. Services have them by default, and other programs on request. */
+export function serviceFaults(stated: StatedFaults = {}, isService: boolean): readonly FaultOption[] {
+  const { except = [], also = [] } = isList(stated) ? { also: stated } : stated;
+  const byDefault = isService && !isList(stated);
+  return [...SERVICE_FAULTS, 'kill' as const].filter(
+    (kind) =>
+      !except.includes(kind) &&
+      (also.includes(kind) || (byDefault && !(kind === 'kill' && except.includes('crash')))),
+  );
+}
+
+/** The general kinds that seeds draw from. */
+export function drawnFaults(
+  stated: StatedFaults = {},
+  { clientsDown = 0 }: FaultLimits = {},
+): readonly FaultOption[] {
+  const { except = [], also = [] } = isList(stated) ? {} : stated;
+  // A list that names the upgrade alone is one without the way back.
+  const forward = except.includes('downgrade') ? (['upgrade'] as const) : [];
+  const kinds = isList(stated)
+    ? stated
+    : [...new Set([...FAULT_KINDS, ...also, ...forward])].filter((kind) => !except.includes(kind));
+  const addsClients = clientsDown > 0 && ![...kinds, ...except].includes('clientCrash');
+  const general = kinds.filter((kind) => !SERVICE_FAULTS.includes(kind));
+  return addsClients ? [...general, 'clientCrash'] : general;
+}
+
+/** Whether crashes, and the faults of disks that lead to them, leave clients alone. The kinds of a list strike any node. */
+export function sparesClients(stated: StatedFaults = {}): boolean {
+  return !isList(stated);
+}
+
+function isList(stated: StatedFaults): stated is readonly FaultOption[] {
+  return Array.isArray(stated);
+}

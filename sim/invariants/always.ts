@@ -1,0 +1,300 @@
+import { HiddenState } from '../process/process.ts';
+import type { NodeIndex, ProcessTypes } from '../process/process.ts';
+import type { PropertyFamily, Reporter, ViolationDetail } from '../property/property.ts';
+import { digestOfText } from '../values/rolling-hash.ts';
+import { patternOf } from '../property/message-pattern.ts';
+import { DeepFreeze } from '../values/deep-freeze.ts';
+import { neededParts } from '../values/needed-parts.ts';
+import type { StatePath } from '../values/needed-parts.ts';
+import { Responses } from './responses.ts';
+import type { AnsweredRequest } from './responses.ts';
+import { stateViewOf } from './state-view.ts';
+import type { StateView } from './state-view.ts';
+
+/**
+ * Details of an invariant violation, for the report.
+ *
+ * ```ts
+ * return holders.length <= 1 || { nodes: holders, seen: `${holders.join(' and ')} hold the lock` };
+ * ```
+ */
+export interface InvariantDetails {
+  /** The actual state of affairs. */
+  readonly seen: string;
+  /** The expected state of affairs. Default: the invariant's description. */
+  readonly expected?: string;
+  /**
+   * The cause, if several can produce the same `seen`, such as a full queue or a lost message. Shrinking keeps only
+   * runs with the same cause, ignoring numbers in it.
+   */
+  readonly cause?: string;
+  /** The nodes involved, whose events the report shows. Default: the node that took the last step. */
+  readonly nodes?: readonly string[];
+}
+
+/**
+ * The argument of an invariant: node states, clocks and responses. `Response` is the type of the responses to the
+ * plan's requests.
+ */
+export interface InvariantView<State, Response = unknown> extends StateView<State> {
+  /** All responses to the plan's requests so far, oldest first. */
+  readonly responses: readonly AnsweredRequest<Response>[];
+}
+
+/**
+ * An invariant with a history variable, as in TLA+.
+ *
+ * ```ts
+ * always<Member, number>('the highest term never falls', {
+ *   initial: 0,
+ *   remember: (world, highest) => Math.max(highest, highestTermIn(world)),
+ *   holds: (world, highest) => highestTermIn(world) === highest,
+ * });
+ * ```
+ */
+export interface InvariantWithMemory<State, Memory, Response = Parsed> {
+  /** The memory at the start of a run. */
+  readonly initial: Memory;
+  /** Returns the memory after an event. Must be pure and idempotent: the same states again must not change it. */
+  remember(this: void, world: InvariantView<State, Response>, memory: Memory): Memory;
+  /** Checks the invariant. `memory` already includes the current states. */
+  holds(this: void, world: InvariantView<State, Response>, memory: Memory): InvariantAnswer;
+}
+
+type InvariantAnswer = boolean | InvariantDetails | null;
+
+/** An invariant of either form, as a search takes it. */
+export type Invariant = Pick<InvariantWithMemory<unknown, unknown, unknown>, 'holds'> &
+  Partial<InvariantWithMemory<unknown, unknown, unknown>>;
+
+type InvariantFamily = PropertyFamily<ProcessTypes> & { readonly invariant: Invariant };
+
+/** Whether {@link always} has made it. */
+export function isInvariant(family: PropertyFamily<ProcessTypes>): family is InvariantFamily {
+  return 'invariant' in family;
+}
+
+/** Untyped JSON. Pass a type argument to have it checked. */
+type Parsed = ReturnType<typeof JSON.parse>;
+
+/**
+ * Declares an invariant, which is checked after every event. `holds` must be pure, and returns true, false or the
+ * details of a violation; null means that there is nothing to check yet, and does not count as a check. The property's
+ * id is `sentence` in kebab case, such as `at-most-one-holder`. `State` is the type of the nodes' states, `Response`
+ * that of their responses.
+ *
+ * ```ts
+ * always<Client>('at most one holder', (world) => {
+ *   const holders = world.nodes.filter((name) => world.state(name)?.holds === true);
+ *   return holders.length <= 1 || { nodes: holders, seen: `${holders.join(' and ')} hold the lock` };
+ * });
+ * ```
+ */
+export function always<State = unknown, Response = Parsed>(
+  sentence: string,
+  holds: (world: InvariantView<State, Response>) => boolean | InvariantDetails | null,
+): PropertyFamily<ProcessTypes>;
+/** Declares an invariant that remembers a value from one event to the next. */
+export function always<State, Memory, Response = Parsed>(
+  sentence: string,
+  invariant: InvariantWithMemory<State, Memory, Response>,
+): PropertyFamily<ProcessTypes>;
+export function always(sentence: string, stated: Invariant['holds'] | Invariant): InvariantFamily {
+  const id = propertyIdOf(sentence);
+  const invariant = invariantOf(sentence, stated);
+  const { remember } = invariant;
+  // Made here, so that its stack leads to the invariant: a predicate that has returned is on no stack.
+  const mistake = new TypeError();
+  return {
+    name: id,
+    invariant,
+    properties: [{ id, sentence, requirements: [], kind: 'always' }],
+    monitor(view, report) {
+      const responses = new Responses(view);
+      const seen = observed(stateViewOf(view), responses.all);
+      let memory = invariant.initial;
+      const holds = (world: typeof seen.world): unknown => invariant.holds(world, memory);
+      let nodeCount = -1;
+      let answer: unknown;
+      const check = (node: NodeIndex, before?: unknown, after?: unknown): void => {
+        // A program keeps its state object, which is frozen, as long as what properties see of it stays the same.
+        const isSame = before === after && Object.isFrozen(after) && after !== undefined;
+        if (!isSame || nodeCount !== view.nodeCount || seen.hasAskedTime()) {
+          if (remember !== undefined) memory = remember(seen.world, memory);
+          answer = holds(seen.world);
+        }
+        nodeCount = view.nodeCount;
+        if (answer === null) return;
+        report.exercise(id);
+        if (answer === true) return;
+        if (answer !== false && !areDetails(answer)) {
+          mistake.message = `always('${sentence}', …) must return true, false, { seen: '…' } or null, and returned ${kindOf(answer)}`;
+          throw mistake;
+        }
+        const details = answer === false ? null : answer;
+        /** Whether it is violated in the same way with something else in place of what the world has. */
+        const isWrongWith = (other: PropertyDescriptorMap): boolean => {
+          const world = Object.create(seen.world, other) as typeof seen.world;
+          try {
+            const found: unknown = holds(world);
+            return details === null ? found === false : areDetails(found) && found.seen === details.seen;
+          } catch {
+            // It may need a response that is left out.
+            return false;
+          }
+        };
+        const partsOf = (of: NodeIndex): readonly StatePath[] => {
+          const name = view.name(of);
+          return neededParts(seen.world.state(name), (tried) => {
+            const state = (asked: string): unknown => (asked === name ? tried : seen.world.state(asked));
+            return isWrongWith({ state: { value: state } });
+          });
+        };
+        const more = (): ReturnType<NonNullable<ViolationDetail['more']>> => {
+          const evidence = seen.hasAskedResponses()
+            ? responses.evidence((some) => isWrongWith({ responses: { value: some } }))
+            : [];
+          /** The nodes whose state it asks for although they are to show none. Those that make no difference need no word. */
+          const hidden = new Set<string>();
+          const asking = (name: string): unknown => {
+            if (view.state(seen.world.nodes.indexOf(name)) instanceof HiddenState) hidden.add(name);
+            return seen.world.state(name);
+          };
+          isWrongWith({ state: { value: asking } });
+          const withoutHidden = (name: string): unknown =>
+            hidden.has(name) ? undefined : seen.world.state(name);
+          const isAboutHidden = hidden.size > 0 && !isWrongWith({ state: { value: withoutHidden } });
+          const { nodes } = seen.world;
+          const data = {
+            nodes,
+            states: nodes.map((name) => seen.world.state(name)),
+            responses: responses.all,
+            unanswered: responses.unanswered,
+            memory,
+          };
+          const remedy = remedyFor(isAboutHidden ? [...hidden] : []);
+          return {
+            ...(evidence.length > 0 && { evidence }),
+            ...(details !== null && {
+              pattern: patternOf(details.seen, invariant.holds, data, view.sources?.()),
+            }),
+            ...(remedy !== undefined && { remedy }),
+          };
+        };
+        violate(report, id, sentence, { stepped: node, details, names: seen.world.nodes, partsOf, more });
+      };
+      const hooks = responses.hooks((node) => {
+        if (seen.hasAskedResponses()) check(node);
+      });
+      return { onStep: check, onStop: check, ...hooks };
+    },
+  };
+}
+
+function invariantOf(sentence: string, stated: Invariant['holds'] | Invariant): Invariant {
+  if (typeof stated === 'function') return { holds: stated };
+  const { holds, remember, initial } = { ...stated };
+  if (typeof holds !== 'function' || typeof remember !== 'function')
+    throw new TypeError(`always('${sentence}', …) takes a function, or { initial, remember, holds }`);
+  // All runs begin with this very value.
+  return { holds, remember, initial: new DeepFreeze().of(initial) };
+}
+
+/** The view, and what of it was asked for: an answer that depends neither on a time nor on responses holds until a state changes. */
+function observed<State, Response>(
+  world: StateView<State>,
+  responses: readonly AnsweredRequest<Response>[],
+): {
+  readonly world: InvariantView<State, Response>;
+  readonly hasAskedTime: () => boolean;
+  readonly hasAskedResponses: () => boolean;
+} {
+  let askedTime = false;
+  let askedResponses = false;
+  return {
+    world: {
+      get now() {
+        askedTime = true;
+        return world.now;
+      },
+      get nodes() {
+        return world.nodes;
+      },
+      get responses() {
+        askedResponses = true;
+        return responses;
+      },
+      state: (name) => world.state(name),
+      clock(name) {
+        askedTime = true;
+        return world.clock(name);
+      },
+    },
+    hasAskedTime: () => askedTime,
+    hasAskedResponses: () => askedResponses,
+  };
+}
+
+/** What is reported of a predicate that returns only `false`. */
+const NOT_SAID = "false (return { seen: '…' } instead to show what was seen)";
+
+interface FoundViolation {
+  /** The node that took the last step. */
+  readonly stepped: NodeIndex;
+  readonly details: InvariantDetails | null;
+  readonly names: readonly string[];
+  readonly partsOf: NonNullable<ViolationDetail['partsOf']>;
+  readonly more: NonNullable<ViolationDetail['more']>;
+}
+
+function violate(
+  report: Reporter,
+  id: string,
+  sentence: string,
+  { stepped, details, names, partsOf, more }: FoundViolation,
+): void {
+  const concerned = (details?.nodes ?? []).map((name) => names.indexOf(name)).filter((node) => node >= 0);
+  const [node = stepped, ...others] = concerned;
+  report.violate(id, {
+    node,
+    others,
+    message: details?.seen ?? NOT_SAID,
+    expected: details?.expected ?? sentence,
+    seen: details?.seen ?? NOT_SAID,
+    ...(details?.cause === undefined ? {} : { cause: details.cause }),
+    partsOf,
+    more,
+  });
+}
+
+/** A program shows nothing of itself unless its node says what. */
+function remedyFor([name]: readonly string[]): string | undefined {
+  return name === undefined
+    ? undefined
+    : `world.state('${name}') is {}: properties see only what the option 'state' of its program() makes from the exports of the module`;
+}
+
+function areDetails(answer: unknown): answer is InvariantDetails {
+  return typeof answer === 'object' && answer !== null && 'seen' in answer && typeof answer.seen === 'string';
+}
+
+function kindOf(answer: unknown): string {
+  if (typeof answer === 'object' && answer !== null && 'then' in answer) return 'a Promise';
+  return answer === undefined ? 'nothing' : typeof answer;
+}
+
+/** Ids are short enough for a command line. */
+const MAX_ID_LENGTH = 60;
+
+/** The id of a property that has only a sentence: its words, as far as ids can hold them. */
+export function propertyIdOf(sentence: string): string {
+  const words = sentence
+    .toLowerCase()
+    .replace(/[^a-z0-9]+/g, '-')
+    .replace(/^-+|-+$/g, '');
+  const id = words.slice(0, MAX_ID_LENGTH).replace(/-+$/, '');
+  if (/^[a-z]/.test(id) && words.length <= MAX_ID_LENGTH) return id;
+  // A digest of the sentence keeps ids apart that were cut off, or lost characters.
+  const digest = (digestOfText(sentence) >>> 0).toString(16);
+  return `${/^[a-z]/.test(id) ? id.slice(0, MAX_ID_LENGTH - 9) : 'invariant'}-${digest}`;
+}

@@ -1,0 +1,44 @@
+import type { ProcessTypes } from '../process/process.ts';
+import type { Monitor, PropertyFamily } from '../property/property.ts';
+import { SpecError } from '../world/spec/spec-check.ts';
+
+type Hook = Extract<keyof Monitor<ProcessTypes>, `on${string}`>;
+
+const HOOKS: Readonly<Record<Hook, true>> = {
+  onStep: true,
+  onSaving: true,
+  onDurable: true,
+  onSend: true,
+  onLost: true,
+  onDeliver: true,
+  onRequest: true,
+  onRespond: true,
+  onNote: true,
+  onTimerSet: true,
+  onTimerClear: true,
+  onTimer: true,
+  onStart: true,
+  onStop: true,
+  onFault: true,
+  onArmed: true,
+  onFaultSkipped: true,
+  onConditions: true,
+  onWake: true,
+  onEnd: true,
+};
+
+/** The same properties, whose monitor is refused if it has a hook that there is not: it would wait for its call in vain. */
+export function withKnownHooks(family: PropertyFamily<ProcessTypes>): PropertyFamily<ProcessTypes> {
+  return {
+    ...family,
+    monitor(view, report, selected) {
+      const monitor = family.monitor(view, report, selected);
+      const unknown = Object.keys(monitor)
+        .sort()
+        .find((name) => /^on[A-Z]/.test(name) && !(name in HOOKS));
+      if (unknown === undefined) return monitor;
+      const found = `the monitor of '${family.name}' has a hook ${unknown}, which is never called`;
+      throw new SpecError('properties', `${found}; available: ${Object.keys(HOOKS).join(', ')}`);
+    },
+  };
+}

@@ -1,0 +1,73 @@
+import { expect, it } from 'vitest';
+import { SECOND, always, defineSystem, run } from '../index.ts';
+import type { AnsweredRequest, Process, ProcessTypes } from '../index.ts';
+
+interface Doubler extends ProcessTypes {
+  readonly State: { readonly isOn: true };
+  readonly Request: number;
+  readonly Response: number;
+}
+
+/** Answers requests, and its state says nothing of them. */
+const doubler: Process<Doubler> = {
+  timers: [],
+  start: () => ({ isOn: true }),
+  step(state, input, _now, out) {
+    if (input.kind === 'request') out.respond(input.id, 2 * input.body);
+    return state;
+  },
+};
+
+it('an invariant sees what was answered to the plan, also after the nodes have crashed', () => {
+  const seen: (readonly AnsweredRequest<number>[])[] = [];
+  const system = defineSystem({
+    nodes: { a: doubler, b: doubler },
+    requests: { a: [1] },
+    properties: [
+      always<unknown, number>('no response is above 10', ({ responses }) => {
+        seen.push([...responses]);
+        return responses.every(({ response }) => response <= 10) || { seen: 'a greater one' };
+      }),
+    ],
+  });
+  const result = run(
+    system.build({
+      ...system.generate(1),
+      plan: {
+        faults: [{ at: 2 * SECOND, fault: { kind: 'crash', node: 'a' } }],
+        requests: [
+          { at: SECOND, node: 'a', body: 4 },
+          { at: 3 * SECOND, node: 'a', body: 5 },
+          { at: 4 * SECOND, node: 'b', body: 5 },
+          { at: 5 * SECOND, node: 'b', body: 6 },
+        ],
+      },
+    }),
+  );
+  expect(seen.toSorted((a, b) => a.length - b.length).at(-1)).toEqual([
+    { node: 'a', request: 4, response: 8, askedAt: SECOND, answeredAt: SECOND },
+    { node: 'b', request: 5, response: 10, askedAt: 4 * SECOND, answeredAt: 4 * SECOND },
+    { node: 'b', request: 6, response: 12, askedAt: 5 * SECOND, answeredAt: 5 * SECOND },
+  ]);
+  const { violation } = result;
+  expect(violation).toMatchObject({ property: 'no-response-is-above-10', atMicros: 5 * SECOND });
+  // Only the last response is needed to see it.
+  expect(violation?.evidence).toEqual([violation?.event]);
+});
+
+it('a violation is reported though the invariant throws an error without any response', () => {
+  const system = defineSystem({
+    nodes: { a: doubler },
+    requests: { a: [1] },
+    properties: [
+      always<unknown, number>('the greatest response is 10', ({ now, responses }) => {
+        if (now < 2 * SECOND) return null;
+        return responses.map(({ response }) => response).reduce((a, b) => Math.max(a, b)) <= 10;
+      }),
+    ],
+  });
+  const requests = [1, 3].map((second) => ({ at: second * SECOND, node: 'a', body: 6 }));
+  const { violation } = run(system.build({ ...system.generate(1), plan: { faults: [], requests } }));
+  expect(violation?.property).toBe('the-greatest-response-is-10');
+  expect(violation?.evidence).toHaveLength(1);
+});

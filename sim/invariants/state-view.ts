@@ -1,0 +1,59 @@
+import type { Micros } from '../clock/micros.ts';
+import { HiddenState, UnseenState } from '../process/process.ts';
+import type { ProcessTypes } from '../process/process.ts';
+import type { WorldView } from '../property/world-view.ts';
+
+/**
+ * The state of every node after the current event.
+ *
+ * ```ts
+ * always<Member>('at most one node leads', (world) => {
+ *   return world.nodes.filter((name) => world.state(name)?.leads === true).length <= 1;
+ * });
+ * ```
+ */
+export interface StateView<State> {
+  /** True time in microseconds since the start of the run. Nodes cannot read it. */
+  readonly now: Micros;
+  /** Names of all nodes, in the system's order. */
+  readonly nodes: readonly string[];
+  /**
+   * The node's state after its last step whose saves are durable. Undefined while the node is down, or until a program
+   * has exported what its `state` option reads.
+   *
+   * @throws {Error} if there is no such node
+   */
+  state(node: string): State | undefined;
+  /** The node's own clock in microseconds, for comparison with times in its state. */
+  clock(node: string): Micros;
+}
+
+const NOTHING = Object.freeze({});
+
+/** The same for a running world. `State` is what the caller says that the nodes' states are. */
+export function stateViewOf<T extends ProcessTypes>(view: WorldView<T>): StateView<T['State']> {
+  const names = (): string[] => Array.from({ length: view.nodeCount }, (_, node) => view.name(node));
+  let nodes = names();
+  const indexOf = (name: string): number => {
+    if (nodes.length < view.nodeCount) nodes = names();
+    const index = nodes.indexOf(name);
+    if (index < 0) throw new Error(`there is no node '${name}'; available: ${nodes.join(', ')}`);
+    return index;
+  };
+  return {
+    get now() {
+      return view.now;
+    },
+    get nodes() {
+      // A script may add some.
+      if (nodes.length < view.nodeCount) nodes = names();
+      return nodes;
+    },
+    state(name) {
+      const state = view.state(indexOf(name));
+      if (state instanceof HiddenState) return NOTHING;
+      return state instanceof UnseenState ? undefined : state;
+    },
+    clock: (name) => view.localClock(indexOf(name)),
+  };
+}

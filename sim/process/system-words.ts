@@ -1,0 +1,60 @@
+import type { Subsystem } from '../property/subsystem.ts';
+import type { Violation } from '../world/spec/run-spec.ts';
+
+/**
+ * Formatters for a system's messages, notes and states in reports. All are optional; the default is the raw data.
+ * Parameters can have the system's own types.
+ *
+ * ```ts
+ * const words: SystemWords = {
+ *   message: (message: LockMessage) => (message.kind === 'grant' ? `lease until ${message.until}` : undefined),
+ *   state: (state: LockState) => ({ holder: state.holder ?? 'none' }),
+ *   label: (state: LockState) => (state.holder === null ? 'free' : 'taken'),
+ * };
+ * ```
+ */
+export interface SystemWords {
+  /** Formats a message, request or response: `append (term 7, 3 entries)`. Undefined shows the raw data. */
+  message?(message: unknown): string | undefined;
+  /** What a node does with a workload request. It follows the node's name: `sends GET /orders`. Default: `receives request …`. */
+  request?(body: unknown): string | undefined;
+  /** Whether a message or note is routine, such as an acknowledgement. The causal chain omits it. Default: false. */
+  isRoutine?(message: unknown): boolean;
+  /**
+   * Whether a message is a reply. The causal chain attributes the receiver's next actions to its earlier request.
+   * Default: false.
+   */
+  isAnswer?(message: unknown): boolean;
+  /**
+   * Reassembles messages that were sent at the same moment: the last fragment stands for the whole, and the others are
+   * routine. Default: no fragments.
+   */
+  joined?(messages: readonly unknown[]): readonly unknown[];
+  /** Formats a note. The text follows the node's name: `becomes leader of term 7`. */
+  note?(note: unknown): string | undefined;
+  /** Whether a note records a fault that the process injected itself. Reports show it as a fault. Default: false. */
+  isFault?(note: unknown): boolean;
+  /** Formats a local action ({@link ToldAction.did}). The text follows the node's name: `writes /orders.json`. */
+  action?(action: unknown): string | undefined;
+  /** Whether a local action failed, such as a rejected SQL statement. A short report keeps the last one. */
+  hasFailed?(action: unknown): boolean;
+  /** Formats the expiry of a timer. The text follows the node's name: `looks for a leader`. */
+  timer?(name: string): string | undefined;
+  /**
+   * A node's row in the table of states, with the same columns for all nodes: `{ role: 'leader', term: '7' }`.
+   * Undefined omits the node.
+   */
+  state?(state: unknown): Readonly<Record<string, string>> | undefined;
+  /** A one- or two-word status, such as `leader`, or undefined. Reports show when it changes. */
+  label?(state: unknown): string | undefined;
+  /**
+   * What an operator would see of a node, by command or health check, for the HTML report. `now` is the node's clock in
+   * microseconds.
+   */
+  operator?(state: unknown, now: number): OperatorAnswers | undefined;
+  /** The part of the system that a violated property reads. Reports concentrate on it. Default: the whole system. */
+  subsystem?(violation: Violation): Subsystem | undefined;
+}
+
+/** A node's responses to an operator: `{ 'health check': '200', 'list controllers': { ctrl1: 'leader, online' } }`. */
+export type OperatorAnswers = Readonly<Record<string, string | Readonly<Record<string, string>>>>;

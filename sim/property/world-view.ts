@@ -1,0 +1,65 @@
+import type { Micros } from '../clock/micros.ts';
+import type { MicrosRange, Version } from '../plan/fault-plan.ts';
+import type { NodeIndex, ProcessTypes } from '../process/process.ts';
+
+/**
+ * Read-only view of the whole simulation at the current event, for monitors and for resolving symbols. Processes never
+ * see it.
+ */
+export interface WorldView<T extends ProcessTypes> {
+  /** True time, in microseconds since the start of the run. */
+  readonly now: Micros;
+  /** Number of events handled so far. */
+  readonly events: number;
+  readonly nodeCount: number;
+  name(node: NodeIndex): string;
+  isMember(node: NodeIndex): boolean;
+  /** Whether the node is powered on. A paused or saving node is up. */
+  isUp(node: NodeIndex): boolean;
+  /** Whether the node is paused or suspended. */
+  isPaused(node: NodeIndex): boolean;
+  /** True time at which the current save started, or -1 if there is none. */
+  savingSince(node: NodeIndex): Micros;
+  /**
+   * The state after the last step whose saves are durable; undefined while the node is down. A save that completes
+   * during a pause shows in `durable` at once, and here when the node resumes.
+   */
+  state(node: NodeIndex): T['State'] | undefined;
+  /** The durable image; undefined when blank or corrupt. */
+  durable(node: NodeIndex): T['Durable'] | undefined;
+  /** The node's own clock, in microseconds. */
+  localClock(node: NodeIndex): Micros;
+  /** The earliest true time at which the node's clock reaches `local`, at its current rate. */
+  trueTimeOf(node: NodeIndex, local: Micros): Micros;
+  /** The clock's current drift, in parts per million. */
+  driftPpm(node: NodeIndex): number;
+  /** Number of times that the node has started. */
+  starts(node: NodeIndex): number;
+  /** The version that the node last started, or a migration's progress. Undefined if it has only one version. */
+  version?(node: NodeIndex): VersionState | undefined;
+  /** See {@link System.sources}. */
+  sources?(): readonly string[];
+  /** The link's current condition. */
+  link(from: NodeIndex, to: NodeIndex): LinkView;
+  /**
+   * On a FIFO link, the arrival time of the last message sent so far; later messages cannot arrive sooner. 0 on a link
+   * that reorders.
+   */
+  heldUpUntil(from: NodeIndex, to: NodeIndex): Micros;
+  /** A counter that increases whenever a fault, or the condition of a node or link, changes. */
+  readonly conditionVersion: number;
+  /** True time at which the recovery starts: all faults are healed, and no more are injected. */
+  readonly recoveryFrom: Micros;
+}
+
+/** How far a deployment has come at a node. */
+export type VersionState = Version | 'unmigrated' | 'migrating' | 'migrated';
+
+/** A directed link's present condition. */
+export interface LinkView {
+  readonly cut: boolean;
+  readonly clogged: boolean;
+  /** Chance that a message is lost, from 0 to 1. */
+  readonly loss: number;
+  readonly latency: MicrosRange;
+}
