@@ -88,9 +88,9 @@ export type {
   RunSpec,
   TraceEvent,
   TraceSink,
-  Violation,
   WorldCounts,
 } from './world/spec/run-spec.ts';
+export type { Violation } from './property/violation.ts';
 export type { LinkView, WorldView } from './property/world-view.ts';
 export { SpecError } from './world/spec/spec-check.ts';
 
@@ -212,7 +212,7 @@ export type {
   WorstClients,
 } from './results/service-level.ts';
 export type { Cell, Column, Ink, Paint, ReportLayout, ReportText } from './results/report-text.ts';
-export type { OperatorAnswers, SystemWords } from './process/system-words.ts';
+export type { OperatorAnswers, SystemWords } from './property/system-words.ts';
 export { inputShrinker } from './shrink/simplify-input.ts';
 export type { ClockFormat, StateFields, Subsystem } from './property/subsystem.ts';
 

@@ -1,8 +1,8 @@
 import type { EventOrder } from '../plan/event-order.ts';
 import { inputShrinker } from '../shrink/simplify-input.ts';
 import type { SystemInput } from '../input/system-input.ts';
-import type { Violation } from '../world/spec/run-spec.ts';
 import { SearchError } from './search-error.ts';
+import type { Violation } from '../property/violation.ts';
 
 /**
  * Has the world go the way that a search has found, and leaves out steps as long as the same property is violated.

@@ -1,6 +1,7 @@
 import type { ProcessTypes } from '../process/process.ts';
-import type { RunSpec, Violation } from '../world/spec/run-spec.ts';
+import type { RunSpec } from '../world/spec/run-spec.ts';
 import { signatureOf } from './signature.ts';
+import type { Violation } from '../property/violation.ts';
 
 /**
  * What a violation has in common with others of the same kind, whatever the nodes are called: names without numbers, such

@@ -1,4 +1,4 @@
-import type { Violation } from '../world/spec/run-spec.ts';
+import type { Violation } from '../property/violation.ts';
 
 /** The longest name, and the longest summary, that a scenario's file may have. */
 const MAX_NAME_LENGTH = 60;

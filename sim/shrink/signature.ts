@@ -1,4 +1,4 @@
-import type { Violation } from '../world/spec/run-spec.ts';
+import type { Violation } from '../property/violation.ts';
 
 /**
  * What a violation has in common with others of the same kind: the property, the kind of node that it happened to

@@ -11,8 +11,8 @@ import type { ListOf } from './shrink-list.ts';
 import { Shrinker } from './shrinker.ts';
 import { simplerFaults } from './simpler-fault.ts';
 import { rounderTimes } from '../plan/simpler-number.ts';
-import type { Violation } from '../world/spec/run-spec.ts';
 import type { SystemInput } from '../input/system-input.ts';
+import type { Violation } from '../property/violation.ts';
 
 type InputPass = Pass<SystemInput, Violation>;
 

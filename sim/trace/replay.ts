@@ -1,11 +1,12 @@
 import type { ProcessTypes } from '../process/process.ts';
-import type { RunResult, RunSpec, TraceEvent, Violation } from '../world/spec/run-spec.ts';
+import type { RunResult, RunSpec, TraceEvent } from '../world/spec/run-spec.ts';
 import { createWorld } from '../world/run.ts';
 import type { World } from '../world/world.ts';
 import { footerOf } from './trace-format.ts';
 import type { Trace, TraceFooter, TraceHeader } from './trace-format.ts';
 import { toPortable } from '../values/portable-json.ts';
 import { traceLine } from '../values/trace-line.ts';
+import type { Violation } from '../property/violation.ts';
 
 /** Where a run stopped following its trace. */
 export interface Divergence {

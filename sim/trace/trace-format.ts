@@ -1,6 +1,7 @@
 import type { FaultPlan } from '../plan/fault-plan.ts';
 import type { Measure } from '../property/measure.ts';
-import type { RunResult, TraceEvent, Violation } from '../world/spec/run-spec.ts';
+import type { RunResult, TraceEvent } from '../world/spec/run-spec.ts';
+import type { Violation } from '../property/violation.ts';
 
 /** The version of the trace format that is written, and the only one that is read. */
 export const TRACE_SCHEMA = 1;

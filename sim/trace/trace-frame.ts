@@ -1,10 +1,10 @@
 import type { FaultPlan, SkippedItem } from '../plan/fault-plan.ts';
 import type { Measure } from '../property/measure.ts';
-import type { Violation } from '../world/spec/run-spec.ts';
 import { isRecord } from './line-reader.ts';
 import type { LineReader } from './line-reader.ts';
 import { TRACE_SCHEMA } from './trace-format.ts';
 import type { TraceFooter, TraceHeader } from './trace-format.ts';
+import type { Violation } from '../property/violation.ts';
 
 /** What the two kinds of measure consist of. */
 const MEASURE_FIELDS = [

@@ -2,9 +2,9 @@ import type { NodeIndex, ProcessTypes } from '../process/process.ts';
 import type { Monitor, PropertyFamily, Reporter, ViolationDetail, Watch } from '../property/property.ts';
 import { partAt } from '../values/needed-parts.ts';
 import type { StatePath } from '../values/needed-parts.ts';
-import type { Violation } from '../world/spec/run-spec.ts';
 import type { WorldView } from '../property/world-view.ts';
 import type { Veil } from './witness-search.ts';
+import type { Violation } from '../property/violation.ts';
 
 /** The states of nodes after each event that changed one, for monitors that see an earlier one. */
 export class StateLog<T extends ProcessTypes> {

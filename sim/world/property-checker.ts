@@ -1,7 +1,7 @@
 import type { Micros } from '../clock/micros.ts';
 import { LocatedError } from '../process/located-error.ts';
 import type { NodeIndex, ProcessTypes } from '../process/process.ts';
-import type { PropertyResult, Violation } from './spec/run-spec.ts';
+import type { PropertyResult } from './spec/run-spec.ts';
 import type { WorldView } from '../property/world-view.ts';
 import { shareOf } from '../property/measure.ts';
 import type { Measure } from '../property/measure.ts';
@@ -19,6 +19,7 @@ import type {
 import { summarise } from '../property/summary.ts';
 import { WakeList } from '../property/wake-list.ts';
 import { RunawayError } from '../process/runaway-error.ts';
+import type { Violation } from '../property/violation.ts';
 
 class Tally implements Counter {
   readonly info: PropertyInfo;

@@ -3,7 +3,7 @@ import { REQUESTS_DELIVERED } from '../../invariants/delivery.ts';
 import { complaintAboutDeployment, complaintAboutNext } from '../../invariants/deployment-steps.ts';
 import type { ProcessTypes } from '../../process/process.ts';
 import { complaintAboutFunction } from '../../world/spec/pure-process.ts';
-import type { SystemWords } from '../../process/system-words.ts';
+import type { SystemWords } from '../../property/system-words.ts';
 import { BUILT_IN } from '../../property/built-in.ts';
 import type { PropertyFamily, PropertyInfo } from '../../property/property.ts';
 import { complaintAboutBounds, isCount } from '../../search/search-subject.ts';

@@ -5,12 +5,12 @@ import type { Variation } from '../../explain/variation.ts';
 import type { Failing } from '../../shrink/shrink-search.ts';
 import type { Shrinker } from '../../shrink/shrinker.ts';
 import type { TraceHeader } from '../../trace/trace-format.ts';
-import type { Violation } from '../../world/spec/run-spec.ts';
 import type { System } from '../../world/spec/system.ts';
 import type { SystemInput } from '../../input/system-input.ts';
 import type { KnownBugs, NodeConfiguration, Reading, ScenarioChoices } from './system-module.ts';
 import type { RunObserver } from '../../results/system-run.ts';
-import type { SystemWords } from '../../process/system-words.ts';
+import type { SystemWords } from '../../property/system-words.ts';
+import type { Violation } from '../../property/violation.ts';
 
 /** What the scenario of every system can say. */
 export interface CommonScenario {

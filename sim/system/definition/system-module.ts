@@ -4,8 +4,9 @@ import type { PropertyInfo } from '../../property/property.ts';
 import type { Failing } from '../../shrink/shrink-search.ts';
 import type { Shrinker } from '../../shrink/shrinker.ts';
 import type { TraceHeader } from '../../trace/trace-format.ts';
-import type { RunSpec, Violation } from '../../world/spec/run-spec.ts';
+import type { RunSpec } from '../../world/spec/run-spec.ts';
 import type { SystemRun } from '../../results/system-run.ts';
+import type { Violation } from '../../property/violation.ts';
 
 /**
  * A system with scenarios in a format of its own, as the command once took it: a type for programs that name it. Systems are made with

@@ -2,11 +2,10 @@ import type { Micros } from '../../clock/micros.ts';
 import type { EventOrder } from '../../plan/event-order.ts';
 import type { FaultPlan } from '../../plan/fault-plan.ts';
 import type { ProcessTypes } from '../../process/process.ts';
-import type { SystemWords } from '../../process/system-words.ts';
+import type { SystemWords } from '../../property/system-words.ts';
 import type { Measure, PropertyFamily, PropertyKind, Watch } from '../../property/property.ts';
-import type { VersionState } from '../../property/world-view.ts';
 import type { RunSpan, System, WorldProfile } from './system.ts';
-import type { Clue } from '../../process/clue.ts';
+import type { Violation } from '../../property/violation.ts';
 
 /** Everything that determines a run. The same spec gives the same events on every machine. */
 export interface RunSpec<T extends ProcessTypes> {
@@ -51,38 +50,6 @@ export interface PropertyResult {
   readonly status: 'held' | 'violated' | 'not-exercised';
   /** Number of checks in which its precondition held. */
   readonly exercised: number;
-}
-
-/** A violation of a property. */
-export interface Violation {
-  /** Id of the property. */
-  readonly property: string;
-  /** True time, in microseconds since the start of the run. */
-  readonly atMicros: Micros;
-  /** Name of the node involved; `others` names further ones. */
-  readonly node: string | null;
-  readonly others: readonly string[];
-  readonly message: string;
-  readonly expected: string;
-  readonly seen: string;
-  /** The cause, if several can produce the same message. */
-  readonly cause?: string;
-  /** For a supporting property: the id of the property at stake. */
-  readonly protects?: string;
-  /** A hint for the fix, if the configuration made the violation inevitable. */
-  readonly remedy?: string;
-  /** The message without this run's names and values. Violations with the same pattern count as one failure. */
-  readonly pattern?: string;
-  /** Number of the event after which it was detected. */
-  readonly event: number;
-  /** Numbers of earlier events that prove it. Missing if it follows from the nodes' states. */
-  readonly evidence?: readonly number[];
-  /** For a missed deadline: the true time at which its clock started, if the property states it. */
-  readonly since?: Micros;
-  /** The version that each upgradable node was running, by name. */
-  readonly versions?: Readonly<Record<string, VersionState>>;
-  /** What else was observed that may explain it. */
-  readonly clues?: readonly Clue[];
 }
 
 /** Event counts of a run. */

@@ -1,5 +1,5 @@
-import type { Subsystem } from '../property/subsystem.ts';
-import type { Violation } from '../world/spec/run-spec.ts';
+import type { Subsystem } from './subsystem.ts';
+import type { Violation } from './violation.ts';
 
 /**
  * Formatters for a system's messages, notes and states in reports. All are optional; the default is the raw data.
