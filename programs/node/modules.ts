@@ -13,7 +13,7 @@ import { nodeSqlite } from '../databases/sqlite/node-sqlite.ts';
 import { unsupportedModule } from './unsupported/modules.ts';
 import { unsupportedFunction } from './unsupported/unsupported.ts';
 import { withCode, invalidType, invalidValue } from './internal/argument-errors.ts';
-import { asyncHooks } from './diagnostics/async-hooks.ts';
+import { asyncHooksModule } from './diagnostics/async-hooks.ts';
 import { assertions } from './assert/assert.ts';
 import { assertModule } from './assert/node-assert.ts';
 import { childProcess } from './children/child-process.ts';
@@ -22,7 +22,7 @@ import { CompressionStream, DecompressionStream } from './zlib/compression-strea
 import { simulatedCrypto } from './crypto/crypto.ts';
 import { withDeprecations } from './internal/deprecations.ts';
 import { dgram } from './net/dgram.ts';
-import { diagnosticsChannel } from './diagnostics/diagnostics-channel.ts';
+import { diagnosticsChannelModule } from './diagnostics/diagnostics-channel.ts';
 import { dnsModule } from './dns/dns.ts';
 import { domainModule } from './diagnostics/domain.ts';
 import { fsModule } from './fs/fs.ts';
@@ -43,7 +43,7 @@ import { tty } from './process/tty.ts';
 import { utilModule } from './internal/inspect.ts';
 import { v8 } from './process/v8.ts';
 import { vm } from './globals/vm.ts';
-import { workerThreads } from './children/worker-threads.ts';
+import { workerThreadsModule } from './children/worker-threads.ts';
 import { zlibModule } from './zlib/zlib.ts';
 import { programConsole } from './process/console.ts';
 
@@ -63,7 +63,7 @@ const timersModule = Object.fromEntries(
 const MODULES: Readonly<Record<string, (require: Require) => unknown>> = {
   assert: assertModule,
   'assert/strict': (require) => (require('assert') as { strict: object }).strict,
-  async_hooks: asyncHooks,
+  async_hooks: asyncHooksModule,
   buffer: () => buffer,
   child_process: () => shallowCopy(childProcess),
   cluster: clusterModule,
@@ -71,7 +71,7 @@ const MODULES: Readonly<Record<string, (require: Require) => unknown>> = {
   constants: () => process.getBuiltinModule('node:constants'),
   crypto: () => shallowCopy(simulatedCrypto),
   dgram: () => shallowCopy(dgram),
-  diagnostics_channel: diagnosticsChannel,
+  diagnostics_channel: diagnosticsChannelModule,
   dns: dnsModule,
   domain: domainModule,
   'dns/promises': (require) => (require('dns') as { promises: object }).promises,
@@ -115,7 +115,7 @@ const MODULES: Readonly<Record<string, (require: Require) => unknown>> = {
   'util/types': () => process.getBuiltinModule('node:util/types'),
   v8: () => v8,
   vm: () => shallowCopy(vm),
-  worker_threads: workerThreads,
+  worker_threads: workerThreadsModule,
   ...Object.fromEntries(ADDON_FINDERS.map((name) => [name, () => addonFinder(name)])),
   zlib: zlibModule,
 };

@@ -14,7 +14,10 @@ function assertionOf(
 
 const sometimes = assertionOf('sometimes');
 
-/** `lockstep/assert`, for a program that Lockstep runs. */
+/**
+ * The implementation of `lockstep/assert` inside a simulation. Each function records a note in the run's
+ * trace.
+ */
 export const assertions = {
   always: assertionOf('always'),
   sometimes,
@@ -31,7 +34,7 @@ export const assertions = {
   done: (job: unknown): void => record({ kind: 'done', job: String(job) }),
   owning(given: unknown = 'the lock'): { end(): void } {
     const { kernel, termination } = program();
-    // Threads and child processes of the node have claims, too.
+    // The id is random because the node's threads and child processes make claims too, and share no counter.
     const claim = { name: String(given), id: kernel.random.int(1, 2 ** 52) };
     const end = (): void => {
       if (termination.atEnd.delete(end))

@@ -1,4 +1,4 @@
-/** What programs tell with `lockstep/assert`. */
+/** A trace note that a program records by calling a function of `lockstep/assert`. */
 export type AssertionNote =
   | {
       readonly kind: 'always' | 'sometimes';
@@ -12,7 +12,7 @@ export type AssertionNote =
   | { readonly kind: 'done'; readonly job: string }
   | { readonly kind: 'owns' | 'owns-no-more'; readonly name: string; readonly id: number };
 
-/** What a note of a program is, if it is one of these. */
+/** Returns the note if it was recorded by `lockstep/assert`, and null otherwise. */
 export function assertionNote(note: unknown): AssertionNote | null {
   return typeof note === 'object' && note !== null && 'kind' in note && KINDS.has(note.kind)
     ? (note as AssertionNote)

@@ -8,7 +8,7 @@ const SOURCE_LOCATION = /\(?file:\/\/(\/.*):(\d+):(\d+)\)?$/m;
 
 const PAIRS: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}' };
 
-/** Strings, templates, comments and regular expressions: brackets inside them do not count. */
+/** Matches strings, templates, comments and regular expressions, in which brackets are not syntax. */
 const OPAQUE =
   /'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"|`(?:\\.|[^`\\])*`|\/\/.*|\/\*[^]*?\*\/|(?<=[(,=:[!&|?{};]\s*)\/(?:\\.|\[(?:\\.|[^\]\\])*\]|[^/\\\n])+\//y;
 
@@ -54,8 +54,8 @@ function callOf(callee: Callee): string | null {
 }
 
 /**
- * `assert.ok` with the asserted expression in its message. Node's own would read the source from the real file
- * system.
+ * Wraps `assert` so that a failure's message quotes the asserted expression. Node's own version would read
+ * the source from the real file system.
  */
 function withSourceInMessage(own: Callee): Callee {
   const made: Callee = (...given) => {
@@ -75,7 +75,7 @@ function withSourceInMessage(own: Callee): Callee {
   return Object.defineProperties(made, Object.getOwnPropertyDescriptors(own));
 }
 
-/** `node:assert`, which the program may change. */
+/** Creates a program's own copy of `node:assert`, so that changes to it do not affect other programs. */
 export function assertModule(): object {
   const assert = withSourceInMessage(real as Callee);
   const strict = withSourceInMessage(real.strict as Callee);

@@ -15,7 +15,10 @@ const FOR_EVER = 1e13;
 const missingArgument = (name: string): Error =>
   withCode(new TypeError(`The "${name}" argument must be specified`), 'ERR_MISSING_ARGS');
 
-/** @throws if `this` is not a `BroadcastChannel` */
+/**
+ * Returns `channel` after validating it as the receiver of a method. @throws if it is not a
+ * `BroadcastChannel`
+ */
 function expectChannel(channel: BroadcastChannel): BroadcastChannel {
   if (channel instanceof BroadcastChannel) return channel;
   throw withCode(new TypeError('Value of "this" must be of type BroadcastChannel'), 'ERR_INVALID_THIS');
@@ -24,7 +27,7 @@ function expectChannel(channel: BroadcastChannel): BroadcastChannel {
 /** The channels that the threads of a node's program share, by name. */
 const channelsByName = new WeakMap<ChildProcesses, Map<string, Set<BroadcastChannel>>>();
 
-/** `BroadcastChannel`, among the threads of a machine. */
+/** Simulates `BroadcastChannel`, which delivers messages to the threads of one machine. */
 export class BroadcastChannel extends EventTarget {
   readonly #name: string;
   readonly #owner = program();

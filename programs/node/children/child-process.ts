@@ -6,7 +6,7 @@ import { inspect, promisify } from 'node:util';
 import type { Ending } from '../../os/processes/ending.ts';
 import { startChild } from './start-child.ts';
 import { notify } from '../../os/processes/notify.ts';
-import type { Source } from './start-child.ts';
+import type { ChildSource } from './start-child.ts';
 import { program } from '../../runtime/current.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { STOP_SIGNALS, toSignalName } from '../../runtime/signals.ts';
@@ -36,7 +36,7 @@ export interface ChildOptions {
   /** The signal sent on timeout or abort. */
   readonly killSignal?: unknown;
   readonly serialization?: string;
-  /** The child's `process.argv0`. */
+  /** The value of `process.argv0` in the child process. */
   readonly argv0?: string;
   readonly execArgv?: readonly string[];
   /** Max bytes of buffered stdout, and of buffered stderr. */
@@ -52,7 +52,10 @@ const STREAMS = [1, 2] as const;
 type Serialise = (message: unknown) => unknown;
 
 const serialiseAsJson: Serialise = (message) => JSON.parse(JSON.stringify(message)) as unknown;
-/** No serialization: the message port clones the value. */
+/**
+ * The serializer for `serialization: 'advanced'`. It returns the message unchanged, because the message port
+ * clones it.
+ */
 const passThrough: Serialise = (message) => message;
 
 const MESSAGE_TYPES = ['string', 'object', 'function', 'number', 'boolean'];
@@ -63,7 +66,7 @@ interface IpcEndpoint {
   emit(name: string, error: Error): unknown;
 }
 
-/** `send` of either end. */
+/** Implements `send` for either end of an IPC channel. `given` holds the program's arguments. */
 function sendFrom(
   end: IpcEndpoint,
   port: MessagePort | null,
@@ -91,7 +94,7 @@ function sendFrom(
 const alreadyDisconnectedError = (): Error =>
   withCode(new Error('IPC channel is already disconnected'), 'ERR_IPC_DISCONNECTED');
 
-/** The name of a signal. @throws if there is none */
+/** Returns the name of a signal that is given by name or number. @throws if the signal is unknown */
 function expectSignal(given: unknown): string {
   const name = toSignalName(typeof given === 'string' ? given.toUpperCase() : given);
   if (name === undefined) throw unknownSignal(given);
@@ -129,7 +132,7 @@ function expectSpawnArguments(start: unknown, [file, ...given]: readonly unknown
   if (killSignal !== undefined && killSignal !== null) expectSignal(killSignal);
 }
 
-/** A child's stdout or stderr, which behaves like a socket. */
+/** The parent's end of a child's stdout or stderr pipe. As in Node, it behaves like a socket. */
 class Output extends Duplex {
   constructor() {
     super({ allowHalfOpen: false, emitClose: false, read() {}, write: (_chunk, _encoding, done) => done() });
@@ -145,16 +148,16 @@ class Output extends Duplex {
 interface ChildStart {
   /** The command and arguments as the parent passed them. */
   readonly spawned: readonly [file: string, ...args: string[]];
-  readonly source: Source;
+  readonly source: ChildSource;
   readonly args: readonly string[];
   /** Options for the `node` executable itself. */
   readonly execArgv: readonly string[];
   readonly options: ChildOptions;
-  /** By file descriptor: `pipe`, `inherit`, `ignore` or `ipc`. */
+  /** The stdio mode of each file descriptor: `pipe`, `inherit`, `ignore` or `ipc`. */
   readonly stdio: readonly unknown[];
 }
 
-/** `child_process.ChildProcess`: another Node program on the same machine. */
+/** Simulates `child_process.ChildProcess` for a child that is another Node program on the same machine. */
 export class ChildProcess extends EventEmitter {
   readonly pid: number;
   readonly stdin: Writable | null;
@@ -206,7 +209,7 @@ export class ChildProcess extends EventEmitter {
       });
     // Messages never carry a `sendHandle`.
     own?.on('message', (message) => this.emit('message', message, undefined));
-    own?.on('close', () => this.disconnected());
+    own?.on('close', () => this.onDisconnect());
     own?.unref();
     this.waiting = kernel.after(FOR_EVER, () => undefined, {
       hasRef: () => this.isReferenced,
@@ -245,14 +248,14 @@ export class ChildProcess extends EventEmitter {
         if (source.text !== undefined) Object.assign(started.process, { argv: argv.toSpliced(1, 1) });
         Object.assign(started.process, { execArgv: [...execArgv] });
         if (inside !== null) attachIpcChannel(started, inside, this.serialise);
-        notify(parent, () => this.hasSpawned());
+        notify(parent, () => this.emitSpawnOnce());
       },
-      ended: (ending) => this.ended(ending),
+      onExit: (ending) => this.ended(ending),
       left: () => own?.close(),
     });
     if (options.cwd !== undefined)
       this.child.files.directory = parent.files.absolutePath(pathOf(options.cwd, 'options.cwd'));
-    this.endWith(options);
+    this.killOnTimeoutOrAbort(options);
     publishTo('child_process', { process: this });
   }
 
@@ -267,7 +270,7 @@ export class ChildProcess extends EventEmitter {
   }
 
   /** Kills the child on timeout, or when the `AbortSignal` is aborted. */
-  private endWith({ timeout, signal, killSignal }: ChildOptions): void {
+  private killOnTimeoutOrAbort({ timeout, signal, killSignal }: ChildOptions): void {
     if (timeout) {
       const timer = setTimeout(() => this.kill(killSignal ?? undefined), timeout);
       this.once('exit', () => clearTimeout(timer));
@@ -278,7 +281,7 @@ export class ChildProcess extends EventEmitter {
     };
     if (signal.aborted) {
       process.nextTick(() => {
-        this.hasSpawned();
+        this.emitSpawnOnce();
         abort();
       });
       return;
@@ -307,25 +310,25 @@ export class ChildProcess extends EventEmitter {
   }
 
   /** Emits `spawn` once, even for a child that is killed before it starts. */
-  private hasSpawned(): void {
+  private emitSpawnOnce(): void {
     if (this.isSpawned) return;
     this.isSpawned = true;
     this.emit('spawn');
   }
 
-  private disconnected(): void {
+  private onDisconnect(): void {
     if (!this.connected) return;
     this.connected = false;
     this.emit('disconnect');
   }
 
   private ended({ exitCode, signal, thrown }: Ending): void {
-    this.hasSpawned();
+    this.emitSpawnOnce();
     if (thrown !== null) this.output(2, `${inspect(thrown.error)}\n`);
     this.exitCode = signal === null ? exitCode : null;
     this.signalCode = signal;
     this.port?.close();
-    this.disconnected();
+    this.onDisconnect();
     const outputs = [this.stdout, this.stderr].filter((stream) => stream?.closed === false);
     for (const stream of outputs) stream?.push(null);
     this.stdin?.destroy();
@@ -378,20 +381,20 @@ function attachIpcChannel(child: RunningProgram, port: MessagePort, serialise: S
   });
 }
 
-function stdioIn(given: unknown, fallback: string): readonly unknown[] {
+function normalizeStdio(given: unknown, fallback: string): readonly unknown[] {
   if (Array.isArray(given))
     return given.map((kind: unknown, at) => (kind === at ? 'inherit' : (kind ?? 'pipe')));
   return Array.from({ length: 3 }, () => given ?? fallback);
 }
 
-/** `child_process.fork`. */
+/** Implements `child_process.fork`: starts a module as a child process with an IPC channel. */
 export function fork(file: unknown, ...given: unknown[]): ChildProcess {
   expectSpawnArguments(real.fork, [file, ...given]);
   const args = Array.isArray(given[0]) ? given[0].map(String) : [];
   const options = (given.findLast((value) => typeof value === 'object' && !Array.isArray(value)) ??
     {}) as ChildOptions;
   const { files } = program();
-  const stdio = stdioIn(options.stdio, options.silent === true ? 'pipe' : 'inherit');
+  const stdio = normalizeStdio(options.stdio, options.silent === true ? 'pipe' : 'inherit');
   const path = pathOf(file, 'modulePath');
   const spawned = [NODE_PATH, path, ...args] as const;
   const source = { place: files.absolutePath(path) };
@@ -399,8 +402,13 @@ export function fork(file: unknown, ...given: unknown[]): ChildProcess {
   return new ChildProcess({ spawned, source, args, execArgv, options, stdio: [...stdio, 'ipc'] });
 }
 
-/** The script or code that `node ARGS` runs; null if there is none. */
-function sourceIn(args: readonly string[]): Pick<ChildStart, 'source' | 'args' | 'execArgv'> | null {
+/**
+ * Parses the arguments of a `node` command into the script or inline code, its arguments and Node's flags.
+ * Returns null if they name nothing to run.
+ */
+function parseNodeArguments(
+  args: readonly string[],
+): Pick<ChildStart, 'source' | 'args' | 'execArgv'> | null {
   const at = args.findIndex((each) => !each.startsWith('-') || /^(?:-e|--eval|-p|--print)$/.test(each));
   const first = args[at];
   if (first === undefined) return null;
@@ -415,16 +423,16 @@ function sourceIn(args: readonly string[]): Pick<ChildStart, 'source' | 'args' |
 
 const NODE = /(?:^|\/)node$/;
 
-/** `child_process.spawn`, for Node programs only. */
+/** Implements `child_process.spawn`. Only the `node` command is supported. */
 function spawn(command: unknown, ...given: unknown[]): ChildProcess {
   expectSpawnArguments(real.spawn, [command, ...given]);
   const args = Array.isArray(given[0]) ? given[0].map(String) : [];
   const options = (given.find((value) => typeof value === 'object' && !Array.isArray(value)) ??
     {}) as ChildOptions;
-  const found = NODE.test(String(command)) ? sourceIn(args) : null;
+  const found = NODE.test(String(command)) ? parseNodeArguments(args) : null;
   if (found === null) return unsupported('child_process.spawn', NODE_ONLY_HINT, spawn);
   const spawned = [String(command), ...args] as const;
-  return new ChildProcess({ ...found, spawned, options, stdio: stdioIn(options.stdio, 'pipe') });
+  return new ChildProcess({ ...found, spawned, options, stdio: normalizeStdio(options.stdio, 'pipe') });
 }
 
 const optionsIn = (given: readonly unknown[]): ChildOptions => given.find(isRecord) ?? {};
@@ -432,22 +440,25 @@ const optionsIn = (given: readonly unknown[]): ChildOptions => given.find(isReco
 const callbackIn = (given: readonly unknown[]): Done | undefined =>
   given.find((value) => typeof value === 'function') as Done | undefined;
 
-/** `child_process.execFile`, for Node programs only. */
+/** Implements `child_process.execFile`. Only the `node` command is supported. */
 function execFile(command: unknown, ...given: unknown[]): ChildProcess {
   const args = Array.isArray(given[0]) ? given[0].map(String) : [];
-  if (!NODE.test(String(command)) || sourceIn(args) === null)
+  if (!NODE.test(String(command)) || parseNodeArguments(args) === null)
     return unsupported('child_process.execFile', NODE_ONLY_HINT, execFile);
   const options = optionsIn(given);
   const child = spawn(command, ...given.filter((value) => typeof value !== 'function'));
   return collectOutput(child, [command, ...args].join(' '), options, callbackIn(given));
 }
 
-/** `child_process.exec`, for Node programs whose arguments need no shell expansion. */
+/**
+ * Implements `child_process.exec`. Only `node` commands whose arguments need no shell expansion are
+ * supported.
+ */
 function exec(command: unknown, ...given: unknown[]): ChildProcess {
   const tokens = [...String(command).matchAll(/"([^"$`\\]*)"|'([^']*)'|([^\s"'$`\\|&;<>*?()]+)|(\S)/g)];
   const [name = '', ...args] = tokens.map(([, double, single, bare]) => double ?? single ?? bare ?? '');
   const isPlain = tokens.every(([, , , , other]) => other === undefined);
-  if (!isPlain || !NODE.test(name) || sourceIn(args) === null)
+  if (!isPlain || !NODE.test(name) || parseNodeArguments(args) === null)
     return unsupported('child_process.exec', NODE_ONLY_HINT, exec);
   const options = optionsIn(given);
   return collectOutput(spawn(name, args, options), String(command), options, callbackIn(given));
@@ -463,7 +474,7 @@ for (const each of [exec, execFile])
       }),
   });
 
-/** `node:child_process`. */
+/** The exports of the simulated `node:child_process`. */
 export const childProcess = withUnsupportedStubs('child_process', real, NODE_ONLY_HINT, {
   ...synchronousCalls,
   ChildProcess,

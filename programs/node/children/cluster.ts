@@ -4,8 +4,8 @@ import { program } from '../../runtime/current.ts';
 import type { SimulatedProcess } from '../../runtime/simulated-process.ts';
 import type { ChildOptions, ChildProcess } from './child-process.ts';
 import { fork } from './child-process.ts';
-import { joinCluster, currentMember } from './cluster-member.ts';
-import type { Member } from './cluster-member.ts';
+import { joinCluster, currentClusterWorker } from './cluster-member.ts';
+import type { ClusterWorkerState } from './cluster-member.ts';
 
 type Messenger = SimulatedProcess & {
   readonly connected?: boolean;
@@ -16,7 +16,7 @@ type Messenger = SimulatedProcess & {
 /** Properties common to the primary and the workers. */
 const POLICIES = { SCHED_NONE: 1, SCHED_RR: 2, schedulingPolicy: 2 };
 
-/** `cluster.Worker`, as either end sees it. */
+/** Simulates `cluster.Worker`, both in the primary and inside the worker. */
 class Worker extends EventEmitter {
   readonly id: number;
   readonly process: ChildProcess | Messenger;
@@ -63,11 +63,11 @@ class Worker extends EventEmitter {
   }
 }
 
-/** In the current worker: closes its servers, then the IPC channel to the primary. */
+/** Closes the current worker's servers, and then its IPC channel to the primary. */
 function disconnectWorker(): void {
   const own = program().process as Messenger & { exitsAfterDisconnect?: boolean };
   own.exitsAfterDisconnect = true;
-  const { servers } = currentMember() ?? { servers: new Set<never>() };
+  const { servers } = currentClusterWorker() ?? { servers: new Set<never>() };
   let left = servers.size;
   const closed = (): void => {
     left -= 1;
@@ -82,7 +82,7 @@ interface Settings extends ChildOptions {
   readonly args?: readonly string[];
 }
 
-/** `cluster` in the primary. */
+/** The `node:cluster` module as the primary process sees it. */
 class Primary extends EventEmitter {
   readonly isPrimary = true;
   readonly isMaster = true;
@@ -119,19 +119,23 @@ class Primary extends EventEmitter {
     const { anyPorts } = this;
     const listening = (address: object | string | null): void =>
       notify(primary, () =>
-        this.both(worker, 'listening', { addressType: 4, fd: undefined, ...(address as object) }),
+        this.emitOnWorkerAndCluster(worker, 'listening', {
+          addressType: 4,
+          fd: undefined,
+          ...(address as object),
+        }),
       );
     joinCluster(child.child, { id, anyPorts, anyPortRequests: 0, servers: new Set(), listening });
     child.on('message', (message) => this.emit('message', worker, message, undefined));
-    child.once('spawn', () => this.both(worker, 'online'));
+    child.once('spawn', () => this.emitOnWorkerAndCluster(worker, 'online'));
     child.once('disconnect', () => {
       if (worker.isDead()) this.forget(worker);
-      this.both(worker, 'disconnect');
+      this.emitOnWorkerAndCluster(worker, 'disconnect');
     });
     child.once('exit', (code, signal) => {
       worker.exitedAfterDisconnect = worker.exitedAfterDisconnect === true;
       if (!worker.isConnected()) this.forget(worker);
-      this.both(worker, 'exit', code, signal);
+      this.emitOnWorkerAndCluster(worker, 'exit', code, signal);
     });
     process.nextTick(() => this.emit('fork', worker));
     return worker;
@@ -155,19 +159,19 @@ class Primary extends EventEmitter {
   }
 
   /** Emits an event on the worker object, then on the cluster. */
-  private both(worker: Worker, event: string, ...given: unknown[]): void {
+  private emitOnWorkerAndCluster(worker: Worker, event: string, ...given: unknown[]): void {
     worker.emit(event, ...given);
     this.emit(event, worker, ...given);
   }
 }
 
-/** `cluster` in a worker. */
-function workerClusterModule({ id }: Member): object {
+/** Creates the `node:cluster` module as a worker process sees it. */
+function workerClusterModule({ id }: ClusterWorkerState): object {
   const own = program().process as Messenger & { exitsAfterDisconnect?: boolean };
   const worker = new Worker(id, own);
   own.once('disconnect', () => {
     worker.emit('disconnect');
-    // The primary has exited.
+    // An unrequested disconnect means that the primary has exited, so the worker exits too.
     if (own.exitsAfterDisconnect !== true) own.exit(0);
   });
   return Object.assign(new EventEmitter(), {
@@ -180,8 +184,8 @@ function workerClusterModule({ id }: Member): object {
   });
 }
 
-/** `node:cluster`: workers are programs on the same machine, which share its ports. */
+/** Creates the simulated `node:cluster`. Workers are programs on the same machine, and share its ports. */
 export function clusterModule(): object {
-  const own = currentMember();
+  const own = currentClusterWorker();
   return own === undefined ? Object.assign(new Primary(), POLICIES) : workerClusterModule(own);
 }

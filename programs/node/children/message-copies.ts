@@ -5,11 +5,13 @@ import type { MessagePort } from './message-ports.ts';
 /** A posted message, as the receiving thread gets it. */
 export interface Message {
   readonly data: unknown;
-  /** The ports transferred with it. */
+  /** The ports that were transferred with the message. */
   readonly ports: readonly MessagePort[];
 }
 
-/** Every simulated port. The class depends on this module, so `instanceof` is not available here. */
+/**
+ * The set of all simulated ports. It replaces `instanceof MessagePort`, which would need a circular import.
+ */
 export const simulatedPorts = new WeakSet<object>();
 
 function isPort(value: unknown): value is MessagePort {
@@ -19,7 +21,7 @@ function isPort(value: unknown): value is MessagePort {
 const notIterable = (name: string): TypeError =>
   withCode(new TypeError(`Optional ${name} argument must be an iterable`), 'ERR_INVALID_ARG_TYPE');
 
-/** The transfer list, from an iterable or from `{ transfer }`. @throws if it is neither */
+/** Parses a transfer list that is given as an iterable or as `{ transfer }`. @throws if it is neither */
 export function transferListOf(given: unknown): readonly unknown[] {
   if (given === undefined || given === null) return [];
   if (typeof given !== 'object') throw notIterable('transferList');
@@ -55,7 +57,7 @@ export function cloneMessage(
   const sent = portsIn(value);
   if (sent.some((port) => !ports.includes(port))) throwUnlistedPort();
   const data: unknown = structuredClone(value, { transfer: others });
-  const moved = new Map(ports.map((port) => [port, port.renewed()]));
+  const moved = new Map(ports.map((port) => [port, port.detachAndRecreate()]));
   for (const port of moved.values()) port.moveTo(to);
   return { data: sent.length === 0 ? data : withPorts(value, data, moved), ports: [...moved.values()] };
 }
@@ -86,7 +88,10 @@ function portsIn(value: unknown, known = new Set<unknown>()): MessagePort[] {
   return parts.flatMap((part) => portsIn(part, known));
 }
 
-/** The clone, with the new ports wherever the original has the old ones. */
+/**
+ * Replaces the placeholders in `copy`, the clone of `value`, with the transferred ports. `moved` maps each
+ * original port to its replacement.
+ */
 function withPorts(
   value: unknown,
   copy: unknown,
@@ -117,13 +122,13 @@ function hasTransferList(options: unknown): options is { readonly transfer: Iter
   return typeof transfer === 'object' && transfer !== null && Symbol.iterator in transfer;
 }
 
-/** `structuredClone` with support for simulated ports. */
+/** Returns a version of `structuredClone` that can transfer simulated ports. */
 export function simulatedClone(to: () => RunningProgram): typeof structuredClone {
   function clone(...given: unknown[]): unknown {
     // Node cannot clone the proxy that implements a program's `process.env`.
     if (given.length > 0 && given[0] === to().process.env) given[0] = { ...to().process.env };
     const [value, options] = given;
-    // Node also validates the arguments.
+    // Without ports, Node's own function does the work, and validates the arguments.
     const isPlain = !hasTransferList(options) && portsIn(value).length === 0;
     if (given.length === 0 || isPlain) return Reflect.apply(structuredClone, undefined, given) as unknown;
     return cloneMessage(value, hasTransferList(options) ? [...options.transfer] : [], to()).data;

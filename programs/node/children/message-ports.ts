@@ -24,7 +24,10 @@ const NodeEventTarget = Object.getPrototypeOf(RealPort) as new () => NodeEventTa
 
 /** Delay of a timer that only keeps the program alive: longer than any run. */
 const FOR_EVER = 1e13;
-/** A message within a thread arrives before the next event loop iteration. */
+/**
+ * The delay, in microseconds, of a message between two ports of the same thread. It arrives before the next
+ * event loop iteration.
+ */
 const SAME_THREAD_MICROS = 1;
 
 class MessagePortCloseEvent extends Event {
@@ -33,18 +36,18 @@ class MessagePortCloseEvent extends Event {
   }
 }
 
-/** The last item in an end's queue: the other end has closed. */
+/** A marker that is queued after the last message when the other end of the channel has closed. */
 const CLOSED = Symbol('closed');
 
 /** One end of a channel. Each thread to which it is transferred gets a new port object for it. */
-class End {
+class ChannelEnd {
   port: MessagePort | null = null;
   owner = program();
-  other: End | null = null;
+  other: ChannelEnd | null = null;
   readonly queue: (Message | typeof CLOSED)[] = [];
   isStarted = false;
   private readonly inOwnContext = captureContext('MESSAGEPORT');
-  waiting: Timer | null = null;
+  keepAliveTimer: Timer | null = null;
 
   /** Dequeues the next message, if any. */
   take(): Message | undefined {
@@ -82,15 +85,15 @@ class End {
   }
 
   ref(): void {
-    this.waiting ??= this.owner.kernel.after(FOR_EVER, () => undefined, {
+    this.keepAliveTimer ??= this.owner.kernel.after(FOR_EVER, () => undefined, {
       hasRef: () => true,
       resource: 'MessagePort',
     });
   }
 
   unref(): void {
-    if (this.waiting !== null) this.waiting.callback = null;
-    this.waiting = null;
+    if (this.keepAliveTimer !== null) this.keepAliveTimer.callback = null;
+    this.keepAliveTimer = null;
   }
 
   private next(): void {
@@ -122,14 +125,14 @@ function hook(port: MessagePort, method: symbol, action: (size: number) => void)
   Reflect.set(port, method, hooked);
 }
 
-/** `MessagePort`: one end of a channel between threads, or within one. */
+/** Simulates `MessagePort`: one end of a channel between two threads, or within one thread. */
 export class MessagePort extends NodeEventTarget {
-  #end: End | null;
+  #end: ChannelEnd | null;
   /** The ports transferred with the message that is being dispatched. */
   #received: readonly MessagePort[] = [];
 
   constructor(end?: unknown) {
-    if (!(end instanceof End))
+    if (!(end instanceof ChannelEnd))
       throw withCode(new TypeError('Constructor cannot be called'), 'ERR_CONSTRUCT_CALL_INVALID');
     super();
     simulatedPorts.add(this);
@@ -151,7 +154,7 @@ export class MessagePort extends NodeEventTarget {
 
   /** Creates two connected ports. */
   static pair(): [MessagePort, MessagePort] {
-    const [one, two] = [new End(), new End()];
+    const [one, two] = [new ChannelEnd(), new ChannelEnd()];
     one.other = two;
     two.other = one;
     return [new MessagePort(one), new MessagePort(two)];
@@ -182,8 +185,8 @@ export class MessagePort extends NodeEventTarget {
   close(done?: () => void): void {
     if (typeof done === 'function') this.once('close', done);
     if (!this.isOpen) return;
-    const { other } = this.#end as End;
-    (this.#end as End).close();
+    const { other } = this.#end as ChannelEnd;
+    (this.#end as ChannelEnd).close();
     other?.push(CLOSED);
   }
 
@@ -196,7 +199,7 @@ export class MessagePort extends NodeEventTarget {
   }
 
   hasRef(): boolean {
-    return this.isOpen && this.#end?.waiting !== null;
+    return this.isOpen && this.#end?.keepAliveTimer !== null;
   }
 
   /** Dequeues the next message, if any. */
@@ -207,7 +210,7 @@ export class MessagePort extends NodeEventTarget {
 
   /** Transfers the port to another thread. */
   moveTo(owner: RunningProgram): void {
-    const end = this.#end as End;
+    const end = this.#end as ChannelEnd;
     const wasReferenced = this.hasRef();
     end.unref();
     end.owner = owner;
@@ -215,8 +218,8 @@ export class MessagePort extends NodeEventTarget {
   }
 
   /** Detaches this port, and returns a new one for its end of the channel. */
-  renewed(): MessagePort {
-    const end = this.#end as End;
+  detachAndRecreate(): MessagePort {
+    const end = this.#end as ChannelEnd;
     end.unref();
     end.isStarted = false;
     this.#end = null;
@@ -259,7 +262,7 @@ export class MessagePort extends NodeEventTarget {
   }
 }
 
-/** `MessageChannel`. */
+/** Simulates `MessageChannel`: a pair of connected ports. */
 export class MessageChannel {
   readonly port1: MessagePort;
   readonly port2: MessagePort;

@@ -16,7 +16,7 @@ const appWith = (own: string, packaged = ''): string =>
     'app.js',
   );
 
-it('a command that a package runs synchronously is not installed, and the report says so', async () => {
+it('treats a command that a package runs synchronously as not installed, and reports it', async () => {
   const app = appWith(
     "try { commands.execSync('git rev-parse HEAD') } catch (error) { console.log(error.message) } commands.spawnSync('gs', ['--version'])",
     `console.log(commands.spawnSync('/bin/ffmpeg', ['in.mp4']).error.code);

@@ -5,11 +5,11 @@ import { callingPackage, unsupported } from '../unsupported/unsupported.ts';
 /** A trace note: a program has tried to run a command that the simulated machine does not have. */
 export interface CommandNote {
   readonly kind: 'command-missing';
-  /** The command, with the package that has run it, if any. */
+  /** The command's name, followed by the package that ran it, if any. */
   readonly command: string;
 }
 
-/** The hint for any command other than `node`. */
+/** The hint in the error for an attempt to run any command other than `node`. */
 export const NODE_ONLY_HINT =
   "Only programs of Node run on a simulated machine. Start the other program as a node of its own: program('./other.ts').";
 
@@ -24,8 +24,9 @@ const VERSION_QUERY = /^\S+ -{0,2}version$/;
 type Call = (command: unknown, args?: unknown) => unknown;
 
 /**
- * A synchronous function of `child_process`. Packages call these to probe their surroundings and have a fallback, so for them the command
- * is not installed, as in a minimal container. The same goes for a version query. Any other call is refused.
+ * Creates a stub for a synchronous function of `child_process`. Packages call these functions to probe their
+ * environment and have a fallback, so for them the command fails as not installed, as in a minimal container.
+ * So does a version query. Any other call is reported as unsupported.
  */
 function missingCommandStub(api: string, fail: (file: string, args: readonly string[]) => unknown): Call {
   const call: Call = (command, given) => {
@@ -56,7 +57,10 @@ function spawnError(path: string, spawnargs: readonly string[]): Error {
   return Object.assign(new Error(`${syscall} ENOENT`), details);
 }
 
-/** `spawnSync`, `execFileSync` and `execSync`. The machine has no shell either. */
+/**
+ * Stubs for `spawnSync`, `execFileSync` and `execSync`, which fail with `ENOENT`: a simulated machine has no
+ * other commands and no shell.
+ */
 export const synchronousCalls = {
   spawnSync: missingCommandStub('spawnSync', (file, args) => ({
     error: spawnError(file, args),

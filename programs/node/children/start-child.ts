@@ -7,34 +7,34 @@ import { notify } from '../../os/processes/notify.ts';
 import { processOf } from '../process/process.ts';
 
 /** The entry module of a thread or child process. */
-export interface Source {
-  /** Its path on the machine. */
+export interface ChildSource {
+  /** The module's path on the simulated machine. */
   readonly place: string;
-  /** Its code, where no file has it. */
+  /** The module's source code, if it is given inline rather than as a file. */
   readonly text?: string;
 }
 
 /** The parameters for starting a thread or child process. */
 export interface ChildStart {
-  readonly source: Source;
+  readonly source: ChildSource;
   readonly invocation: Invocation;
-  /** How long it takes until its code runs. */
+  /** The startup delay before the child's code runs, in microseconds. */
   readonly startMicros: number;
-  /** Called before its code runs. */
+  /** Called with the new program just before its code runs. */
   readonly prepare: (started: RunningProgram) => void;
-  readonly ended: (ending: Ending) => void;
+  readonly onExit: (ending: Ending) => void;
   /** Called when the node's main program has exited. */
   readonly left: (started: RunningProgram) => void;
 }
 
-/** Starts another program on the machine. */
+/** Starts a worker thread or child process as another program on the current machine. */
 export function startChild(start: ChildStart): RunningProgram {
   const parent = program();
   const { kernel, files, childProcesses } = parent;
   const own = files.fork();
   files.disk.timeline ??= new Timeline();
   own.directory = files.directory;
-  const ended = (ending: Ending): void => notify(parent, () => start.ended(ending));
+  const ended = (ending: Ending): void => notify(parent, () => start.onExit(ending));
   const started = new RunningProgram(
     kernel.createChildKernel(kernel.random.int(1, 2 ** 52)),
     own,

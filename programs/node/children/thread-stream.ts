@@ -45,8 +45,8 @@ import(filename).then(async (found) => {
 class Forwarder extends Worker {
   isEnding = false;
 
-  protected override left(): void {
-    if (!this.isEnding) super.left();
+  protected override onParentExit(): void {
+    if (!this.isEnding) super.onParentExit();
   }
 }
 

@@ -17,7 +17,7 @@ import { cloneMessage } from './message-copies.ts';
 import { MessageChannel, MessagePort } from './message-ports.ts';
 import { ProgramLocal } from '../../runtime/program-local.ts';
 
-/** The values that `worker_threads` exposes inside a worker. */
+/** The values that `node:worker_threads` exposes inside a worker thread. */
 interface Thread {
   readonly threadId: number;
   readonly parentPort: MessagePort;
@@ -25,7 +25,7 @@ interface Thread {
   readonly resourceLimits: object;
 }
 
-/** Null in a main thread. */
+/** The current program's worker thread data, or null in a main thread. */
 const ownThread = new ProgramLocal<Thread | null>(() => null);
 
 interface WorkerOptions {
@@ -66,8 +66,8 @@ const throwingGetter = {
 /** Validates the arguments with Node's `Worker` constructor. @throws Node's validation error */
 function expectWorkerArguments(file: unknown, options: WorkerOptions): void {
   const { execArgv = [], env } = { ...options };
-  // The last option that Node reads before it creates the thread or, since validating flags needs a thread, before it
-  // starts it.
+  // Abort at the last option that Node reads before it creates the thread. Validating flags needs a thread,
+  // so with flags, abort before the thread starts.
   const hasFlags = execArgv.length > 0 || 'NODE_OPTIONS' in Object(env ?? {});
   const last = hasFlags ? 'stdin' : 'trackUnmanagedFds';
   try {
@@ -82,7 +82,7 @@ function expectWorkerArguments(file: unknown, options: WorkerOptions): void {
 /** Methods of `process` that are unavailable in a worker. */
 const UNAVAILABLE = ['abort', 'chdir', 'initgroups', 'setegid', 'seteuid', 'setgid', 'setgroups', 'setuid'];
 
-function restrict(own: object): void {
+function disableProcessMethods(own: object): void {
   const refuse = (what: string): never => {
     throw withCode(new TypeError(`${what} is not supported in workers`), 'ERR_WORKER_UNSUPPORTED_OPERATION');
   };
@@ -94,12 +94,15 @@ function restrict(own: object): void {
   });
 }
 
-/** A worker's stdout or stderr, on the parent's side. */
-function output(): Readable {
+/** Creates the parent's end of a worker's stdout or stderr. */
+function createOutputStream(): Readable {
   return new Readable({ read() {} });
 }
 
-/** `worker_threads.Worker`: a thread with modules and globals of its own, on the clock and the network of the machine. */
+/**
+ * Simulates `worker_threads.Worker`. The thread has its own modules and globals, and shares the machine's
+ * clock and network.
+ */
 export class Worker extends EventEmitter {
   readonly performance = {
     eventLoopUtilization: (): object => ({ idle: 0, active: 0, utilization: 0 }),
@@ -147,8 +150,8 @@ export class Worker extends EventEmitter {
     const input = stdin ? createStdinPipe(() => this.#thread) : null;
     const streams = {
       stdin: input?.stdin ?? null,
-      stdout: output(),
-      stderr: output(),
+      stdout: createOutputStream(),
+      stderr: createOutputStream(),
     };
     this.#streams = streams;
     this.#limits = { ...UNKNOWN_LIMITS, ...options.resourceLimits };
@@ -177,7 +180,7 @@ export class Worker extends EventEmitter {
         inside.moveTo(started);
         for (const port of data.ports) port.moveTo(started);
         inside.unref();
-        restrict(started.process);
+        disableProcessMethods(started.process);
         Object.assign(started.process, {
           execArgv,
           ...(env === SHARE_ENV && { env: parent.process.env }),
@@ -197,12 +200,12 @@ export class Worker extends EventEmitter {
           this.emit('online');
         });
       },
-      ended: ({ exitCode, thrown }) => {
+      onExit: ({ exitCode, thrown }) => {
         // The error is emitted before the `exit` event.
         notify(parent, () => this.#onExit(exitCode));
         if (thrown !== null) this.emit('error', thrown.error);
       },
-      left: () => this.left(),
+      left: () => this.onParentExit(),
     });
     // Uncaptured output is discarded.
     if (!stdout) streams.stdout.resume();
@@ -232,7 +235,7 @@ export class Worker extends EventEmitter {
   }
 
   /** Called when the parent program has exited. */
-  protected left(): void {
+  protected onParentExit(): void {
     this.#thread.termination.stop(TERMINATED);
   }
 
@@ -290,8 +293,8 @@ function expectPort(port: unknown): asserts port is MessagePort {
     );
 }
 
-/** `node:worker_threads` for the current thread. */
-export function workerThreads(): object {
+/** Creates the simulated `node:worker_threads` for the current thread. */
+export function workerThreadsModule(): object {
   const { childProcesses } = program();
   const thread = ownThread.get();
   const { shared } = childProcesses;

@@ -29,7 +29,7 @@ function randomBytes(size: number, done?: Done<Buffer>): Buffer | undefined {
 
 type Fillable = NodeJS.ArrayBufferView | ArrayBuffer;
 
-/** `offset` and `size` count elements. */
+/** Overwrites part of `target` with seeded random bytes. `offset` and `size` count elements, not bytes. */
 function overwrite<B extends Fillable>(target: B, offset = 0, size?: number): B {
   const bytes = ArrayBuffer.isView(target)
     ? new Uint8Array(target.buffer, target.byteOffset, target.byteLength)
@@ -86,7 +86,10 @@ const PROCESS_WIDE_HINT = 'This would change the process that simulates all node
 /** Functions that run in the thread pool if they are given a callback. */
 const WITH_CALLBACK = ['decapsulate', 'diffieHellman', 'verify'];
 
-/** Wraps such a function: it does the work at once, and calls back later. */
+/**
+ * Wraps a `crypto` function with an optional callback so that it does the work synchronously and calls back
+ * later. Returns a list with one export entry, or an empty list if this Node version lacks the function.
+ */
 function withOptionalCallback(name: string): [name: string, call: unknown][] {
   const work = Reflect.get(crypto, name) as ((...given: unknown[]) => unknown) | undefined;
   if (work === undefined) return [];
@@ -95,18 +98,21 @@ function withOptionalCallback(name: string): [name: string, call: unknown][] {
   return [[name, call]];
 }
 
-/** `crypto.setFips`: only a call that changes nothing is supported. */
+/** Implements `crypto.setFips`. Only a call that leaves the FIPS mode unchanged is supported. */
 function setFips(isWanted: unknown): void {
   if (Boolean(isWanted) !== (crypto.getFips() === 1))
     unsupportedFunction('crypto.setFips', PROCESS_WIDE_HINT)();
 }
 
-/** Functions whose synchronous form has another name; not every version of Node has all. */
+/** The asynchronous `crypto` functions that have a `…Sync` counterpart and exist in this version of Node. */
 const WITH_SYNCHRONOUS_FORM = ['argon2', 'checkPrime', 'hkdf', 'pbkdf2', 'scrypt'].filter(
   (name) => name in crypto,
 );
 
-/** Password hashes are slow by design, and every run computes the same ones. */
+/**
+ * Memoized versions of the password hash functions, which are slow by design and get the same inputs in every
+ * run.
+ */
 const CACHED = Object.fromEntries(
   ['argon2Sync', 'pbkdf2Sync', 'scryptSync']
     .filter((name) => name in crypto)
@@ -142,7 +148,7 @@ function asMethod(name: string, call: (...given: never[]) => unknown): Call {
   };
 }
 
-/** The global `crypto`. */
+/** The simulated global `crypto` (Web Crypto), whose randomness comes from the run's seed. */
 export const webCrypto = Object.create(
   Object.getPrototypeOf(crypto.webcrypto) as object,
   Object.fromEntries(
@@ -154,7 +160,10 @@ export const webCrypto = Object.create(
   ),
 ) as typeof crypto.webcrypto;
 
-/** `node:crypto`, with seeded random numbers and without the thread pool. */
+/**
+ * The exports of the simulated `node:crypto`, which draws random numbers from the run's seed and does not use
+ * the thread pool.
+ */
 export const simulatedCrypto = {
   ...crypto,
   ...CACHED,

@@ -1,15 +1,15 @@
 /** A DER element: a tag, and content that may consist of further elements. */
 export interface Element {
   readonly tag: number;
-  /** A view into `whole`: writing to it changes the encoding. */
+  /** The element's content, as a view into `whole`: writing to it changes the encoded element. */
   readonly content: Buffer;
   readonly whole: Buffer;
 }
 
 const INTEGER = 0x02;
-/** The tag of an OCTET STRING. */
+/** The DER tag of an ASN.1 OCTET STRING. */
 export const OCTET_STRING = 0x04;
-/** The tag of a SEQUENCE. */
+/** The DER tag of an ASN.1 SEQUENCE. */
 export const SEQUENCE = 0x30;
 
 const LONG = 0x80;

@@ -46,7 +46,10 @@ function encrypt(plain: Buffer | string, cipher: string, key: Buffer, iv: Buffer
   return Buffer.concat([encryptor.update(plain as Buffer), encryptor.final()]);
 }
 
-/** Legacy PEM encryption (before PKCS #8): the `DEK-Info` header has the cipher and the IV. */
+/**
+ * Encrypts a key in the legacy PEM format that predates PKCS #8, in which the `DEK-Info` header holds the
+ * cipher and the IV.
+ */
 function encryptLegacyPem(plain: Buffer | string, example: string, secret: Buffer, cipher: string): string {
   const { keyLength = 0, ivLength = 0 } = crypto.getCipherInfo(cipher) ?? {};
   const iv = seededBytes(ivLength);

@@ -4,10 +4,13 @@ import { program } from '../../runtime/current.ts';
 import { orderOf } from './curves.ts';
 import { bitLength, bigIntToBytes, bytesToBigInt, randomBelow, randomPrime } from './numbers.ts';
 
-/** OpenSSL refuses shorter primes, and there may be none. */
+/**
+ * The minimum length of a Diffie-Hellman prime, in bits. OpenSSL rejects shorter primes, and a safe prime of
+ * a shorter length may not exist.
+ */
 export const MIN_PRIME_BITS = 512;
 
-/** `crypto.createECDH`, with seeded keys. */
+/** Implements `crypto.createECDH` with keys that are derived from the run's seed. */
 export function createECDH(curve: string): ECDH {
   const exchange = crypto.createECDH(curve);
   const order = orderOf(curve);
@@ -20,7 +23,10 @@ export function createECDH(curve: string): ECDH {
   return Object.defineProperty(exchange, 'generateKeys', { value: generateKeys });
 }
 
-/** `crypto.createDiffieHellman`, with seeded keys, and a seeded prime if only its length is given. */
+/**
+ * Implements `crypto.createDiffieHellman` with seeded keys. If only the prime's length is given, the prime is
+ * seeded too.
+ */
 export function createDiffieHellman(...given: unknown[]): DiffieHellman {
   const [first, ...others] = given;
   const real = crypto.createDiffieHellman as (...values: unknown[]) => DiffieHellman;
@@ -30,7 +36,10 @@ export function createDiffieHellman(...given: unknown[]): DiffieHellman {
   return withSeededKeys(real(bigIntToBytes(prime, Math.ceil(first / 8)), ...others));
 }
 
-/** `crypto.getDiffieHellman`: a predefined group, which has no `setPrivateKey`. */
+/**
+ * Implements `crypto.getDiffieHellman` with seeded keys. As in Node, a predefined group has no
+ * `setPrivateKey`.
+ */
 export function getDiffieHellman(name: string): DiffieHellman {
   const group = crypto.getDiffieHellman(name);
   const exchange = withSeededKeys(crypto.createDiffieHellman(group.getPrime(), group.getGenerator()));

@@ -27,7 +27,10 @@ export interface KeyPair<K = KeyObject> {
 
 const realPair = crypto.generateKeyPairSync as (type: string, options?: object) => KeyPair;
 
-/** Modulus length of the template for longer keys, which is quick to generate. */
+/**
+ * The modulus length, in bits, of the short template key that Node generates in place of a longer one, which
+ * would be slow.
+ */
 const TEMPLATE_BITS = 1024;
 const DEFAULT_EXPONENT = 0x10001;
 const DEFAULT_DIVISOR_BITS = 224;

@@ -23,12 +23,15 @@ interface DeprecatedOptions extends KeyOptions {
 
 type RealPair = (type: string, options?: object) => unknown;
 
-/** Long keys are slow to generate, so Node validates the other options with short ones. */
+/**
+ * Short key lengths, in bits, that replace longer ones while Node validates the other options. Long keys are
+ * slow to generate.
+ */
 const SHORT = { modulusLength: 1024, divisorLength: 160 };
 
 const MAX_PRIME_BITS = 2 ** 14;
 
-/** Above this, no length is valid. */
+/** The largest key or prime length, in bits, that Node accepts. */
 const MAX_BITS = 2 ** 31 - 1;
 
 /** Whether Diffie-Hellman options give only a valid prime length and generator. */
@@ -50,13 +53,13 @@ function renameDeprecatedOptions({ hash, mgf1Hash, ...others }: DeprecatedOption
   };
 }
 
-/** `crypto.generateKeyPairSync`. Node validates the options. */
+/** Implements `crypto.generateKeyPairSync` with seeded keys. Node's own function validates the options. */
 export function generateKeyPairSync(type: string, options?: PairOptions): KeyPair<unknown> {
   const short = Object.entries(SHORT).filter(([name, shortBits]) => {
     const bits: unknown = Reflect.get(Object(options) as object, name);
     return Number.isInteger(bits) && Number(bits) > shortBits && Number(bits) <= MAX_BITS;
   });
-  // Otherwise Node would search for a prime, which is slow.
+  // Skip Node's validation if it would search for a Diffie-Hellman prime, which is slow.
   if (type !== 'dh' || !isLengthAlone(options))
     (crypto.generateKeyPairSync as RealPair)(
       type,
@@ -73,7 +76,7 @@ export function generateKeyPairSync(type: string, options?: PairOptions): KeyPai
   };
 }
 
-/** `crypto.generateKeyPair`. */
+/** Implements `crypto.generateKeyPair` with seeded keys. */
 export const generateKeyPair = callbackify(
   generateKeyPairSync,
   crypto.generateKeyPair,
@@ -89,7 +92,7 @@ Object.defineProperty(generateKeyPair, promisify.custom, {
     }),
 });
 
-/** `crypto.generateKeySync`. */
+/** Implements `crypto.generateKeySync` with a seeded key. */
 export function generateKeySync(...given: Parameters<typeof crypto.generateKeySync>): KeyObject {
   const { symmetricKeySize = 0 } = crypto.generateKeySync(...given);
   return crypto.createSecretKey(seededBytes(symmetricKeySize));
@@ -114,9 +117,10 @@ function toBigInt(given: BigIntLike): bigint {
 
 const SHORT_PRIME = 32;
 
-/** `crypto.generatePrimeSync`. */
+/** Implements `crypto.generatePrimeSync` with seeded random numbers. */
 export function generatePrimeSync(size: number, options: PrimeOptions = {}): bigint | ArrayBuffer {
-  // Whether `add` is valid depends on the size.
+  // Node validates the options with a short prime, unless `add` is given, whose validity depends on the real
+  // size.
   const checked =
     size > SHORT_PRIME && Number.isInteger(size) && size <= MAX_BITS && options?.add === undefined
       ? SHORT_PRIME

@@ -16,7 +16,7 @@ export function bitLength(value: bigint): number {
   return value.toString(2).length;
 }
 
-/** `base ** exponent % modulus`. */
+/** Computes `base ** exponent % modulus` by repeated squaring. */
 export function modPow(base: bigint, exponent: bigint, modulus: bigint): bigint {
   let result = 1n;
   let square = base % modulus;
@@ -61,18 +61,24 @@ const SMALL_PRIMES = Array.from({ length: MAX_SMALL }, (_, at) => at).filter((ea
   for (let factor = 2; factor * factor <= each; factor += 1) if (each % factor === 0) return false;
   return each > 2;
 });
-/** No trial division below this size: the candidate may be one of the small primes. */
+/**
+ * The smallest candidate length, in bits, for which trial division is used. A shorter candidate may itself be
+ * one of the small primes.
+ */
 const MIN_BITS = 12;
-/** Candidates tried from each random starting point. */
+/** The number of prime candidates that are tried from each random starting point. */
 const WINDOW = 2 ** 13;
 
 /** Constraints on a generated prime. */
 export interface PrimeConstraints {
-  /** `safe`: `(prime - 1) / 2` is prime too. */
+  /** The kind of prime. For a `safe` prime, `(prime - 1) / 2` is prime too. */
   readonly kind?: 'any' | 'safe';
-  /** `prime % factor === rest`. */
+  /** The modulus of the constraint `prime % factor === rest`. Default: 2. */
   readonly factor?: bigint;
-  /** Default 1. If given, only the top bit is guaranteed to be set. */
+  /**
+   * The required remainder of `prime % factor`. Default: 1. If it is given, only the prime's top bit is
+   * guaranteed to be set.
+   */
   readonly rest?: bigint;
   readonly isWanted?: (prime: bigint) => boolean;
 }

@@ -14,7 +14,7 @@ async function printed(seed: number): Promise<readonly string[]> {
   return lines;
 }
 
-it('keys and signatures follow from the seed', async () => {
+it("derives keys and signatures from the run's seed", async () => {
   const first = await printed(1);
   expect(new Set(first).size).toBe(11);
   expect(await printed(1)).toEqual(first);

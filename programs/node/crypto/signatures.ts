@@ -81,7 +81,7 @@ function pairSignature(
   }
 }
 
-/** RSA with a random salt (PSS). */
+/** Creates an RSA-PSS signature with a seeded salt. */
 function pssSignature(digest: Buffer, hash: string, key: KeyObject, options: SigningOptions): Buffer {
   const {
     modulusLength = 0,

@@ -51,14 +51,14 @@ function signSync(algorithm: string | null | undefined, data: Data, given: KeyIn
   );
 }
 
-/** `crypto.sign`. */
+/** Implements `crypto.sign` with seeded nonces and salts. */
 export function sign(...given: unknown[]): unknown {
   return given.length > 3 && given[3] !== undefined
     ? callbackify(signSync, crypto.sign)(...given)
     : signSync(...(given as Parameters<typeof signSync>));
 }
 
-/** `crypto.createSign`. */
+/** Implements `crypto.createSign` with seeded nonces and salts. */
 export function createSign(...given: Parameters<typeof crypto.createSign>): crypto.Sign {
   const signer = crypto.createSign(...given);
   const hash = normalizeHashName(given[0]);
@@ -87,7 +87,7 @@ export function createSign(...given: Parameters<typeof crypto.createSign>): cryp
   });
 }
 
-/** `crypto.publicEncrypt`. */
+/** Implements `crypto.publicEncrypt` with seeded padding. */
 export function publicEncrypt(given: never, data: Data | string): Buffer {
   // Node validates the arguments.
   crypto.publicEncrypt(given, data as Data);

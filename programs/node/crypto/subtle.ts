@@ -203,7 +203,10 @@ const methods = withUnsupportedStubs(
   },
 );
 
-/** `crypto.subtle`: Node's own, with seeded randomness. */
+/**
+ * The simulated `crypto.subtle`. It delegates to Node's implementation, but takes its randomness from the
+ * run's seed.
+ */
 export const subtle = Object.create(Object.getPrototypeOf(real) as object) as typeof real;
 for (const [name, method] of Object.entries(methods) as [string, Work][]) {
   const { [name]: minArguments = 0 } = MIN_ARGUMENTS;

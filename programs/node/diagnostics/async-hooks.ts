@@ -11,13 +11,16 @@ const VISIBLE_TYPES = /^(?:PROMISE|TickObject|Microtask|HTTP)/;
 const CALLED_ONCE = /^(?:TickObject|Microtask|Immediate|Timeout)$/;
 
 /** Whether a resource is the simulator's own timer or immediate, in which the program's steps run. */
-function isForeign(resource: object): boolean {
+function isSimulatorResource(resource: object): boolean {
   const { name } = resource.constructor as { readonly name?: string };
   return !(resource instanceof AsyncResource) && (name === 'Immediate' || name === 'Timeout');
 }
 
-/** Async ids for one start of a program. The real ids depend on what else the process has done. */
-class Ids {
+/**
+ * Maps Node's real async ids to deterministic ids for one start of a program. The real ids depend on what
+ * else the process has done.
+ */
+class AsyncIdMap {
   private readonly own = new Map<number, number>([[0, 0]]);
   private readonly real = new Map<number, number>();
 
@@ -30,7 +33,10 @@ class Ids {
     return id;
   }
 
-  /** An unknown id is passed through, for Node to validate. */
+  /**
+   * Returns the real async id for an id that the program sees. An unknown id is passed through, for Node to
+   * validate.
+   */
   realOf(own: unknown): unknown {
     return this.real.get(own as number) ?? own;
   }
@@ -38,11 +44,14 @@ class Ids {
 
 type Given = Partial<Record<keyof HookCallbacks, (...values: unknown[]) => void>>;
 
-/** `node:async_hooks`. From now on, what the program starts keeps the context in which it was started. */
-export function asyncHooks(): object {
+/**
+ * Creates the simulated `node:async_hooks`, and turns on async context propagation for the program's later
+ * operations.
+ */
+export function asyncHooksModule(): object {
   const owner = program();
   owner.keepsContext = true;
-  const ids = new Ids();
+  const ids = new AsyncIdMap();
   // The program's main module runs with async id 1.
   ids.of(hooks.executionAsyncId());
   const isMainModule = (): boolean => ids.of(hooks.executionAsyncId()) === 1;
@@ -69,7 +78,7 @@ export function asyncHooks(): object {
     const wrapHook =
       (callback: Given['before'], isLast = false) =>
       (id: number): void => {
-        if (currentProgramOrNull() !== owner || isForeign(hooks.executionAsyncResource())) return;
+        if (currentProgramOrNull() !== owner || isSimulatorResource(hooks.executionAsyncResource())) return;
         call(callback, ids.of(id));
         if (!isLast || !types.delete(id)) return;
         scheduleDestroy(ids.of(id));

@@ -2,7 +2,7 @@ import real from 'node:diagnostics_channel';
 import type { ChannelListener } from 'node:diagnostics_channel';
 import { program, currentProgramOrNull } from '../../runtime/current.ts';
 
-/** The used part of a channel's interface. */
+/** The part of a diagnostics channel's interface that the simulator uses. */
 interface Channel {
   readonly hasSubscribers: boolean;
   publish(message: unknown): void;
@@ -21,7 +21,7 @@ const TRACING_EVENTS = ['start', 'end', 'asyncStart', 'asyncEnd', 'error'];
 /** Node's own channels, cached: a new channel of the same name would replace them in Node's registry. */
 const nodeChannels = new Map<string | symbol, Channel>();
 
-/** Node's own channel of this name. */
+/** Returns Node's real diagnostics channel with this name. */
 export function channelOfNode(name: string | symbol): Channel {
   const found = nodeChannels.get(name) ?? real.channel(name);
   nodeChannels.set(name, found);
@@ -49,8 +49,8 @@ export function subscribeTo<M>(name: string | symbol, listener: (message: M) => 
   };
 }
 
-/** `node:diagnostics_channel`, whose channels are those of one start of a program. */
-export function diagnosticsChannel(): object {
+/** Creates the simulated `node:diagnostics_channel`. Its channels are private to one start of a program. */
+export function diagnosticsChannelModule(): object {
   const channels = new Map<string | symbol, Channel>();
   const createChannel = (name: string | symbol): Channel => {
     // Subscribe first: the program's new channel replaces Node's in the registry.

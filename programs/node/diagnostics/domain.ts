@@ -5,23 +5,23 @@ import { program, currentProgramOrNull } from '../../runtime/current.ts';
 import { withCode } from '../internal/argument-errors.ts';
 
 type Callable = (this: unknown, ...values: unknown[]) => unknown;
-type Member = EventEmitter & { domain?: Domain | null };
+type DomainMember = EventEmitter & { domain?: Domain | null };
 
 /** The active domain, and the stack of enclosing ones. */
 interface DomainStack {
   readonly domain: Domain;
-  readonly around: DomainStack | undefined;
+  readonly outer: DomainStack | undefined;
 }
 
 const domainStack = new AsyncLocalStorage<DomainStack | undefined>();
 
-/** Errors by the domain in which they were thrown. */
+/** Maps each thrown error to the domain in which it was thrown. */
 const thrownIn = new WeakMap<object, Domain>();
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 
 /** Sets the domain properties on an error. */
-function mark(error: unknown, domain: Domain, details: object): void {
+function annotateError(error: unknown, domain: Domain, details: object): void {
   if (!isObject(error)) return;
   Object.defineProperty(error, 'domain', {
     value: domain,
@@ -32,18 +32,20 @@ function mark(error: unknown, domain: Domain, details: object): void {
   Object.assign(error, details);
 }
 
-/** `domain.Domain`: handles the errors of operations started in it, and of its emitters. */
+/**
+ * Simulates `domain.Domain`, which handles the errors of its emitters and of the operations started in it.
+ */
 class Domain extends EventEmitter {
-  readonly members: Member[] = [];
+  readonly members: DomainMember[] = [];
 
   enter(): void {
-    domainStack.enterWith({ domain: this, around: domainStack.getStore() });
+    domainStack.enterWith({ domain: this, outer: domainStack.getStore() });
   }
 
   exit(): void {
     let at = domainStack.getStore();
-    while (at !== undefined && at.domain !== this) at = at.around;
-    if (at !== undefined) domainStack.enterWith(at.around);
+    while (at !== undefined && at.domain !== this) at = at.outer;
+    if (at !== undefined) domainStack.enterWith(at.outer);
   }
 
   run(action: Callable, ...values: unknown[]): unknown {
@@ -61,31 +63,31 @@ class Domain extends EventEmitter {
   /** Like `bind`, for an error-first callback: the domain handles the error. */
   intercept(callback: Callable): Callable {
     const bound = this.bind(callback);
-    const take = (error: Error): void => {
-      mark(error, this, { domainBound: callback, domainThrown: false });
-      this.take(error);
+    const handleError = (error: Error): void => {
+      annotateError(error, this, { domainBound: callback, domainThrown: false });
+      this.handleError(error);
     };
     return function (error, ...values) {
-      return error instanceof Error ? take(error) : Reflect.apply(bound, this, values);
+      return error instanceof Error ? handleError(error) : Reflect.apply(bound, this, values);
     };
   }
 
-  add(member: Member): void {
+  add(member: DomainMember): void {
     if (member.domain === this) return;
     member.domain?.remove(member);
     this.members.push(member);
     setDomain(member, this);
   }
 
-  remove(member: Member): void {
+  remove(member: DomainMember): void {
     const at = this.members.indexOf(member);
     if (at >= 0) this.members.splice(at, 1);
     setDomain(member, null);
   }
 
   /** Emits an error to the domain's handlers, which run outside the domain. */
-  take(error: unknown): boolean {
-    return domainStack.run(domainStack.getStore()?.around, () => this.emit('error', error));
+  handleError(error: unknown): boolean {
+    return domainStack.run(domainStack.getStore()?.outer, () => this.emit('error', error));
   }
 
   private within(action: Callable, self: unknown, values: unknown[]): unknown {
@@ -105,21 +107,21 @@ const originalEmit = Reflect.get(EventEmitter.prototype, 'emit') as Callable;
 
 /** `emit` of a domain's member: listeners run in the domain, which also receives unhandled `error` events. */
 const emitWithin: Callable = function (this: unknown, name, ...values) {
-  const member = this as Member;
+  const member = this as DomainMember;
   const { domain } = member;
   if (!domain || (name === 'error' && member.listenerCount('error') > 0))
     return Reflect.apply(originalEmit, this, [name, ...values]);
   if (name === 'error') {
     const [given] = values;
     const error = given || withCode(new Error(`Unhandled error. (${inspect(given)})`), 'ERR_UNHANDLED_ERROR');
-    mark(error, domain, { domainEmitter: member, domainThrown: false });
-    domain.take(error);
+    annotateError(error, domain, { domainEmitter: member, domainThrown: false });
+    domain.handleError(error);
     return false;
   }
   return domain.run(() => Reflect.apply(originalEmit, this, [name, ...values]));
 };
 
-function setDomain(member: Member, domain: Domain | null): void {
+function setDomain(member: DomainMember, domain: Domain | null): void {
   const hidden = { configurable: true, enumerable: false, writable: true };
   Object.defineProperty(member, 'domain', { ...hidden, value: domain });
   if (member.emit === originalEmit) Object.defineProperty(member, 'emit', { ...hidden, value: emitWithin });
@@ -127,7 +129,10 @@ function setDomain(member: Member, domain: Domain | null): void {
 
 let isInitPatched = false;
 
-/** From now on, emitters that a program makes in a domain belong to it. */
+/**
+ * Patches `EventEmitter.init` once, so that an emitter created inside a domain becomes a member of that
+ * domain.
+ */
 function patchEmitterInit(): void {
   if (isInitPatched) return;
   isInitPatched = true;
@@ -135,12 +140,15 @@ function patchEmitterInit(): void {
   const added: Callable = function (...values) {
     Reflect.apply(init, this, values);
     const domain = currentProgramOrNull() === null ? undefined : domainStack.getStore()?.domain;
-    if (domain !== undefined && !(this instanceof Domain)) domain.add(this as Member);
+    if (domain !== undefined && !(this instanceof Domain)) domain.add(this as DomainMember);
   };
   Object.assign(EventEmitter, { init: added });
 }
 
-/** `node:domain`. From now on, what the program starts keeps the domain in which it was started. */
+/**
+ * Creates the simulated `node:domain`, and makes the program's later asynchronous operations keep the domain
+ * in which they start.
+ */
 export function domainModule(): object {
   const own = program();
   own.keepsContext = true;
@@ -148,8 +156,8 @@ export function domainModule(): object {
   own.termination.takes = (error) => {
     const domain = (isObject(error) ? thrownIn.get(error) : undefined) ?? domainStack.getStore()?.domain;
     if (domain === undefined || domain.listenerCount('error') === 0) return false;
-    mark(error, domain, { domainThrown: true });
-    return domain.take(error);
+    annotateError(error, domain, { domainThrown: true });
+    return domain.handleError(error);
   };
   own.inDomain = (callback) => domainStack.getStore()?.domain.bind(callback) ?? callback;
   const active = { get: () => domainStack.getStore()?.domain, enumerable: true, configurable: true };

@@ -24,7 +24,7 @@ export const nodeTiming = {
   v8Start: 2,
   environment: 10,
   bootstrapComplete: BOOT_MS,
-  /** -1 while the main module runs. */
+  /** The time at which the event loop started, in milliseconds; -1 while the main module is still running. */
   get loopStart(): number {
     const { kernel } = program();
     return kernel.now - kernel.busy > kernel.startedAt ? BOOT_MS : -1;
@@ -64,8 +64,8 @@ const DEFAULT_RESOLUTION_MS = 10;
 const NANOS_PER_MS = 1e6;
 
 /**
- * `perf_hooks.monitorEventLoopDelay`. Node samples a timer and records its delay. Here it is never late: each elapsed
- * interval adds one sample.
+ * Implements `perf_hooks.monitorEventLoopDelay`. Node samples a timer and records its delay. The simulated
+ * timer is never late, so each elapsed interval adds one sample equal to the resolution.
  */
 export function monitorEventLoopDelay(options: { readonly resolution?: number } = {}): RecordableHistogram {
   const { resolution = DEFAULT_RESOLUTION_MS } = options;

@@ -5,7 +5,7 @@ import { PerformanceEntry, PerformanceMark, PerformanceMeasure } from './perform
 import { PerformanceObserver, PerformanceObserverEntryList } from './performance-observer.ts';
 import { PerformanceResourceTiming } from './resource-timing.ts';
 
-/** `node:perf_hooks`. */
+/** The exports of the simulated `node:perf_hooks`. */
 export const perfHooks = {
   performance,
   Performance: Reflect.get(globalThis, 'Performance') as unknown,

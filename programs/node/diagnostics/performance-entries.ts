@@ -7,9 +7,9 @@ import { ProgramLocal } from '../../runtime/program-local.ts';
 /** Token required by the entry constructors, so that programs cannot call them. */
 export const CONSTRUCTOR_TOKEN = Symbol('own');
 
-/** `PerformanceEntry`. */
+/** Simulates `PerformanceEntry`, the base class of the entries in the performance timeline. */
 export class PerformanceEntry {
-  /** Node creates some entries with its own classes. */
+  /** Makes `instanceof` also accept the entries that Node creates with its own classes. */
   static [Symbol.hasInstance](value: unknown): boolean {
     const own = Reflect.get(real, this.name) as () => void;
     return Function.prototype[Symbol.hasInstance].call(this, value) || value instanceof own;
@@ -41,11 +41,11 @@ export type EntryFields = Pick<PerformanceEntry, 'name' | 'entryType' | 'startTi
 export const bufferedEntries = new ProgramLocal<EntryFields[]>(() => []);
 
 /** A program's connected `PerformanceObserver`s. */
-export const entryObservers = new ProgramLocal(() => new Set<{ notice(entry: EntryFields): void }>());
+export const entryObservers = new ProgramLocal(() => new Set<{ enqueueEntry(entry: EntryFields): void }>());
 
 /** Passes an entry to the program's observers. */
 export function notifyObservers(entry: EntryFields): void {
-  for (const each of entryObservers.get()) each.notice(entry);
+  for (const each of entryObservers.get()) each.enqueueEntry(entry);
 }
 
 /** Emits an entry for an operation that has just ended, if there are observers. */
@@ -67,7 +67,7 @@ function expectMark(given: readonly unknown[]): void {
   real.performance.clearMarks(`${given[0] as string}`);
 }
 
-/** `PerformanceMark`. */
+/** Simulates `PerformanceMark`, whose default start time comes from the simulated clock. */
 export class PerformanceMark extends PerformanceEntry {
   readonly detail: unknown;
 
@@ -79,7 +79,7 @@ export class PerformanceMark extends PerformanceEntry {
   }
 }
 
-/** `PerformanceMeasure`. */
+/** Simulates `PerformanceMeasure`. */
 export class PerformanceMeasure extends PerformanceEntry {
   readonly detail: unknown;
 
@@ -104,7 +104,7 @@ export function newMeasure(
 
 type Callable = (...values: unknown[]) => unknown;
 
-/** `performance.timerify`. `now`: the time of the program's clock. */
+/** Implements `performance.timerify`. `now` reads the program's clock, in milliseconds. */
 export function timerify(
   callee: unknown,
   now: () => number,

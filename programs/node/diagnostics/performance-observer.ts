@@ -43,7 +43,9 @@ export class PerformanceObserver {
   private readonly callback: (list: PerformanceObserverEntryList, observer: PerformanceObserver) => void;
   private types: ReadonlySet<string> = new Set();
   private entries: EntryFields[] = [];
-  /** Whether it observes with `type` rather than `entryTypes`; null if it observes nothing. */
+  /**
+   * Whether the observer was registered with `type` rather than `entryTypes`; null while it observes nothing.
+   */
   private isSingle: boolean | null = null;
 
   constructor(callback: unknown) {
@@ -68,7 +70,7 @@ export class PerformanceObserver {
     this.types = new Set(entryTypes ?? [...this.types, type ?? '']);
     observers.add(this);
     measureRequests(this.types);
-    if (buffered) for (const each of bufferedEntries.get()) this.notice(each);
+    if (buffered) for (const each of bufferedEntries.get()) this.enqueueEntry(each);
   }
 
   disconnect(): void {
@@ -82,7 +84,7 @@ export class PerformanceObserver {
   }
 
   /** Queues an entry for the callback, if its type is observed. */
-  notice(entry: EntryFields): void {
+  enqueueEntry(entry: EntryFields): void {
     if (!this.types.has(entry.entryType)) return;
     this.entries.push(entry);
     if (this.entries.length > 1) return;

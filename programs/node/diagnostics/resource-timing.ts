@@ -16,7 +16,10 @@ const DEFAULT_BUFFER_SIZE = 250;
 /** Bytes that Node adds to a body's size for the headers. */
 const HEADER_BYTES = 300;
 
-/** Timestamps of a request's phases: only the request as a whole has a duration. */
+/**
+ * The timing fields that equal the request's start time. Individual phases have no duration; only the whole
+ * request has one.
+ */
 const STARTS = [
   'fetchStart',
   'domainLookupStart',
@@ -28,7 +31,7 @@ const STARTS = [
 const ENDS = ['responseStart', 'responseEnd'];
 const NEVER = ['workerStart', 'redirectStart', 'redirectEnd', 'secureConnectionStart'];
 
-/** `PerformanceResourceTiming`. */
+/** Simulates `PerformanceResourceTiming`, the timeline entry of a `fetch` request. */
 export class PerformanceResourceTiming extends PerformanceEntry {
   readonly #bytes: number = 0;
 
@@ -77,56 +80,56 @@ Object.defineProperty(PerformanceResourceTiming.prototype, Symbol.toStringTag, {
 });
 
 /** The state of a program's resource timing buffer. */
-class Resources {
+class ResourceTimingBuffer {
   limit = DEFAULT_BUFFER_SIZE;
   count = 0;
   /** Entries that arrived while the buffer was full, until the program has had a chance to make room. */
-  waiting: EntryFields[] = [];
+  overflow: EntryFields[] = [];
 }
 
-const resources = new WeakMap<RunningProgram, Resources>();
+const buffers = new WeakMap<RunningProgram, ResourceTimingBuffer>();
 
-function resourcesOf(own: RunningProgram): Resources {
-  let known = resources.get(own);
-  if (known === undefined) resources.set(own, (known = new Resources()));
+function bufferOf(own: RunningProgram): ResourceTimingBuffer {
+  let known = buffers.get(own);
+  if (known === undefined) buffers.set(own, (known = new ResourceTimingBuffer()));
   return known;
 }
 
-/** `performance.setResourceTimingBufferSize`. */
-export function setLimit(limit: number): void {
-  resourcesOf(program()).limit = limit;
+/** Implements `performance.setResourceTimingBufferSize`. */
+export function setResourceBufferLimit(limit: number): void {
+  bufferOf(program()).limit = limit;
 }
 
-/** For `performance.clearResourceTimings`: sets the number of entries left. */
-export function setCount(count: number): void {
-  resourcesOf(program()).count = count;
+/** Sets the number of entries in the resource timing buffer, for `performance.clearResourceTimings`. */
+export function setResourceBufferCount(count: number): void {
+  bufferOf(program()).count = count;
 }
 
 /** Buffers an entry. `emitBufferFull` emits `resourcetimingbufferfull`; with null, an overflowing entry is dropped. */
 export function bufferEntry(entry: EntryFields, emitBufferFull: (() => void) | null): void {
   const own = program();
-  const known = resourcesOf(own);
+  const known = bufferOf(own);
   notifyObservers(entry);
-  if (known.waiting.length === 0 && known.count < known.limit) {
+  if (known.overflow.length === 0 && known.count < known.limit) {
     bufferedEntries.get(own).push(entry);
     known.count += 1;
     return;
   }
   if (emitBufferFull === null) return;
-  known.waiting.push(entry);
-  if (known.waiting.length > 1) return;
+  known.overflow.push(entry);
+  if (known.overflow.length > 1) return;
   setImmediate(() => {
-    while (known.waiting.length > 0) {
+    while (known.overflow.length > 0) {
       emitBufferFull();
-      const taken = known.waiting.splice(0, Math.max(0, known.limit - known.count));
+      const taken = known.overflow.splice(0, Math.max(0, known.limit - known.count));
       bufferedEntries.get(own).push(...taken);
       known.count += taken.length;
-      if (taken.length === 0) known.waiting = [];
+      if (taken.length === 0) known.overflow = [];
     }
   });
 }
 
-/** The current `performance` time, without counting as a clock read of the program. */
+/** Returns the current value of `performance.now()`, without counting as a clock read by the program. */
 export function timeOfRequest(): number {
   const { kernel } = program();
   return BOOT_MS + (kernel.now - kernel.startedAt) / 1000;

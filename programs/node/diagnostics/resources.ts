@@ -28,21 +28,21 @@ const CLASSES: Readonly<Record<string, string>> = {
 };
 
 /** Details of a resource, available before construction completes because `init` hooks run during it. */
-interface Details {
-  /** Whether it calls back more than once. */
+interface ResourceDetails {
+  /** Whether the resource calls back more than once, as an interval does. */
   readonly repeats: boolean;
   /** The object that programs see as the resource, such as a timer. */
-  readonly shown: object;
+  readonly publicResource: object;
 }
 
-let next: Details | null = null;
+let next: ResourceDetails | null = null;
 
 /** The async resource of a simulated operation that calls back later. */
-export class LaterResource extends AsyncResource {
-  readonly details: Details | undefined;
+export class SimulatedAsyncResource extends AsyncResource {
+  readonly details: ResourceDetails | undefined;
 
   constructor(type: string, repeats: boolean, publicResource: object = placeholderFor(type)) {
-    const details = { repeats, shown: publicResource };
+    const details = { repeats, publicResource };
     next = details;
     super(type);
     next = null;
@@ -57,11 +57,11 @@ function placeholderFor(type: string): object {
 }
 
 /** The details of a simulated resource; null for any other. */
-export function detailsOf(resource: object): Details | null {
-  return resource instanceof LaterResource ? (resource.details ?? next) : null;
+export function detailsOf(resource: object): ResourceDetails | null {
+  return resource instanceof SimulatedAsyncResource ? (resource.details ?? next) : null;
 }
 
 /** The object that a program sees for a resource. */
 export function publicResourceOf(resource: object): object {
-  return detailsOf(resource)?.shown ?? resource;
+  return detailsOf(resource)?.publicResource ?? resource;
 }

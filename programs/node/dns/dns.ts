@@ -15,7 +15,10 @@ import { bindToContext, captureContext } from '../timers/timers.ts';
 type Call = (...given: unknown[]) => unknown;
 type Done = (error: Error | null, ...found: unknown[]) => void;
 
-/** Looking up an IP address makes Node validate the options and respond without a query. */
+/**
+ * An IP address that replaces the host name in calls of Node's `lookup`, so that Node validates the options
+ * without sending a query.
+ */
 const PLACEHOLDER_ADDRESS = '127.0.0.1';
 
 function placeholderHost(host: unknown): unknown {
@@ -36,7 +39,7 @@ function lookupAddresses(host: unknown, options: unknown): Address[] {
 }
 
 /** Emits the `dns` performance entry. */
-function noteLookup(hostname: unknown, given: unknown, found: readonly Address[], start: number): void {
+function emitLookupEntry(hostname: unknown, given: unknown, found: readonly Address[], start: number): void {
   const {
     family = 0,
     hints = 0,
@@ -49,7 +52,7 @@ function noteLookup(hostname: unknown, given: unknown, found: readonly Address[]
 
 const NO_ADDRESS = { address: null, family: 4 };
 
-/** `dns.lookup`. */
+/** Implements `dns.lookup` for the host names of simulated nodes. */
 export function lookup(host: unknown, ...given: unknown[]): unknown {
   const at = given.findLastIndex((each) => typeof each === 'function');
   const callback = given[at] as Done | undefined;
@@ -61,7 +64,7 @@ export function lookup(host: unknown, ...given: unknown[]): unknown {
   const onValidated = (_error: null, first: unknown): void => {
     try {
       const addresses = lookupAddresses(host, at > 0 ? given[0] : undefined);
-      if (!isIP(String(host))) noteLookup(host, at > 0 ? given[0] : undefined, addresses, start);
+      if (!isIP(String(host))) emitLookupEntry(host, at > 0 ? given[0] : undefined, addresses, start);
       const { address, family } = addresses[0] ?? NO_ADDRESS;
       if (Array.isArray(first)) done?.(null, addresses);
       else done?.(null, address, family);
@@ -72,10 +75,10 @@ export function lookup(host: unknown, ...given: unknown[]): unknown {
   return (real.lookup as Call)(placeholderHost(host), ...(at < 0 ? given : given.with(at, onValidated)));
 }
 
-/** `dns.promises.lookup`. */
+/** Implements `dns.promises.lookup` for the host names of simulated nodes. */
 function promisedLookup(host: unknown, options?: unknown): Promise<unknown> {
-  const answer = (real.promises.lookup as Call)(placeholderHost(host), options) as Promise<unknown>;
-  return answer.then((first) => {
+  const validation = (real.promises.lookup as Call)(placeholderHost(host), options) as Promise<unknown>;
+  return validation.then((first) => {
     const addresses = lookupAddresses(host, options);
     return Array.isArray(first) ? addresses : (addresses[0] ?? NO_ADDRESS);
   });
@@ -90,7 +93,7 @@ function expectService(...given: unknown[]): void {
   }
 }
 
-/** `dns.lookupService`. */
+/** Implements `dns.lookupService` for the addresses of simulated nodes. */
 function lookupService(...given: unknown[]): void {
   const [address, port, done] = given;
   if (given.length !== 3 || typeof done !== 'function') (real.lookupService as Call)(...given);
@@ -99,7 +102,7 @@ function lookupService(...given: unknown[]): void {
   process.nextTick(done as Done, null, hostname, service);
 }
 
-/** `dns.promises.lookupService`. */
+/** Implements `dns.promises.lookupService` for the addresses of simulated nodes. */
 function promisedLookupService(...given: unknown[]): Promise<object> {
   if (given.length !== 2) (real.promises.lookupService as Call)(...given);
   const [address, port] = given;
@@ -156,7 +159,7 @@ function queriesOf(resolver: Resolver): Record<string, unknown> {
 /** The error codes, which are the module's only string exports. */
 const CODES = Object.fromEntries(Object.entries(real).filter(([, value]) => typeof value === 'string'));
 
-/** `node:dns`, which resolves the names and addresses of nodes. */
+/** Creates the simulated `node:dns`, which resolves the names and addresses of nodes. */
 export function dnsModule(): object {
   const [getDefaultResultOrder, setDefaultResultOrder] = settingOf(
     real.getDefaultResultOrder,
@@ -165,7 +168,7 @@ export function dnsModule(): object {
   const resolver = new Resolver();
   const order = { getDefaultResultOrder, setDefaultResultOrder };
   const promiseResolver = new PromisedResolver();
-  // Both have the same servers.
+  // The callback API and the promise API share one list of servers.
   promiseResolver._handle = resolver._handle;
   const promises = {
     ...queriesOf(promiseResolver),

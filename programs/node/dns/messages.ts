@@ -25,7 +25,7 @@ const RCODE_ERRORS = [null, 'EFORMERR', 'ESERVFAIL', 'ENOTFOUND', 'ENOTIMP', 'ER
 const HEADER_BYTES = 12;
 const RECURSION_DESIRED = 0x100;
 const CLASS_IN = 1;
-/** A label length of at least this is a compression pointer. */
+/** The smallest length byte that marks a compression pointer instead of a label. */
 const POINTER = 0xc0;
 
 const encodeUint16s = (...values: readonly number[]): Buffer =>
@@ -60,7 +60,10 @@ class Reader {
     return this.message.toString('utf8', this.at, (this.at += length));
   }
 
-  /** A compression pointer must point before `before`, or it could form a loop. */
+  /**
+   * Reads a domain name. A compression pointer must point before the offset `before`, so that pointers cannot
+   * form a loop.
+   */
   name(before = this.at): string {
     const labels: string[] = [];
     for (let length = this.number(1); length > 0; length = this.number(1)) {
@@ -108,7 +111,7 @@ const RDATA_DECODERS: Readonly<Record<string, RdataDecoder>> = {
 
 interface ResourceRecord {
   readonly type: string;
-  /** In seconds. */
+  /** The record's time to live, in seconds. */
   readonly ttl: number;
   readonly content: unknown;
 }
@@ -137,11 +140,11 @@ function withType({ type, ttl, content }: ResourceRecord): object {
   return { ...(typeof content === 'string' ? { value: content } : (content as object)), type };
 }
 
-/** The records with their TTLs, or an error code. */
-export type Answer = readonly [found: unknown, ages?: readonly number[]] | string;
+/** The result of a DNS query: the records with their TTLs in seconds, or an error code. */
+export type QueryResult = readonly [found: unknown, ages?: readonly number[]] | string;
 
 /** Decodes the response to a query of this type. */
-export function decodeResponse(message: Buffer, queryType: number): Answer {
+export function decodeResponse(message: Buffer, queryType: number): QueryResult {
   try {
     const failure = RCODE_ERRORS[message.readUInt8(3) & 0xf];
     if (failure !== null) return failure ?? 'EBADRESP';

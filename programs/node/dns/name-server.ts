@@ -5,7 +5,7 @@ import type { Kernel } from '../../runtime/kernel.ts';
 import { withCode } from '../internal/argument-errors.ts';
 import { missingHostHint } from '../../os/tcp/missing-server.ts';
 import { typeOf } from './messages.ts';
-import type { Answer } from './messages.ts';
+import type { QueryResult } from './messages.ts';
 import { queryServers } from './query.ts';
 import { captureContext } from '../timers/timers.ts';
 import { dnsFailure } from '../../os/tcp/failures.ts';
@@ -17,10 +17,10 @@ export interface Address {
 }
 
 /** A query that Node's resolver has validated. */
-interface Request {
+interface QueryRequest {
   readonly callback?: (error: Error) => void;
   readonly reject?: (error: Error) => void;
-  /** Calls back, or fulfils the promise. */
+  /** Delivers the query's result by calling the callback or fulfilling the promise. */
   oncomplete(error: null, found: unknown, ttls?: readonly number[]): void;
 }
 
@@ -36,7 +36,9 @@ function dnsError(code: string, syscall: string, hostname: string, isOfNodes = t
   });
 }
 
-/** The result of `getaddrinfo`. @throws if no node has the name */
+/**
+ * Simulates `getaddrinfo`: returns the addresses of a host. @throws if no node has the name, or DNS is down
+ */
 export function addressesOf(kernel: Kernel, host: string, wantsIPv6: boolean): Address[] {
   if (isIP(host) !== 0) return [{ address: host, family: isIP(host) }];
   const outage = dnsFailure(kernel, host);
@@ -50,7 +52,7 @@ export function addressesOf(kernel: Kernel, host: string, wantsIPv6: boolean): A
 
 const SERVICES: Readonly<Record<number, string>> = { 22: 'ssh', 53: 'domain', 80: 'http', 443: 'https' };
 
-/** The result of `getnameinfo`: an address or port without a name is returned as is. */
+/** Simulates `getnameinfo`. An address or port that has no name is returned unchanged. */
 export function serviceOf(
   kernel: Kernel,
   address: string,
@@ -80,7 +82,7 @@ const reverseLookupName = (address: string): string =>
  */
 export class NameServer {
   #servers: readonly Server[] = [['10.0.0.254', 53]];
-  readonly #pending = new Map<Request, () => void>();
+  readonly #pending = new Map<QueryRequest, () => void>();
   readonly #timeoutMs: number;
   readonly #rounds: number;
 
@@ -103,7 +105,7 @@ export class NameServer {
     return 'There are pending queries.';
   }
 
-  /** Only validates the addresses, which have no effect. */
+  /** Validates the local addresses, which have no effect in the simulation. */
   setLocalAddress(first: string, second?: string): void {
     const given = second === undefined ? [first] : [first, second];
     const families = given.map((address) => isIP(address));
@@ -120,18 +122,18 @@ export class NameServer {
     this.#pending.clear();
   }
 
-  queryA(request: Request, host: string): number {
+  queryA(request: QueryRequest, host: string): number {
     return this.#query(request, 'queryA', host, (node) => [addressOf(program().kernel, node)]);
   }
 
-  getHostByAddr(request: Request, address: string): number {
+  getHostByAddr(request: QueryRequest, address: string): number {
     if (isIP(address) === 0) return INVALID;
     return this.#query(request, 'getHostByAddr', address, (node) => [program().kernel.nodes[node]]);
   }
 
   /** Starts a query. `found` returns a node's records; undefined if it has none of this type. */
   #query(
-    request: Request,
+    request: QueryRequest,
     syscall: string,
     host: string,
     found: (node: number) => unknown[] | undefined,
@@ -145,14 +147,14 @@ export class NameServer {
     const type = typeOf(syscall);
     if (servers.length > 0 && type !== undefined) {
       const inQueryContext = captureContext('QUERYWRAP');
-      const onAnswer = (answer: Answer): void => {
+      const onResult = (result: QueryResult): void => {
         this.#pending.delete(request);
-        if (typeof answer === 'string') fail(answer, false);
-        else request.oncomplete(null, ...answer);
+        if (typeof result === 'string') fail(result, false);
+        else request.oncomplete(null, ...result);
       };
       const name = syscall === 'getHostByAddr' ? reverseLookupName(host) : host;
       const query = { name, type, servers, timeoutMs: this.#timeoutMs, rounds: this.#rounds };
-      const stop = queryServers(query, (answer) => inQueryContext(() => onAnswer(answer)));
+      const stop = queryServers(query, (result) => inQueryContext(() => onResult(result)));
       this.#pending.set(request, () => {
         stop();
         process.nextTick(fail, 'ECANCELLED');
@@ -163,11 +165,11 @@ export class NameServer {
     process.nextTick(() => {
       if (!this.#pending.delete(request)) return;
       const node = nodeOf(program().kernel, host);
-      const answer = node === null ? null : found(node);
+      const result = node === null ? null : found(node);
       if (program().kernel.out.isDnsDown?.() === true) fail('ESERVFAIL');
-      else if (answer === null) fail('ENOTFOUND');
-      else if (answer === undefined) fail('ENODATA');
-      else request.oncomplete(null, answer, [TTL_SECONDS]);
+      else if (result === null) fail('ENOTFOUND');
+      else if (result === undefined) fail('ENODATA');
+      else request.oncomplete(null, result, [TTL_SECONDS]);
     });
     return 0;
   }
@@ -176,7 +178,7 @@ export class NameServer {
     const others = ['Any', 'Aaaa', 'Caa', 'Cname', 'Mx', 'Naptr', 'Ns', 'Ptr', 'Soa', 'Srv', 'Tlsa', 'Txt'];
     for (const name of others.map((type) => `query${type}`))
       Object.defineProperty(this.prototype, name, {
-        value(this: NameServer, request: Request, host: string): number {
+        value(this: NameServer, request: QueryRequest, host: string): number {
           return this.#query(request, name, host, () => undefined);
         },
       });

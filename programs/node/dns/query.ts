@@ -3,7 +3,7 @@ import { program } from '../../runtime/current.ts';
 import { CALLBACK_CALL_OWNER } from '../../runtime/timer-queue.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
 import { decodeResponse, encodeQuery } from './messages.ts';
-import type { Answer } from './messages.ts';
+import type { QueryResult } from './messages.ts';
 
 /** A DNS query and the servers to send it to. */
 export interface Query {
@@ -16,7 +16,7 @@ export interface Query {
 }
 
 /** Queries DNS servers that are nodes, in turn until one responds. Returns a function that cancels the query. */
-export function queryServers(query: Query, done: (answer: Answer) => void): () => void {
+export function queryServers(query: Query, done: (result: QueryResult) => void): () => void {
   const { name, type, servers, timeoutMs, rounds } = query;
   const { kernel } = program();
   const { ports } = kernel;

@@ -175,7 +175,7 @@ export function flagsOf(given: unknown, defaultFlags = 'r'): number {
   return flags;
 }
 
-/** Unix time in seconds, from any form of time that Node accepts. */
+/** Converts any form of time that Node accepts to Unix time in seconds. */
 export function secondsOf(time: unknown, name = 'time'): number {
   if (typeof time === 'string' && !Number.isNaN(Number(time))) return Number(time);
   if (typeof time === 'number' && Number.isFinite(time))
@@ -185,7 +185,7 @@ export function secondsOf(time: unknown, name = 'time'): number {
 }
 
 /** A part of a buffer, and its position in the file; null means the current file position. */
-export interface Part {
+export interface BufferRange {
   readonly part: Uint8Array;
   readonly position: number | null;
 }
@@ -196,8 +196,11 @@ interface RangeOptions {
   readonly position?: unknown;
 }
 
-/** The part of a buffer that is to be filled. `given`: offset, length and position, or an object with them. */
-export function partToFill(buffer: unknown, given: readonly unknown[]): Part {
+/**
+ * Validates the arguments of `fs.read` and returns the part of the buffer to fill. `given` holds the offset,
+ * length and position, or an object with these fields.
+ */
+export function partToFill(buffer: unknown, given: readonly unknown[]): BufferRange {
   if (!ArrayBuffer.isView(buffer))
     throw invalidType('buffer', 'an instance of Buffer, TypedArray, or DataView', buffer);
   const [first, length, position] = given;
@@ -236,8 +239,8 @@ export function positionOf(given: unknown): number | null {
   return typeof given === 'number' && Number.isSafeInteger(given) && given >= 0 ? given : null;
 }
 
-/** The part of a buffer that is to be written. */
-export function partToWrite(buffer: Uint8Array, given: readonly unknown[]): Part {
+/** Validates the arguments of `fs.write` and returns the part of the buffer to write. */
+export function partToWrite(buffer: Uint8Array, given: readonly unknown[]): BufferRange {
   const [first] = given;
   const [offset, length, position] =
     typeof first === 'object' && first !== null

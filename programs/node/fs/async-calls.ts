@@ -27,7 +27,7 @@ export async function callAsync<R>(action: SystemCall<R>): Promise<R> {
   }
 }
 
-/** The promise form of an `fs` function. */
+/** Creates the promise-based form of an `fs` function. */
 export function toPromiseForm<A extends unknown[], R>(
   call: (...given: A) => () => R,
 ): (...given: A) => Promise<R> {
@@ -42,7 +42,7 @@ export function toPromiseForm<A extends unknown[], R>(
   };
 }
 
-/** Asynchronous `fsync`. */
+/** Flushes a file to disk asynchronously, and records the start and end of the `fsync` in the trace. */
 export async function fsyncAsync(descriptor: number): Promise<void> {
   const { files, kernel } = program();
   const resolveDescriptor = (): [Inode, string] => [

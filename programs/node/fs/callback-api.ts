@@ -7,7 +7,10 @@ import { callLater } from './system-call.ts';
 export interface CallbackForm {
   /** Number of required arguments before the callback. */
   readonly after: number;
-  /** Max arguments before it, including optional ones. If absent, the callback is the last argument. */
+  /**
+   * The maximum number of arguments before the callback, including optional ones. By default, the callback is
+   * the last argument.
+   */
   readonly maxArguments?: number;
   /** Whether Node validates the other arguments before the callback. */
   readonly isCheckedLast?: boolean;

@@ -47,7 +47,7 @@ const files = (): Files => program().files;
 const statsFor = (node: Inode, isBigInt: boolean): AnyStats =>
   statsOf(node, files().storeOf(node).volume.linkCountOf(node.id), isBigInt);
 
-/** Options of the `stat` family. Node reads only these properties, of any value. */
+/** The options of the `stat` family. Node reads only these two properties, and does not validate them. */
 export interface StatOptions {
   readonly bigint?: unknown;
   readonly throwIfNoEntry?: unknown;
@@ -146,7 +146,7 @@ function makeFolders(path: string, mode: number): string | undefined {
   return first ?? path;
 }
 
-/** Seconds since 1970. */
+/** A file's access and modification times, in seconds since the Unix epoch. */
 export interface Times {
   readonly accessed: number;
   readonly modified: number;
@@ -164,7 +164,9 @@ export function changeMode(path: string, node: Inode, mode: number): void {
 
 const LINK_TYPES: readonly unknown[] = ['dir', 'file', 'junction', null, undefined];
 
-/** The type matters only on Windows, but is validated everywhere. */
+/**
+ * Validates the `type` argument of `symlink`. It matters only on Windows, but Node validates it everywhere.
+ */
 function expectLinkType(type: unknown): void {
   if (LINK_TYPES.includes(type)) return;
   if (NODE_VERSION >= 24)
@@ -310,7 +312,10 @@ export const calls = withDiskUses({
     const [at, how, bits] = [pathOf(path), flagsOf(flags), modeOf(mode, 0o666)];
     return () => files().openFile(at, how, bits);
   },
-  /** `given`: offset, length and position, or an object with them, which may have the buffer, too. */
+  /**
+   * Prepares `fs.read`. `given` holds the offset, length and position, or an object with these fields and
+   * optionally the buffer.
+   */
   read: (descriptor: unknown, into?: unknown, ...given: unknown[]): Action<number> => {
     const open = descriptorOf(descriptor);
     const { part, position } = partToFill(into, given);
@@ -375,8 +380,8 @@ export const calls = withDiskUses({
     return () => encodeName(files().realPath(at), options);
   },
   /**
-   * Node implements this with a call per path component, so errors name the missing one. It converts any value to a
-   * path.
+   * Prepares `fs.realpath`. Node makes one system call per path component, so an error names the missing
+   * component. Any value is converted to a path.
    */
   realpath: (path: unknown, given?: unknown): Action<string> => {
     const options = optionsOf(given);
@@ -446,7 +451,10 @@ export const calls = withDiskUses({
     const times = { accessed: secondsOf(accessed), modified: secondsOf(modified) };
     return () => changeTimes(at, files().find('utime', at), times);
   },
-  /** `given`: as in `read` for a buffer; position and encoding for a string. */
+  /**
+   * Prepares `fs.write`. For a buffer, `given` holds the offset, length and position; for a string, the
+   * position and encoding.
+   */
   write: (descriptor: unknown, data: unknown, ...given: unknown[]): Action<number> => {
     const open = descriptorOf(descriptor);
     if (typeof data === 'string') {

@@ -3,7 +3,7 @@ export interface SystemErrorInfo {
   readonly code: string;
   readonly message: string;
   readonly path: string;
-  /** The function's name, instead of a system call's. */
+  /** The name of the `fs` function, which takes the place of a system call's name. */
   readonly syscall: 'cp' | 'rm';
   readonly errno: number;
 }

@@ -6,7 +6,7 @@ import { program } from '../../runtime/current.ts';
 import type { Connection } from '../../os/tcp/connection.ts';
 import { withCode, invalidType, invalidValue } from '../internal/argument-errors.ts';
 import { captureContext } from '../timers/timers.ts';
-import { currentMember } from '../children/cluster-member.ts';
+import { currentClusterWorker } from '../children/cluster-member.ts';
 import { publishTo } from '../diagnostics/diagnostics-channel.ts';
 import { Socket } from './socket.ts';
 import { endpointsOf } from './socket-ends.ts';
@@ -219,7 +219,7 @@ export class Listener {
     if (server._unref) server._handle.unref();
     publishTo('tracing:net.server.listen:asyncEnd', { server });
     program().servers.add(server);
-    const worker = currentMember();
+    const worker = currentClusterWorker();
     worker?.servers.add(server);
     if (worker !== undefined) server.once('listening', () => worker.listening(server.address()));
     process.nextTick(() => {
@@ -230,7 +230,7 @@ export class Listener {
 
   /** Workers of a cluster share their ports. */
   private open(requestedPort: number | string): number | string | null {
-    const worker = currentMember();
+    const worker = currentClusterWorker();
     const isAny = worker !== undefined && requestedPort === 0;
     const shared = isAny ? worker.anyPorts[worker.anyPortRequests] : undefined;
     const accept = inServersContext(
@@ -281,7 +281,7 @@ export class Listener {
     program().kernel.ports.stopListening(port);
     if (typeof port === 'string') removeSocketFile(port);
     program().servers.delete(server);
-    currentMember()?.servers.delete(server);
+    currentClusterWorker()?.servers.delete(server);
   }
 }
 

@@ -10,7 +10,11 @@ import {
   notifyObservers,
 } from '../diagnostics/performance-entries.ts';
 import type { EntryFields } from '../diagnostics/performance-entries.ts';
-import { bufferEntry, setCount, setLimit } from '../diagnostics/resource-timing.ts';
+import {
+  bufferEntry,
+  setResourceBufferCount,
+  setResourceBufferLimit,
+} from '../diagnostics/resource-timing.ts';
 import { createDateClass } from '../../os/locale/locale-date.ts';
 
 /** Each program's patches to `Date`, such as its own `now`. */
@@ -125,7 +129,7 @@ const methods = {
   clearMeasures: (name?: string): void => clear('measure', name),
   clearResourceTimings(name?: string): void {
     clear('resource', name);
-    setCount(bufferedEntries.get().filter(({ entryType }) => entryType === 'resource').length);
+    setResourceBufferCount(bufferedEntries.get().filter(({ entryType }) => entryType === 'resource').length);
   },
   /** Node creates the entry and buffers it; its buffer is cleared again. */
   markResourceTiming(...given: unknown[]): Entry {
@@ -139,7 +143,7 @@ const methods = {
   nodeTiming,
   setResourceTimingBufferSize(...given: [limit: number]): void {
     if ((given.length as number) === 0) throw missingArgument('maxSize');
-    setLimit(given[0]);
+    setResourceBufferLimit(given[0]);
   },
   timerify: (
     callee: unknown,

@@ -6,7 +6,7 @@ import type { Timer } from '../../runtime/timer-queue.ts';
 import { abortError } from '../internal/abort-error.ts';
 import { withCode, expectBoolean, expectObject, invalidType } from '../internal/argument-errors.ts';
 import { isEnrolled, cancelEnrolled } from './enrolled-timers.ts';
-import { LaterResource } from '../diagnostics/resources.ts';
+import { SimulatedAsyncResource } from '../diagnostics/resources.ts';
 import { ProgramLocal } from '../../runtime/program-local.ts';
 import { TimerIds } from './timer-ids.ts';
 
@@ -256,7 +256,7 @@ export function bindToContext(
 ): Callback {
   const { keepsContext, inDomain } = program();
   if (!keepsContext) return callback;
-  const resource = new LaterResource(type, repeats, publicResource);
+  const resource = new SimulatedAsyncResource(type, repeats, publicResource);
   const domainBound = inDomain?.(callback) ?? callback;
   const guarded = function (this: unknown, ...values: unknown[]): void {
     try {
