@@ -4,7 +4,7 @@ import { loadPrograms } from '../runtime/load-programs.ts';
 import { program } from '../runtime/program.ts';
 import { runToEnd } from '../runtime/settle.ts';
 
-it("Node's modules do in a program what they do elsewhere", async () => {
+it("Node's built-in modules behave in a simulated program as they do in real Node", async () => {
   const args = ['--port', '80'];
   const state = ({ seen }: { seen: object }): object => seen;
   const system = defineSystem({

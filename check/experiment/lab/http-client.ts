@@ -40,13 +40,13 @@ export function sendRequest(
     body === '' && /^(?:GET|HEAD|DELETE)$/.test(method) ? [] : [`content-length: ${body.length}`];
   const head = [`${method} ${path} HTTP/1.1`, `host: ${host}`, ...lines, ...length, 'connection: close'];
   const connection = new ClientConnection(
-    { free: (used) => used.close(), gone() {}, failure: (code) => new Error(code) },
+    { release: (used) => used.close(), onClosed() {}, failure: (code) => new Error(code) },
     kernel.ports.connect(node, port),
   );
   connection.send({
     method,
     bytes: `${head.join('\r\n')}\r\n\r\n${body}`,
-    responded(response) {
+    onResponse(response) {
       response.body.whole().then(
         (bytes) => done({ status: response.status, headers: response.headers, body: bytes.toString() }),
         () => done(CLOSED),

@@ -174,7 +174,7 @@ export class ChildProcess extends EventEmitter {
   signalCode: string | null = null;
   private readonly port: MessagePort | null;
   readonly child: RunningProgram;
-  private readonly waiting: Timer;
+  private readonly keepAliveTimer: Timer;
   private isReferenced = true;
   private isSpawned = false;
   private readonly serialise: Serialise;
@@ -211,7 +211,7 @@ export class ChildProcess extends EventEmitter {
     own?.on('message', (message) => this.emit('message', message, undefined));
     own?.on('close', () => this.onDisconnect());
     own?.unref();
-    this.waiting = kernel.after(FOR_EVER, () => undefined, {
+    this.keepAliveTimer = kernel.after(FOR_EVER, () => undefined, {
       hasRef: () => this.isReferenced,
       resource: 'ProcessWrap',
     });
@@ -231,7 +231,7 @@ export class ChildProcess extends EventEmitter {
     this.child = startChild({
       source,
       invocation: {
-        file: source.place,
+        file: source.path,
         argv0: options.argv0 ?? spawned[0],
         args,
         env: { ...env },
@@ -251,7 +251,7 @@ export class ChildProcess extends EventEmitter {
         notify(parent, () => this.emitSpawnOnce());
       },
       onExit: (ending) => this.ended(ending),
-      left: () => own?.close(),
+      onMainExit: () => own?.close(),
     });
     if (options.cwd !== undefined)
       this.child.files.directory = parent.files.absolutePath(pathOf(options.cwd, 'options.cwd'));
@@ -338,7 +338,7 @@ export class ChildProcess extends EventEmitter {
     let open = outputs.length;
     const closed = (): void => {
       if (open > 0) return;
-      this.waiting.callback = null;
+      this.keepAliveTimer.callback = null;
       this.emit('close', this.exitCode, signal);
     };
     for (const stream of outputs)
@@ -415,10 +415,10 @@ function parseNodeArguments(
   const end = first.startsWith('-') ? at + 2 : at;
   const execArgv = args.slice(0, end);
   if (end === at)
-    return { source: { place: program().files.absolutePath(first) }, args: args.slice(at + 1), execArgv };
+    return { source: { path: program().files.absolutePath(first) }, args: args.slice(at + 1), execArgv };
   const code = args[at + 1] ?? '';
   const text = first.includes('p') ? `console.log(eval(${JSON.stringify(code)}));` : code;
-  return { source: { place: '/[eval]', text }, args: args.slice(end), execArgv };
+  return { source: { path: '/[eval]', text }, args: args.slice(end), execArgv };
 }
 
 const NODE = /(?:^|\/)node$/;

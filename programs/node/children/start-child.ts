@@ -9,7 +9,7 @@ import { processOf } from '../process/process.ts';
 /** The entry module of a thread or child process. */
 export interface ChildSource {
   /** The module's path on the simulated machine. */
-  readonly place: string;
+  readonly path: string;
   /** The module's source code, if it is given inline rather than as a file. */
   readonly text?: string;
 }
@@ -24,7 +24,7 @@ export interface ChildStart {
   readonly prepare: (started: RunningProgram) => void;
   readonly onExit: (ending: Ending) => void;
   /** Called when the node's main program has exited. */
-  readonly left: (started: RunningProgram) => void;
+  readonly onMainExit: (started: RunningProgram) => void;
 }
 
 /** Starts a worker thread or child process as another program on the current machine. */
@@ -46,13 +46,13 @@ export function startChild(start: ChildStart): RunningProgram {
     },
   );
   registerStarted(started);
-  childProcesses.all.push({ program: started, left: () => start.left(started) });
+  childProcesses.all.push({ program: started, onMainExit: () => start.onMainExit(started) });
   const { runChildEntry } = parent;
-  const { place, text } = start.source;
+  const { path, text } = start.source;
   started.kernel.after(start.startMicros, () => {
     start.prepare(started);
     if (runChildEntry === null) throw new Error('only a program can start another');
-    const entry = text === undefined ? { path: place } : { path: own.absolutePath(`.${place}`), text };
+    const entry = text === undefined ? { path } : { path: own.absolutePath(`.${path}`), text };
     runChildEntry(entry);
   });
   return started;

@@ -162,7 +162,7 @@ export class Worker extends EventEmitter {
     const isOwn = typeof env === 'object' && env !== null;
     const variables = Object.entries(isOwn ? env : parent.process.env);
     this.#thread = startChild({
-      source: { place: scriptPath, ...(text !== undefined && { text }) },
+      source: { path: scriptPath, ...(text !== undefined && { text }) },
       invocation: {
         file: scriptPath,
         args: [argv ?? []].flat().map(String),
@@ -205,7 +205,7 @@ export class Worker extends EventEmitter {
         notify(parent, () => this.#onExit(exitCode));
         if (thrown !== null) this.emit('error', thrown.error);
       },
-      left: () => this.onParentExit(),
+      onMainExit: () => this.onParentExit(),
     });
     // Uncaptured output is discarded.
     if (!stdout) streams.stdout.resume();

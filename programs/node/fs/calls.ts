@@ -36,7 +36,7 @@ import {
 } from './arguments.ts';
 import type { FileOptions } from './arguments.ts';
 import { compoundError } from './compound-error.ts';
-import { atOnceIfLogged, isStdoutOrStderr, writeToLog } from './standard-streams.ts';
+import { writeEagerlyIfLogged, isStdoutOrStderr, writeToLog } from './standard-streams.ts';
 import { Dirent, fileSystemStats, statsOf } from './stats.ts';
 import type { AnyStats } from './stats.ts';
 import { callNow, nextChunk } from './system-call.ts';
@@ -460,10 +460,10 @@ export const calls = withDiskUses({
     if (typeof data === 'string') {
       const [position, encoding] = given;
       const bytes = textToWrite(data, encoding);
-      return atOnceIfLogged(open, () => writeBytes(open, bytes, positionOf(position)));
+      return writeEagerlyIfLogged(open, () => writeBytes(open, bytes, positionOf(position)));
     }
     const { part, position } = partToWrite(bytesOf(data, undefined, 'buffer'), given);
-    return atOnceIfLogged(open, () => writeBytes(open, part, position));
+    return writeEagerlyIfLogged(open, () => writeBytes(open, part, position));
   },
   writeFile: (path: unknown, data: unknown, given?: unknown): Action<void> => {
     const { encoding, flag, mode, flush = false } = optionsOf(given);

@@ -56,7 +56,7 @@ function copyError(
   return compoundError(kind, SUMMARIES[kind], info);
 }
 
-/** Whether a path is the same as another, or below it. */
+/** Returns whether `path` is `folder` itself or lies below it. */
 function isWithin(folder: string, path: string): boolean {
   const relativePath = relative(folder, path);
   return relativePath !== '..' && !relativePath.startsWith('../');
@@ -153,7 +153,7 @@ function copyLink(from: string, to: string, existing: Inode | null, { verbatimSy
 
 type Given = [source: unknown, target: unknown, options?: unknown];
 
-/** @throws if these arguments are invalid */
+/** Validates the arguments of `fs.cp`. @throws if they are invalid */
 export function expectCopy(...given: Given): void {
   prepareCopy(...given);
 }
@@ -164,7 +164,7 @@ function prepareCopy(...[source, target, given]: Given): readonly [ReturnType<ty
   return [copyEntries(from, to, options), options.filter ?? ((): boolean => true)];
 }
 
-/** `fs.cpSync`. */
+/** Implements `fs.cpSync`. */
 export function copySync(...given: Given): void {
   const [copy, filter] = prepareCopy(...given);
   for (let step = copy.next(); step.done !== true;) {
@@ -180,7 +180,7 @@ export function copySync(...given: Given): void {
   }
 }
 
-/** `fs.promises.cp`: other operations may interleave between entries. */
+/** Implements `fs.promises.cp`. Other operations may interleave between the copied entries. */
 export async function copy(...given: Given): Promise<void> {
   const [steps, filter] = prepareCopy(...given);
   for (let step = steps.next(); step.done !== true;) {

@@ -10,20 +10,20 @@ import type { Dirent } from './stats.ts';
 
 type Done = (error: Error | null, entry?: Dirent | null) => void;
 
-/** `fs.Dir`: reads a folder entry by entry. */
+/** Simulates `fs.Dir`, which reads a directory entry by entry. */
 export class Dir {
   readonly path: string;
-  private readonly left: Dirent[];
+  private readonly remainingEntries: Dirent[];
   private isClosed = false;
   /** Number of queued asynchronous operations, which run in order. */
-  private waiting = 0;
+  private queuedOperations = 0;
   private last: Promise<unknown> = Promise.resolve();
 
   constructor(path: string, entries?: readonly Dirent[]) {
     if (entries === undefined)
       throw withCode(new TypeError('The "handle" argument must be specified'), 'ERR_MISSING_ARGS');
     this.path = path;
-    this.left = [...entries];
+    this.remainingEntries = [...entries];
   }
 
   readSync(): Dirent | null {
@@ -33,11 +33,11 @@ export class Dir {
 
   private next(): Dirent | null {
     this.expectOpen();
-    return this.left.shift() ?? null;
+    return this.remainingEntries.shift() ?? null;
   }
 
   read(done?: Done): Promise<Dirent | null> | undefined {
-    if (done === undefined) return this.inTurn(() => this.next());
+    if (done === undefined) return this.enqueue(() => this.next());
     expectFunction('callback', done);
     this.expectOpen();
     const read = toCallbackForm(
@@ -60,7 +60,7 @@ export class Dir {
   }
 
   close(done?: Done): Promise<void> | undefined {
-    if (done === undefined) return this.inTurn(() => this.end());
+    if (done === undefined) return this.enqueue(() => this.end());
     expectFunction('callback', done);
     toCallbackForm(() => () => this.end(), { after: 0 })(done);
     return undefined;
@@ -75,19 +75,19 @@ export class Dir {
     }
   }
 
-  private inTurn<R>(action: () => R): Promise<R> {
-    this.waiting += 1;
+  private enqueue<R>(action: () => R): Promise<R> {
+    this.queuedOperations += 1;
     const act = (): R => {
-      this.waiting -= 1;
+      this.queuedOperations -= 1;
       return action();
     };
-    const turn = this.waiting === 1 ? callAsync(act) : this.last.then(() => callAsync(act));
+    const turn = this.queuedOperations === 1 ? callAsync(act) : this.last.then(() => callAsync(act));
     this.last = turn.catch(() => undefined);
     return turn;
   }
 
   private expectIdle(): void {
-    if (this.waiting === 0) return;
+    if (this.queuedOperations === 0) return;
     const message = 'Cannot do synchronous work on directory handle with concurrent asynchronous operations';
     throw withCode(new Error(message), 'ERR_DIR_CONCURRENT_OPERATION');
   }
@@ -99,7 +99,7 @@ export class Dir {
 
 const MAX_ENTRIES = 2 ** 32 - 1;
 
-/** `fs.opendir`. */
+/** Validates the arguments of `fs.opendir` and returns the system call that opens the directory. */
 export function openFolder(path: unknown, given?: unknown): () => Dir {
   const at = pathOf(path);
   const options = optionsOf(given);
@@ -118,8 +118,8 @@ export function openFolder(path: unknown, given?: unknown): () => Dir {
   return Object.assign(open, { target: at });
 }
 
-/** `fs.opendirSync`, whose errors do not name the folder. */
-export function openFolderNow(...given: Parameters<typeof openFolder>): Dir {
+/** Implements `fs.opendirSync`. As in Node, its errors do not include the path. */
+export function openFolderSync(...given: Parameters<typeof openFolder>): Dir {
   const open = openFolder(...given);
   try {
     return callNow(open);

@@ -9,7 +9,7 @@ const MODIFYING_CALLS = new Set(
 );
 /** Functions that modify the path in their second argument. */
 const TARGET_IS_SECOND_ARGUMENT = new Set(['copyFile', 'symlink']);
-/** Calls without disk latency here; `fsync` has its own. */
+/** The `fs` functions to which no disk latency is added. `fsync` models its own latency. */
 const WITHOUT_DISK = new Set(['close', 'fsync']);
 
 function useOf(name: string, [, flags]: readonly unknown[]): DiskUse {

@@ -1,7 +1,7 @@
 import { calls } from './calls.ts';
 import type { SystemCall } from './system-call.ts';
 
-/** Whether a path exists; false for an invalid path. */
+/** Returns the system call that checks whether a path exists. It yields false for an invalid path. */
 export function exists(path?: unknown): SystemCall<boolean> {
   const check = (): boolean => {
     try {

@@ -39,15 +39,15 @@ type Operation =
 /** An object with a null prototype, like Node's results. */
 const withNullPrototype = <A extends object>(values: A): A => Object.assign(Object.create(null), values) as A;
 
-/** The `FileHandle` of `fs/promises`. */
+/** Simulates the `FileHandle` class of `fs/promises`. */
 export class FileHandle extends EventEmitter {
-  /** -1 when the file is closed. */
+  /** The file descriptor, or -1 once the file is closed. */
   fd: number;
   /** Number of pending operations; `close` waits for them. */
-  private working = 0;
+  private pendingOperations = 0;
   private isLocked = false;
   private closing: Promise<void> | null = null;
-  private idle: () => void = () => undefined;
+  private onIdle: () => void = () => undefined;
 
   constructor(descriptor: number) {
     super();
@@ -65,28 +65,28 @@ export class FileHandle extends EventEmitter {
   }
 
   private async end(): Promise<void> {
-    if (this.working > 0)
+    if (this.pendingOperations > 0)
       await new Promise<void>((resolve) => {
-        this.idle = resolve;
+        this.onIdle = resolve;
       });
     const { fd } = this;
     this.fd = -1;
     await callAsync(calls.close(fd));
   }
 
-  private async doing<R>(syscall: Operation, work: (descriptor: number) => Promise<R>): Promise<R> {
+  private async runOperation<R>(syscall: Operation, work: (descriptor: number) => Promise<R>): Promise<R> {
     if (this.fd < 0) throw Object.assign(new Error('file closed'), { code: 'EBADF', syscall });
-    this.working += 1;
+    this.pendingOperations += 1;
     try {
       return await work(this.fd);
     } finally {
-      this.working -= 1;
-      if (this.working === 0) this.idle();
+      this.pendingOperations -= 1;
+      if (this.pendingOperations === 0) this.onIdle();
     }
   }
 
   read(into?: unknown, ...given: unknown[]): Promise<{ bytesRead: number; buffer: Uint8Array }> {
-    return this.doing('read', async (fd) => {
+    return this.runOperation('read', async (fd) => {
       // All arguments may be given in one object, and the buffer is optional.
       const isBuffer = ArrayBuffer.isView(into);
       if (!isBuffer && into !== undefined && into !== null) expectObject('options', into);
@@ -105,32 +105,32 @@ export class FileHandle extends EventEmitter {
   }
 
   write<D>(data: D, ...given: unknown[]): Promise<{ bytesWritten: number; buffer: D }> {
-    return this.doing('write', async (fd) => {
+    return this.runOperation('write', async (fd) => {
       const bytesWritten = await callAsync(calls.write(fd, data, ...given));
       return withNullPrototype({ bytesWritten, buffer: data });
     });
   }
 
   writev<B>(buffers: B, position?: unknown): Promise<{ bytesWritten: number; buffers: B }> {
-    return this.doing('writev', async (fd) => {
+    return this.runOperation('writev', async (fd) => {
       const bytesWritten = await callAsync(calls.writev(fd, buffers, position));
       return withNullPrototype({ bytesWritten, buffers });
     });
   }
 
   readv<B>(buffers: B, position?: unknown): Promise<{ bytesRead: number; buffers: B }> {
-    return this.doing('readv', async (fd) => {
+    return this.runOperation('readv', async (fd) => {
       const bytesRead = await callAsync(calls.readv(fd, buffers, position));
       return withNullPrototype({ bytesRead, buffers });
     });
   }
 
   readFile(options?: unknown): Promise<string | Buffer> {
-    return this.doing('readFile', (fd) => readWhole(fd, options));
+    return this.runOperation('readFile', (fd) => readWhole(fd, options));
   }
 
   writeFile(data: unknown, options?: unknown): Promise<void> {
-    return this.doing('writeFile', (fd) => writeToDescriptor(fd, data, options));
+    return this.runOperation('writeFile', (fd) => writeToDescriptor(fd, data, options));
   }
 
   appendFile(data: unknown, options?: unknown): Promise<void> {
@@ -138,31 +138,31 @@ export class FileHandle extends EventEmitter {
   }
 
   stat(options?: object): Promise<AnyStats> {
-    return this.doing('fstat', async (fd) => callAsync(calls.fstat(fd, options)));
+    return this.runOperation('fstat', async (fd) => callAsync(calls.fstat(fd, options)));
   }
 
   truncate(size?: number): Promise<void> {
-    return this.doing('ftruncate', async (fd) => callAsync(calls.ftruncate(fd, size)));
+    return this.runOperation('ftruncate', async (fd) => callAsync(calls.ftruncate(fd, size)));
   }
 
   chmod(mode: unknown): Promise<void> {
-    return this.doing('fchmod', async (fd) => callAsync(calls.fchmod(fd, mode)));
+    return this.runOperation('fchmod', async (fd) => callAsync(calls.fchmod(fd, mode)));
   }
 
   chown(user: unknown, group: unknown): Promise<void> {
-    return this.doing('fchown', async (fd) => callAsync(calls.fchown(fd, user, group)));
+    return this.runOperation('fchown', async (fd) => callAsync(calls.fchown(fd, user, group)));
   }
 
   utimes(accessed: unknown, modified: unknown): Promise<void> {
-    return this.doing('futimes', async (fd) => callAsync(calls.futimes(fd, accessed, modified)));
+    return this.runOperation('futimes', async (fd) => callAsync(calls.futimes(fd, accessed, modified)));
   }
 
   sync(): Promise<void> {
-    return this.doing('fsync', fsyncAsync);
+    return this.runOperation('fsync', fsyncAsync);
   }
 
   datasync(): Promise<void> {
-    return this.doing('fdatasync', fsyncAsync);
+    return this.runOperation('fdatasync', fsyncAsync);
   }
 
   createReadStream(options?: object): Readable {
@@ -201,7 +201,10 @@ export class FileHandle extends EventEmitter {
   }
 }
 
-/** Node's file streams. They work on a file handle if `fd` is one, and otherwise default to the program's own `fs`. */
+/**
+ * Creates the `ReadStream` and `WriteStream` classes for a program's `fs` module, `own`. A stream operates on
+ * a file handle if its `fd` option is one, and otherwise uses `own` by default.
+ */
 export function streamsFor(own: object): FileStreams {
   return fileStreams((given) => {
     const options = optionsOf(given) as { readonly fd?: unknown };
@@ -210,7 +213,7 @@ export function streamsFor(own: object): FileStreams {
   });
 }
 
-/** The `fs` functions that streams need, on a file handle. */
+/** Adapts a file handle to the callback-style `fs` functions that Node's streams call. */
 function callsOn(handle: FileHandle): object {
   const forwardToCallback = <R>(
     work: Promise<R>,

@@ -14,7 +14,7 @@ import { toCallbackForm, asyncToCallbackForm } from './callback-api.ts';
 import { calls } from './calls.ts';
 import { copy, expectCopy } from './copy.ts';
 import { exists as isThere } from './exists.ts';
-import { Dir, openFolder, openFolderNow } from './dir.ts';
+import { Dir, openFolder, openFolderSync } from './dir.ts';
 import { toPromiseForm, fsyncAsync } from './async-calls.ts';
 import { promises } from './promises.ts';
 import { Dirent, Stats } from './stats.ts';
@@ -72,7 +72,7 @@ Object.defineProperty(read, promisify.custom, {
   value: Reflect.get(readPart as object, promisify.custom) as unknown,
 });
 
-/** Node reads the file lazily; this blob reads it at once. */
+/** Implements `fs.openAsBlob`. Node reads the file lazily, whereas this version reads it immediately. */
 function openAsBlob(path: unknown, options: unknown = {}): Promise<Blob> {
   expectObject('options', options);
   const { type = '' } = options as { readonly type?: unknown };
@@ -85,20 +85,23 @@ function openAsBlob(path: unknown, options: unknown = {}): Promise<Blob> {
   }
 }
 
-/** Validates the length synchronously, before the file is opened. */
+/**
+ * Prepares the callback form of `fs.truncate`, which validates the length synchronously, before the file is
+ * opened.
+ */
 const truncate = (path: unknown, size: unknown = 0): (() => void) => {
   expectInteger('len', size);
   return calls.truncate(path, size);
 };
 
-/** After how many arguments the callback comes. */
+/** Callback positions for functions that take exactly one, two or three arguments before the callback. */
 const ONE = { after: 1, maxArguments: 1 };
 const TWO = { after: 2, maxArguments: 2 };
 const THREE = { after: 3, maxArguments: 3 };
-/** The callback follows one required and one optional argument. */
+/** The callback position for functions that take one required and one optional argument before it. */
 const ONE_OR_TWO = { after: 1, maxArguments: 2 };
 
-/** The functions with callbacks. */
+/** The callback-style `fs` functions. */
 const callbacks = {
   access: toCallbackForm(calls.access, { ...ONE_OR_TWO, isCheckedLast }),
   appendFile: asyncToCallbackForm(appendWhole, calls.writeFile, { after: 2 }),
@@ -150,7 +153,10 @@ const callbacks = {
 
 const HINT = 'Programs can read, write, move, watch and sync files and folders. Use these functions.';
 
-/** `node:fs`, on the disk of the program's machine. Created per program, which may modify it. */
+/**
+ * Creates the simulated `node:fs`, which operates on the disk of the program's machine. Each program gets its
+ * own copy, which it may modify.
+ */
 export function fsModule(): object {
   const module: object = {};
   const { ReadStream, WriteStream } = streamsFor(module);
@@ -176,7 +182,7 @@ export function fsModule(): object {
       return new WriteStream(path, options);
     },
     openAsBlob,
-    opendirSync: openFolderNow,
+    opendirSync: openFolderSync,
     promises: withUnsupportedStubs('fs.promises', fs.promises, HINT, promises),
     watch,
   };

@@ -23,7 +23,7 @@ function withProgramCwd(paths: PlatformPath): PlatformPath {
 
 const posix = withProgramCwd(path.posix);
 const win32 = withProgramCwd(path.win32);
-/** `posix` and `win32` each expose both. */
+/** The simulated `node:path`. As in Node, its `posix` and `win32` variants each refer to both variants. */
 export const simulatedPath: PlatformPath = Object.assign(posix, {
   posix,
   win32: Object.assign(win32, { posix, win32 }),
@@ -34,8 +34,8 @@ const INVALID_PORT = /^\s*[a-z][a-z\d+.-]*:\/\/(?:[^/?#]*@)?[^/?#@:[]+:\d*[^\d/?
 
 const parse = Reflect.get(url, 'parse') as (...given: unknown[]) => url.Url;
 
-/** `url.parse`. */
-function parsed(...given: unknown[]): url.Url {
+/** Implements `url.parse`, with the DEP0170 warning for an invalid port emitted in the calling program. */
+function parseWithWarning(...given: unknown[]): url.Url {
   const result = parse(...given);
   const text = String(given[0]);
   if (result.pathname?.startsWith('/:') === true && INVALID_PORT.test(text))
@@ -43,11 +43,11 @@ function parsed(...given: unknown[]): url.Url {
   return result;
 }
 
-/** `node:url`. */
+/** The simulated `node:url`, which resolves relative file paths against the program's working directory. */
 export const simulatedUrl: typeof url = {
   ...url,
-  ...Object.fromEntries([['parse', parsed]]),
+  ...Object.fromEntries([['parse', parseWithWarning]]),
   pathToFileURL: (file, options) =>
-    // A slash at the end is kept.
+    // `join` keeps a trailing slash, which `resolve` would drop.
     url.pathToFileURL(posix.isAbsolute(file) ? file : posix.join(directory(), file), options),
 };

@@ -6,7 +6,7 @@ import { copy } from './copy.ts';
 import { FileHandle } from './file-handle.ts';
 import { openFolder } from './dir.ts';
 import { callAsync, toPromiseForm } from './async-calls.ts';
-import { watched } from './watch.ts';
+import { watchAsIterator } from './watch.ts';
 import { appendOptions, readWhole, writeWhole } from './whole-files.ts';
 
 async function open(path: unknown, flags?: unknown, mode?: unknown): Promise<FileHandle> {
@@ -31,7 +31,7 @@ function validateOptionsAndPath(options: unknown, path: unknown): unknown {
   return typeof path === 'number' ? pathOf(path) : path;
 }
 
-/** `fs/promises`. */
+/** The simulated functions of `node:fs/promises`. */
 export const promises = {
   access: toPromiseForm(calls.access),
   appendFile: async (file: unknown, data: unknown, options?: unknown): Promise<void> =>
@@ -69,6 +69,6 @@ export const promises = {
   ),
   unlink: toPromiseForm(calls.unlink),
   utimes: toPromiseForm(calls.utimes),
-  watch: watched,
+  watch: watchAsIterator,
   writeFile,
 };

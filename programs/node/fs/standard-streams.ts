@@ -9,8 +9,11 @@ export function writeToLog(descriptor: number, data: Uint8Array): number {
   return data.length;
 }
 
-/** A write to stdout or stderr is logged in the current event, even if its callback comes later. */
-export function atOnceIfLogged(descriptor: number, write: () => number): () => number {
+/**
+ * Returns the system call for a write. A write to stdout or stderr is performed immediately, so that it is
+ * logged in the current event even though its callback comes later.
+ */
+export function writeEagerlyIfLogged(descriptor: number, write: () => number): () => number {
   if (!isStdoutOrStderr(descriptor)) return write;
   const count = write();
   return () => count;

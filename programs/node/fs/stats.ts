@@ -12,8 +12,8 @@ const FILE_TYPE_BITS: Readonly<Record<Inode['kind'], number>> = {
   link: S_IFLNK,
 };
 
-/** The file type predicates. */
-abstract class Kind {
+/** The base class that gives `Stats` and `Dirent` their file type predicates, such as `isFile()`. */
+abstract class FileTypePredicates {
   protected abstract kindBits(): number;
 
   isFile(): boolean {
@@ -63,8 +63,8 @@ const NUMERIC_FIELDS = [
 ] as const;
 const TIMES = ['atime', 'mtime', 'ctime', 'birthtime'] as const;
 
-/** `fs.Stats`; the constructor takes its numbers in Node's order. */
-export class Stats extends Kind {
+/** Simulates `fs.Stats`. The constructor takes the numeric fields in the same order as Node's. */
+export class Stats extends FileTypePredicates {
   declare readonly dev: number;
   declare readonly mode: number;
   declare readonly nlink: number;
@@ -96,7 +96,7 @@ export class Stats extends Kind {
 }
 
 /** `fs.BigIntStats`, which also has times in nanoseconds. */
-export class BigIntStats extends Kind {
+export class BigIntStats extends FileTypePredicates {
   constructor(stats: Stats) {
     super();
     for (const name of NUMERIC_FIELDS) Reflect.set(this, name, BigInt(Math.floor(stats[name])));
@@ -118,7 +118,7 @@ function modeOf({ kind, mode }: Inode): number {
   return (mode & S_IFMT) === 0 ? mode | FILE_TYPE_BITS[kind] : mode;
 }
 
-/** The `stat` result of an inode. `linkCount` is its link count. */
+/** Builds the `stat` result for an inode that has `linkCount` hard links. */
 export function statsOf(node: Inode, linkCount: number, isBigInt = false): AnyStats {
   const size = node.kind === 'file' ? node.size : node.kind === 'link' ? node.target.length : BLOCK_SIZE;
   const times = [node.accessed, node.modified, node.changed, node.created];
@@ -164,8 +164,8 @@ export function fileSystemStats(isBigInt: boolean): object {
   );
 }
 
-/** `fs.Dirent`. */
-export class Dirent extends Kind {
+/** Simulates `fs.Dirent`: a directory entry with its name and file type. */
+export class Dirent extends FileTypePredicates {
   readonly name: string;
   readonly parentPath: string;
   readonly path: string;

@@ -10,7 +10,10 @@ export interface FileStreams {
   readonly WriteStream: StreamClass<WriteStream>;
 }
 
-/** Node's file streams. `withCalls` adds the `fs` option, through which a stream does its work, to the options given. */
+/**
+ * Creates subclasses of Node's file streams. `withCalls` extends a stream's options with the `fs` option,
+ * through which the stream does all its I/O.
+ */
 export function fileStreams(withCalls: (options: unknown) => object): FileStreams {
   const RealReadStream = Reflect.get(fs, 'ReadStream') as StreamClass<ReadStream>;
   const RealWriteStream = Reflect.get(fs, 'WriteStream') as StreamClass<WriteStream>;

@@ -12,9 +12,9 @@ import { pathOf } from './arguments.ts';
 /** A validated system call that has not run yet. */
 export interface SystemCall<R> {
   (): R;
-  /** Default `look`: a read-only access. */
+  /** How the call uses the disk, which determines its latency. By default, it is a read-only access. */
   readonly use?: DiskUse;
-  /** The path or descriptor that it operates on. */
+  /** The path or file descriptor that the call operates on. */
   readonly target?: unknown;
 }
 
@@ -24,7 +24,7 @@ export type Outcome<R> = { readonly result: R } | { readonly error: unknown };
 /** Node writes a whole file in chunks of this size. */
 const CHUNK_BYTES = 512 * 1024;
 
-/** Synchronous calls per step after which a program counts as busy-waiting. */
+/** The number of synchronous calls in one step after which a program counts as busy-waiting. */
 const MAX_CALLS = 100_000;
 
 /** The next chunk to write after `written` bytes. */
@@ -87,7 +87,10 @@ function storeFor({ target }: SystemCall<unknown>): FileStore {
   return isPath ? files.storeAt(pathOf(target)) : files.disk;
 }
 
-/** How long a call has to wait for another program, which is in the middle of synchronous calls. */
+/**
+ * Returns how long a modifying call must wait for another program that is in the middle of a series of
+ * synchronous calls.
+ */
 function contentionDelay(call: SystemCall<unknown>, store: FileStore): Micros {
   return useOf(call) === 'change' ? (store.timeline?.waitAt(store.clock) ?? 0) : 0;
 }
@@ -103,11 +106,11 @@ function expectProgress(store: FileStore, kernel: Kernel): void {
   kernel.calls += 1;
   if (store.timeline === null || kernel.calls < MAX_CALLS) return;
   const hint =
-    'No other program runs meanwhile, so a lock is never given back. Await a timer between two tries.';
+    'No other program runs meanwhile, so a lock is never released. Await a timer between attempts.';
   unsupported('a loop of synchronous file operations that waits for another program', hint, callNow);
 }
 
-/** Null if the program exited during the call. */
+/** Runs a call and captures its result or error. Returns null if the program exited during the call. */
 function outcomeOf<R>(call: () => R): Outcome<R> | null {
   try {
     return { result: call() };

@@ -36,7 +36,7 @@ interface WatchOptions extends FileOptions {
   readonly persistent?: boolean;
 }
 
-/** `fs.FSWatcher`. */
+/** Simulates `fs.FSWatcher`, which emits an event for each change to a file or directory. */
 export class FSWatcher extends EventEmitter {
   private isReferenced: boolean;
   private readonly stop: () => void;
@@ -107,7 +107,7 @@ export class FSWatcher extends EventEmitter {
   }
 }
 
-/** `fs.watch`. */
+/** Implements `fs.watch`. */
 export function watch(path: unknown, given?: unknown, listener: unknown = given): FSWatcher {
   const at = pathOf(path);
   const options = optionsOf(given);
@@ -124,8 +124,8 @@ function watcherOf(path: string, options: WatchOptions): FSWatcher {
   }
 }
 
-/** `fs.promises.watch`. */
-export async function* watched(path: unknown, given?: unknown): AsyncGenerator<object> {
+/** Implements `fs.promises.watch`: yields an event for each change. */
+export async function* watchAsIterator(path: unknown, given?: unknown): AsyncGenerator<object> {
   const { signal } = optionsOf(given);
   if (signal?.aborted === true) throw abortError(signal);
   const watcher = watch(path, given, null);
@@ -141,13 +141,13 @@ export async function* watched(path: unknown, given?: unknown): AsyncGenerator<o
 }
 
 const DEFAULT_INTERVAL_MS = 5007;
-/** The stats of a missing file. */
+/** The constructor arguments of the all-zero `Stats` that stands for a missing file. */
 const ZERO_STATS = Array.from({ length: 14 }, () => 0);
 
-/** The fields that indicate a change. */
+/** The `Stats` fields that `watchFile` compares to detect a change. */
 const CHANGE_FIELDS = ['ino', 'mtimeMs', 'ctimeMs'];
 
-/** `fs.StatWatcher`: polls a file. */
+/** Simulates `fs.StatWatcher`, which polls a file's stats at an interval. */
 export class StatWatcher extends EventEmitter {
   private readonly timer: Timeout;
 
@@ -187,7 +187,7 @@ export class StatWatcher extends EventEmitter {
   }
 }
 
-/** `fs.watchFile` and `fs.unwatchFile`, for one start of a program. */
+/** Creates `fs.watchFile` and `fs.unwatchFile`, with a registry of watchers for one start of a program. */
 export function fileWatchers(): {
   watchFile: (...given: unknown[]) => StatWatcher;
   unwatchFile: (...given: unknown[]) => void;

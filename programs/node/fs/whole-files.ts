@@ -6,7 +6,7 @@ import { calls } from './calls.ts';
 import { callAsync, fsyncAsync } from './async-calls.ts';
 import { nextChunk } from './system-call.ts';
 
-/** @throws if the signal is aborted */
+/** Throws an `AbortError` if the options' signal is aborted. */
 function throwIfAborted({ signal }: FileOptions): void {
   if (signal?.aborted === true) throw abortError(signal);
 }
@@ -20,7 +20,10 @@ export async function readWhole(file: unknown, given?: unknown): Promise<string 
   return data;
 }
 
-/** Opens and truncates the file first, and writes later, as Node does: a crash or a reader may come in between. */
+/**
+ * Writes a whole file asynchronously. Like Node, it opens and truncates the file first and writes later, so a
+ * crash or a reader may come in between.
+ */
 export async function writeWhole(file: unknown, data: unknown, given?: unknown): Promise<void> {
   const options = optionsOf(given);
   const parts = chunksOf(data);
@@ -64,7 +67,7 @@ export async function appendWhole(file: unknown, data: unknown, given?: unknown)
   return writeWhole(file, data, appendOptions(given));
 }
 
-/** Options of a function that appends. */
+/** Parses the options of an append function, with `'a'` as the default flag. */
 export function appendOptions(given: unknown): FileOptions {
   const options = optionsOf(given);
   return { ...options, flag: options.flag || 'a' };

@@ -41,10 +41,13 @@ const navigator = {
   userAgent: 'Node.js',
 };
 
-/** `Atomics.wait`, as programs use it for a blocking sleep. No other thread can notify it. */
-function waitInVain(cells: Int32Array, at: number, value: number, ms = Infinity): string {
+/**
+ * Implements `Atomics.wait`, which programs use as a blocking sleep. No other thread can notify it, so a wait
+ * always times out.
+ */
+function waitUntilTimeout(cells: Int32Array, at: number, value: number, ms = Infinity): string {
   if (Atomics.load(cells, at) !== value) return 'not-equal';
-  if (!Number.isFinite(Number(ms))) return unsupported('Atomics.wait', BLOCKING_HINT, waitInVain);
+  if (!Number.isFinite(Number(ms))) return unsupported('Atomics.wait', BLOCKING_HINT, waitUntilTimeout);
   program().kernel.spend(Math.max(0, Number(ms)) * 1000);
   return 'timed-out';
 }
@@ -58,7 +61,10 @@ function storage(api: string): object {
   return methods;
 }
 
-/** `Temporal` without `Temporal.Now`, which would read the real clock. Undefined before Node 26. */
+/**
+ * Creates a `Temporal` whose `Temporal.Now` is unsupported, because it would read the real clock. Returns
+ * undefined before Node 26.
+ */
 function simulatedTemporal(): object | undefined {
   const real = Reflect.get(globalThis, 'Temporal') as { readonly Now: object } | undefined;
   const now =
@@ -70,7 +76,7 @@ function simulatedTemporal(): object | undefined {
 const REPLACEMENTS = {
   AbortSignal: SimulatedAbortSignal,
   Atomics: Object.create(Atomics, {
-    wait: { value: waitInVain },
+    wait: { value: waitUntilTimeout },
     waitAsync: { value: unsupportedFunction('Atomics.waitAsync', BLOCKING_HINT) },
   }) as typeof Atomics,
   BroadcastChannel,
@@ -135,14 +141,17 @@ const SHARED =
 /** Globals that Node defines as accessors. */
 const ACCESSOR_GLOBALS = ['process', 'Buffer', 'performance', 'localStorage', 'sessionStorage'];
 
-/** A global with its property descriptor as in Node; null if each start needs its own. */
+/**
+ * A global's name and value, with a property descriptor like Node's. The descriptor is null if each start of
+ * a program needs its own.
+ */
 interface GlobalProperty {
   readonly name: string;
   readonly value: unknown;
-  readonly form: PropertyDescriptor | null;
+  readonly descriptor: PropertyDescriptor | null;
 }
 
-/** Cached, in Node's order: they never change, and programs start often. */
+/** A cache of the global properties, in Node's order. They never change, and programs start often. */
 let globalProperties: readonly GlobalProperty[] | undefined;
 
 function describeGlobals(own: readonly string[]): readonly GlobalProperty[] {
@@ -154,7 +163,7 @@ function describeGlobals(own: readonly string[]): readonly GlobalProperty[] {
     .map((name) => {
       const value = values[name];
       const hasOwn = own.includes(name) || ACCESSOR_GLOBALS.includes(name);
-      return { name, value, form: hasOwn ? null : descriptorLike(globalThis, name, value) };
+      return { name, value, descriptor: hasOwn ? null : descriptorLike(globalThis, name, value) };
     });
 }
 
@@ -172,7 +181,10 @@ function nestedBuiltins(): readonly unknown[] {
   return [...iterators, DateTimeFormat, NumberFormat, webCrypto.subtle];
 }
 
-/** `globalThis`, for one start of a program. `changed` is called when the program reassigns a global. */
+/**
+ * Creates the `globalThis` for one start of a program. `changed` is called when the program reassigns a
+ * global.
+ */
 export function globalObject(process: unknown, console: object, changed: (name: string) => void): object {
   const global = {};
   // Programs replace `Math.random`, and `reflect-metadata` adds to `Reflect`.
@@ -192,11 +204,11 @@ export function globalObject(process: unknown, console: object, changed: (name: 
       ...nestedBuiltins(),
     ]);
   }
-  for (const { name, value, form } of globalProperties)
+  for (const { name, value, descriptor } of globalProperties)
     Object.defineProperty(
       global,
       name,
-      form ??
+      descriptor ??
         descriptorLike(globalThis, name, name in own ? own[name] : value, ACCESSOR_GLOBALS.includes(name)),
     );
   Object.defineProperty(global, Symbol.toStringTag, { value: 'global', configurable: true });

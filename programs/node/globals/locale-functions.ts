@@ -11,7 +11,7 @@ type Inner = (activeLocale: Locale, self: unknown, values: readonly unknown[]) =
 
 const RealDate = Date;
 
-/** `Date` for non-program code: the real clock, with the neutral locale. */
+/** The `Date` class for code outside programs: it reads the real clock, but uses the neutral locale. */
 export const LocaleDate = createDateClass(() => RealDate.now());
 
 /** Cache of whether Node has data for a language tag; if not, it would fall back to the real machine's language. */
@@ -74,7 +74,9 @@ function replaceLocalized(owner: object, key: string, at: 0 | 1 = 0, isDated = f
 
 type Time = Date | number | undefined;
 
-/** A date format takes the time of the program's machine if none is given. */
+/**
+ * Makes a date formatter default to the simulated machine's current time when it is called without a date.
+ */
 function defaultToSimulatedNow(format: Intl.DateTimeFormat): Intl.DateTimeFormat {
   const text = format.format.bind(format);
   const parts = format.formatToParts.bind(format);
@@ -109,17 +111,23 @@ function replaceFormats(): void {
   }
 }
 
-/** `Temporal`, which Node has since version 26. */
+/**
+ * Patches the `toLocaleString` methods of `Temporal`, which exists since Node 26, to use the simulated
+ * locale.
+ */
 function replaceTemporal(): void {
   const temporal = Reflect.get(globalThis, 'Temporal') as Readonly<Record<string, unknown>> | undefined;
   for (const name of Object.getOwnPropertyNames(temporal ?? {})) {
     const { prototype } = temporal?.[name] as { readonly prototype?: object };
-    // Other kinds have a time zone of their own, or none.
+    // Only `Instant` needs a default time zone: the other types have their own, or none.
     if (prototype !== undefined) replaceLocalized(prototype, 'toLocaleString', 0, name === 'Instant');
   }
 }
 
-/** `navigator`, which Node has since version 21. */
+/**
+ * Patches `navigator.language` and `navigator.languages`, which exist since Node 21, to return the simulated
+ * language.
+ */
 function replaceNavigator(): void {
   const navigator = Reflect.get(globalThis, 'navigator') as object | undefined;
   if (navigator === undefined) return;
@@ -141,8 +149,8 @@ function replaceNavigator(): void {
 let isReplaced = false;
 
 /**
- * Patches everything that reads the real language or time zone to use the active simulated locale. Without one, it
- * works as before.
+ * Patches every built-in that reads the real language or time zone to use the active simulated locale. While
+ * no locale is active, the built-ins behave as before.
  */
 export function guardLocale(): void {
   if (isReplaced) return;

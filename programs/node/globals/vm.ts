@@ -16,7 +16,7 @@ const PROGRAM_GLOBALS = [
   'WeakRef',
   'WebAssembly',
 ];
-/** Code that does the same for locale-dependent methods. */
+/** A script that replaces a new context's locale-dependent methods with the simulator's patched versions. */
 const LOCALE_DEPENDENT =
   'for (const [name, keys] of given) for (const key of keys) globalThis[name].prototype[key] = own[name].prototype[key]';
 const LOCALE_VARIABLES = [
@@ -25,7 +25,10 @@ const LOCALE_VARIABLES = [
   ['String', ['localeCompare', 'toLocaleLowerCase', 'toLocaleUpperCase']],
 ];
 
-/** `vm.createContext`: its code sees the time and the random numbers of the program's machine. */
+/**
+ * Implements `vm.createContext`. Code in the context sees the clock and the random numbers of the program's
+ * machine.
+ */
 function createContext(given?: unknown, options?: object): Context {
   if (typeof given === 'object' && given !== null && real.isContext(given)) return given;
   const context = (real.createContext as (...values: unknown[]) => Context)(
@@ -47,8 +50,8 @@ function createContext(given?: unknown, options?: object): Context {
 }
 
 /**
- * Min real timeout: Node measures it on the real clock. Code that terminates at all is assumed to do so by then, on
- * any machine.
+ * The minimum `vm` timeout, in real milliseconds. Node measures timeouts on the real clock, so code that
+ * terminates at all is assumed to do so within this time on any machine.
  */
 const MIN_REAL_TIMEOUT_MS = 5000;
 
@@ -74,7 +77,7 @@ function runWithTimeout(options: unknown, run: (options: unknown) => unknown): u
 /** An empty script, with which Node validates run options. */
 const EMPTY_SCRIPT = new real.Script('0');
 
-/** `vm.Script`. */
+/** Simulates `vm.Script`, so that scripts run with the program's globals. */
 class Script {
   readonly #script: real.Script;
   readonly #code: string;
@@ -124,7 +127,7 @@ function compileFunction(
 
 const MEMORY_HINT = 'Measure the real program, outside the simulation.';
 
-/** `node:vm`. */
+/** The exports of the simulated `node:vm`. */
 export const vm = {
   Script,
   compileFunction,

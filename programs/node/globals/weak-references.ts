@@ -15,7 +15,7 @@ export class SimulatedWeakRef<T extends object> {
   }
 }
 
-/** `FinalizationRegistry`, which never calls back, for the same reason. */
+/** A `FinalizationRegistry` that never calls back, because garbage collection is not deterministic. */
 export class SimulatedFinalizationRegistry {
   readonly [Symbol.toStringTag] = 'FinalizationRegistry';
 

@@ -23,7 +23,7 @@ async function instantiate(source: Bytes | object, imports?: object): Promise<ob
   return { module, instance: new real.Instance(module, imports) };
 }
 
-/** `WebAssembly`, which compiles at once instead of in other threads. */
+/** The simulated `WebAssembly` global, which compiles on the current thread instead of in the background. */
 export const SimulatedWebAssembly = Object.create(real, {
   compile: { value: compile },
   instantiate: { value: instantiate },

@@ -3,15 +3,15 @@ import type { ClientResponse } from './client/client-connection.ts';
 import { headerOf } from './client/header-of.ts';
 import { decoderOf } from '../zlib/zlib.ts';
 
-/** A response with one of these has no body. */
+/** The status codes whose responses have no body. */
 const WITHOUT_BODY: ReadonlySet<number> = new Set([101, 204, 205, 304]);
 
 const UTF_8 = new TextDecoder();
 
-let isResponse = false;
+let isPrototypeLinked = false;
 
-/** The final URL of a response. */
-interface Origin {
+/** The final URL of a response, and whether redirects led to it. */
+interface ResponseLocation {
   readonly url: string;
   readonly redirected: boolean;
 }
@@ -31,10 +31,10 @@ export class FetchResponse implements Response {
   private ownHeaders: Headers | null = null;
   private stream: ReadableStream<Uint8Array> | null = null;
 
-  constructor(response: ClientResponse, { url, redirected }: Origin) {
+  constructor(response: ClientResponse, { url, redirected }: ResponseLocation) {
     // For `response instanceof Response`. Done lazily: accessing `Response` makes Node load its whole HTTP client.
-    if (!isResponse) Object.setPrototypeOf(FetchResponse.prototype, Response.prototype);
-    isResponse = true;
+    if (!isPrototypeLinked) Object.setPrototypeOf(FetchResponse.prototype, Response.prototype);
+    isPrototypeLinked = true;
     this.url = url;
     this.redirected = redirected;
     this.status = response.status;
@@ -63,7 +63,7 @@ export class FetchResponse implements Response {
   }
 
   async text(): Promise<string> {
-    return UTF_8.decode(await this.collected());
+    return UTF_8.decode(await this.readBody());
   }
 
   async json(): Promise<unknown> {
@@ -71,7 +71,7 @@ export class FetchResponse implements Response {
   }
 
   async bytes(): Promise<Uint8Array<ArrayBuffer>> {
-    return new Uint8Array(await this.collected());
+    return new Uint8Array(await this.readBody());
   }
 
   async arrayBuffer(): Promise<ArrayBuffer> {
@@ -97,7 +97,7 @@ export class FetchResponse implements Response {
     return new Response(other, { status, statusText, headers });
   }
 
-  private async collected(): Promise<Uint8Array> {
+  private async readBody(): Promise<Uint8Array> {
     if (this.bodyUsed) throw new TypeError('Body is unusable: Body has already been read');
     this.bodyUsed = true;
     if (WITHOUT_BODY.has(this.status)) return new Uint8Array();

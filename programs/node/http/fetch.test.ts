@@ -15,7 +15,7 @@ describe('fetch', () => {
     recovery: SECOND,
   });
 
-  // What is written is cut in two at places that the seed chooses.
+  // The simulated network splits each write in two, at an offset that depends on the seed.
   it.each([1, 2, 3, 4, 5])('reads every kind of response (seed %i)', async (seed) => {
     const { result, view } = await runProgram(system, seed, [], 30 * SECOND);
     expect(result.violation).toBeNull();
@@ -46,11 +46,12 @@ describe('fetch', () => {
       scheme: 'TypeError: fetch failed (undefined)',
       again: 204,
     });
-    // One for the first requests, one after each that was closed, and one more after the time for which it is kept.
+    // One connection for the first requests, one after each closed connection, and one more after the
+    // keep-alive timeout.
     expect(view.state(0)).toEqual({ connections: 5 });
   });
 
-  it('sends the same in each run of a seed, also forms', async () => {
+  it('sends the same bytes in each run of a seed, including multipart forms', async () => {
     const hashes = [await runProgram(system, 1), await runProgram(system, 1)].map(
       ({ result }) => result.hash,
     );

@@ -35,7 +35,7 @@ const DEFAULT_HEADER_LINES: ReadonlyMap<object, string> = new Map(
   [HEADERS, HEADERS_WITH_TEXT].map((headers) => [headers, serializeHeaders(headers)]),
 );
 
-/** `fetch`, over the simulated network. */
+/** Implements the global `fetch` over the simulated network. */
 export function fetch(input: string | URL | Request, options: Options = {}): Promise<Response> {
   return fetchWithCookies(null, input, options);
 }
@@ -49,7 +49,7 @@ export async function fetchWithCookies(
   const signal = options.signal ?? (input instanceof Request ? input.signal : null);
   signal?.throwIfAborted();
   const redirect = options.redirect ?? (input instanceof Request ? input.redirect : 'follow');
-  let sent = simpleRequest(input, options) ?? (await anyRequest(input, options));
+  let sent = buildSimpleRequest(input, options) ?? (await buildGeneralRequest(input, options));
   validateRequest(sent);
   for (let redirects = 0; ; redirects += 1) {
     signal?.throwIfAborted();
@@ -80,8 +80,11 @@ function storeCookies(jar: CookieJar, headers: readonly string[], url: URL): voi
       jar.store(headers[at + 1] ?? '', url, program().kernel.milliseconds);
 }
 
-/** The request, if it is given in one of the forms that need no conversion: most are. Null otherwise. */
-function simpleRequest(input: string | URL | Request, options: Options): OutgoingRequest | null {
+/**
+ * Builds the request on a fast path, for the common arguments that need no conversion. Returns null for all
+ * others.
+ */
+function buildSimpleRequest(input: string | URL | Request, options: Options): OutgoingRequest | null {
   const { method = 'GET', headers, body = null } = options;
   if (input instanceof Request || !(body === null || typeof body === 'string')) return null;
   if (!(headers === undefined || Object.getPrototypeOf(headers) === Object.prototype)) return null;
@@ -99,7 +102,7 @@ function mergeHeaders(
   return all;
 }
 
-/** The validation of the `Request` constructor, which most requests bypass. */
+/** Applies the checks of the `Request` constructor, which the fast path bypasses. */
 function validateRequest({ url, method, body }: OutgoingRequest): void {
   if (url.username !== '' || url.password !== '')
     throw new TypeError(`Request cannot be constructed from a URL that includes credentials: ${url.href}`);
@@ -130,8 +133,14 @@ function parseUrl(input: string): URL {
   }
 }
 
-/** The request, from any form of arguments. The signal is left out: `Request` would attach its own to it. */
-async function anyRequest(input: string | URL | Request, options: Options): Promise<OutgoingRequest> {
+/**
+ * Builds the request from any form of arguments, by way of `Request`. The signal is left out, because
+ * `Request` would attach its own listener to it.
+ */
+async function buildGeneralRequest(
+  input: string | URL | Request,
+  options: Options,
+): Promise<OutgoingRequest> {
   const request = new Request(input, { ...options, signal: null });
   const body = request.body === null ? null : Buffer.from(await request.arrayBuffer());
   const headers: Record<string, string> = { ...HEADERS };
@@ -182,7 +191,7 @@ function sendRequest(sent: OutgoingRequest, signal: AbortSignal | null): Promise
     const connection = fetchPool.get().send(url, {
       method,
       bytes: serializeRequest(sent),
-      responded(begun) {
+      onResponse(begun) {
         response = begun;
         resolve(begun);
       },
@@ -211,7 +220,7 @@ function serializeRequest({ url, method, headers, body }: OutgoingRequest): Byte
   return Buffer.concat([Buffer.from(whole, 'latin1'), Buffer.from(body)]);
 }
 
-/** @throws {TypeError} if a header name or value is invalid */
+/** Serializes headers as HTTP/1.1 header lines. @throws {TypeError} if a header name or value is invalid */
 function serializeHeaders(headers: Readonly<Record<string, string>>): string {
   let lines = '';
   for (const [name, value] of Object.entries(headers)) {
@@ -232,7 +241,7 @@ export const SimulatedAbortSignal = new Proxy(AbortSignal, {
     key === 'timeout' ? timeoutSignal : (Reflect.get(real, key, receiver) as unknown),
 });
 
-/** `AbortSignal.timeout`, on the program's clock. */
+/** Implements `AbortSignal.timeout` on the program's clock. */
 export function timeoutSignal(ms: number): AbortSignal {
   expectInteger('delay', ms, 0, 2 ** 32 - 1);
   const controller = new AbortController();
@@ -243,8 +252,8 @@ export function timeoutSignal(ms: number): AbortSignal {
 }
 
 /**
- * Created without a stack trace, which is the main cost: most of these errors come after the response and are never
- * seen.
+ * Creates the `TimeoutError` of a timeout signal. It has no stack trace, which would be the main cost: most
+ * of these errors arise after the response and are never seen.
  */
 function timeoutError(): DOMException {
   const { stackTraceLimit } = Error;

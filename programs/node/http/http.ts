@@ -13,7 +13,7 @@ import { ProgramLocal } from '../../runtime/program-local.ts';
 /** Cache of the last `Date` header: most responses fall in the same second as the previous one. */
 let lastDate = { second: NaN, text: '' };
 
-/** The date of a response, by the program's clock. */
+/** Returns the value of the `Date` header at the current time of the program's clock. */
 export function dateHeader(): string {
   const second = Math.floor(program().kernel.milliseconds / 1000);
   if (second !== lastDate.second) lastDate = { second, text: new Date(second * 1000).toUTCString() };
@@ -43,7 +43,7 @@ const storeHeader = Reflect.get(http.ServerResponse.prototype, '_storeHeader') a
 
 const DATE = '\r\nDate: ';
 
-/** `http.ServerResponse`, dated by the program's clock. */
+/** An `http.ServerResponse` whose `Date` header comes from the program's clock. */
 class ServerResponse extends http.ServerResponse {
   _storeHeader(firstLine: string, head: Head): void {
     if (this.statusCode < 500 && this.req?.socket?.destroyed) program().lateResponseAt = program().kernel.now;
@@ -58,7 +58,7 @@ class ServerResponse extends http.ServerResponse {
   }
 }
 
-/** `http.Agent`, on the simulated network. */
+/** An `http.Agent` that connects over the simulated network. */
 class Agent extends http.Agent {
   constructor(options?: http.AgentOptions) {
     super(options);
@@ -79,10 +79,10 @@ interface ConnectionsList {
 
 type SocketWithResponse = ServedSocket & { readonly _httpMessage?: ServerResponse | null };
 
-/** `http.Server`, on the simulated network. */
+/** An `http.Server` that listens on the simulated network. */
 export class Server extends http.Server {
   readonly #listener = new Listener(this);
-  /** The connections, the oldest first. */
+  /** The server's open connections, oldest first. */
   readonly #connections = new Set<SocketWithResponse>();
 
   constructor(...given: unknown[]) {
@@ -164,7 +164,10 @@ export function requestWith(agent: http.Agent, given: readonly unknown[]): Clien
   return Reflect.construct(http.ClientRequest, withAgent(agent, given)) as ClientRequest;
 }
 
-/** `http.ClientRequest`, which some packages make or extend themselves. */
+/**
+ * A proxy of `http.ClientRequest` that defaults to the simulated agent, for packages that construct or extend
+ * the class directly.
+ */
 const SimulatedRequest = new Proxy(http.ClientRequest, {
   apply: (real, self, given: unknown[]) =>
     Reflect.apply(real, self, withAgent(globalAgent.get(), given)) as unknown,
@@ -180,7 +183,7 @@ function get(...given: unknown[]): ClientRequest {
   return made;
 }
 
-/** `http.globalAgent`. */
+/** Each program's own `http.globalAgent`. */
 const globalAgent = new ProgramLocal<http.Agent>(
   () => new Agent({ keepAlive: true, scheduling: 'lifo', timeout: 5000 }),
   { isResetAtExit: true },
@@ -200,7 +203,10 @@ const NOT_SIMULATED = Object.fromEntries(
     .map(([name, hint]) => [name, unsupportedFunction(`http.${name}`, hint)]),
 );
 
-/** `node:http`: Node's own, on the simulated network. Created per program, which may modify it. */
+/**
+ * Creates the simulated `node:http`, which runs Node's implementation on the simulated network. Each program
+ * gets its own copy, which it may modify.
+ */
 export function httpModule(): object {
   return {
     ...http,

@@ -9,14 +9,14 @@ import type { TLSSocket } from '../tls/tls-socket.ts';
 import { connect as usualConnect } from '../tls/tls.ts';
 import { ProgramLocal } from '../../runtime/program-local.ts';
 
-/** Node's own agent keeps the last session with each server. */
+/** The internal methods with which Node's agent caches the last TLS session for each server. */
 const sessions = https.Agent.prototype as {
   _getSession?(key: string): Buffer | undefined;
   _cacheSession?(key: string, session: Buffer): void;
   _evictSession?(key: string): void;
 };
 
-/** `https.Agent`, on the simulated network. */
+/** An `https.Agent` that connects over the simulated network. */
 class Agent extends https.Agent {
   override createConnection(...given: unknown[]): TLSSocket {
     const [port, host] = given;
@@ -37,7 +37,7 @@ class Agent extends https.Agent {
   }
 }
 
-/** `https.globalAgent`. */
+/** Each program's own `https.globalAgent`. */
 const globalAgent = new ProgramLocal<AnyAgent>(
   () => new Agent({ keepAlive: true, scheduling: 'lifo', timeout: 5000 }),
   { isResetAtExit: true },
@@ -73,7 +73,7 @@ function get(...given: unknown[]): ClientRequest {
   return clientRequest;
 }
 
-/** `node:https`. Created per program, which may modify it. */
+/** Creates the simulated `node:https`. Each program gets its own copy, which it may modify. */
 export function httpsModule(): object {
   return {
     Agent: SimulatedAgent,

@@ -6,7 +6,7 @@ import { elapsed } from '../diagnostics/event-loop-load.ts';
 import { emitEntry } from '../diagnostics/performance-entries.ts';
 import type { Socket } from '../net/socket.ts';
 
-/** The entry types being measured, by program. */
+/** The performance entry types that are being measured in each program. */
 const measuring = new WeakMap<RunningProgram, Set<string>>();
 
 /** A message on an HTTP diagnostics channel. */
@@ -27,7 +27,10 @@ const responseDetail = (
   ...{ statusCode, statusMessage, headers },
 });
 
-/** By entry type: starts measuring, once an observer requests that type. */
+/**
+ * For each performance entry type, the function that starts measuring it. It is called when an observer first
+ * requests that type.
+ */
 const MEASURES: Readonly<Record<string, () => void>> = {
   http() {
     const starts = new WeakMap<object, readonly [time: number, request: object]>();

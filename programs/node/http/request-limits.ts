@@ -7,22 +7,22 @@ import type { Socket } from '../net/socket.ts';
 
 /** A server's request timeouts, which its program can change at any time. 0 disables one. */
 interface Limits {
-  /** In milliseconds, from the first byte to the end of the headers. */
+  /** The time limit, in milliseconds, from a request's first byte to the end of its headers. */
   readonly headersTimeout: number;
-  /** In milliseconds, from the first byte to the end of the body. */
+  /** The time limit, in milliseconds, from a request's first byte to the end of its body. */
   readonly requestTimeout: number;
-  /** Node stops checking once the server is closed. */
+  /** Whether the server is listening. Node stops checking timeouts once the server is closed. */
   readonly listening: boolean;
 }
 
 type TimeoutKind = Exclude<keyof Limits, 'listening'>;
 
-/** A connection, as Node's http sees it. */
+/** A server's connection, with the fields that Node's HTTP implementation adds to it. */
 export type ServedSocket = Socket & {
-  /** Absent once the connection is used for something else than HTTP. */
+  /** The connection's HTTP parser. It is removed when the connection switches to another protocol. */
   readonly parser?: {
     readonly incoming: IncomingMessage | null;
-    /** 0 between requests. */
+    /** Returns how long the current request has been arriving, or 0 between requests. */
     duration?(): number;
   } | null;
 };

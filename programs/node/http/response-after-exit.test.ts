@@ -12,7 +12,7 @@ const SERVER = `
     response.destroy();
   }).listen(8080);`;
 
-it('keeps the real date out of a run whose error handler responds after the exit', async () => {
+it('does not leak the real date when an error handler responds after the program has exited', async () => {
   const app = programWith(SERVER, { restart: '1s' });
   const run = (): ReturnType<typeof simulate> =>
     simulate(1, async (world) => {

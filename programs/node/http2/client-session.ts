@@ -11,33 +11,33 @@ import type { RequestOptions } from './stream.ts';
 /** Max concurrent streams until the server's SETTINGS arrive. */
 const MAX_CONCURRENT = 100;
 
-/** `ClientHttp2Session`. */
+/** Simulates `ClientHttp2Session`: the client's end of an HTTP/2 connection. */
 export class ClientHttp2Session extends Http2Session {
   readonly type = 1;
-  private readonly place: { readonly authority: string; readonly scheme: string };
-  private readonly waiting = new Set<ClientHttp2Stream>();
-  private readonly mostBefore: number;
+  private readonly defaults: { readonly authority: string; readonly scheme: string };
+  private readonly queuedStreams = new Set<ClientHttp2Stream>();
+  private readonly initialMaxStreams: number;
   private next = 1;
-  private isSettled = false;
+  private hasRemoteSettings = false;
 
-  /** @param place the default `:authority` and `:scheme` of requests */
+  /** @param defaults the default `:authority` and `:scheme` of requests */
   constructor(
     carrier: SessionSocket,
     options: SessionOptions,
-    place: { readonly authority: string; readonly scheme: string },
+    defaults: { readonly authority: string; readonly scheme: string },
   ) {
     super(carrier, options);
-    this.place = place;
-    this.mostBefore = options.peerMaxConcurrentStreams ?? MAX_CONCURRENT;
-    this.on('connect', () => this.openWaiting());
+    this.defaults = defaults;
+    this.initialMaxStreams = options.peerMaxConcurrentStreams ?? MAX_CONCURRENT;
+    this.on('connect', () => this.openQueuedStreams());
     this.on('remoteSettings', () => {
-      this.isSettled = true;
-      this.openWaiting();
+      this.hasRemoteSettings = true;
+      this.openQueuedStreams();
     });
   }
 
   request(given: Headers | readonly unknown[] = {}, options: RequestOptions = {}): ClientHttp2Stream {
-    const { authority, scheme } = this.place;
+    const { authority, scheme } = this.defaults;
     if (this.destroyed) throw http2Error('ERR_HTTP2_INVALID_SESSION');
     if (this.closed) throw http2Error('ERR_HTTP2_GOAWAY_SESSION');
     expectObjectIfGiven('headers', given);
@@ -58,27 +58,27 @@ export class ClientHttp2Session extends Http2Session {
     }
     if (options.endStream !== undefined) expectBoolean('options.endStream', options.endStream);
     const stream = new ClientHttp2Stream(this, headers, fieldsOf(headers, REQUEST_PSEUDO_HEADERS), options);
-    this.waiting.add(stream);
-    if (!this.connecting) this.openWaiting();
+    this.queuedStreams.add(stream);
+    if (!this.connecting) this.openQueuedStreams();
     return stream;
   }
 
   override ended(stream: ClientHttp2Stream): void {
-    this.waiting.delete(stream);
+    this.queuedStreams.delete(stream);
     super.ended(stream);
-    this.openWaiting();
+    this.openQueuedStreams();
   }
 
   protected override get nextStream(): number {
     return this.next;
   }
 
-  protected override get hasWaiting(): boolean {
-    return this.waiting.size > 0;
+  protected override get hasQueuedRequests(): boolean {
+    return this.queuedStreams.size > 0;
   }
 
-  protected override cancelWaiting(reason: Error): void {
-    for (const stream of [...this.waiting]) stream.destroy(reason);
+  protected override cancelQueuedRequests(reason: Error): void {
+    for (const stream of [...this.queuedStreams]) stream.destroy(reason);
   }
 
   protected override begin(): void {
@@ -86,16 +86,18 @@ export class ClientHttp2Session extends Http2Session {
     super.begin();
   }
 
-  /** A client ignores headers on unknown streams. */
-  protected override takeNew(): void {}
+  /** Ignores HEADERS on an unknown stream, because a server cannot open one. */
+  protected override handleNewStream(): void {}
 
   /** Opens queued streams, up to the server's concurrency limit. */
-  private openWaiting(): void {
+  private openQueuedStreams(): void {
     if (this.connecting || this.destroyed) return;
-    const maxStreams = this.isSettled ? this.remoteSettings.maxConcurrentStreams : this.mostBefore;
-    for (const stream of this.waiting) {
+    const maxStreams = this.hasRemoteSettings
+      ? this.remoteSettings.maxConcurrentStreams
+      : this.initialMaxStreams;
+    for (const stream of this.queuedStreams) {
       if (this.streams.size >= maxStreams) return;
-      this.waiting.delete(stream);
+      this.queuedStreams.delete(stream);
       this.streams.set(this.next, stream);
       this.next += 2;
       stream.open(this.next - 2, this);

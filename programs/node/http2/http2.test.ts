@@ -19,7 +19,7 @@ async function run(faults: readonly TimedFault[] = []): Promise<{ result: RunRes
   return { result, seen: view.state(1) };
 }
 
-it('secure connections agree on a version of HTTP', async () => {
+it('negotiates the HTTP version on secure connections', async () => {
   const { result, seen } = await run();
   expect(seen).toEqual({
     newer: '2.0 h2',
@@ -30,7 +30,7 @@ it('secure connections agree on a version of HTTP', async () => {
   expect((await run()).result.hash).toBe(result.hash);
 });
 
-it('a client hears that the server has crashed', async () => {
+it('notifies a client when the server crashes', async () => {
   const { seen } = await run([{ at: 3 * SECOND, fault: { kind: 'crash', node: 'server', for: SECOND } }]);
   expect(seen).toMatchObject({ session: 'ECONNRESET', slow: 'ECONNRESET' });
 });

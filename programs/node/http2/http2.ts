@@ -29,7 +29,7 @@ function openConnection(
   throw withCode(new Error(`protocol "${protocol}" is unsupported.`), 'ERR_HTTP2_UNSUPPORTED_PROTOCOL');
 }
 
-/** `http2.connect`. */
+/** Implements `http2.connect` over the simulated network. */
 function connect(to: string | URL, ...given: unknown[]): ClientHttp2Session {
   const [first, second] = given;
   const listener = typeof first === 'function' ? first : second;
@@ -63,7 +63,7 @@ Object.defineProperty(connect, promisify.custom, {
     }),
 });
 
-/** `node:http2`. */
+/** Creates the simulated `node:http2`. */
 export function http2Module(): object {
   const { getDefaultSettings, getPackedSettings, getUnpackedSettings } = nodeHttp2();
   return withUnsupportedStubs('http2', nodeHttp2(), 'Use http2.connect and http2.createServer.', {

@@ -107,7 +107,7 @@ export class Http2ServerResponse extends Stream {
   statusMessage = '';
   readonly createPushResponse = unsupportedFunction(
     'http2.Http2ServerResponse.createPushResponse',
-    'Let the client ask for it.',
+    'Let the client request the resource.',
   );
   readonly req: Http2ServerRequest | undefined;
   readonly stream: ServerHttp2Stream;
@@ -144,7 +144,7 @@ export class Http2ServerResponse extends Stream {
     return this.stream.headersSent;
   }
 
-  /** Packages test this to see whether the headers are sent. */
+  /** Whether the headers have been sent. Some packages read this internal property of Node. */
   get _header(): boolean {
     return this.headersSent;
   }

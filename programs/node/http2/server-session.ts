@@ -8,16 +8,17 @@ import { ServerHttp2Stream } from './server-stream.ts';
 import { Http2Session } from './session.ts';
 import type { SessionSocket, SessionOptions } from './session.ts';
 
-const UNSUPPORTED_HINT = 'Leave it out: clients go where their programs tell them to.';
+const UNSUPPORTED_HINT =
+  'Remove the call: simulated clients connect only to the address that their program specifies.';
 
-/** `ServerHttp2Session`. */
+/** Simulates `ServerHttp2Session`: the server's end of an HTTP/2 connection. */
 export class ServerHttp2Session extends Http2Session {
   readonly type = 0;
   readonly altsvc = unsupportedFunction('http2.ServerHttp2Session.altsvc', UNSUPPORTED_HINT);
   readonly origin = unsupportedFunction('http2.ServerHttp2Session.origin', UNSUPPORTED_HINT);
   readonly server: EventEmitter | undefined;
   /** The part of the client preface that is still expected. */
-  private awaited = PREFACE;
+  private remainingPreface = PREFACE;
 
   constructor(carrier: SessionSocket, options: SessionOptions, server?: EventEmitter) {
     super(carrier, options);
@@ -28,24 +29,24 @@ export class ServerHttp2Session extends Http2Session {
     return 2;
   }
 
-  protected override get hasWaiting(): boolean {
+  protected override get hasQueuedRequests(): boolean {
     return false;
   }
 
-  protected override cancelWaiting(): void {}
+  protected override cancelQueuedRequests(): void {}
 
-  protected override take(data: Buffer): void {
-    const { awaited } = this;
-    const first = data.subarray(0, awaited.length);
-    if (!first.equals(awaited.subarray(0, first.length))) {
+  protected override handleData(data: Buffer): void {
+    const { remainingPreface } = this;
+    const first = data.subarray(0, remainingPreface.length);
+    if (!first.equals(remainingPreface.subarray(0, first.length))) {
       this.destroy(protocolError(), CODE.protocol);
       return;
     }
-    this.awaited = awaited.subarray(first.length);
-    super.take(data.subarray(first.length));
+    this.remainingPreface = remainingPreface.subarray(first.length);
+    super.handleData(data.subarray(first.length));
   }
 
-  protected override takeNew(id: number, fields: readonly Field[], flags: number): void {
+  protected override handleNewStream(id: number, fields: readonly Field[], flags: number): void {
     if (id <= this.lastStream) return;
     const isRefused = this.closed || this.streams.size >= this.localSettings.maxConcurrentStreams;
     if (isRefused) {
@@ -58,7 +59,7 @@ export class ServerHttp2Session extends Http2Session {
     const headers = headersOf(fields);
     const stream = new ServerHttp2Stream(this, id, headers);
     this.streams.set(id, stream);
-    if ((flags & END_STREAM) !== 0) stream.withoutBody();
+    if ((flags & END_STREAM) !== 0) stream.endWithoutBody();
     this.emit('stream', stream, headers, flags, rawHeadersOf(fields));
   }
 }

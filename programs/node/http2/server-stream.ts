@@ -21,12 +21,12 @@ const BODYLESS_STATUSES: readonly number[] = [204, 205, 304];
 
 const SEND_FILE_HINT = 'Send the file as a stream: fs.createReadStream(path).pipe(stream).';
 
-/** `ServerHttp2Stream`. */
+/** Simulates `ServerHttp2Stream`: the server's end of one request and its response. */
 export class ServerHttp2Stream extends Http2Stream {
   readonly pushAllowed = false;
   readonly pushStream = unsupportedFunction(
     'http2.ServerHttp2Stream.pushStream',
-    'Let the client ask for it.',
+    'Let the client request the resource.',
   );
   readonly respondWithFD = unsupportedFunction('http2.ServerHttp2Stream.respondWithFD', SEND_FILE_HINT);
   readonly respondWithFile = unsupportedFunction('http2.ServerHttp2Stream.respondWithFile', SEND_FILE_HINT);
@@ -34,7 +34,7 @@ export class ServerHttp2Stream extends Http2Stream {
 
   constructor(session: Http2Session, id: number, headers: Headers) {
     super(session);
-    this.opened(id, session);
+    this.assignId(id, session);
     this.headRequest = headers[':method'] === 'HEAD';
   }
 
@@ -81,17 +81,17 @@ export class ServerHttp2Stream extends Http2Stream {
   }
 
   /** Handles the trailers of the request. */
-  override receivedHeaders(fields: readonly Field[], flags: number): void {
+  override handleHeaders(fields: readonly Field[], flags: number): void {
     if (this.destroyed) return;
     this.touch();
     this.emitHeaders('trailers', fields, flags);
-    if ((flags & END_STREAM) !== 0 && !this.destroyed) this.receivedEnd();
+    if ((flags & END_STREAM) !== 0 && !this.destroyed) this.markEndReceived();
   }
 
-  /** The request has no body. */
-  withoutBody(): void {
+  /** Ends the readable side, for a request whose HEADERS frame announced that it has no body. */
+  endWithoutBody(): void {
     this.endAfterHeaders = true;
-    this.receivedEnd();
+    this.markEndReceived();
   }
 
   override _write(...given: Parameters<Http2Stream['_write']>): void {

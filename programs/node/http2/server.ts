@@ -30,7 +30,7 @@ const FORBIDDEN =
 
 const MAX_CUSTOM_SETTINGS = 10;
 
-/** @throws if `remoteCustomSettings` is not an array, or is too long */
+/** Validates the option `remoteCustomSettings`. @throws if it is not an array, or is too long */
 export function expectCustomSettings(options: object): void {
   const { remoteCustomSettings: given } = options as { remoteCustomSettings?: unknown };
   if (given === undefined) return;
@@ -40,7 +40,7 @@ export function expectCustomSettings(options: object): void {
 
 const UINT32_OPTIONS = ['maxSessionInvalidFrames', 'maxSessionRejectedStreams', 'unknownProtocolTimeout'];
 
-/** @throws if the server options are invalid */
+/** Validates the options of an HTTP/2 server. @throws if they are invalid */
 function expectOptions(given: unknown): void {
   if (typeof given === 'function') return;
   expectObjectIfGiven('options', given);
@@ -53,14 +53,14 @@ function expectOptions(given: unknown): void {
 
 const isOptions = (value: unknown): value is ServerOptions => typeof value === 'object' && value !== null;
 
-/** The sessions of a server. */
-class Sessions {
+/** Accepts the connections of an HTTP/2 server and tracks its open sessions. */
+class ServerSessions {
   private readonly server: SessionServer;
   private readonly options: ServerOptions;
   private readonly open = new Set<ServerHttp2Session>();
   private settings: Partial<Settings>;
-  /** Serves HTTP/1 clients. */
-  private older: HttpServer | null = null;
+  /** The fallback server for HTTP/1 clients, created on first use. */
+  private http1Server: HttpServer | null = null;
 
   constructor(server: SessionServer, given: readonly unknown[]) {
     this.server = server;
@@ -78,7 +78,7 @@ class Sessions {
   accept(carrier: SessionSocket): void {
     const { server, options, settings } = this;
     if (carrier.alpnProtocol === false || carrier.alpnProtocol === 'http/1.1') {
-      this.acceptOlder(carrier);
+      this.acceptHttp1(carrier);
       return;
     }
     const session = new ServerHttp2Session(carrier, { ...options, settings }, server);
@@ -119,11 +119,11 @@ class Sessions {
     server.emit('request', request, response);
   }
 
-  private acceptOlder(carrier: SessionSocket): void {
+  private acceptHttp1(carrier: SessionSocket): void {
     const { server, options } = this;
     if (options.allowHTTP1 === true) {
-      this.older ??= new HttpServer((...given: unknown[]) => server.emit('request', ...given));
-      this.older.emit('connection', carrier);
+      this.http1Server ??= new HttpServer((...given: unknown[]) => server.emit('request', ...given));
+      this.http1Server.emit('connection', carrier);
       return;
     }
     if (server.emit('unknownProtocol', carrier)) return;
@@ -154,12 +154,12 @@ function createHttp2ServerClass(
 ): new (...given: unknown[]) => PlainServer & Http2ServerMembers {
   return class extends Base implements Http2ServerMembers {
     timeout = 0;
-    private readonly sessions: Sessions;
+    private readonly sessions: ServerSessions;
 
     constructor(...given: unknown[]) {
       expectOptions(given[0]);
       super(optionsOf(given.find(isOptions) ?? {}));
-      this.sessions = new Sessions(this, given);
+      this.sessions = new ServerSessions(this, given);
       this.on(event, (carrier: SessionSocket) => this.sessions.accept(carrier));
     }
 
@@ -181,10 +181,10 @@ function createHttp2ServerClass(
   };
 }
 
-/** `Http2Server`, over plain TCP. */
+/** Simulates `Http2Server`, which serves HTTP/2 over plain TCP. */
 export class Http2Server extends createHttp2ServerClass(PlainServer, 'connection', (options) => options) {}
 
-/** `Http2SecureServer`, over TLS. */
+/** Simulates `Http2SecureServer`, which serves HTTP/2 over TLS. */
 export class Http2SecureServer extends createHttp2ServerClass(TlsServer, 'secureConnection', (options) => ({
   ...options,
   ...(!('ALPNCallback' in options) && {

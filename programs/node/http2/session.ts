@@ -44,7 +44,7 @@ export interface SessionSocket extends Duplex {
   unref?(): unknown;
 }
 
-/** Session options. */
+/** The options that client and server sessions have in common. */
 export interface SessionOptions {
   readonly settings?: Partial<Settings>;
   /** Max concurrent streams until the server's SETTINGS arrive. */
@@ -59,7 +59,7 @@ const MAX_PINGS = 10;
 
 /** `Http2Session`: one end of a connection. */
 export abstract class Http2Session extends EventEmitter {
-  /** As in `http2.constants`: 0 is a server. */
+  /** The session type, as in `http2.constants`: 0 for a server and 1 for a client. */
   abstract readonly type: 0 | 1;
   encrypted: boolean | undefined;
   alpnProtocol: string | false | null | undefined;
@@ -79,11 +79,11 @@ export abstract class Http2Session extends EventEmitter {
   private readonly options: SessionOptions;
   private readonly guardedSocket: object;
   private readonly reader = new FrameReader();
-  private readonly turns = new TaskQueue();
+  private readonly tasks = new TaskQueue();
   private readonly idle = new IdleTimeout(this);
-  private readonly allowance = new ReceiveWindow(INITIAL_WINDOW_SIZE);
+  private readonly receiveWindow = new ReceiveWindow(INITIAL_WINDOW_SIZE);
   private readonly pings: { payload: Buffer; since: number; done: PingDone }[] = [];
-  private readonly unsettled: {
+  private readonly unacknowledgedSettings: {
     settings: Partial<Settings>;
     since: number;
     done: SettingsDone | undefined;
@@ -101,9 +101,9 @@ export abstract class Http2Session extends EventEmitter {
     carrier.on('error', (error: NodeJS.ErrnoException) => {
       // A reset is expected after the peer's GOAWAY.
       const isExpected = error.code === 'ECONNRESET' && this.goawayLastStreamID > 0;
-      this.turns.add(() => this.destroy(isExpected ? undefined : error));
+      this.tasks.add(() => this.destroy(isExpected ? undefined : error));
     });
-    carrier.on('close', () => this.turns.add(() => this.lost()));
+    carrier.on('close', () => this.tasks.add(() => this.handleSocketClose()));
     if (carrier.connecting === true || carrier.secureConnecting === true)
       carrier.once(carrier.encrypted === true ? 'secureConnect' : 'connect', () => this.begin());
     else this.begin();
@@ -114,7 +114,7 @@ export abstract class Http2Session extends EventEmitter {
   }
 
   get pendingSettingsAck(): boolean {
-    return this.unsettled.length > 0;
+    return this.unacknowledgedSettings.length > 0;
   }
 
   /** The origins that this connection serves. */
@@ -127,7 +127,7 @@ export abstract class Http2Session extends EventEmitter {
 
   get state(): object {
     if (this.connecting || this.destroyed) return {};
-    const { size } = this.allowance;
+    const { size } = this.receiveWindow;
     return {
       effectiveLocalWindowSize: size,
       effectiveRecvDataLength: 0,
@@ -154,9 +154,9 @@ export abstract class Http2Session extends EventEmitter {
   setLocalWindowSize(size: number): void {
     if (this.destroyed) throw http2Error('ERR_HTTP2_INVALID_SESSION');
     expectInteger('windowSize', size, 0, 2 ** 31 - 1);
-    const more = size - this.allowance.size;
-    this.allowance.size = size;
-    if (more > 0) this.grant(0, more);
+    const more = size - this.receiveWindow.size;
+    this.receiveWindow.size = size;
+    if (more > 0) this.sendWindowUpdate(0, more);
   }
 
   settings(settings: Partial<Settings>, done?: SettingsDone): void {
@@ -164,7 +164,7 @@ export abstract class Http2Session extends EventEmitter {
     expectObjectIfGiven('settings', settings);
     if (Boolean(done)) expectFunction('callback', done);
     const payload = packSettings(settings);
-    this.unsettled.push({ settings, since: program().kernel.now, done });
+    this.unacknowledgedSettings.push({ settings, since: program().kernel.now, done });
     if (this.connecting) this.once('connect', () => this.send(FRAME.settings, 0, 0, payload));
     else this.send(FRAME.settings, 0, 0, payload);
   }
@@ -202,7 +202,7 @@ export abstract class Http2Session extends EventEmitter {
     this.closed = true;
     if (typeof done === 'function') this.once('close', done);
     this.goaway();
-    this.afterwards(() => this.destroyIfOver());
+    this.enqueue(() => this.destroyIfDrained());
   }
 
   destroy(reason?: Error | number, given?: number): void {
@@ -216,11 +216,12 @@ export abstract class Http2Session extends EventEmitter {
     this.destroyed = true;
     this.idle.stop();
     this.removeAllListeners('timeout');
-    this.cancelWaiting(streamCancelError(error));
+    this.cancelQueuedRequests(streamCancelError(error));
     for (const stream of [...this.streams.values()]) stream.destroy(error);
     for (const { done, payload } of this.pings.splice(0))
       done(http2Error('ERR_HTTP2_PING_CANCEL'), 0, payload);
-    for (const { done } of this.unsettled.splice(0)) done?.(http2Error('ERR_HTTP2_SETTINGS_CANCEL'));
+    for (const { done } of this.unacknowledgedSettings.splice(0))
+      done?.(http2Error('ERR_HTTP2_SETTINGS_CANCEL'));
     this.finish(error);
   }
 
@@ -236,7 +237,7 @@ export abstract class Http2Session extends EventEmitter {
     this.write(encodeFrame({ type, flags, stream, payload }));
   }
 
-  /** Writes within one tick are sent together. */
+  /** Writes bytes to the socket. All writes within one tick are sent together. */
   protected write(bytes: Buffer): void {
     const { carrier } = this;
     if (this.destroyed || carrier.destroyed || carrier.writableEnded) return;
@@ -258,21 +259,21 @@ export abstract class Http2Session extends EventEmitter {
   }
 
   /** Sends a WINDOW_UPDATE for a stream, or with 0 for the connection. */
-  grant(stream: number, bytes: number): void {
+  sendWindowUpdate(stream: number, bytes: number): void {
     const payload = Buffer.alloc(4);
     payload.writeUInt32BE(bytes);
     this.send(FRAME.windowUpdate, 0, stream, payload);
   }
 
   /** Queues an action behind all earlier tasks. */
-  afterwards(action: () => void): void {
-    this.turns.add(action);
+  enqueue(action: () => void): void {
+    this.tasks.add(action);
   }
 
   /** Called when a stream is destroyed. */
   ended(stream: Http2Stream): void {
     if (stream.id !== undefined) this.streams.delete(stream.id);
-    this.afterwards(() => this.destroyIfOver());
+    this.enqueue(() => this.destroyIfDrained());
   }
 
   touch(): void {
@@ -282,14 +283,14 @@ export abstract class Http2Session extends EventEmitter {
   /** The id of the next stream that this endpoint opens. */
   protected abstract get nextStream(): number;
 
-  /** Whether requests wait until they can be sent. */
-  protected abstract get hasWaiting(): boolean;
+  /** Whether any requests are queued, waiting for the connection or for a free stream. */
+  protected abstract get hasQueuedRequests(): boolean;
 
   /** Cancels the queued requests. */
-  protected abstract cancelWaiting(reason: Error): void;
+  protected abstract cancelQueuedRequests(reason: Error): void;
 
   /** Handles HEADERS on an unknown stream. */
-  protected abstract takeNew(id: number, fields: readonly Field[], flags: number): void;
+  protected abstract handleNewStream(id: number, fields: readonly Field[], flags: number): void;
 
   protected begin(): void {
     const { carrier, options } = this;
@@ -298,15 +299,15 @@ export abstract class Http2Session extends EventEmitter {
     this.encrypted = carrier.encrypted === true;
     this.alpnProtocol = this.encrypted ? carrier.alpnProtocol : 'h2c';
     this.settings({ ...options.settings });
-    carrier.on('data', (data: Buffer) => this.take(data));
+    carrier.on('data', (data: Buffer) => this.handleData(data));
     process.nextTick(() => this.emit('connect', this, carrier));
   }
 
   /** Handles received bytes. */
-  protected take(data: Buffer): void {
+  protected handleData(data: Buffer): void {
     const frames = this.reader.read(data, this.localSettings.maxFrameSize);
-    if (frames === null) this.turns.add(() => this.destroy(protocolError(), CODE.frameSize));
-    else for (const frame of frames) this.turns.add(() => this.handle(frame));
+    if (frames === null) this.tasks.add(() => this.destroy(protocolError(), CODE.frameSize));
+    else for (const frame of frames) this.tasks.add(() => this.handle(frame));
   }
 
   private handle(frame: Frame): void {
@@ -321,34 +322,34 @@ export abstract class Http2Session extends EventEmitter {
     const isAck = (flags & ACK) !== 0;
     switch (type) {
       case FRAME.data: {
-        const granted = this.allowance.take(payload.length);
-        if (granted > 0) this.grant(0, granted);
-        stream?.within(() => stream.received(payload, (flags & END_STREAM) !== 0));
+        const granted = this.receiveWindow.consume(payload.length);
+        if (granted > 0) this.sendWindowUpdate(0, granted);
+        stream?.runInContext(() => stream.handleData(payload, (flags & END_STREAM) !== 0));
         break;
       }
       case FRAME.headers: {
         const fields = decodeFields(payload);
         if (fields === null) this.destroy(protocolError(), CODE.compression);
-        else if (stream === undefined) this.takeNew(id, fields, flags);
-        else stream.within(() => stream.receivedHeaders(fields, flags));
+        else if (stream === undefined) this.handleNewStream(id, fields, flags);
+        else stream.runInContext(() => stream.handleHeaders(fields, flags));
         break;
       }
       case FRAME.reset:
-        stream?.within(() => stream.resetByOther(payload.readUInt32BE()));
+        stream?.runInContext(() => stream.handlePeerReset(payload.readUInt32BE()));
         break;
       case FRAME.settings:
-        if (isAck) this.settled();
-        else this.takeSettings(payload);
+        if (isAck) this.handleSettingsAck();
+        else this.handleSettings(payload);
         break;
       case FRAME.ping:
-        if (isAck) this.answered(payload);
+        if (isAck) this.handlePingAck(payload);
         else {
           this.send(FRAME.ping, ACK, 0, payload);
           this.emit('ping', payload);
         }
         break;
       case FRAME.goaway:
-        this.takeGoaway(payload);
+        this.handleGoaway(payload);
         break;
       case FRAME.windowUpdate:
         if (id === 0) this.window += payload.readUInt32BE();
@@ -367,7 +368,7 @@ export abstract class Http2Session extends EventEmitter {
     }
   }
 
-  private takeSettings(payload: Buffer): void {
+  private handleSettings(payload: Buffer): void {
     const before = this.remoteSettings.initialWindowSize;
     this.remoteSettings = applySettings(payload, this.remoteSettings);
     const more = this.remoteSettings.initialWindowSize - before;
@@ -378,27 +379,27 @@ export abstract class Http2Session extends EventEmitter {
   }
 
   /** Handles a SETTINGS ACK. */
-  private settled(): void {
-    const taken = this.unsettled.shift();
+  private handleSettingsAck(): void {
+    const taken = this.unacknowledgedSettings.shift();
     if (taken === undefined) return;
     this.localSettings = applySettings(packSettings(taken.settings), this.localSettings);
     taken.done?.(null, this.localSettings, (program().kernel.now - taken.since) / 1000);
     this.emit('localSettings', this.localSettings);
   }
 
-  private answered(payload: Buffer): void {
+  private handlePingAck(payload: Buffer): void {
     const ping = this.pings.shift();
     ping?.done(null, (program().kernel.now - ping.since) / 1000, payload);
   }
 
-  private takeGoaway(payload: Buffer): void {
+  private handleGoaway(payload: Buffer): void {
     const [last, code] = [payload.readUInt32BE(), payload.readUInt32BE(4)];
     this.goawayCode = code;
     this.goawayLastStreamID = last;
     this.emit('goaway', code, last, payload.length > 8 ? payload.subarray(8) : undefined);
     // Streams that the peer has not processed can be retried elsewhere.
     for (const [id, stream] of [...this.streams])
-      if (id > last && id % 2 === this.nextStream % 2) stream.resetByOther(CODE.refused);
+      if (id > last && id % 2 === this.nextStream % 2) stream.handlePeerReset(CODE.refused);
     if (code === CODE.none) this.close();
     else this.destroy(sessionError(code), CODE.none);
   }
@@ -410,12 +411,12 @@ export abstract class Http2Session extends EventEmitter {
     this.send(FRAME.goaway, 0, 0, Buffer.concat([head, data]));
   }
 
-  private destroyIfOver(): void {
-    if (this.closed && this.streams.size === 0 && !this.hasWaiting) this.destroy();
+  private destroyIfDrained(): void {
+    if (this.closed && this.streams.size === 0 && !this.hasQueuedRequests) this.destroy();
   }
 
   /** Handles the close of the underlying connection. */
-  private lost(): void {
+  private handleSocketClose(): void {
     if (this.destroyed) return;
     const error = this.connecting ? http2Error('ERR_SOCKET_CLOSED') : undefined;
     // Completely received streams stay readable.

@@ -12,7 +12,7 @@ import { captureContext } from '../timers/timers.ts';
 
 type Done = (error?: Error | null) => void;
 
-/** Fixed, because Node's default differs between versions. */
+/** The buffer size of a stream, in bytes. It is fixed because Node's default differs between versions. */
 const HIGH_WATER_MARK = 65_536;
 
 const EMPTY_BUFFER = Buffer.alloc(0);
@@ -23,10 +23,10 @@ interface PendingWrite {
   readonly done: Done;
 }
 
-/** `Http2Stream`: a request and its response, at one end. */
+/** Simulates `Http2Stream`: one endpoint's view of a request and its response. */
 export abstract class Http2Stream extends Duplex {
   id: number | undefined;
-  /** Undefined once the stream is destroyed. */
+  /** The stream's session, or undefined once the stream is destroyed. */
   session: Http2Session | undefined;
   override closed = false;
   aborted = false;
@@ -40,11 +40,11 @@ export abstract class Http2Stream extends Duplex {
   window = 0;
   protected waitsForTrailers = false;
   protected areTrailersReady = false;
-  /** Whether END_STREAM has been sent, and received. */
+  /** Whether END_STREAM has been sent. `hasReceivedEnd` is its counterpart for the other direction. */
   protected hasSentEnd = false;
   protected hasReceivedEnd = false;
   private readonly idle = new IdleTimeout(this);
-  private readonly allowance: ReceiveWindow;
+  private readonly receiveWindow: ReceiveWindow;
   /** Received bytes that the program has not read yet. */
   private unread = 0;
   private unsent: PendingWrite | null = null;
@@ -52,9 +52,9 @@ export abstract class Http2Stream extends Duplex {
   constructor(session: Http2Session) {
     super({ allowHalfOpen: true, autoDestroy: false, highWaterMark: HIGH_WATER_MARK });
     this.session = session;
-    this.allowance = new ReceiveWindow(session.localSettings.initialWindowSize);
-    this.on('finish', () => this.destroyIfOver());
-    this.on('end', () => this.destroyIfOver());
+    this.receiveWindow = new ReceiveWindow(session.localSettings.initialWindowSize);
+    this.on('finish', () => this.destroyIfFinished());
+    this.on('end', () => this.destroyIfFinished());
   }
 
   get pending(): boolean {
@@ -68,7 +68,7 @@ export abstract class Http2Stream extends Duplex {
   get state(): object {
     if (this.destroyed || this.pending) return {};
     const [localClose, remoteClose] = [Number(this.hasSentEnd), Number(this.hasReceivedEnd)];
-    return { localClose, remoteClose, localWindowSize: this.allowance.size };
+    return { localClose, remoteClose, localWindowSize: this.receiveWindow.size };
   }
 
   /** Whether the stream is closed and all of the peer's data has arrived. */
@@ -77,7 +77,7 @@ export abstract class Http2Stream extends Duplex {
   }
 
   /** Assigns the stream id, after which the stream can send. */
-  protected opened(id: number, session: Http2Session): void {
+  protected assignId(id: number, session: Http2Session): void {
     this.id = id;
     this.window = session.remoteSettings.initialWindowSize;
   }
@@ -98,7 +98,7 @@ export abstract class Http2Stream extends Duplex {
     this.waitsForTrailers = false;
     if (fields.length === 0) this.sendEnd();
     else this.sendHeaders(fields, true);
-    this.destroyIfOver();
+    this.destroyIfFinished();
   }
 
   close(code: number = CODE.none, done?: () => void): void {
@@ -114,29 +114,29 @@ export abstract class Http2Stream extends Duplex {
   }
 
   /** Handles a DATA frame. */
-  received(data: Buffer, isLast: boolean): void {
+  handleData(data: Buffer, isLast: boolean): void {
     if (this.destroyed) return;
     this.touch();
     if (data.length > 0) {
       this.unread += data.length;
-      if (this.push(data)) this.allowMore();
+      if (this.push(data)) this.replenishWindow();
     }
-    if (isLast) this.receivedEnd();
+    if (isLast) this.markEndReceived();
   }
 
   /** Handles received response headers or trailers. */
-  abstract receivedHeaders(fields: readonly Field[], flags: number): void;
+  abstract handleHeaders(fields: readonly Field[], flags: number): void;
 
   /** Runs a frame handler in the stream's async context. */
-  within(action: () => void): void {
+  runInContext(action: () => void): void {
     action();
   }
 
   /** Handles an RST_STREAM, or a refusal by GOAWAY. */
-  resetByOther(code: number): void {
+  handlePeerReset(code: number): void {
     this.hasSentEnd = true;
     this.hasReceivedEnd = true;
-    this.over(code, true);
+    this.finishClosing(code, true);
   }
 
   /** Sends one frame of queued data. Returns whether there was data and window for it. */
@@ -158,7 +158,7 @@ export abstract class Http2Stream extends Duplex {
   }
 
   override _read(): void {
-    this.allowMore();
+    this.replenishWindow();
   }
 
   override _write(data: Buffer, _encoding: BufferEncoding, done: Done): void {
@@ -178,7 +178,7 @@ export abstract class Http2Stream extends Duplex {
     done();
     // An aborted stream sends no END_STREAM.
     if (this.hasSentEnd || this.aborted || this.pending) return;
-    if (this.waitsForTrailers) process.nextTick(() => this.askForTrailers());
+    if (this.waitsForTrailers) process.nextTick(() => this.requestTrailers());
     else this.sendEnd();
   }
 
@@ -207,7 +207,7 @@ export abstract class Http2Stream extends Duplex {
   protected sendHeaders(fields: readonly Field[], isLast: boolean): void {
     this.touch();
     this.session?.sendHeaders(this.id ?? 0, fields, isLast);
-    if (isLast) this.sentEnd();
+    if (isLast) this.markEndSent();
   }
 
   /** Emits an event with received headers. */
@@ -215,42 +215,43 @@ export abstract class Http2Stream extends Duplex {
     this.emit(event, headersOf(fields), flags, rawHeadersOf(fields));
   }
 
-  protected receivedEnd(): void {
+  protected markEndReceived(): void {
     this.hasReceivedEnd = true;
     this.push(null);
-    this.closeIfSaid();
+    this.closeIfBothEnded();
   }
 
-  protected sentEnd(): void {
+  protected markEndSent(): void {
     this.hasSentEnd = true;
-    this.closeIfSaid();
+    this.closeIfBothEnded();
   }
 
   /** Grants the peer window for the data that the program has read. */
-  private allowMore(): void {
+  private replenishWindow(): void {
     if (this.unread === 0) return;
-    const granted = this.allowance.take(this.unread);
+    const granted = this.receiveWindow.consume(this.unread);
     this.unread = 0;
-    if (granted > 0 && !this.hasReceivedEnd && this.id !== undefined) this.session?.grant(this.id, granted);
+    if (granted > 0 && !this.hasReceivedEnd && this.id !== undefined)
+      this.session?.sendWindowUpdate(this.id, granted);
   }
 
-  private askForTrailers(): void {
+  private requestTrailers(): void {
     this.areTrailersReady = true;
     if (!this.destroyed && !this.closed && !this.emit('wantTrailers')) this.sendTrailers({});
   }
 
   private sendEnd(): void {
     this.session?.send(FRAME.data, END_STREAM, this.id ?? 0, EMPTY_BUFFER);
-    this.sentEnd();
+    this.markEndSent();
   }
 
-  private closeIfSaid(): void {
+  private closeIfBothEnded(): void {
     if (this.hasSentEnd && this.hasReceivedEnd)
-      this.session?.afterwards(() => this.within(() => this.over(CODE.none, false)));
+      this.session?.enqueue(() => this.runInContext(() => this.finishClosing(CODE.none, false)));
   }
 
   /** Closes the stream: neither side sends any more. */
-  private over(code: number, isReset: boolean): void {
+  private finishClosing(code: number, isReset: boolean): void {
     if (this.destroyed) return;
     if (!this.closed) this.markClosed(code);
     if (code !== CODE.none) {
@@ -263,13 +264,13 @@ export abstract class Http2Stream extends Duplex {
     else if (isReset) this.destroy();
     if (this.isUnread) this.resume();
     else this.read(0);
-    this.destroyIfOver();
+    this.destroyIfFinished();
   }
 
   /** Whether the request body has no reader. */
   protected abstract get isUnread(): boolean;
 
-  private destroyIfOver(): void {
+  private destroyIfFinished(): void {
     if (this.destroyed || !this.writableFinished) return;
     if (this.closed && !this.readable) this.destroy();
     // The response is complete, so the rest of the request is not needed.
@@ -289,7 +290,7 @@ export abstract class Http2Stream extends Duplex {
 
   private reset(code: number): void {
     this.sendReset(code);
-    this.session?.afterwards(() => this.within(() => this.over(code, true)));
+    this.session?.enqueue(() => this.runInContext(() => this.finishClosing(code, true)));
   }
 
   private sendReset(code: number): void {
@@ -309,7 +310,7 @@ export interface RequestOptions {
   readonly signal?: AbortSignal;
 }
 
-/** `ClientHttp2Stream`. */
+/** Simulates `ClientHttp2Stream`: the client's end of one request and its response. */
 export class ClientHttp2Stream extends Http2Stream {
   private readonly fields: readonly Field[];
   private readonly isEmpty: boolean;
@@ -333,18 +334,18 @@ export class ClientHttp2Stream extends Http2Stream {
 
   /** Sends the request, once the session is connected and below its concurrency limit. */
   open(id: number, session: Http2Session): void {
-    this.opened(id, session);
+    this.assignId(id, session);
     this.sendHeaders(this.fields, this.isEmpty && !this.waitsForTrailers);
     this.emit('ready');
     while (this.sendNext());
   }
 
-  /** Frames are handled in the async context of the request. */
-  override within(action: () => void): void {
+  /** Runs a frame handler in the async context in which the request was made. */
+  override runInContext(action: () => void): void {
     this.inOwnContext(action);
   }
 
-  override receivedHeaders(fields: readonly Field[], flags: number): void {
+  override handleHeaders(fields: readonly Field[], flags: number): void {
     if (this.destroyed) return;
     this.touch();
     const isLast = (flags & END_STREAM) !== 0;
@@ -358,7 +359,7 @@ export class ClientHttp2Stream extends Http2Stream {
       this.hasResponse = true;
       this.emitHeaders('response', fields, flags);
     }
-    if (isLast && !this.destroyed) this.receivedEnd();
+    if (isLast && !this.destroyed) this.markEndReceived();
   }
 
   protected override get isUnread(): boolean {

@@ -36,14 +36,17 @@ export function withCode<E extends Error>(error: E, code: string): E {
   return Object.assign(error, { code });
 }
 
-/** `ERR_INVALID_ARG_TYPE`. A `name` with a dot is a property, otherwise an argument. */
+/**
+ * Creates Node's `ERR_INVALID_ARG_TYPE` error. A `name` that contains a dot is reported as a property, and
+ * any other as an argument.
+ */
 export function invalidType(name: string, expected: string, value: unknown): TypeError {
   const kind = name.includes('.') ? 'property' : 'argument';
   const message = `The "${name}" ${kind} must be ${expected}. Received ${describeValue(value)}`;
   return withCode(new TypeError(message), 'ERR_INVALID_ARG_TYPE');
 }
 
-/** `ERR_INVALID_ARG_VALUE`. */
+/** Creates Node's `ERR_INVALID_ARG_VALUE` error. */
 export function invalidValue(name: string, value: unknown, reason = 'is invalid'): TypeError {
   const kind = name.includes('.') ? 'property' : 'argument';
   const text = inspect(value);
@@ -51,7 +54,7 @@ export function invalidValue(name: string, value: unknown, reason = 'is invalid'
   return withCode(new TypeError(message), 'ERR_INVALID_ARG_VALUE');
 }
 
-/** `ERR_OUT_OF_RANGE`. */
+/** Creates Node's `ERR_OUT_OF_RANGE` error. */
 export function outOfRange(name: string, range: string, value: unknown): RangeError {
   const digits =
     typeof value === 'bigint' ||
@@ -62,56 +65,58 @@ export function outOfRange(name: string, range: string, value: unknown): RangeEr
   return withCode(new RangeError(message), 'ERR_OUT_OF_RANGE');
 }
 
-/** `ERR_UNKNOWN_SIGNAL`. */
+/** Creates Node's `ERR_UNKNOWN_SIGNAL` error. */
 export function unknownSignal(signal: unknown): TypeError {
   return withCode(new TypeError(`Unknown signal: ${String(signal)}`), 'ERR_UNKNOWN_SIGNAL');
 }
 
-/** @throws if the value is not a function */
+/** Throws Node's `ERR_INVALID_ARG_TYPE` unless the value is a function. */
 export function expectFunction(name: string, value: unknown): asserts value is (...given: unknown[]) => void {
   if (typeof value !== 'function') throw invalidType(name, 'of type function', value);
 }
 
-/** @throws if the value is not a boolean */
+/** Throws Node's `ERR_INVALID_ARG_TYPE` unless the value is a boolean. */
 export function expectBoolean(name: string, value: unknown): asserts value is boolean {
   if (typeof value !== 'boolean') throw invalidType(name, 'of type boolean', value);
 }
 
-/** @throws if the value is not a string */
+/** Throws Node's `ERR_INVALID_ARG_TYPE` unless the value is a string. */
 export function expectString(name: string, value: unknown): asserts value is string {
   if (typeof value !== 'string') throw invalidType(name, 'of type string', value);
 }
 
-/** @throws if the value is not a number */
+/** Throws Node's `ERR_INVALID_ARG_TYPE` unless the value is a number. */
 export function expectNumber(name: string, value: unknown): asserts value is number {
   if (typeof value !== 'number') throw invalidType(name, 'of type number', value);
 }
 
-/** @throws if the value is not a Buffer, TypedArray or DataView */
+/** Throws Node's `ERR_INVALID_ARG_TYPE` unless the value is a Buffer, TypedArray or DataView. */
 export function expectBuffer(name: string, value: unknown): asserts value is Uint8Array {
   if (!ArrayBuffer.isView(value))
     throw invalidType(name, 'an instance of Buffer, TypedArray, or DataView', value);
 }
 
-/** @throws if the value is not an object, or is an array */
+/** Throws Node's `ERR_INVALID_ARG_TYPE` unless the value is an object other than an array. */
 export function expectObject(name: string, value: unknown): asserts value is object {
   if (typeof value !== 'object' || value === null || Array.isArray(value))
     throw invalidType(name, 'of type object', value);
 }
 
-/** @throws if the value is neither undefined nor an object */
+/** Throws Node's `ERR_INVALID_ARG_TYPE` unless the value is an object or undefined. */
 export function expectObjectIfGiven(name: string, value: unknown, expected = 'of type object'): void {
   if (value !== undefined && (value === null || typeof value !== 'object'))
     throw invalidType(name, expected, value);
 }
 
-/** @throws if a server's first argument is neither an options object nor a listener */
+/**
+ * Throws Node's `ERR_INVALID_ARG_TYPE` unless a server's first argument is an options object or a listener.
+ */
 export function expectServerOptions(first: unknown = {}): void {
   if ((typeof first !== 'object' && typeof first !== 'function') || Array.isArray(first))
     throw invalidType('options', 'of type object', first);
 }
 
-/** @throws if the value is not an integer in this range */
+/** Throws Node's validation error unless the value is an integer from `min` to `max`, inclusive. */
 export function expectInteger(
   name: string,
   value: unknown,

@@ -10,7 +10,10 @@ export const TRUNCATE_WARNING =
 export const RMDIR_WARNING =
   'In future versions of Node.js, fs.rmdir(path, { recursive: true }) will be removed. Use fs.rm(path, { recursive: true }) instead';
 
-/** The warnings emitted in each start of a program: by code, or by function if there is no code. */
+/**
+ * The deprecation warnings that each start of a program has emitted, identified by their code or, without
+ * one, by the deprecated function.
+ */
 const warned = new WeakMap<RunningProgram, Set<unknown>>();
 
 /** Emits a deprecation warning in the program. */
@@ -33,7 +36,7 @@ export function warnOnce(message: string, code: string | undefined, what: unknow
   if (noDeprecation !== true) emitDeprecationWarning(message, code, what);
 }
 
-/** `util.deprecate`: the same function, which warns at its first call. */
+/** Implements `util.deprecate`: wraps a function so that it warns on its first call in each program. */
 export function deprecate<F extends (...given: never[]) => unknown>(
   callee: F,
   message: string,

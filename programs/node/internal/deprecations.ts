@@ -6,11 +6,14 @@ type Deprecation = readonly [
   place: string,
   code: string,
   text: string,
-  /** Calls with fewer arguments are not deprecated. */
+  /** The minimum number of arguments with which a call is deprecated. Default: 0. */
   from?: number,
 ];
 
-/** `base`: the class that Node names. */
+/**
+ * Builds the deprecations of a class's prototype members. `base` is the class name that appears in Node's
+ * message.
+ */
 const prototypeDeprecations = (
   type: string,
   code: string,
@@ -147,7 +150,7 @@ function warnOnUse(owner: object, key: string, warn: Warn): void {
   Object.defineProperty(descriptor.configurable === true ? holder : owner, key, descriptor);
 }
 
-/** The same function, which warns before each call. */
+/** Wraps a function so that `warn` is called before each call or construction. */
 function withWarning(callee: Callable, warn: Warn): Callable {
   const wrapper = new Proxy(callee, {
     apply(target, self, given) {

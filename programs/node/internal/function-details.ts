@@ -1,4 +1,7 @@
-/** The unpatched function: these changes are not a program's, so `isolation/` must not undo them. */
+/**
+ * The original `Reflect.defineProperty`. It bypasses the tracking in `isolation/`, which must not undo these
+ * changes as if a program had made them.
+ */
 const { defineProperty } = Reflect;
 
 /** Functions that are already processed: most are shared by all programs. */
@@ -12,24 +15,24 @@ export function withDetailsOf<M>(own: unknown, simulated: M): M {
   if (!isObject(own) || !isObject(simulated) || (own as unknown) === simulated) return simulated;
   if ('promises' in simulated) withDetailsOf(Reflect.get(own, 'promises'), simulated.promises);
   for (const key of Reflect.ownKeys(simulated)) {
-    const [real, made] = [own, simulated].map((module) => valueOf(module, key));
+    const [real, replacement] = [own, simulated].map((module) => valueOf(module, key));
     const isConfigurable = Reflect.getOwnPropertyDescriptor(simulated, key)?.configurable === true;
-    if (made !== undefined && isConfigurable && key in own)
-      defineProperty(simulated, key, descriptorLike(own, key, made));
-    if (typeof real !== 'function' || typeof made !== 'function') continue;
-    if (real === made || processed.has(made)) continue;
-    processed.add(made);
-    copyNameAndLength(made, real);
-    if (isObject(real.prototype) && isObject(made.prototype))
-      copyMethodDetails(made.prototype, real.prototype);
+    if (replacement !== undefined && isConfigurable && key in own)
+      defineProperty(simulated, key, descriptorLike(own, key, replacement));
+    if (typeof real !== 'function' || typeof replacement !== 'function') continue;
+    if (real === replacement || processed.has(replacement)) continue;
+    processed.add(replacement);
+    copyNameAndLength(replacement, real);
+    if (isObject(real.prototype) && isObject(replacement.prototype))
+      copyMethodDetails(replacement.prototype, real.prototype);
   }
   return simulated;
 }
 
 /**
- * A descriptor for `value` shaped like Node's property, which may be an accessor or non-enumerable. With
- * `isReplaceable`, a getter with a setter stays an accessor; otherwise it becomes a data property, as Node's lazy
- * ones do when first read.
+ * Builds a property descriptor for `value` that matches Node's own property, which may be an accessor or
+ * non-enumerable. With `isReplaceable`, a getter with a setter stays an accessor; otherwise it becomes a data
+ * property, as Node's lazy properties do when they are first read.
  */
 export function descriptorLike(
   own: object,
@@ -59,21 +62,21 @@ function valueOf(owner: object, key: PropertyKey): unknown {
   return Reflect.getOwnPropertyDescriptor(owner, key)?.value;
 }
 
-function copyNameAndLength(made: object, real: object): void {
+function copyNameAndLength(replacement: object, real: object): void {
   for (const key of ['name', 'length']) {
     const value = valueOf(real, key);
     // Keeps the name where Node's function is anonymous: stack traces use it, and Node's show an inferred one.
-    if (value !== '') defineProperty(made, key, { value, configurable: true });
+    if (value !== '') defineProperty(replacement, key, { value, configurable: true });
   }
 }
 
-function copyMethodDetails(made: object, real: object): void {
-  for (const key of Reflect.ownKeys(made)) {
+function copyMethodDetails(replacement: object, real: object): void {
+  for (const key of Reflect.ownKeys(replacement)) {
     const property = Reflect.getOwnPropertyDescriptor(real, key);
     if (property === undefined || key === 'constructor') continue;
-    const [method, own] = [valueOf(made, key), property.value as unknown];
+    const [method, own] = [valueOf(replacement, key), property.value as unknown];
     if (method === own) continue;
-    defineProperty(made, key, { enumerable: property.enumerable === true });
+    defineProperty(replacement, key, { enumerable: property.enumerable === true });
     if (typeof method === 'function' && typeof own === 'function') copyNameAndLength(method, own);
   }
 }

@@ -4,7 +4,10 @@ import { deprecate } from './deprecation.ts';
 
 type Callable = (...values: unknown[]) => unknown;
 
-/** `node:util`, where it would read the arguments or the terminal of the real process, or write to it. */
+/**
+ * Creates the simulated `node:util`. It replaces the functions that would read the real process's arguments
+ * or terminal, or write to that terminal.
+ */
 export function utilModule(): object {
   return {
     ...util,

@@ -1,7 +1,8 @@
 type Setter = (value: never) => void;
 
 /**
- * A setting of Node, as one program has it. Node's own function looks at the value, and what the simulator had is put back at once.
+ * Creates a getter and a setter for a program's private copy of a process-wide Node setting. Node's own
+ * setter validates each value, after which the process's value is restored immediately.
  */
 export function settingOf<T>(read: () => T, write: Setter): [read: () => T, write: (value: unknown) => void] {
   let own = read();

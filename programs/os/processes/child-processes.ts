@@ -7,7 +7,7 @@ import type { Segment } from '../tcp/segment.ts';
 export interface Child {
   readonly program: RunningProgram;
   /** Called when the node's main program has exited. */
-  readonly left: () => void;
+  readonly onMainExit: () => void;
 }
 
 /** The threads and child processes of a node's main program. */
@@ -39,7 +39,7 @@ export class ChildProcesses {
   /** Ends the step for all children. `hasEnded`: whether the main program has exited. */
   settle(hasEnded: boolean): void {
     if (this.all.length === 0) return;
-    if (hasEnded) for (const { left } of [...this.all]) left();
+    if (hasEnded) for (const { onMainExit } of [...this.all]) onMainExit();
     for (const { program } of [...this.all]) program.settle();
     // A child that has exited is kept while its last data may need retransmission.
     const kept = this.all.filter(

@@ -18,21 +18,24 @@ export interface ClientResponse {
 /** A request in flight. */
 export interface Exchange {
   readonly method: string;
-  /** The whole request. */
+  /** The serialized request: request line, headers and body. */
   readonly bytes: Bytes;
-  responded(response: ClientResponse): void;
-  /** Called if no response head arrives. */
+  onResponse(response: ClientResponse): void;
+  /** Called if the request fails before the response's headers arrive. */
   failed(error: Error): void;
-  /** Called last, on success or failure. */
+  /** Called once the exchange is over, whether it succeeded or failed. */
   ended(): void;
 }
 
 /** The pool's callbacks for a connection. */
 export interface ConnectionOwner {
-  /** The connection can be reused. `keepFor` is the server's keep-alive timeout, in seconds. */
-  free(connection: ClientConnection, keepFor: number | null): void;
-  /** The connection has closed. */
-  gone(connection: ClientConnection): void;
+  /**
+   * Called when the connection can be reused. `keepFor` is the server's keep-alive timeout in seconds, if it
+   * sent one.
+   */
+  release(connection: ClientConnection, keepFor: number | null): void;
+  /** Called when the connection has closed. */
+  onClosed(connection: ClientConnection): void;
   failure(code: FailureCode, isConnecting: boolean): Error;
 }
 
@@ -50,7 +53,7 @@ HTTPParser.encoding = 'latin1';
 export class ClientConnection implements User, BodySource {
   private readonly owner: ConnectionOwner;
   private readonly connection: Transport;
-  /** Null between two responses. */
+  /** The parser of the current response, or null between responses. */
   private parser: Parser | null = null;
   private exchange: Exchange | null = null;
   private body: ResponseBody | null = null;
@@ -77,7 +80,7 @@ export class ClientConnection implements User, BodySource {
     this.exchange = null;
     exchange?.ended();
     this.connection.close();
-    this.owner.gone(this);
+    this.owner.onClosed(this);
   }
 
   resume(): void {
@@ -114,7 +117,7 @@ export class ClientConnection implements User, BodySource {
       this.close();
       return;
     }
-    // A response without a length ends with the connection: then this completes it.
+    // A response without a length ends when the connection does, so this call may complete it.
     this.parser?.finish();
     if (this.exchange === exchange) this.fail(closedByServerError());
   }
@@ -127,7 +130,7 @@ export class ClientConnection implements User, BodySource {
     this.fail(this.owner.failure(code, this.isConnecting));
   }
 
-  /** An idle keep-alive connection does not keep the program alive. */
+  /** Returns whether the connection keeps the program alive. An idle keep-alive connection does not. */
   hasRef(): boolean {
     return this.exchange !== null || this.body !== null;
   }
@@ -153,7 +156,7 @@ export class ClientConnection implements User, BodySource {
     this.staysOpen = response.shouldKeepAlive || (isHead && response.versionMinor > 0 && !closes);
     this.keepFor = keepAliveSeconds(headers);
     this.body = new ResponseBody(this);
-    exchange.responded({ status, statusText, headers, body: this.body });
+    exchange.onResponse({ status, statusText, headers, body: this.body });
     return isHead ? 1 : 0;
   }
 
@@ -164,7 +167,7 @@ export class ClientConnection implements User, BodySource {
     this.body = null;
     body.end();
     exchange.ended();
-    if (this.staysOpen) this.owner.free(this, this.keepFor);
+    if (this.staysOpen) this.owner.release(this, this.keepFor);
     else this.close();
   }
 
@@ -174,7 +177,7 @@ export class ClientConnection implements User, BodySource {
     this.exchange = null;
     this.body = null;
     this.connection.close();
-    this.owner.gone(this);
+    this.owner.onClosed(this);
     body?.fail(new TypeError('terminated', { cause: error }));
     if (body === null) exchange?.failed(error);
     exchange?.ended();
@@ -186,7 +189,10 @@ function closedByServerError(): Error {
   return Object.assign(new Error('other side closed'), { name: 'SocketError', code: 'UND_ERR_SOCKET' });
 }
 
-/** `Keep-Alive: timeout=5` */
+/**
+ * Parses the timeout, in seconds, from a header such as `Keep-Alive: timeout=5`. Returns null if there is
+ * none.
+ */
 function keepAliveSeconds(headers: readonly string[]): number | null {
   const seconds = /timeout=(\d+)/.exec(headerOf(headers, 'keep-alive') ?? '')?.[1];
   return seconds === undefined ? null : Number(seconds);

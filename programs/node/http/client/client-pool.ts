@@ -10,7 +10,10 @@ import { StreamTransport } from './stream-transport.ts';
 import type { ConnectionOwner, Exchange } from './client-connection.ts';
 import { ProgramLocal } from '../../../runtime/program-local.ts';
 
-/** In seconds: the idle timeout of `fetch`, and (`KEEP_ALIVE_MARGIN_SECONDS`) its margin before the server's keep-alive timeout. */
+/**
+ * The seconds for which `fetch` keeps an idle connection by default. If the server announces a keep-alive
+ * timeout, that timeout minus the margin below applies instead.
+ */
 const IDLE_TIMEOUT_SECONDS = 4;
 const KEEP_ALIVE_MARGIN_SECONDS = 1;
 
@@ -23,17 +26,20 @@ interface Target {
   readonly isSecure: boolean;
 }
 
-interface Idle {
+interface IdleConnection {
   readonly connection: ClientConnection;
-  /** The idle timeout. */
+  /** The timer that closes the connection when it has been idle for too long. */
   readonly timer: { callback: (() => void) | null };
 }
 
-/** The connections of a program's `fetch`, by origin: each is reused once its response has been read. */
+/**
+ * The connection pool of a program's `fetch`, keyed by origin. A connection is reused once its response has
+ * been read.
+ */
 export class ClientPool {
   private readonly kernel: Kernel;
   /** Idle connections by origin, reused LIFO. */
-  private readonly idle = new Map<string, Idle[]>();
+  private readonly idle = new Map<string, IdleConnection[]>();
 
   constructor(kernel: Kernel) {
     this.kernel = kernel;
@@ -59,8 +65,8 @@ export class ClientPool {
     const peer = nodeOf(kernel, host);
     if (peer === null) return null;
     const owner: ConnectionOwner = {
-      free: (connection, keepFor) => this.addIdle(server, connection, keepFor),
-      gone: (connection) => this.removeIdle(server, connection),
+      release: (connection, keepFor) => this.addIdle(server, connection, keepFor),
+      onClosed: (connection) => this.removeIdle(server, connection),
       failure: (code, isConnecting) => systemFailure(code, isConnecting, addressOf(kernel, peer), port),
     };
     if (!isSecure) {

@@ -5,8 +5,8 @@ export function headerOf(headers: readonly string[], wanted: string): string | u
   return undefined;
 }
 
-/** Whether a header has this name, which is in lower case. */
+/** Returns whether a header name equals `wanted`, ignoring case. `wanted` must be in lower case. */
 export function isNamed(name: string, wanted: string): boolean {
-  // Most names differ in their length already.
+  // Comparing lengths first avoids lower-casing most names.
   return name.length === wanted.length && name.toLowerCase() === wanted;
 }

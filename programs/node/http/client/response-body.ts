@@ -5,7 +5,7 @@ const MAX_UNREAD = 65_536;
 
 /** The connection that a body arrives on. */
 export interface BodySource {
-  /** There is room for more. */
+  /** Resumes reading from the connection, once the reader has room for more data. */
   resume(): void;
   /** Abandons the rest of the body. */
   close(): void;
@@ -13,7 +13,10 @@ export interface BodySource {
 
 /** The consumer of a body. */
 interface BodyReader {
-  /** Returns whether there is room for more; otherwise {@link BodySource.resume} is called later. */
+  /**
+   * Handles a chunk of the body. Returns whether there is room for more; if not, the reader calls
+   * {@link BodySource.resume} later.
+   */
   received(chunk: Buffer): boolean;
   ended(): void;
   failed(error: unknown): void;
@@ -23,7 +26,7 @@ interface BodyReader {
 export class ResponseBody {
   private readonly source: BodySource;
   private chunks: Buffer[] = [];
-  private waiting = 0;
+  private bufferedBytes = 0;
   /** Bytes received so far. */
   bytes = 0;
   private state: 'arriving' | 'whole' | 'failed' = 'arriving';
@@ -39,8 +42,8 @@ export class ResponseBody {
     this.bytes += chunk.length;
     if (this.reader !== null) return this.reader.received(chunk);
     this.chunks.push(chunk);
-    this.waiting += chunk.length;
-    return this.waiting < MAX_UNREAD;
+    this.bufferedBytes += chunk.length;
+    return this.bufferedBytes < MAX_UNREAD;
   }
 
   end(): void {

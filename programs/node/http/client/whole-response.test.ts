@@ -5,7 +5,7 @@ import { parseWholeResponse } from './whole-response.ts';
 
 HTTPParser.encoding = 'latin1';
 
-/** The responses that the parser finds in a text. */
+/** Returns the responses that the full HTTP parser finds in a text. */
 function parsed(text: string): readonly object[] {
   const parser = new HTTPParser(HTTPParser.RESPONSE);
   const found: object[] = [];
@@ -53,8 +53,8 @@ const response = fc
   .tuple(firstLine, fc.array(header, { maxLength: 3 }), fc.constantFrom('', 'ok', '\r\n', 'ok\u00ff'))
   .map(([first, headers, body]) => [`HTTP/${first}`, ...headers, '', body].join('\r\n'));
 
-describe('a response that has come in one piece', () => {
-  it('is read as the parser reads it, or is left to the parser', () => {
+describe('the fast path for a response that arrives in one piece', () => {
+  it('gives the same result as the full parser, or defers to it', () => {
     const texts = fc.sample(response, { seed: 1, numRuns: 10_000 });
     const read = texts.filter((text) => parseWholeResponse(text) !== null);
     expect(read.length).toBeGreaterThan(50);

@@ -18,7 +18,7 @@ const NAMES = [
   'HTTP_1_1_REQUIRED',
 ];
 
-/** The codes that sessions and streams send themselves. */
+/** The HTTP/2 error codes that the simulated sessions and streams send on their own. */
 export const CODE = {
   none: 0,
   protocol: 1,

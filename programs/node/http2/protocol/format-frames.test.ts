@@ -24,7 +24,7 @@ function headers(fields: Readonly<Record<string, string>>): Buffer {
   return frame(FRAME.headers, encodeFields(list));
 }
 
-it('reports say what travels over HTTP/2', () => {
+it('describes HTTP/2 traffic readably in reports', () => {
   const settings = frame(FRAME.settings, Buffer.alloc(0));
   const request = headers({ ':method': 'POST', ':path': '/Orders/Add' });
   const message = frame(FRAME.data, Buffer.from('\0\0\0\0\u0005hello'));

@@ -58,7 +58,10 @@ function formatHeaders(block: Buffer): readonly string[] {
   ];
 }
 
-/** gRPC messages have a length prefix. */
+/**
+ * Formats the payload of a DATA frame as text, or as a byte count if it is binary. The length prefix of a
+ * gRPC message is removed.
+ */
 function formatData(payload: Buffer): string {
   const isMessage = payload.length >= 5 && payload.readUInt32BE(1) === payload.length - 5;
   const content = isMessage ? payload.subarray(5) : payload;

@@ -7,7 +7,7 @@ const MAX_BYTES = 50;
 const text = fc.string({ maxLength: 300 }).map((value) => value.replace(/[^ -~]/g, '.'));
 const fields = fc.array(fc.record({ name: text, value: text, isSensitive: fc.boolean() }), { maxLength: 5 });
 
-it('headers arrive as they were sent, however the frames are cut on the way', () => {
+it('decodes headers as they were sent, however the byte stream is split', () => {
   fc.assert(
     fc.property(fields, fc.integer({ min: 1, max: 100 }), (sent, size) => {
       const frames = headerFrames(1, 0, encodeFields(sent), MAX_BYTES);
@@ -22,7 +22,7 @@ it('headers arrive as they were sent, however the frames are cut on the way', ()
   );
 });
 
-it('takes any other bytes without an error', () => {
+it('reads arbitrary bytes without throwing', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 60 }), (bytes) => {
       const block = Buffer.from(bytes);

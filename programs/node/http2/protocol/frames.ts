@@ -1,4 +1,4 @@
-/** Frames that are sent and understood, by their numbers in RFC 9113. */
+/** The supported HTTP/2 frame types, with their numbers from RFC 9113. */
 export const FRAME = {
   data: 0,
   headers: 1,
@@ -13,14 +13,14 @@ export const FRAME = {
 /** The client connection preface. */
 export const PREFACE = Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n');
 
-/** Flag: the sender's last frame on a stream. */
+/** The frame flag that marks the sender's last frame on a stream. */
 export const END_STREAM = 0x1;
 /** The ACK flag of SETTINGS and PING. */
 export const ACK = 0x1;
-/** Flag: no CONTINUATION frame follows. */
+/** The frame flag that marks the end of a header block: no CONTINUATION frame follows. */
 export const END_HEADERS = 0x4;
 
-/** A frame. Those of stream 0 concern the whole connection. */
+/** An HTTP/2 frame. Frames on stream 0 apply to the whole connection. */
 export interface Frame {
   readonly type: number;
   readonly flags: number;

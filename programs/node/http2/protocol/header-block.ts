@@ -8,7 +8,7 @@ export interface Field {
 /** The first byte of a literal field without indexing (RFC 7541, 6.2). */
 const LITERAL = 0x00;
 const NEVER_INDEXED = 0x10;
-/** Lengths from this value on need more than one byte. */
+/** The smallest string length that HPACK encodes in more than one byte. */
 const LONG = 0x7f;
 
 function encodeString(text: string): Buffer {

@@ -5,7 +5,7 @@ import { nodeHttp2 } from './node-http2.ts';
 /** Headers as programs pass and receive them. */
 export type Headers = Record<PropertyKey, unknown>;
 
-/** Single-value headers. */
+/** The headers that Node allows to have only one value. */
 const SINGLE_VALUE_HEADERS: ReadonlySet<string> = new Set(
   `:status :method :authority :scheme :path :protocol access-control-allow-credentials access-control-max-age
   access-control-request-method age authorization content-encoding content-language content-length content-location content-md5

@@ -1,7 +1,7 @@
 /** The flow-control window of a receiver. */
 export class ReceiveWindow {
   size: number;
-  private read = 0;
+  private consumedBytes = 0;
 
   constructor(size: number) {
     this.size = size;
@@ -11,11 +11,11 @@ export class ReceiveWindow {
    * Records consumed bytes, and returns the increment to grant now: 0 until half the window is used, to avoid tiny
    * updates.
    */
-  take(bytes: number): number {
-    this.read += bytes;
-    if (this.read * 2 < this.size) return 0;
-    const granted = this.read;
-    this.read = 0;
+  consume(bytes: number): number {
+    this.consumedBytes += bytes;
+    if (this.consumedBytes * 2 < this.size) return 0;
+    const granted = this.consumedBytes;
+    this.consumedBytes = 0;
     return granted;
   }
 }
