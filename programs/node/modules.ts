@@ -52,7 +52,7 @@ type Require = (name: string) => unknown;
 /** Packages that Lockstep replaces, because they need a real thread. */
 const REPLACED: readonly string[] = ['thread-stream'];
 
-/** `node:timers`. */
+/** The exports of the simulated `node:timers`, limited to those that this version of Node has. */
 const timersModule = Object.fromEntries(
   Object.entries({ ...timers, ...legacyTimers })
     .filter(([name]) => name in process.getBuiltinModule('node:timers'))
@@ -81,7 +81,7 @@ const MODULES: Readonly<Record<string, (require: Require) => unknown>> = {
   http: httpModule,
   http2: http2Module,
   https: httpsModule,
-  module: (require) => moduleOf(require),
+  module: (require) => createModuleModule(require),
   'lockstep/assert': () => assertions,
   net: netModule,
   os: () => shallowCopy(os),
@@ -137,7 +137,10 @@ const INTERNAL_MODULES: Readonly<Record<string, (require: Require) => object>> =
   _tls_wrap: (require) => require('tls') as object,
 };
 
-/** To load one of these changes all emitters, or makes Node warn. */
+/**
+ * Node modules that the simulator must not load itself, because loading one patches all event emitters or
+ * prints a warning.
+ */
 const LOADED_WITH_EFFECTS = ['domain', 'punycode', 'sqlite'];
 
 /** Node's own module of this name, if it has one. */
@@ -156,7 +159,7 @@ function shallowCopy(module: object): object {
   return Object.defineProperties({}, Object.getOwnPropertyDescriptors(module));
 }
 
-/** The modules of which all programs get the same object. */
+/** Matches the names of the modules whose exports object is shared by all programs. */
 const SHARED =
   /^(?:buffer|events|path|perf_hooks|punycode|querystring|readline|stream|string_decoder|timers\/promises|url|util\/types|v8)(?:\/|$)/;
 
@@ -172,8 +175,11 @@ export function isProvided(specifier: string): boolean {
   return isBuiltin(specifier) || PACKAGES.has(specifier);
 }
 
-/** `require`, for the modules of Node and those that {@link isProvided} names. */
-export function requireFor(): Require {
+/**
+ * Creates a program's `require` for Node's built-in modules and the packages that {@link isProvided} accepts.
+ * Each module is created once and cached.
+ */
+export function createBuiltinRequire(): Require {
   const cache = new Map<string, unknown>();
   const require = (name: string): unknown => {
     const bare = name.replace(/^node:/, '');
@@ -192,8 +198,8 @@ export function requireFor(): Require {
   return require;
 }
 
-/** `process.getBuiltinModule`: undefined for anything but a Node module. */
-export function builtinOf(require: Require): Require {
+/** Creates `process.getBuiltinModule`, which returns undefined for anything but a built-in module of Node. */
+export function createGetBuiltinModule(require: Require): Require {
   return (name: unknown) => {
     if (typeof name !== 'string') throw invalidType('id', 'of type string', name);
     return isBuiltin(name) ? require(name) : undefined;
@@ -210,7 +216,10 @@ const HOOKS_HINT = 'TypeScript needs no hooks here. Transform other files before
 
 const WRAPPER = ['(function (exports, require, module, __filename, __dirname) { ', '\n});'];
 
-/** Command-line tools enable it before they load anything. The loader has a cache of its own. */
+/**
+ * No-op versions of the compile cache API, which command-line tools enable at startup. The loader has its own
+ * cache.
+ */
 const COMPILE_CACHE = {
   constants: { compileCacheStatus: { FAILED: 0, ENABLED: 1, ALREADY_ENABLED: 2, DISABLED: 3 } },
   enableCompileCache: () => ({ status: 3 }),
@@ -218,8 +227,8 @@ const COMPILE_CACHE = {
   getCompileCacheDir: () => undefined,
 };
 
-/** `node:module`. */
-function moduleOf(require: Require): object {
+/** Creates the simulated `node:module` for the current program. */
+function createModuleModule(require: Require): object {
   const Module = program().loader?.Module ?? class Module {};
   const real = process.getBuiltinModule('node:module');
   return Object.assign(Module, {

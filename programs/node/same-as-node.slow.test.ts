@@ -6,10 +6,12 @@ import { program } from '../runtime/program.ts';
 import { simulate } from '../script/simulate.ts';
 
 const FOLDER = new URL('../testing/same-as-node/', import.meta.url);
-/** Files that others import have a name of two parts. */
+/**
+ * Helper files, which the test programs import, have an extra part in their name and are not run themselves.
+ */
 const programs = readdirSync(FOLDER).filter((name) => /^[^.]+\.[cm]?[jt]s$/.test(name));
 
-/** What a program prints, and how it ends. */
+/** Runs a program, and returns its output and how it exited. */
 interface Outcome {
   readonly text: string;
   readonly exitCode: number | null;
@@ -39,14 +41,14 @@ async function simulated(file: string): Promise<Outcome> {
   return outcome;
 }
 
-it.each(programs)('%s does the same in a simulation as on a real machine', async (name) => {
+it.each(programs)('%s behaves the same in a simulation as on a real machine', async (name) => {
   const file = fileURLToPath(new URL(name, FOLDER));
   const real = onRealMachine(file);
   expect(real.text).not.toBe('');
   expect(await simulated(file)).toEqual(real);
 });
 
-it('each start of a program hears what Node says once in a process', async () => {
+it("emits Node's once-per-process warnings again in each start of a program", async () => {
   const file = fileURLToPath(new URL('warnings.mjs', FOLDER));
   const first = await simulated(file);
   expect(await simulated(file)).toEqual(first);

@@ -71,8 +71,8 @@ function emptyPools(view: View): readonly string[] {
     poolsOf(program)
       .filter(({ waiting }) => waiting > 0)
       .map(
-        ({ name, lent, waiting }) =>
-          `an empty pool: the ${name} pool of ${program.name} has ${counted(lent.length, 'connection')} checked out, and ${counted(waiting, 'caller')} waiting`,
+        ({ name, checkedOut, waiting }) =>
+          `an empty pool: the ${name} pool of ${program.name} has ${counted(checkedOut.length, 'connection')} checked out, and ${counted(waiting, 'caller')} waiting`,
       ),
   );
 }

@@ -66,7 +66,7 @@ export class RequestLimits {
       });
     };
     wait(part);
-    socket.hasRead = () => {
+    socket.afterRead = () => {
       const incoming = socket.parser?.incoming ?? null;
       if (part === null) startedAt = kernel.now;
       if (!socket.parser) wait(null);

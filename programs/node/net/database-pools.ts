@@ -2,21 +2,21 @@ import type { RunningProgram } from '../../runtime/running-program.ts';
 
 /** The state of a connection pool. */
 export interface PoolUsage {
-  /** The name of its package. */
+  /** The name of the package that implements the pool, such as `pg`. */
   readonly name: string;
   /** The connections that are checked out. */
-  readonly lent: readonly object[];
-  /** Callers that wait for a connection. */
+  readonly checkedOut: readonly object[];
+  /** The number of callers that are waiting for a connection. */
   readonly waiting: number;
 }
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** How the pool of one package is found and read. */
+/** Describes how to find and inspect the connection pool of one package. */
 interface PoolKind {
   readonly name: string;
   readonly file: RegExp;
-  /** A method that is called whenever a connection has been opened or is checked out. */
+  /** The name of a pool method that is called whenever a connection is opened or checked out. */
   readonly method: string;
   usage(pool: Fields): Omit<PoolUsage, 'name'>;
 }
@@ -27,7 +27,7 @@ const KINDS: readonly PoolKind[] = [
     file: /\/node_modules\/pg-pool\/index\.js$/,
     method: '_acquireClient',
     usage: (pool) => ({
-      lent: without(
+      checkedOut: without(
         listOf(pool['_clients']),
         listOf(pool['_idle']).map((idle) => idle['client']),
       ),
@@ -39,7 +39,7 @@ const KINDS: readonly PoolKind[] = [
     file: /\/node_modules\/mysql2\/lib\/pool\.js$/,
     method: 'getConnection',
     usage: (pool) => ({
-      lent: without(listOf(pool['_allConnections']), listOf(pool['_freeConnections'])),
+      checkedOut: without(listOf(pool['_allConnections']), listOf(pool['_freeConnections'])),
       waiting: listOf(pool['_connectionQueue']).length,
     }),
   },
@@ -47,14 +47,17 @@ const KINDS: readonly PoolKind[] = [
     name: 'knex',
     file: /\/node_modules\/tarn\/\w+\/Pool\.js$/,
     method: '_tryAcquireOrCreate',
-    usage: (pool) => ({ lent: resourcesIn(pool['used']), waiting: listOf(pool['pendingAcquires']).length }),
+    usage: (pool) => ({
+      checkedOut: resourcesIn(pool['used']),
+      waiting: listOf(pool['pendingAcquires']).length,
+    }),
   },
   {
     name: 'sequelize',
     file: /\/node_modules\/sequelize-pool\/lib\/Pool\.js$/,
     method: '_dispense',
     usage: (pool) => ({
-      lent: resourcesIn(pool['_inUseObjects']),
+      checkedOut: resourcesIn(pool['_inUseObjects']),
       waiting: listOf(pool['_pendingAcquires']).length,
     }),
   },
@@ -68,7 +71,10 @@ const poolsByProgram = new WeakMap<
   { readonly kinds: Set<object>; readonly pools: Map<Fields, PoolKind> }
 >();
 
-/** A program opens a connection. If that is to a database, its pools make themselves known from now on. */
+/**
+ * Called when a program opens a connection. If the port is a database's, this instruments the pool classes
+ * that the program has loaded, so that each pool is registered when it is next used.
+ */
 export function watchPools(program: RunningProgram, port: number | string): void {
   if (!DATABASE_PORTS.has(port) || program.loader === null) return;
   const found = poolsByProgram.get(program) ?? { kinds: new Set(), pools: new Map<Fields, PoolKind>() };
@@ -92,7 +98,10 @@ export function watchPools(program: RunningProgram, port: number | string): void
   }
 }
 
-/** The known pools of a program. Reading them runs none of its code that has an effect. */
+/**
+ * Returns the current usage of each registered connection pool of a program. Reading it has no side effects
+ * on the program.
+ */
 export function poolsOf(program: RunningProgram): readonly PoolUsage[] {
   return Array.from(poolsByProgram.get(program)?.pools ?? [], ([pool, kind]) => ({
     name: kind.name,
@@ -109,7 +118,9 @@ export function socketOf(
   return inner?.stream ?? stream;
 }
 
-/** An array, or the double-ended queue of mysql2. */
+/**
+ * Converts an array, or the double-ended queue of mysql2, to an array. Any other value gives an empty array.
+ */
 function listOf(value: unknown): readonly Fields[] {
   if (Array.isArray(value)) return value as Fields[];
   return (value as { toArray?(): Fields[] } | undefined)?.toArray?.() ?? [];

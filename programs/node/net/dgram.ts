@@ -17,7 +17,7 @@ function findSymbol(owner: object, description: string): symbol | undefined {
   return Object.getOwnPropertySymbols(owner).find((each) => each.description === description);
 }
 
-/** `dgram.Socket`: Node's own code on a simulated network. */
+/** Simulates `dgram.Socket` by running Node's own class on a simulated UDP handle. */
 export class Socket extends (Reflect.get(real, 'Socket') as RealSocket) {
   constructor(given: unknown, listener?: unknown) {
     const options = (typeof given === 'object' && given !== null ? given : { type: given }) as Given;
@@ -59,7 +59,7 @@ function nodePropertiesOf(handle: object): object {
 
 const HINT = 'Programs can send datagrams to each other. Use these functions.';
 
-/** `node:dgram`, on the simulated network. */
+/** The exports of the simulated `node:dgram`, which uses the simulated network. */
 export const dgram = withUnsupportedStubs('dgram', real, HINT, {
   Socket,
   createSocket: (...given: ConstructorParameters<typeof Socket>) => new Socket(...given),

@@ -4,13 +4,16 @@ import { expectDelay, expectFunction } from '../internal/argument-errors.ts';
 import { Timeout } from '../timers/timers.ts';
 
 /** A timeout without random lateness: it restarts on all activity, and is not one of the program's own timers. */
-class OwnTimeout extends Timeout {
+class ExactTimeout extends Timeout {
   protected override wait(): Micros {
     return this._idleTimeout * 1000;
   }
 }
 
-/** An owner with `_onTimeout` decides itself whether to emit `timeout`. */
+/**
+ * The object whose inactivity is timed. If it has `_onTimeout`, that method decides whether to emit
+ * `timeout`.
+ */
 type Owner = EventEmitter & { _onTimeout?(): void };
 
 /** Makes a socket, session or stream emit `timeout` after a period of inactivity. */
@@ -31,7 +34,7 @@ export class IdleTimeout {
       else this.owner.once('timeout', listener);
     }
     this.stop();
-    if (ms > 0) this.timer = new OwnTimeout(() => this.fire(), ms, [], false).unref();
+    if (ms > 0) this.timer = new ExactTimeout(() => this.fire(), ms, [], false).unref();
     return ms;
   }
 

@@ -20,13 +20,13 @@ const DESCRIPTOR = 19;
 interface ListenOptions {
   readonly port?: unknown;
   readonly host?: string;
-  /** An already open descriptor. */
+  /** The file descriptor of an already open socket to listen on. */
   readonly fd?: number;
   readonly backlog?: number;
   readonly signal?: AbortSignal;
   readonly readableAll?: boolean;
   readonly writableAll?: boolean;
-  /** The handle of a server whose port is taken over. */
+  /** The handle of another server, whose port this server takes over. */
   readonly _handle?: unknown;
 }
 
@@ -54,7 +54,7 @@ function portOf([first]: readonly unknown[]): number {
   return typeof first === 'number' || typeof first === 'string' ? Number(first) : 0;
 }
 
-/** @throws if the arguments of `listen` do not specify a valid address */
+/** Validates the arguments of `listen`. @throws if they do not specify a valid address */
 function expectListenAddress([first, second]: readonly unknown[]): void {
   if (first === undefined || first === null || typeof first === 'function' || pathIn(first) !== null) return;
   if (first instanceof ServerHandle) return;
@@ -89,11 +89,11 @@ interface ServerInternals extends EventEmitter {
   _handle: ServerHandle | null;
   _connections: number;
   readonly _unref: boolean;
-  /** Node increments it when the server is closed. */
+  /** A counter that identifies the current `listen` call. Node increments it when the server is closed. */
   _listeningId: number;
   readonly noDelay: boolean;
   readonly keepAlive: boolean;
-  /** In seconds. */
+  /** The initial delay of TCP keep-alive probes, in seconds. */
   readonly keepAliveInitialDelay: number;
   _connectionKey?: string;
   _pipeName?: string;
@@ -113,7 +113,7 @@ class ServerHandle {
   readonly #onClose: () => void;
   #isReferenced = true;
   readonly fd = DESCRIPTOR;
-  /** Absent for a Unix domain socket. */
+  /** Writes the server's address into the given object. A Unix domain socket's handle lacks this method. */
   getsockname?: (address: object) => number;
 
   constructor(port: number | string, host: string, onClose: () => void) {
@@ -158,7 +158,7 @@ class ServerHandle {
 /** Implements `listen` for a `net.Server`, whose other methods are Node's own. */
 export class Listener {
   private readonly server: ServerInternals;
-  /** 0: the default. */
+  /** The maximum length of the accept queue; 0 selects the default. */
   private backlog = 0;
 
   constructor(server: EventEmitter) {
@@ -228,7 +228,10 @@ export class Listener {
     });
   }
 
-  /** Workers of a cluster share their ports. */
+  /**
+   * Binds the port and returns it, or returns null if it is in use. The workers of a cluster share their
+   * ports.
+   */
   private open(requestedPort: number | string): number | string | null {
     const worker = currentClusterWorker();
     const isAny = worker !== undefined && requestedPort === 0;
@@ -257,7 +260,7 @@ export class Listener {
       });
       return;
     }
-    const socket = Socket.accepted(
+    const socket = Socket.fromAccepted(
       connection,
       server,
       {

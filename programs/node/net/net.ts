@@ -9,7 +9,7 @@ import { SocketDetails } from './socket-details.ts';
 import { familySettings } from './socket-target.ts';
 import { normalizeArgs } from './socket-options.ts';
 
-/** `net.Server`, on the simulated network. */
+/** A `net.Server` that listens on the simulated network. */
 export class Server extends real.Server {
   readonly #listener: Listener;
 
@@ -19,7 +19,7 @@ export class Server extends real.Server {
     this.#listener = new Listener(this);
   }
 
-  /** HTTP servers extend Node's own class, and must match too. */
+  /** Makes `instanceof net.Server` also accept HTTP servers, which extend Node's real class. */
   static override [Symbol.hasInstance](value: unknown): boolean {
     const isOne = Function.prototype[Symbol.hasInstance].call(this, value);
     return isOne || (this.prototype === Server.prototype && value instanceof real.Server);
@@ -31,7 +31,7 @@ export class Server extends real.Server {
   }
 }
 
-/** `net.connect`. */
+/** Implements `net.connect` over the simulated network. */
 export function connect(...given: unknown[]): Socket {
   const all = normalizeArgs(given);
   const [options] = all;
@@ -42,7 +42,7 @@ export function connect(...given: unknown[]): Socket {
 
 const SimulatedSocket = makeCallable(Socket, SocketDetails);
 
-/** `node:net`, with settings of the program's own. */
+/** Creates the simulated `node:net`. Each program has its own defaults for `autoSelectFamily`. */
 export function netModule(): object {
   const [getDefaultAutoSelectFamily, setDefaultAutoSelectFamily] = settingOf(
     real.getDefaultAutoSelectFamily,
@@ -66,13 +66,13 @@ export function netModule(): object {
 }
 
 const net = {
-  /** A no-op in Node. */
+  /** A deprecated function that does nothing, as in Node. */
   _setSimultaneousAccepts: deprecate(
     (): void => undefined,
     'net._setSimultaneousAccepts() is deprecated and will be removed.',
     'DEP0121',
   ),
-  /** Packages that mock sockets parse arguments with it. */
+  /** Node's internal argument parser, which packages that mock sockets call. */
   _normalizeArgs: Reflect.get(real, '_normalizeArgs') as unknown,
   Socket: SimulatedSocket,
   Stream: SimulatedSocket,

@@ -15,7 +15,7 @@ export class OnReadBuffer {
   private next: Uint8Array;
   private rest: Buffer = EMPTY_BUFFER;
   private isPaused = false;
-  /** Called once all data is delivered. */
+  /** The callback to run once all buffered data has been delivered. */
   private whenEmpty: (() => void) | null = null;
 
   constructor(socket: Socket, given: OnRead) {
@@ -25,7 +25,7 @@ export class OnReadBuffer {
   }
 
   /** Delivers data. Returns false for backpressure. */
-  take(data: Buffer): boolean {
+  deliver(data: Buffer): boolean {
     this.rest = this.rest.length === 0 ? data : Buffer.concat([this.rest, data]);
     while (this.rest.length > 0 && !this.isPaused) {
       const into = this.next;
@@ -48,7 +48,7 @@ export class OnReadBuffer {
     if (!this.isPaused) return;
     this.isPaused = false;
     process.nextTick(() => {
-      if (this.take(EMPTY_BUFFER)) this.socket._read();
+      if (this.deliver(EMPTY_BUFFER)) this.socket._read();
     });
   }
 

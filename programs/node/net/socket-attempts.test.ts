@@ -5,7 +5,7 @@ import { simulate } from '../../script/simulate.ts';
 
 const FILE = fileURLToPath(new URL('../../testing/several-addresses.mjs', import.meta.url));
 
-it('a socket tries the addresses of a name until one answers, and tells of all that have failed', async () => {
+it('tries each address of a host name until one accepts, and reports every failed attempt', async () => {
   let lines: readonly string[] = [];
   await simulate(1, async (world) => {
     await world.start('client', program(FILE));

@@ -8,7 +8,7 @@ import { familySettings, resolveTarget } from './socket-target.ts';
 import type { Target } from './socket-target.ts';
 import { portAt, pathConnectError } from './unix-socket.ts';
 
-/** Node's min timeout per address. */
+/** The minimum timeout of one connection attempt, in milliseconds, as in Node. */
 const MIN_ATTEMPT_TIMEOUT_MS = 10;
 
 /** Connects a socket: tries a host's addresses in turn until one accepts. */

@@ -4,7 +4,7 @@ import type { Endpoint, Endpoints } from './socket-ends.ts';
 import type { Handle } from './socket-handle.ts';
 import type { SocketOptions } from './socket-options.ts';
 
-/** The addresses and options of a socket, without its data transfer. */
+/** The base class of `Socket`, which holds its addresses and TCP options but transfers no data. */
 export class SocketDetails extends Duplex {
   connecting = false;
   _handle: Handle | null = null;
@@ -100,7 +100,7 @@ export class SocketDetails extends Duplex {
   }
 
   /** Applies the stored options to the handle of a new connection. */
-  protected tune(): void {
+  protected applySocketOptions(): void {
     if (this.#hasNoDelay) this._handle?.setNoDelay(true);
     if (this.#keepsAlive) this._handle?.setKeepAlive(true, this.#keepAliveSeconds);
   }

@@ -18,7 +18,7 @@ export interface Endpoints {
 /** The address of an unconnected socket. */
 export const NO_ADDRESS: Endpoint = {};
 
-/** An address with its port. */
+/** Builds an endpoint from an IP address and a port, deriving the address family. */
 export const endpointAt = (address: string, port: number): Endpoint => ({
   address,
   family: address.includes(':') ? 'IPv6' : 'IPv4',

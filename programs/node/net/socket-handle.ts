@@ -23,7 +23,10 @@ export class Handle {
     return this.#socket.isReading;
   }
 
-  /** Node's http sets it when it starts and stops reading, which the stream does here. */
+  /**
+   * Ignores the flag that Node's HTTP code sets when it starts or stops reading. Here the stream controls
+   * reading.
+   */
   set reading(_isReading: boolean) {}
 
   get bytesRead(): number {

@@ -17,7 +17,7 @@ export interface SocketOptions extends DuplexOptions, Pick<ConnectOptions, 'onre
   readonly noDelay?: unknown;
   readonly keepAlive?: unknown;
   readonly keepAliveInitialDelay?: unknown;
-  /** Only validated. */
+  /** A file descriptor, which is validated and otherwise ignored. */
   readonly fd?: unknown;
 }
 
@@ -36,7 +36,7 @@ export function connectArguments(given: readonly unknown[]): ReturnType<typeof n
   return isNormalized ? [first[0] as ConnectOptions, first[1] as (() => void) | null] : normalizeArgs(given);
 }
 
-/** Sockets carry bytes. */
+/** The stream options that sockets reject, because a socket carries only bytes. */
 const NOT_SUPPORTED = ['objectMode', 'readableObjectMode', 'writableObjectMode'];
 
 /** Normalizes socket options. @throws if they are invalid */

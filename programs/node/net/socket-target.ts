@@ -24,11 +24,11 @@ import { afterTurn } from '../timers/timers.ts';
 const MAX_PORTS = 65_536;
 const OWN_ADDRESS = /^(?:127\.|0\.0\.0\.0$|::1?$|localhost$)/;
 
-/** Where to connect to. */
+/** The connect options that specify a socket's destination and how to resolve it. */
 export interface Target {
   readonly host?: string | undefined;
   readonly port?: number | string | undefined;
-  /** Replaces `dns.lookup`. */
+  /** A custom resolver that is used instead of `dns.lookup`. */
   readonly lookup?: LookupFunction | undefined;
   readonly family?: number | undefined;
   readonly hints?: number | undefined;
@@ -40,7 +40,7 @@ export interface Target {
   readonly autoSelectFamilyAttemptTimeout?: number | null | undefined;
 }
 
-/** @throws if the port is invalid */
+/** Throws Node's `ERR_SOCKET_BAD_PORT` unless the value is a valid port number. */
 export function expectPort(name: string, port: unknown): void {
   const isValid =
     (typeof port === 'number' || (typeof port === 'string' && port.trim() !== '')) &&
@@ -52,12 +52,12 @@ export function expectPort(name: string, port: unknown): void {
   throw withCode(new RangeError(message), 'ERR_SOCKET_BAD_PORT');
 }
 
-/** @throws if the host is not a string */
+/** Throws Node's `ERR_INVALID_ARG_TYPE` if a host is given and is not a string. */
 export function expectHost(host: unknown): void {
   if (Boolean(host)) expectString('hostname', host);
 }
 
-/** @throws if the connect options are invalid */
+/** Validates the destination options of `connect`. @throws Node's error if they are invalid */
 export function expectTarget(target: Target): void {
   const { port, host, localAddress, localPort, autoSelectFamily, autoSelectFamilyAttemptTimeout } = target;
   if (port === undefined)
@@ -130,7 +130,7 @@ interface FamilySettings {
   readonly attemptTimeout: () => number;
 }
 
-/** By program: the values of `net.setDefaultAutoSelectFamily` and of its attempt timeout. */
+/** Each program's defaults for `autoSelectFamily` and its attempt timeout, as set through `node:net`. */
 export const familySettings = new WeakMap<RunningProgram, FamilySettings>();
 
 const selectsFamily = (): boolean =>
@@ -174,13 +174,13 @@ function interleaveFamilies(addresses: readonly string[]): readonly string[] {
   return all.flatMap((_each, at) => [first[at] ?? [], others[at] ?? []].flat());
 }
 
-/** Whether a host is the machine of the program itself. */
+/** Returns whether a host name or address refers to the current program's own machine. */
 export const isOwnAddress = (host: string): boolean =>
   OWN_ADDRESS.test(host) || nodeOf(program().kernel, host) === program().kernel.self;
 
 /** The bind error for `localAddress` and `localPort`; null if they are available. */
 function bindError(target: Target): Error | null {
-  // Some packages give null.
+  // Some packages pass null instead of undefined.
   const [localAddress, localPort] = [target.localAddress ?? undefined, target.localPort ?? undefined];
   if (localAddress === undefined && localPort === undefined) return null;
   const { kernel } = program();

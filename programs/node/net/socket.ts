@@ -35,19 +35,24 @@ import { watchPools } from './database-pools.ts';
 
 type Done = (error?: Error | null) => void;
 
-/** `net.Socket`, on the simulated network. */
+/** Simulates `net.Socket` on the simulated network. */
 export class Socket extends SocketDetails implements User {
   bytesRead = 0;
-  /** The event in which data last arrived. */
+  /** The number of the simulation event in which data last arrived. */
   #lastReadEvent = 0;
-  /** Bytes passed to the connection, and (`#waitingBytes`) bytes written while connecting. */
+  /**
+   * The number of bytes passed to the connection. `#waitingBytes` counts those written while the socket is
+   * still connecting.
+   */
   #sentBytes = 0;
   #waitingBytes = 0;
   declare timeout?: number;
   readonly #whenClosed: (() => void)[] = [];
   /** Receives data instead of the stream, with the `onread` option. */
   readonly #ownBuffer: OnReadBuffer | null;
-  /** Reading has stopped: the socket was paused before its first read, or its buffer is full. */
+  /**
+   * Whether reading has stopped, because the socket was paused before its first read or its buffer is full.
+   */
   #isHeld = false;
   /** Whether the stream has ever called `_read`. */
   #wasReadCalled = false;
@@ -58,7 +63,7 @@ export class Socket extends SocketDetails implements User {
   readonly #idle = new IdleTimeout(this);
   #referenced = true;
   #hasSeenEnd = false;
-  /** The peer has reset the connection after its FIN: writes fail with `EPIPE`. */
+  /** Whether the peer has reset the connection after its FIN, so that writes fail with `EPIPE`. */
   #isBroken = false;
   #afterRead: (() => void) | null = null;
   /** Receives data instead of the stream; see `divertTo`. */
@@ -75,15 +80,15 @@ export class Socket extends SocketDetails implements User {
     this.#program = program();
     this.#program.sockets.add(this);
     this.#ownBuffer = typeof onread?.callback === 'function' ? new OnReadBuffer(this, onread) : null;
-    this.on('end', () => this.endedByOther());
+    this.on('end', () => this.onPeerEnd());
     if (signal !== undefined && signal !== null) addAbortSignal(signal, this);
   }
 
   static {
-    // Undefined on non-sockets, such as the prototype.
+    // As in Node, `bytesWritten` is undefined on objects that are not sockets, such as the prototype.
     Object.defineProperty(this.prototype, 'bytesWritten', {
       get(this: Socket): number | undefined {
-        return #sentBytes in this ? this.allWritten() : undefined;
+        return #sentBytes in this ? this.totalBytesWritten() : undefined;
       },
     });
   }
@@ -94,8 +99,8 @@ export class Socket extends SocketDetails implements User {
     return this.#whenClosed;
   }
 
-  /** Called after received data has been delivered. */
-  set hasRead(action: () => void) {
+  /** Sets the callback that runs each time received data has been delivered. */
+  set afterRead(action: () => void) {
     this.#afterRead = action;
   }
 
@@ -103,7 +108,7 @@ export class Socket extends SocketDetails implements User {
     return this.#sentBytes;
   }
 
-  /** Bytes blocked by backpressure. */
+  /** The number of written bytes that are blocked by backpressure. */
   get queued(): number {
     return this.#pendingWriteCallback === null ? 0 : (this.#connection?.queued ?? 0);
   }
@@ -112,7 +117,7 @@ export class Socket extends SocketDetails implements User {
     return !this.#isHeld;
   }
 
-  /** False after `unref`. */
+  /** Whether the socket may keep the program alive; false after `unref()`. */
   get isReferenced(): boolean {
     return this.#referenced;
   }
@@ -132,7 +137,7 @@ export class Socket extends SocketDetails implements User {
     this.#connection = connection;
   }
 
-  private allWritten(): number {
+  private totalBytesWritten(): number {
     const { writableBuffer = [] } = this as {
       writableBuffer?: readonly { chunk: Buffer | string; encoding: BufferEncoding }[];
     };
@@ -146,7 +151,7 @@ export class Socket extends SocketDetails implements User {
    * Handles the peer's FIN: without `allowHalfOpen`, a write after the local end fails with Node's specific `EPIPE`
    * error.
    */
-  private endedByOther(): void {
+  private onPeerEnd(): void {
     if (this.allowHalfOpen) return;
     const write = this.write.bind(this) as (...given: unknown[]) => boolean;
     this.write = (...given: unknown[]): boolean => {
@@ -160,8 +165,8 @@ export class Socket extends SocketDetails implements User {
     };
   }
 
-  /** A socket for a connection that a client has opened. */
-  static accepted(
+  /** Creates the server-side socket for an accepted connection. */
+  static fromAccepted(
     connection: Connection,
     server: object,
     options: SocketOptions & { readonly pauseOnConnect?: boolean; readonly host?: string | undefined },
@@ -211,7 +216,7 @@ export class Socket extends SocketDetails implements User {
     return this;
   }
 
-  /** A socket that is closed can be connected again. */
+  /** Resets a closed socket's state, so that it can be connected again. */
   private reopen(): void {
     (Reflect.get(this, '_undestroy') as () => void).call(this);
     this.#program.sockets.add(this);
@@ -248,7 +253,7 @@ export class Socket extends SocketDetails implements User {
   connected(): void {
     this.connecting = false;
     this.#attempts?.stop();
-    this.tune();
+    this.applySocketOptions();
     this._unrefTimer();
     this.begin();
     this.emit('connect');
@@ -259,7 +264,7 @@ export class Socket extends SocketDetails implements User {
     this.bytesRead += data.length;
     this.#lastReadEvent = program().kernel.event;
     this._unrefTimer();
-    const hasRoom = this.#reader?.received(data) ?? this.#ownBuffer?.take(data) ?? this.push(data);
+    const hasRoom = this.#reader?.received(data) ?? this.#ownBuffer?.deliver(data) ?? this.push(data);
     if (!hasRoom) this.#isHeld = true;
     this.#afterRead?.();
     return hasRoom;
@@ -472,11 +477,13 @@ export class Socket extends SocketDetails implements User {
     this.#hasPath = typeof connection.port === 'string';
     this.ends = endpointsOf(program().kernel, connection, host);
     transport.use(inSocketContext(this, 'TCPWRAP', inContext));
-    this.tune();
+    this.applySocketOptions();
     this.begin();
   }
 
-  /** A slow write does not time out while it makes progress. */
+  /**
+   * Emits `timeout` when the idle timer fires, unless a slow write has made progress since the last check.
+   */
   _onTimeout(): void {
     const { queued } = this;
     if (queued > 0 && queued !== this.#lastQueued) {

@@ -6,9 +6,9 @@ import type { Datagram } from '../../os/tcp/segment.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
 import { captureContext } from '../timers/timers.ts';
 
-/** libuv error numbers: EBADF, EINVAL, EADDRINUSE, EADDRNOTAVAIL, EMSGSIZE. */
-const [NOT_OPEN, INVALID, TAKEN, NO_SUCH_ADDRESS, TOO_LONG] = [-9, -22, -98, -99, -90];
-/** Max payload of a datagram. */
+/** The libuv error numbers that the UDP handle returns. */
+const [UV_EBADF, UV_EINVAL, UV_EADDRINUSE, UV_EADDRNOTAVAIL, UV_EMSGSIZE] = [-9, -22, -98, -99, -90];
+/** The maximum payload of a UDP datagram, in bytes. */
 const MAX_BYTES = 65_507;
 const FOR_EVER = 1e13;
 const DEFAULT_BUFFER_SIZE = 212_992;
@@ -37,7 +37,7 @@ const withFamily = ({ address, port }: Endpoint): Sender => ({
 
 /** Replaces the native handle under Node's `dgram.Socket`, and sends over the simulated network. */
 export class UdpHandle {
-  /** Set by Node, to receive messages. */
+  /** The callback for incoming datagrams, which Node's `dgram.Socket` sets. */
   onmessage?: (bytes: number, handle: UdpHandle, message: Buffer, from: Sender) => void;
   readonly #owner = program();
   readonly #groups = new Set<string>();
@@ -50,11 +50,11 @@ export class UdpHandle {
   readonly #inOwnContext = captureContext('UDPWRAP');
 
   bind(address: string, port: unknown): number {
-    if (this.#local !== null) return INVALID;
+    if (this.#local !== null) return UV_EINVAL;
     const receive = (from: NodeIndex, message: Datagram): void =>
       this.#inOwnContext(() => this.#receive(from, message));
     const chosen = this.#owner.kernel.ports.listenForDatagrams(Number(port), receive);
-    if (chosen === null) return TAKEN;
+    if (chosen === null) return UV_EADDRINUSE;
     this.#local = { address, port: chosen };
     return 0;
   }
@@ -69,12 +69,16 @@ export class UdpHandle {
     return 0;
   }
 
-  /** `given`: port and address, unless connected; then whether there is a callback. Returns the bytes sent plus one. */
+  /**
+   * Sends a datagram. `given` holds the port and address (unless the socket is connected) and whether there
+   * is a callback. Returns the number of bytes sent plus one, which is how Node recognizes a synchronous
+   * send, or a negative error number.
+   */
   send(_request: unknown, parts: readonly Uint8Array[], _count: number, ...given: unknown[]): number {
     const [port, address] = given;
     const to = given.length > 1 ? { port: Number(port), address: String(address) } : this.#remote;
     const message = Buffer.concat(parts);
-    if (message.length > MAX_BYTES) return TOO_LONG;
+    if (message.length > MAX_BYTES) return UV_EMSGSIZE;
     const { kernel } = this.#owner;
     const data = message.toString('latin1');
     const sender = this.#local?.port ?? 0;
@@ -108,13 +112,13 @@ export class UdpHandle {
   }
 
   getsockname(out: object): number {
-    if (this.#local === null) return NOT_OPEN;
+    if (this.#local === null) return UV_EBADF;
     Object.assign(out, withFamily(this.#local));
     return 0;
   }
 
   getpeername(out: object): number {
-    if (this.#remote === null) return NOT_OPEN;
+    if (this.#remote === null) return UV_EBADF;
     Object.assign(out, withFamily(this.#remote));
     return 0;
   }
@@ -136,7 +140,7 @@ export class UdpHandle {
     const which = isReceived ? 0 : 1;
     if (this.#local === null) {
       const syscall = `uv_${isReceived ? 'recv' : 'send'}_buffer_size`;
-      Object.assign(failure, { errno: NOT_OPEN, code: 'EBADF', message: 'bad file descriptor', syscall });
+      Object.assign(failure, { errno: UV_EBADF, code: 'EBADF', message: 'bad file descriptor', syscall });
       return undefined;
     }
     // Linux doubles the requested size.
@@ -167,15 +171,15 @@ export class UdpHandle {
   }
 
   addMembership(group: unknown, at?: unknown): number {
-    if (!this.#canJoin(group, at) || !isMulticast(group)) return INVALID;
-    if (this.#groups.has(String(group))) return TAKEN;
+    if (!this.#canJoin(group, at) || !isMulticast(group)) return UV_EINVAL;
+    if (this.#groups.has(String(group))) return UV_EADDRINUSE;
     this.#groups.add(String(group));
     return 0;
   }
 
   dropMembership(group: unknown, at?: unknown): number {
-    if (!this.#canJoin(group, at)) return INVALID;
-    return this.#groups.delete(String(group)) ? 0 : NO_SUCH_ADDRESS;
+    if (!this.#canJoin(group, at)) return UV_EINVAL;
+    return this.#groups.delete(String(group)) ? 0 : UV_EADDRNOTAVAIL;
   }
 
   addSourceSpecificMembership(_source: string, group: string, at?: string): number {
@@ -183,7 +187,7 @@ export class UdpHandle {
   }
 
   dropSourceSpecificMembership(_source: string, group: string, at?: string): number {
-    return isMulticast(group) ? this.dropMembership(group, at) : INVALID;
+    return isMulticast(group) ? this.dropMembership(group, at) : UV_EINVAL;
   }
 
   getSendQueueSize(): number {
@@ -195,8 +199,8 @@ export class UdpHandle {
   }
 
   #set(isValid: boolean): number {
-    if (!isValid) return INVALID;
-    return this.#local === null ? NOT_OPEN : 0;
+    if (!isValid) return UV_EINVAL;
+    return this.#local === null ? UV_EBADF : 0;
   }
 
   /** Validates a multicast membership, and binds an unbound socket as the system does. */

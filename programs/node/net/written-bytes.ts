@@ -1,7 +1,7 @@
 import type { Bytes } from '../../os/tcp/connection.ts';
 import { withCode } from '../internal/argument-errors.ts';
 
-/** In these encodings, a character of ASCII is one byte. */
+/** The encodings in which each ASCII character is encoded as the same single byte. */
 const PLAIN: ReadonlySet<string> = new Set(['utf8', 'utf-8', 'latin1', 'ascii', 'binary']);
 
 /** Converts a written chunk to bytes. Most strings are ASCII, and need no conversion. */

@@ -18,7 +18,7 @@ export function getActiveResourcesInfo(): string[] {
   ];
 }
 
-/** `process._getActiveHandles`: the sockets that are open, and the servers that listen. */
+/** Implements `process._getActiveHandles`: returns the listening servers and the open sockets. */
 export function getActiveHandles(): object[] {
   return [...program().servers, ...activeSockets()];
 }

@@ -66,7 +66,7 @@ function createConsole(stdout: Writable, stderr: Writable): Console {
   );
 }
 
-/** Inspector-only methods, as no-ops. */
+/** No-op versions of the console methods that only have an effect in the inspector. */
 const INSPECTOR_METHODS = {
   profile() {},
   profileEnd() {},

@@ -36,7 +36,10 @@ function userInfo({ encoding }: { readonly encoding?: unknown } = {}): object {
   return Object.fromEntries(Object.entries(USER).map(([name, value]) => [name, encode(value)]));
 }
 
-/** `node:os`: all machines are identical except for their names and addresses. */
+/**
+ * The exports of the simulated `node:os`. All machines report the same values, except for their names and
+ * addresses.
+ */
 export const os = {
   EOL: '\n',
   devNull: '/dev/null',

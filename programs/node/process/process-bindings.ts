@@ -2,10 +2,10 @@ import { withUnsupportedStubs } from '../unsupported/unsupported.ts';
 
 type Binding = (name: unknown) => object;
 
-/** Bindings with only constants and type checks, and no side effects. */
+/** The internal bindings that programs may use, because they hold only constants and type checks. */
 const HARMLESS = ['config', 'constants', 'icu', 'natives', 'util', 'uv'];
 
-const HINT = 'Use the module of Node that has the same.';
+const HINT = 'Use the equivalent public module of Node.';
 
 /** `process.binding`: Node's internals, from which old packages read constants. Node throws for an unknown name. */
 export function binding(name: unknown): object {

@@ -69,7 +69,10 @@ function kill(this: unknown, pid: unknown, given?: unknown): true {
   throw Object.assign(new Error(`kill ${code}`), { errno, code, syscall: 'kill' });
 }
 
-/** Reads variables from a file. Those that are set stay as they are. */
+/**
+ * Implements `process.loadEnvFile`: reads environment variables from a file, without overwriting those that
+ * are already set.
+ */
 export function loadEnvFile(path: unknown = '.env'): void {
   const { env } = program().process;
   for (const [name, value] of Object.entries(parseEnv(String(sync.readFileSync(pathOf(path))))))
@@ -184,7 +187,7 @@ const NO_USAGE = Object.fromEntries(
     .map((name) => [name, 0]),
 );
 
-/** Functions of `process` that are the same for each program. */
+/** The functions of `process` whose implementation is shared by all programs. */
 export const processCalls = withDetailsOf(process, {
   ...processUsers,
   ...Object.fromEntries(
@@ -225,17 +228,19 @@ export const processCalls = withDetailsOf(process, {
   umask,
 });
 
-/** `ref` and `unref` of the standard streams, which keep no program running. */
-export function itself<T>(this: T): T {
+/**
+ * Returns `this`. It implements `ref` and `unref` of the standard streams, which never keep a program alive.
+ */
+export function returnThis<T>(this: T): T {
   return this;
 }
 
-/** `process.stdin`: an empty stream. */
-export function emptyInput(): Readable {
+/** Creates `process.stdin`: a stream that ends without any data. */
+export function createEmptyStdin(): Readable {
   const input = new Readable({
     read() {
       this.push(null);
     },
   });
-  return Object.assign(input, { fd: 0, ref: itself, unref: itself });
+  return Object.assign(input, { fd: 0, ref: returnThis, unref: returnThis });
 }

@@ -14,7 +14,10 @@ const expectSignal = (name: string, value: unknown): void => {
   if (toSignalName(value) === undefined) throw unknownSignal(value);
 };
 
-/** The settings: name, default, validator, and the name in Node's error messages. */
+/**
+ * The settings of `process.report`. Each entry has the name, the default, the validator and, if it differs,
+ * the name in Node's error messages.
+ */
 const SETTINGS = [
   ['compact', false, expectBoolean],
   ['directory', '', expectString],
@@ -65,7 +68,7 @@ function reportOf(
   };
 }
 
-/** `process.report`, for one start of a program. Reports are written only on explicit calls. */
+/** Creates `process.report` for one start of a program. Reports are written only on explicit calls. */
 export function processReport(): object {
   let written = 0;
   const settings = new Map<string, string | boolean>();

@@ -1,13 +1,13 @@
 import { withCode, expectInteger, invalidType } from '../internal/argument-errors.ts';
 
-/** The user of all programs, whose group has the same id. */
+/** The user id under which all programs run. Their group id is the same. */
 export const USER_ID = 1000;
-/** The users of a machine, each with a group of the same name. */
+/** The ids of a machine's users, by name. Each user has a group with the same name and id. */
 const IDS: Readonly<Record<string, number>> = { root: 0, node: USER_ID, nobody: 65_534 };
 
 const MAX_UINT32 = 2 ** 32 - 1;
 
-/** @throws if the value is neither a valid id nor a name */
+/** Validates a user or group argument. @throws if it is neither a valid id nor a name */
 function expectId(name: string, given: unknown): void {
   if (typeof given === 'number') expectInteger(name, given, 0, MAX_UINT32);
   else if (typeof given !== 'string') throw invalidType(name, 'one of type number or string', given);

@@ -14,19 +14,22 @@ import { log } from '../../runtime/log.ts';
 import { descriptorLike } from '../internal/function-details.ts';
 import type { LogNote } from '../../runtime/labels/log-lines.ts';
 import { processReport } from './process-report.ts';
-import { emptyInput, itself, processCalls } from './process-calls.ts';
+import { createEmptyStdin, returnThis, processCalls } from './process-calls.ts';
 import type { Invocation, SimulatedProcess } from '../../runtime/simulated-process.ts';
 
 const VERSIONS = Object.getOwnPropertyDescriptors(process.versions);
 
-/** The loader compiles TypeScript in every version of Node. */
+/**
+ * The value of `process.features`. It always reports TypeScript support, because the loader compiles
+ * TypeScript on every version of Node.
+ */
 const FEATURES = { ...process.features, typescript: 'transform' };
 
 const ONLY_PLAIN = "'process.env' only accepts a configurable, writable, and enumerable data descriptor";
 
 const NO_ACCESSOR = "'process.env' does not accept an accessor(getter/setter) descriptor";
 
-/** `process.env`, which converts values to strings. */
+/** Creates `process.env`, which converts assigned values to strings. */
 function environmentOf(variables: Readonly<Record<string, string>>): Record<string, string> {
   return new Proxy(Object.assign(Object.create({}) as Record<string, string>, variables), {
     set: (env, name, value) =>
@@ -78,7 +81,7 @@ function normalizeExitCode(code: unknown): unknown {
   }
 }
 
-/** `process.exitCode`. */
+/** Creates the accessor for a program's `process.exitCode`, which validates assigned values. */
 function ownExitCode(): PropertyDescriptor {
   let current: unknown;
   return {
@@ -90,7 +93,7 @@ function ownExitCode(): PropertyDescriptor {
   };
 }
 
-/** `process.title`, which converts values to strings. */
+/** Creates the accessor for a program's `process.title`, which converts assigned values to strings. */
 function ownTitle(): PropertyDescriptor {
   let current = 'node';
   return {
@@ -114,13 +117,13 @@ interface StandardStream extends Writable {
   _undestroy(): void;
 }
 
-/** `_destroy` of stdout and stderr, which never close. */
+/** Implements `_destroy` for stdout and stderr, which reopen at once because they can never be closed. */
 function stayOpen(this: StandardStream, error: Error | null, done: (error: Error | null) => void): void {
   done(error);
   this._undestroy();
 }
 
-function endsNever(this: Writable): void {
+function destroySoon(this: Writable): void {
   this.destroy();
 }
 
@@ -130,13 +133,16 @@ function isPlainProperty(name: string): boolean {
   return writable === true && enumerable === true && configurable === true;
 }
 
-/** Cached names of the other properties: they never change, and programs start often. */
+/**
+ * The cached names of the `process` properties that need a special descriptor. They never change, and
+ * programs start often.
+ */
 let specialProperties: readonly string[] | undefined;
 
-/** `process`, for one start of a program. */
+/** Creates the `process` object for one start of a program. */
 export function processOf(
   kernel: Kernel,
-  { file, argv0 = 'node', args, env, pid = 100 + kernel.self, ppid = 1, output: takes }: Invocation,
+  { file, argv0 = 'node', args, env, pid = 100 + kernel.self, ppid = 1, output: captureOutput }: Invocation,
   termination: Pick<Termination, 'exit' | 'stop'>,
 ): SimulatedProcess {
   const uptime = (): number => (kernel.read() - kernel.startedAt) / 1e6;
@@ -155,11 +161,11 @@ export function processOf(
         write(chunk: string | Buffer, encoding, done) {
           const isText = typeof chunk !== 'string' || encoding === 'utf8';
           const text = String(isText ? chunk : Buffer.from(chunk, encoding));
-          if (text !== '' && takes?.(fd, text) !== true) log(level, text.replace(/\n$/, ''));
+          if (text !== '' && captureOutput?.(fd, text) !== true) log(level, text.replace(/\n$/, ''));
           done();
         },
       }),
-      { fd, _type: 'pipe', _isStdio: true, destroySoon: endsNever, ref: itself, unref: itself },
+      { fd, _type: 'pipe', _isStdio: true, destroySoon, ref: returnThis, unref: returnThis },
       { _destroy: stayOpen },
     );
   const simulated: SimulatedProcess = Object.assign(
@@ -188,7 +194,7 @@ export function processOf(
       allowedNodeEnvironmentFlags: process.allowedNodeEnvironmentFlags,
       report: processReport(),
       sourceMapsEnabled: false,
-      stdin: emptyInput(),
+      stdin: createEmptyStdin(),
       stdout: output(1, 'info'),
       stderr: output(2, 'error'),
       nextTick: (callback: () => void, ...given: unknown[]) => process.nextTick(callback, ...given),

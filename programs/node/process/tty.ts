@@ -1,7 +1,7 @@
 import real from 'node:tty';
 import { Socket } from '../net/socket.ts';
 
-/** Node throws for an invalid descriptor. */
+/** Validates a file descriptor by passing an invalid one to Node's real class, which throws. */
 function expectDescriptor(Real: new (descriptor: number) => unknown, descriptor: unknown): void {
   if (!Number.isInteger(descriptor) || Number(descriptor) < 0) void new Real(descriptor as number);
 }
@@ -20,7 +20,7 @@ class WriteStream extends Socket {
   }
 }
 
-/** Node's colour detection, which reads environment variables. */
+/** Reuses Node's colour detection, which only reads environment variables. */
 for (const name of ['getColorDepth', 'hasColors'])
   Object.defineProperty(
     WriteStream.prototype,
@@ -28,5 +28,5 @@ for (const name of ['getColorDepth', 'hasColors'])
     Object.getOwnPropertyDescriptor(real.WriteStream.prototype, name) ?? {},
   );
 
-/** `node:tty`: no machine has a terminal. */
+/** The exports of the simulated `node:tty`. No simulated machine has a terminal. */
 export const tty = { isatty: (): boolean => false, ReadStream, WriteStream };

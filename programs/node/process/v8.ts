@@ -62,7 +62,7 @@ function validateWithNode(
   if (!isValid) (real[name] as (value: unknown) => void)(given);
 }
 
-/** `node:v8`: real serialization, and constant heap statistics. */
+/** The exports of the simulated `node:v8`, with Node's real serialization and constant heap statistics. */
 export const v8 = withUnsupportedStubs('v8', real, 'Measure the real program, outside the simulation.', {
   DefaultDeserializer: real.DefaultDeserializer,
   DefaultSerializer: real.DefaultSerializer,

@@ -20,7 +20,10 @@ import { createDateClass } from '../../os/locale/locale-date.ts';
 /** Each program's patches to `Date`, such as its own `now`. */
 const dateChanges = new WeakMap<object, object>();
 
-/** `Date`, on the clock of the program's machine. Shared by all programs, like the `constructor` of dates. */
+/**
+ * The `Date` class that programs see, which reads the clock of the current program's machine. All programs
+ * share it, as they share the `constructor` property of dates.
+ */
 export const SimulatedDate: DateConstructor = new Proxy(
   createDateClass(() => Math.floor(program().kernel.readMilliseconds())),
   {
@@ -131,7 +134,10 @@ const methods = {
     clear('resource', name);
     setResourceBufferCount(bufferedEntries.get().filter(({ entryType }) => entryType === 'resource').length);
   },
-  /** Node creates the entry and buffers it; its buffer is cleared again. */
+  /**
+   * Implements `performance.markResourceTiming`. Node creates the entry, which is then moved from Node's
+   * buffer to the program's.
+   */
   markResourceTiming(...given: unknown[]): Entry {
     const make = Reflect.get(real.performance, 'markResourceTiming') as Call;
     const entry = Reflect.apply(make, real.performance, given) as Entry;
@@ -159,7 +165,7 @@ const methods = {
   dispatchEvent: (event: Event): boolean => target().dispatchEvent(event),
 };
 
-/** `performance`, by the clock of the program's machine. */
+/** The simulated global `performance`, which reads the clock of the program's machine. */
 export const performance = Object.create(
   Object.create(
     Object.getPrototypeOf(real.performance) as object,
@@ -198,7 +204,7 @@ function clear(type: Entry['entryType'], given?: unknown): void {
   measured.splice(0, measured.length, ...kept);
 }
 
-/** `Math`, with the random numbers of the program. */
+/** The `Math` that programs see, whose `random()` draws from the program's seeded generator. */
 export const SimulatedMath: typeof Math = Object.create(Math, {
   random: { value: () => program().kernel.randomFraction(), writable: true, configurable: true },
 }) as typeof Math;

@@ -2,7 +2,7 @@ import { currentProgramOrNull } from '../../runtime/current.ts';
 import { SimulatedDate } from './date.ts';
 import { elapsed } from '../diagnostics/event-loop-load.ts';
 
-/** `File`, which is dated by the program's clock. */
+/** The `File` class that programs see, whose default `lastModified` comes from the program's clock. */
 export const SimulatedFile = new Proxy(File, {
   construct(real, given: unknown[], newTarget) {
     const [parts, name, options] = given;
@@ -22,7 +22,10 @@ interface FilePropertyBag {
 
 let isTimeStampPatched = false;
 
-/** Node stamps each event with the real time. A program instead gets the simulated time of its first read. */
+/**
+ * Patches `Event.prototype.timeStamp`, for which Node uses the real clock. Inside a program, it returns the
+ * simulated time at which it was first read.
+ */
 export function patchEventTimeStamp(): void {
   if (isTimeStampPatched) return;
   isTimeStampPatched = true;

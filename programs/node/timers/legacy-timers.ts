@@ -4,13 +4,13 @@ import { Timeout } from './timers.ts';
 import type { Enrolled } from './enrolled-timers.ts';
 import { cancelEnrolled, enrolledTimers } from './enrolled-timers.ts';
 
-/** `timers.unenroll`. */
+/** Implements the deprecated `timers.unenroll`: cancels an object's timer. */
 export function unenroll(item: Enrolled): void {
   if (item instanceof Timeout) item.close();
   else cancelEnrolled(item);
 }
 
-/** `timers.enroll`. */
+/** Implements the deprecated `timers.enroll`: sets an object's timeout without starting it. */
 export function enroll(item: Enrolled, ms: number): void {
   const delay = expectDelay(ms);
   if (enrolledTimers.has(item)) unenroll(item);
@@ -19,7 +19,9 @@ export function enroll(item: Enrolled, ms: number): void {
   item._idlePrev = null;
 }
 
-/** `timers.active` and `timers._unrefActive`. */
+/**
+ * Implements the deprecated `timers.active` and `timers._unrefActive`: starts or restarts an object's timer.
+ */
 export function active(item: Enrolled): void {
   if (item instanceof Timeout) {
     item.refresh();

@@ -3,7 +3,7 @@ import { always, defineSystem } from '../../../sim/index.ts';
 import { program } from '../../runtime/program.ts';
 import { runProgram } from '../../testing/run-program.ts';
 
-/** The order in which timers fire, for each of some seeds. */
+/** Returns the order in which timers fire, for each of several seeds. */
 async function orders(): Promise<string[]> {
   const system = defineSystem({
     nodes: {
@@ -20,7 +20,7 @@ async function orders(): Promise<string[]> {
   return found;
 }
 
-it('lets timers that are due together fire in any order, but for those with the same delay', async () => {
+it('fires timers that are due together in any order, except that those with the same delay keep their order', async () => {
   const found = await orders();
   expect(new Set(found).size).toBeGreaterThan(1);
   for (const order of found) expect(order.replace('other ', '').replace(' other', '')).toBe('first second');

@@ -17,7 +17,7 @@ const REFED = Symbol('refed');
 
 const NO_VALUES: readonly unknown[] = [];
 
-/** The longest delay that Node allows; a longer one becomes 1 ms there. */
+/** The longest timer delay that Node allows, in milliseconds. Node replaces a longer one with 1 ms. */
 const TIMEOUT_MAX_MS = 2 ** 31 - 1;
 
 const timerIds = new ProgramLocal(() => new TimerIds<Timeout>());
@@ -113,7 +113,10 @@ export class Timeout {
     return this[REFED];
   }
 
-  /** Node keeps timers in linked lists; null means not scheduled. */
+  /**
+   * The timer's link in Node's list of timers, which packages read. It is null when the timer is not
+   * scheduled.
+   */
   get _idleNext(): object | null {
     return this.#timer;
   }
@@ -122,7 +125,7 @@ export class Timeout {
     return this.#timer;
   }
 
-  /** When it was set, in milliseconds since the start of the program. */
+  /** The time at which the timer was set, in milliseconds since the start of the program. */
   get _idleStart(): number {
     const { kernel } = program();
     const set = this.#timer === null ? kernel.now : this.#timer.due - this._idleTimeout * 1000;
@@ -293,22 +296,22 @@ function invalidCallback(callback: unknown): TypeError {
   return invalidType('callback', 'of type function', callback);
 }
 
-/** `setTimeout`, on the clock of the program. */
+/** Implements `setTimeout` on the program's simulated clock. */
 export function setTimeout(callback: Callback, delay?: number, ...values: unknown[]): Timeout {
   return new Timeout(callback, delay, values, false);
 }
 
-/** `setInterval`, on the clock of the program. */
+/** Implements `setInterval` on the program's simulated clock. */
 export function setInterval(callback: Callback, delay?: number, ...values: unknown[]): Timeout {
   return new Timeout(callback, delay, values, true);
 }
 
-/** `setImmediate`, which takes a turn of the event loop. */
+/** Implements `setImmediate`. The callback runs after one simulated event loop iteration. */
 export function setImmediate(callback: Callback, ...values: unknown[]): Immediate {
   return new Immediate(callback, values);
 }
 
-/** `clearTimeout`, for timers, their numeric ids, and enrolled objects. */
+/** Implements `clearTimeout` for a timer, a timer's numeric id, or an enrolled object. */
 export function clearTimeout(timer: unknown): void {
   if (timer instanceof Timeout) timer.close();
   else if (typeof timer === 'number' || typeof timer === 'string')
@@ -316,10 +319,12 @@ export function clearTimeout(timer: unknown): void {
   else if (isEnrolled(timer)) cancelEnrolled(timer);
 }
 
-/** `clearInterval`: a separate function, so that it has its own name. */
+/**
+ * Implements `clearInterval`. It is a separate function from `clearTimeout` only so that it has its own name.
+ */
 export const clearInterval = (timer: unknown): void => clearTimeout(timer);
 
-/** `clearImmediate`. */
+/** Implements `clearImmediate`. */
 export function clearImmediate(immediate: unknown): void {
   if (immediate instanceof Immediate) immediate.close();
 }
@@ -329,7 +334,10 @@ interface TimerOptions {
   readonly ref?: boolean;
 }
 
-/** @throws Node's errors for invalid options or an invalid delay */
+/**
+ * Validates the arguments of a `timers/promises` function. @throws Node's error for invalid options or an
+ * invalid delay
+ */
 function expectTimerOptions(options: unknown, delay?: unknown): asserts options is TimerOptions {
   if (delay !== undefined && typeof delay !== 'number') throw invalidType('delay', 'of type number', delay);
   expectObject('options', options);
@@ -404,7 +412,7 @@ function expectScheduler(self: unknown): void {
     throw withCode(new TypeError('Value of "this" must be of type Scheduler'), 'ERR_INVALID_THIS');
 }
 
-/** `timers.promises.scheduler`. */
+/** Simulates `timers.promises.scheduler`, with its methods `wait` and `yield`. */
 class Scheduler {
   constructor() {
     throw withCode(new TypeError('Illegal constructor'), 'ERR_ILLEGAL_CONSTRUCTOR');
@@ -421,7 +429,7 @@ class Scheduler {
   }
 }
 
-/** `timers/promises`. */
+/** The exports of the simulated `node:timers/promises`. */
 export const promises = {
   setTimeout: <V>(delay?: number, value?: V, options?: TimerOptions): Promise<V> =>
     timerPromise((done) => setTimeout(done, delay), value as V, options, delay),

@@ -7,7 +7,10 @@ export interface NegotiatedParameters {
   readonly version: SecureVersion;
   readonly cipher: string;
   readonly isContinued: boolean;
-  /** The connection's unique value, from which both ends derive secrets: see `secrets.ts`. */
+  /**
+   * A value that is unique to the connection, from which both ends derive the same secrets (see
+   * `secrets.ts`).
+   */
   readonly text: string;
   /** The ALPN protocol; false for none. */
   readonly protocol: string | false;
@@ -19,23 +22,23 @@ export interface NegotiatedParameters {
   readonly problem: Error | null;
   /** Whether the server uses Lockstep's certificate, which is valid for any name. */
   readonly isProvided?: boolean;
-  /** Null: no keys were exchanged. */
+  /** The ephemeral key exchange, or null if there was none. */
   readonly keyExchange: KeyExchange | null;
   /** The stapled OCSP response. */
   readonly status: Buffer | null;
 }
 
-/** The socket that a handshake is for. */
-export interface SecureEnd {
+/** The callbacks through which a handshake reports to its TLS socket. */
+export interface HandshakeListener {
   readonly destroyed: boolean;
   /** Called when the handshake completes. The socket may reject the peer, and destroy itself. */
-  secured(agreement: NegotiatedParameters): void;
+  onSecure(agreement: NegotiatedParameters): void;
   /** Called on a client before TLS 1.3 once the server hello is processed, before the client responds. */
-  agreed?(agreement: NegotiatedParameters): void;
+  onServerHello?(agreement: NegotiatedParameters): void;
   /** Called on a server with the requested name (SNI). */
-  asked?(servername: string): void;
+  onServerName?(servername: string): void;
   /** Called on a client with its session tickets. */
-  given?(tickets: readonly string[]): void;
+  onTickets?(tickets: readonly string[]): void;
   /** Called when the handshake fails. Without an error, the socket is just closed. */
-  refused(error?: Error): void;
+  onHandshakeError(error?: Error): void;
 }

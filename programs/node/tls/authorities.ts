@@ -10,7 +10,7 @@ const trusted = new WeakMap<RunningProgram, readonly X509Certificate[]>();
 
 /** Hint for adding a CA: simulated machines have no root certificates. */
 export const TRUST_HINT =
-  ": a simulated machine trusts no authority of its own accord: set the option ca, or env: { NODE_EXTRA_CA_CERTS: 'ca.pem' } and files: { 'ca.pem': … }";
+  ": a simulated machine trusts no certificate authority by default: set the option ca, or env: { NODE_EXTRA_CA_CERTS: 'ca.pem' } and files: { 'ca.pem': … }";
 
 /** The program's default CAs: initially those in the file that `NODE_EXTRA_CA_CERTS` names at its start. */
 export function machineAuthorities(): readonly X509Certificate[] {
@@ -22,7 +22,7 @@ export function machineAuthorities(): readonly X509Certificate[] {
   return found;
 }
 
-/** `tls.setDefaultCACertificates`. */
+/** Replaces the current program's default CA certificates, for `tls.setDefaultCACertificates`. */
 export function setDefaultAuthorities(authorities: readonly X509Certificate[]): void {
   trusted.set(program(), authorities);
 }

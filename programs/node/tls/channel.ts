@@ -7,32 +7,35 @@ import type { KeepAliveSettings } from '../../os/tcp/keep-alive.ts';
 
 /** The client's or server's side of a handshake. */
 export interface Negotiator {
-  take(message: Handshake, channel: Channel): void;
+  receive(message: Handshake, channel: TlsChannel): void;
   /** Called with data from a peer that does not speak TLS. */
-  foreign(data: Buffer, channel: Channel): void;
+  handleNonTlsData(data: Buffer, channel: TlsChannel): void;
 }
 
 const EMPTY_BUFFER = Buffer.alloc(0);
 
 /** Simulated TLS over a stream: handshake messages first, then the application data unencrypted. */
-export class Channel implements Transport {
+export class TlsChannel implements Transport {
   private readonly stream: Duplex;
-  /** Null until this end starts the handshake. */
+  /** This end's side of the handshake, or null until the handshake starts. */
   private negotiator: Negotiator | null = null;
   private user: User | null = null;
   /** A partially received handshake message. */
-  private part: Buffer = EMPTY_BUFFER;
-  /** Incoming bytes are application data. */
+  private partialMessage: Buffer = EMPTY_BUFFER;
+  /** Whether incoming bytes are application data rather than handshake messages. */
   private isOpen = false;
-  /** Application data can be sent. */
+  /** Whether application data may be sent. */
   private isSecure = false;
   private isEnding = false;
-  /** Sends this end's last handshake message; called before the first write at the latest. */
-  private last: (() => void) | null = null;
+  /**
+   * The deferred function that sends this end's last handshake message. It runs before the first write at the
+   * latest.
+   */
+  private deferredFinished: (() => void) | null = null;
   /** Data written before the handshake completed. */
-  private waiting: Buffer | null = null;
+  private pendingWrite: Buffer | null = null;
 
-  /** @param onLost is called when the stream has failed, or is closed before its end */
+  /** @param onLost called if the stream fails, or closes without having ended */
   constructor(stream: Duplex, onLost: (error?: Error) => void) {
     this.stream = stream;
     // The TLS socket decides when the writable side ends.
@@ -42,9 +45,10 @@ export class Channel implements Transport {
       hasEnded = true;
       this.user?.ended();
     };
-    if (stream instanceof Socket) this.part = stream.divertTo({ received: (data) => this.take(data), ended });
+    if (stream instanceof Socket)
+      this.partialMessage = stream.divertTo({ received: (data) => this.receive(data), ended });
     else {
-      stream.on('data', (data: Buffer) => this.take(data) || stream.pause()).on('end', ended);
+      stream.on('data', (data: Buffer) => this.receive(data) || stream.pause()).on('end', ended);
       stream.resume();
     }
     stream.on('drain', () => this.user?.drained());
@@ -57,8 +61,8 @@ export class Channel implements Transport {
   }
 
   /** Whether a write is waiting for the handshake. */
-  get hasWaiting(): boolean {
-    return this.waiting !== null;
+  get hasPendingWrite(): boolean {
+    return this.pendingWrite !== null;
   }
 
   get queued(): number {
@@ -76,7 +80,7 @@ export class Channel implements Transport {
   /** Starts the handshake. */
   begin(negotiator: Negotiator): void {
     this.negotiator = negotiator;
-    if (this.part.length > 0) process.nextTick(() => this.isOpen || this.take(EMPTY_BUFFER));
+    if (this.partialMessage.length > 0) process.nextTick(() => this.isOpen || this.receive(EMPTY_BUFFER));
   }
 
   send(message: Handshake): void {
@@ -85,18 +89,18 @@ export class Channel implements Transport {
 
   /** Defers the last handshake message. It is not sent if this end closes first. */
   deferFinished(sendFinished: () => void): void {
-    this.last = sendFinished;
+    this.deferredFinished = sendFinished;
   }
 
   /** Sends the deferred handshake message and any waiting data, and allows writes. */
   secure(): void {
-    const { waiting, last } = this;
+    const { pendingWrite, deferredFinished } = this;
     if (this.isSecure) return;
     this.isSecure = true;
-    this.waiting = null;
-    this.last = null;
-    last?.();
-    if (waiting !== null && this.stream.write(waiting)) this.user?.drained();
+    this.pendingWrite = null;
+    this.deferredFinished = null;
+    deferredFinished?.();
+    if (pendingWrite !== null && this.stream.write(pendingWrite)) this.user?.drained();
     if (this.isEnding) this.stream.end();
   }
 
@@ -107,14 +111,14 @@ export class Channel implements Transport {
 
   write(given: Bytes): boolean {
     const data = typeof given === 'string' ? Buffer.from(given, 'latin1') : given;
-    if (this.last !== null) this.secure();
+    if (this.deferredFinished !== null) this.secure();
     if (this.isSecure) return this.stream.write(data);
-    this.waiting = data;
+    this.pendingWrite = data;
     return false;
   }
 
   end(): void {
-    if (this.last !== null) this.secure();
+    if (this.deferredFinished !== null) this.secure();
     this.isEnding = true;
     if (this.isSecure) this.stream.end();
   }
@@ -139,24 +143,24 @@ export class Channel implements Transport {
   }
 
   /** Handles incoming bytes. Returns false for backpressure. */
-  private take(data: Buffer): boolean {
+  private receive(data: Buffer): boolean {
     const content = this.isOpen ? data : this.negotiate(data);
     return content.length === 0 || this.user?.received(content) !== false;
   }
 
   /** Handles incoming handshake bytes. Returns any application data that follows them. */
   private negotiate(data: Buffer): Buffer {
-    this.part = Buffer.concat([this.part, data]);
+    this.partialMessage = Buffer.concat([this.partialMessage, data]);
     while (!this.isOpen && this.user !== null && this.negotiator !== null) {
-      if (!isHandshake(this.part)) {
-        this.negotiator.foreign(this.part, this);
+      if (!isHandshake(this.partialMessage)) {
+        this.negotiator.handleNonTlsData(this.partialMessage, this);
         return EMPTY_BUFFER;
       }
-      const next = decodeHandshake(this.part);
+      const next = decodeHandshake(this.partialMessage);
       if (next === null) return EMPTY_BUFFER;
-      this.part = next.rest;
-      this.negotiator.take(next.message, this);
+      this.partialMessage = next.rest;
+      this.negotiator.receive(next.message, this);
     }
-    return this.isOpen ? this.part : EMPTY_BUFFER;
+    return this.isOpen ? this.partialMessage : EMPTY_BUFFER;
   }
 }

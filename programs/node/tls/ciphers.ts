@@ -1,6 +1,8 @@
 import type { CipherNameAndProtocol, SecureVersion } from 'node:tls';
 
-/** Default server cipher preference for TLS 1.3, and (`PRE_TLS13_CIPHERS`) for earlier versions. */
+/**
+ * The server's default cipher preference for TLS 1.3. `PRE_TLS13_CIPHERS` is the list for earlier versions.
+ */
 const TLS13_CIPHERS = ['TLS_AES_256_GCM_SHA384', 'TLS_CHACHA20_POLY1305_SHA256', 'TLS_AES_128_GCM_SHA256'];
 const PRE_TLS13_CIPHERS = [
   'ECDHE-RSA-AES128-GCM-SHA256',
@@ -31,12 +33,15 @@ const isTls13Cipher = (name: string): boolean => name.startsWith('TLS_');
 /** The ciphers that a name or an expression such as `ECDHE+AESGCM` selects. */
 function expandCipherExpression(expression: string): readonly string[] {
   if (/[-_]/.test(expression)) return [expression];
-  const isIn = (name: string, word: string): boolean =>
-    GROUPS.find(([known]) => known.test(word))?.[1].test(name) ?? name.includes(word);
-  return PRE_TLS13_CIPHERS.filter((name) => expression.split('+').every((word) => isIn(name, word)));
+  const isIn = (name: string, keyword: string): boolean =>
+    GROUPS.find(([known]) => known.test(keyword))?.[1].test(name) ?? name.includes(keyword);
+  return PRE_TLS13_CIPHERS.filter((name) => expression.split('+').every((keyword) => isIn(name, keyword)));
 }
 
-/** Ciphers by their names, in the order of preference, from a list such as `HIGH:!kRSA`. Null: all. */
+/**
+ * Parses an OpenSSL cipher list such as `HIGH:!kRSA` into cipher names, in order of preference. Returns null,
+ * meaning all ciphers, if no list is given.
+ */
 export function parseCipherList(given: string | null | undefined): readonly string[] | null {
   if (!given) return null;
   const found = new Set<string>();
@@ -59,7 +64,7 @@ export function supportsKeyType(cipher: string, keyType: string | undefined): bo
 /** A server's cipher settings. */
 interface CipherSettings {
   readonly ciphers: readonly string[] | null;
-  readonly hasOwnOrder: boolean;
+  readonly honorsCipherOrder: boolean;
   readonly primeBits: number;
 }
 
@@ -69,7 +74,7 @@ interface CipherSettings {
  */
 export function commonCipher(
   version: SecureVersion,
-  { ciphers: server, hasOwnOrder, primeBits }: CipherSettings,
+  { ciphers: server, honorsCipherOrder, primeBits }: CipherSettings,
   client: readonly string[] | null,
   keyTypes: readonly (string | undefined)[],
   hasCurve: boolean,
@@ -89,7 +94,7 @@ export function commonCipher(
     (primeBits > 0 || !name.startsWith('DHE-')) &&
     keyTypes.some((keyType) => supportsKeyType(name, keyType));
   const byServer = own ?? [...defaultOrder, ...(offered ?? [])];
-  return (hasOwnOrder ? byServer : (offered ?? byServer)).find(isPossible) ?? null;
+  return (honorsCipherOrder ? byServer : (offered ?? byServer)).find(isPossible) ?? null;
 }
 
 /** The IANA name of a cipher such as `AES128-SHA256`. */

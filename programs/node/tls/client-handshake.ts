@@ -1,9 +1,9 @@
 import type { X509Certificate } from 'node:crypto';
 import { program } from '../../runtime/current.ts';
-import type { NegotiatedParameters, SecureEnd } from './agreement.ts';
+import type { NegotiatedParameters, HandshakeListener } from './agreement.ts';
 import { TRUST_HINT } from './authorities.ts';
 import { chainError, chainProblem, parseCertificate } from './certificate-chain.ts';
-import type { Channel, Negotiator } from './channel.ts';
+import type { TlsChannel, Negotiator } from './channel.ts';
 import { sslError, writeError } from './errors.ts';
 import type { Handshake, PskProof } from './handshake.ts';
 import { PROVIDED_CERTIFICATE } from './provided-certificate.ts';
@@ -26,40 +26,40 @@ export interface ClientOptions {
 
 /** The client's part of a handshake. */
 export class ClientHandshake implements Negotiator {
-  private readonly end: SecureEnd;
+  private readonly end: HandshakeListener;
   private readonly context: SecureContext;
   private readonly options: ClientOptions;
   /** The negotiated parameters, kept until the server's Finished message. */
   private agreement: NegotiatedParameters | null = null;
 
-  constructor(end: SecureEnd, context: SecureContext, options: ClientOptions) {
+  constructor(end: HandshakeListener, context: SecureContext, options: ClientOptions) {
     this.end = end;
     this.context = context;
     this.options = options;
   }
 
-  sendClientHello(channel: Channel): void {
+  sendClientHello(channel: TlsChannel): void {
     const { servername, protocols, session, wantsStatus, sharedKey } = this.options;
     const { versions, ciphers, curves } = this.context;
     const ticket = session === null ? null : session.toString('base64');
     const shared = versions[1] === MAX_VERSION_INDEX && sharedKey !== null ? sharedKey(null) : null;
     if (this.end.destroyed) return;
     if (versions[0] > versions[1]) {
-      this.end.refused(sslError('no protocols available'));
+      this.end.onHandshakeError(sslError('no protocols available'));
       return;
     }
     const wants = { servername, protocols, ticket, wantsStatus, shared };
     channel.send({ kind: 'client-hello', versions, ciphers, curves, ...wants });
   }
 
-  take(message: Handshake, channel: Channel): void {
+  receive(message: Handshake, channel: TlsChannel): void {
     if (message.kind === 'server-hello') {
       const agreement = this.agreementOn(message);
       const shared = message.wantsShared ? (this.options.sharedKey?.(message.hint) ?? null) : null;
       if (this.end.destroyed) return;
       if (message.wantsShared && shared === null) {
         channel.send({ kind: 'alert', alert: 'sslv3 alert handshake failure' });
-        this.end.refused(sslError('psk identity not found'));
+        this.end.onHandshakeError(sslError('psk identity not found'));
         return;
       }
       const certificates = message.wantsCertificate ? chainToSend(this.context) : [];
@@ -68,28 +68,33 @@ export class ClientHandshake implements Negotiator {
       // In TLS 1.3 the client's handshake is complete here. A server rejects a client certificate only later.
       if (message.version === 'TLSv1.3') this.secure(agreement, channel, sendFinished);
       else {
-        this.end.agreed?.(agreement);
+        this.end.onServerHello?.(agreement);
         if (!this.end.destroyed) sendFinished();
       }
     } else if (message.kind === 'server-finished') {
       channel.open();
-      this.end.given?.(message.tickets);
+      this.end.onTickets?.(message.tickets);
       if (this.agreement === null || this.agreement.version === 'TLSv1.3') return;
       this.secure(this.agreement, channel, () => {});
     } else if (message.kind === 'alert') {
-      this.end.refused(channel.hasWaiting ? writeError(message.alert) : sslError(message.alert));
+      this.end.onHandshakeError(
+        channel.hasPendingWrite ? writeError(message.alert) : sslError(message.alert),
+      );
     }
   }
 
-  foreign(_data: Buffer, channel: Channel): void {
+  handleNonTlsData(_data: Buffer, channel: TlsChannel): void {
     const reason = 'wrong version number';
-    this.end.refused(channel.hasWaiting ? writeError(reason) : sslError(reason));
+    this.end.onHandshakeError(channel.hasPendingWrite ? writeError(reason) : sslError(reason));
   }
 
-  /** If the client rejects the connection, the server only sees it close. */
-  private secure(agreement: NegotiatedParameters, channel: Channel, sendFinished: () => void): void {
+  /**
+   * Completes the handshake on the client. If the client rejects the server at this point, the server only
+   * sees the connection close.
+   */
+  private secure(agreement: NegotiatedParameters, channel: TlsChannel, sendFinished: () => void): void {
     channel.deferFinished(sendFinished);
-    this.end.secured(agreement);
+    this.end.onSecure(agreement);
     if (!this.end.destroyed) channel.secure();
   }
 

@@ -9,7 +9,7 @@ export type Defaults = Record<Name, unknown>;
 
 const defaultsByProgram = new WeakMap<RunningProgram, Defaults>();
 
-/** The current program's defaults. */
+/** Returns the current program's TLS defaults. */
 export function defaults(): Defaults {
   const own = program();
   const before = defaultsByProgram.get(own);

@@ -25,7 +25,10 @@ const REASONS = {
 /** An OpenSSL failure reason. */
 export type Reason = keyof typeof REASONS;
 
-/** Codes from here on are alerts from the peer: this offset plus the alert number. */
+/**
+ * The offset of the OpenSSL reason codes that stand for alerts from the peer: such a code is this offset plus
+ * the alert number.
+ */
 const FIRST_ALERT = 1000;
 
 function messageOf(reason: Reason): string {

@@ -15,7 +15,7 @@ export type Handshake =
       readonly servername: string | null;
       /** The ALPN protocols, in order of preference. */
       readonly protocols: readonly string[];
-      /** Null: all. */
+      /** The ciphers that the client offers, or null for all. */
       readonly ciphers: readonly string[] | null;
       readonly curves: SecureContext['curves'];
       /** The ticket of the session to resume; null for a new session. */
@@ -32,7 +32,7 @@ export type Handshake =
       readonly certificates: readonly string[];
       readonly wantsCertificate: boolean;
       readonly cipher: string;
-      /** Null if there is no ephemeral key exchange. */
+      /** The ephemeral key exchange, or null if there is none. */
       readonly keyExchange: KeyExchange | null;
       /** Whether the client's session is resumed. */
       readonly isContinued: boolean;
@@ -42,7 +42,7 @@ export type Handshake =
       readonly wantsShared: boolean;
       /** The PSK identity hint. */
       readonly hint: string | null;
-      /** A value unique to the connection, instead of the random numbers. */
+      /** A value that is unique to the connection. It replaces the random numbers of a real handshake. */
       readonly text: string;
     }
   | {

@@ -10,7 +10,7 @@ interface Seen {
   readonly fetched?: string;
   readonly client?: string;
   readonly echo?: string;
-  /** The server's time at the last request that was served. */
+  /** The server's clock reading when it served its last request. */
   readonly accepted: number;
   readonly code?: string;
 }
@@ -36,7 +36,7 @@ async function run(
 /** When the server's certificate was accepted for the last time, in seconds since the start of the run. */
 const lastAccepted = ({ accepted }: Seen): number => (accepted - START_OF_RUN) / 1000;
 
-it('https, fetch and secure WebSockets work, with certificates on both ends', async () => {
+it('supports https, fetch and secure WebSockets, with server and client certificates', async () => {
   const { result, client } = await run('server', 10 * SECOND);
   expect(result.violation).toBeNull();
   expect(client).toMatchObject({ fetched: '/fetched', client: 'ann', echo: 'x' });
@@ -44,7 +44,7 @@ it('https, fetch and secure WebSockets work, with certificates on both ends', as
   expect((await run('server', 10 * SECOND)).result.hash).toBe(result.hash);
 });
 
-it('a certificate expires while the program runs, by the clock of the machine that checks it', async () => {
+it('rejects a certificate once it has expired by the clock of the verifying machine', async () => {
   const drift = (ppm: number): TimedFault[] => [
     { at: SECOND, fault: { kind: 'drift', node: 'client', ppm } },
   ];
@@ -55,7 +55,7 @@ it('a certificate expires while the program runs, by the clock of the machine th
   expect(lastAccepted((await run('short', 70 * SECOND, drift(-100_000))).client)).toBeCloseTo(66.5, -0.5);
 });
 
-it('requests of the plan go over https, too', async () => {
+it('sends the requests of a fault plan over HTTPS too', async () => {
   const url = 'https://server/';
   const system = defineSystem({
     nodes: {

@@ -20,12 +20,18 @@ const NIST_ALIASES: Readonly<Record<string, string>> = {
   'P-521': 'secp521r1',
 };
 
-/** The curves of a list such as `P-384:P-256`, by preference. Null: all. */
+/**
+ * Parses a curve list such as `P-384:P-256` into OpenSSL's names, in order of preference. Returns null,
+ * meaning all curves, for `auto`.
+ */
 export function parseCurveList(given: string): readonly string[] | null {
   return given === 'auto' ? null : given.split(':').map((name) => NIST_ALIASES[name] ?? name);
 }
 
-/** The curve that a server chooses. Null: the two ends have none in common. */
+/**
+ * Returns the key exchange on the curve that the server selects, or null if the two ends have no curve in
+ * common.
+ */
 export function commonCurve(
   server: readonly string[] | null,
   client: readonly string[] | null,
@@ -34,7 +40,7 @@ export function commonCurve(
   return name === undefined ? null : { type: 'ECDH', name, size: SIZES[name] ?? 0 };
 }
 
-/** Bits of the prime for `dhparam: 'auto'`. */
+/** The length, in bits, of the Diffie-Hellman prime for `dhparam: 'auto'`. */
 const AUTO_PRIME_BITS = 2048;
 
 /** Bits of the prime in `dhparam`, the first INTEGER of its DER SEQUENCE; 0 for none. */

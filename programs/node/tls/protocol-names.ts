@@ -2,7 +2,10 @@ import tls from 'node:tls';
 
 type Convert = (names: unknown, out: { ALPNProtocols?: unknown }) => void;
 
-/** Node's own function, which also finds names that are too long. */
+/**
+ * Node's own function that encodes ALPN protocol names in their wire format. It also rejects names that are
+ * too long.
+ */
 export const convertALPNProtocols = Reflect.get(tls, 'convertALPNProtocols') as Convert;
 
 /** Parses ALPN protocol names from their length-prefixed wire format. */

@@ -23,5 +23,8 @@ export function acceptPlainOrTls(socket: Socket, onReady: (end: Socket) => void)
 
 function wrapInTls(socket: Socket): Socket {
   const certificates = [parseCertificate(PROVIDED_CERTIFICATE)];
-  return new TLSSocket(socket, { isServer: true, secureContext: new SecureContext().showing(certificates) });
+  return new TLSSocket(socket, {
+    isServer: true,
+    secureContext: new SecureContext().withCertificates(certificates),
+  });
 }

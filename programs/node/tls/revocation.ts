@@ -26,7 +26,10 @@ export function parseRevocationLists(given: unknown): readonly RevocationList[] 
 /** The tag of a certificate's version field, which v1 certificates lack. */
 const VERSION = 0xa0;
 
-/** Once any revocation list is given, each authority of a chain needs one. Their dates and signatures are not checked. */
+/**
+ * Checks a certificate chain against revocation lists, and returns the error code or null. Once any list is
+ * given, each CA of the chain needs one. The lists' dates and signatures are not checked.
+ */
 export function revocationProblem(
   chain: readonly X509Certificate[],
   lists: readonly RevocationList[],

@@ -12,7 +12,7 @@ import { bitsOfPrime, parseCurveList } from './key-exchange.ts';
 import { parseRevocationLists } from './revocation.ts';
 import type { RevocationList } from './revocation.ts';
 
-/** From the oldest to the newest. */
+/** The supported TLS versions, from oldest to newest. */
 const VERSIONS = ['TLSv1', 'TLSv1.1', 'TLSv1.2', 'TLSv1.3'] as const satisfies readonly SecureVersion[];
 
 /** The index of the newest version. */
@@ -26,7 +26,7 @@ const VERSION_DISABLE_FLAGS = [
   constants.SSL_OP_NO_TLSv1_3,
 ];
 
-/** In seconds. */
+/** The default time for which a TLS session can be resumed, in seconds. */
 const SESSION_TIMEOUT = 7200;
 
 /** Options that would load an OpenSSL engine of the real machine, with their hints. */
@@ -49,7 +49,7 @@ export class SecureContext {
   /** The endpoint's certificate chain, leaf first. */
   readonly certificates: readonly X509Certificate[];
   /** Chains for other key types: the cipher decides which is sent. */
-  readonly others: readonly (readonly X509Certificate[])[];
+  readonly alternateChains: readonly (readonly X509Certificate[])[];
   /** The trusted CAs; null for the machine's defaults. */
   authorities: readonly X509Certificate[] | null;
   readonly revocations: readonly RevocationList[];
@@ -60,7 +60,7 @@ export class SecureContext {
   /** The enabled ciphers; null for all. */
   readonly ciphers: readonly string[] | null;
   /** The `honorCipherOrder` option. */
-  readonly hasOwnOrder: boolean;
+  readonly honorsCipherOrder: boolean;
   /** The ECDH curves; null for all. */
   readonly curves: readonly string[] | null;
   /** Bits of the DHE prime; 0 disables DHE. */
@@ -93,12 +93,12 @@ export class SecureContext {
       pfx === undefined || pfx === null ? parseCertificateOption(each) : certificatesInPfx(each, options),
     );
     this.certificates = own;
-    this.others = others;
+    this.alternateChains = others;
     const defaultCiphers = defaults().DEFAULT_CIPHERS;
     this.ciphers = parseCipherList(
       ciphers ?? (defaultCiphers === tls.DEFAULT_CIPHERS ? null : String(defaultCiphers)),
     );
-    this.hasOwnOrder = options.honorCipherOrder === true;
+    this.honorsCipherOrder = options.honorCipherOrder === true;
     this.curves = parseCurveList(ecdhCurve ?? String(defaults().DEFAULT_ECDH_CURVE));
     this.primeBits = bitsOfPrime(options.dhparam);
     this.authorities = Boolean(ca) ? parseCertificateOption(ca) : null;
@@ -119,7 +119,10 @@ export class SecureContext {
     if (more.length > 0) this.authorities = [...this.trusted, ...more];
   }
 
-  /** Programs may pass the native context instead of this one, and add CAs to it. */
+  /**
+   * Links a native context to this one, because programs may pass the native context in its place, and add
+   * CAs to it.
+   */
   private adopt(native: Native): void {
     byNative.set(native, this);
     native.addCACert = (certificate) => this.trust(parseCertificateOption(certificate));
@@ -134,7 +137,7 @@ export class SecureContext {
   }
 
   /** A copy of this context with other certificates. */
-  showing(certificates: readonly X509Certificate[]): SecureContext {
+  withCertificates(certificates: readonly X509Certificate[]): SecureContext {
     return Object.assign(Object.create(SecureContext.prototype) as SecureContext, this, { certificates });
   }
 }
@@ -191,7 +194,7 @@ function certificatesInPfx(given: unknown, options: SecureContextOptions): reado
   );
 }
 
-/** `tls.createSecureContext`. */
+/** Implements `tls.createSecureContext`. */
 export function createSecureContext(options?: SecureContextOptions | null): SecureContext {
   if (Boolean(options) && typeof options !== 'object')
     throw invalidType('options', 'of type object', options);

@@ -131,7 +131,7 @@ function onServerSocketSecure(server: ServerInternals, socket: TLSSocket): void 
 
 type Method = (this: object, ...given: unknown[]) => unknown;
 
-/** A method of Node's own servers. */
+/** Returns the method of Node's real `tls.Server` that has this name. */
 const real = (name: string): Method => Reflect.get(tls.Server.prototype, name) as Method;
 
 function setSecureContext(this: ServerInternals, options: SecureContextOptions): void {

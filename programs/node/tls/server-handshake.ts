@@ -1,9 +1,9 @@
 import type { X509Certificate } from 'node:crypto';
 import type { SecureVersion } from 'node:tls';
 import { program } from '../../runtime/current.ts';
-import type { SecureEnd } from './agreement.ts';
+import type { HandshakeListener } from './agreement.ts';
 import { chainError, chainProblem, parseCertificate } from './certificate-chain.ts';
-import type { Channel, Negotiator } from './channel.ts';
+import type { TlsChannel, Negotiator } from './channel.ts';
 import { commonCipher, supportsKeyType } from './ciphers.ts';
 import { sslError } from './errors.ts';
 import type { Reason } from './errors.ts';
@@ -67,29 +67,29 @@ type Chain = readonly X509Certificate[];
 const keyTypeOf = ([own]: Chain): string | undefined => own?.publicKey.asymmetricKeyType;
 const isRsa = (chain: Chain): boolean => keyTypeOf(chain)?.startsWith('rsa') === true;
 
-const chainsOf = ({ certificates, others }: SecureContext): readonly Chain[] =>
-  [certificates, ...others].filter((chain) => chain.length > 0);
+const chainsOf = ({ certificates, alternateChains }: SecureContext): readonly Chain[] =>
+  [certificates, ...alternateChains].filter((chain) => chain.length > 0);
 
 /** A handshake failure: the server's own error, and the alert sent to the client. */
 type HandshakeFailure = readonly [reason: Reason, alert: Alert];
 
 /** The server's part of a handshake. */
 export class ServerHandshake implements Negotiator {
-  private readonly end: SecureEnd;
+  private readonly end: HandshakeListener;
   private readonly options: ServerOptions;
   private context: SecureContext;
   /** The available certificate chains, one per key type. */
   private chains: readonly Chain[];
   private settled: Negotiated | null = null;
 
-  constructor(end: SecureEnd, context: SecureContext, options: ServerOptions) {
+  constructor(end: HandshakeListener, context: SecureContext, options: ServerOptions) {
     this.end = end;
     this.context = context;
     this.chains = chainsOf(context);
     this.options = options;
   }
 
-  take(message: Handshake, channel: Channel): void {
+  receive(message: Handshake, channel: TlsChannel): void {
     if (message.kind === 'client-hello') {
       const version = commonVersion(message.versions, this.context.versions);
       if (version === null)
@@ -101,13 +101,13 @@ export class ServerHandshake implements Negotiator {
     } else if (message.kind === 'client-finished' && this.settled !== null) {
       this.finish(this.settled, message.certificates.map(parseCertificate), message.shared, channel);
     } else if (message.kind === 'alert') {
-      this.end.refused(sslError(message.alert));
+      this.end.onHandshakeError(sslError(message.alert));
     }
   }
 
-  foreign(data: Buffer): void {
+  handleNonTlsData(data: Buffer): void {
     const isRequest = /^[A-Z]{3,7} /.test(data.toString('latin1', 0, 8));
-    this.end.refused(sslError(isRequest ? 'http request' : 'wrong version number'));
+    this.end.onHandshakeError(sslError(isRequest ? 'http request' : 'wrong version number'));
   }
 
   /**
@@ -146,7 +146,7 @@ export class ServerHandshake implements Negotiator {
       chosen();
       return;
     }
-    this.end.asked?.(servername);
+    this.end.onServerName?.(servername);
     this.options.findContext(servername, (context) => {
       if (context !== null) this.switchContext(context);
       chosen();
@@ -161,7 +161,7 @@ export class ServerHandshake implements Negotiator {
     this.context = context;
   }
 
-  private sendServerHello(hello: ClientHello, version: SecureVersion, channel: Channel): void {
+  private sendServerHello(hello: ClientHello, version: SecureVersion, channel: TlsChannel): void {
     const { servername, shared, wantsStatus } = hello;
     const { context, options } = this;
     const isBeforeTls13 = version !== 'TLSv1.3';
@@ -217,9 +217,9 @@ export class ServerHandshake implements Negotiator {
     else send(null);
   }
 
-  private failWithAlert([reason, alert]: HandshakeFailure, channel: Channel): void {
+  private failWithAlert([reason, alert]: HandshakeFailure, channel: TlsChannel): void {
     channel.send({ kind: 'alert', alert });
-    this.end.refused(sslError(reason));
+    this.end.onHandshakeError(sslError(reason));
   }
 
   private chooseCipher(
@@ -248,7 +248,7 @@ export class ServerHandshake implements Negotiator {
     settled: Negotiated,
     certificates: readonly X509Certificate[],
     shared: PskProof | null,
-    channel: Channel,
+    channel: TlsChannel,
   ): void {
     const { requestCert, rejectUnauthorized, keyOf } = this.options;
     const isTls13 = settled.version === 'TLSv1.3';
@@ -274,7 +274,7 @@ export class ServerHandshake implements Negotiator {
     const secure = (): void => {
       channel.open();
       channel.deferFinished(() => channel.send({ kind: 'server-finished', tickets }));
-      this.end.secured({
+      this.end.onSecure({
         ...settled,
         protocol: settled.protocol ?? false,
         servername: settled.servername ?? false,

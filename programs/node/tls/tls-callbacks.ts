@@ -1,6 +1,6 @@
 import type { X509Certificate } from 'node:crypto';
 import type { EventEmitter } from 'node:events';
-import type { SecureEnd } from './agreement.ts';
+import type { HandshakeListener } from './agreement.ts';
 import type { PskProof } from './handshake.ts';
 import { toSecureContext } from './secure-context.ts';
 import type { SecureContext } from './secure-context.ts';
@@ -46,7 +46,7 @@ function onceCallback(socket: Socket, take: (value: unknown) => void): Callback 
 
 /** Finds the context for a server name with the program's `SNICallback`. */
 export function contextFinder(
-  socket: Socket & SecureEnd,
+  socket: Socket & HandshakeListener,
   { SNICallback }: TlsCallbacks,
 ): ServerOptions['findContext'] {
   return (servername, found) => {
@@ -57,7 +57,7 @@ export function contextFinder(
     const take = (value: unknown): void => {
       const context = toSecureContext(value);
       const isWrong = typeof value === 'object' && value !== null && context === null;
-      if (isWrong) socket.refused(new TypeError('Invalid SNI context'));
+      if (isWrong) socket.onHandshakeError(new TypeError('Invalid SNI context'));
       else found(context);
     };
     try {

@@ -2,9 +2,9 @@ import type { X509Certificate } from 'node:crypto';
 import type { EventEmitter } from 'node:events';
 import type { Duplex } from 'node:stream';
 import type { PeerCertificate } from 'node:tls';
-import type { NegotiatedParameters, SecureEnd } from './agreement.ts';
+import type { NegotiatedParameters, HandshakeListener } from './agreement.ts';
 import { certificateOf, withIssuers } from './certificate-chain.ts';
-import { Channel } from './channel.ts';
+import { TlsChannel } from './channel.ts';
 import { describeCipher } from './ciphers.ts';
 import { ClientHandshake } from './client-handshake.ts';
 import { sslError } from './errors.ts';
@@ -83,7 +83,7 @@ const SIGNATURES = [
  * `tls.TLSSocket`. The ends authenticate each other as real ones do. The data is then sent unencrypted, since real
  * encryption would differ in each run. Members with an underscore mirror Node's, which packages use.
  */
-export class TLSSocket extends Socket implements SecureEnd {
+export class TLSSocket extends Socket implements HandshakeListener {
   _tlsOptions: SecureOptions;
   _secureEstablished = false;
   /** Whether errors are emitted to the program, rather than only to the code that sets up TLS. */
@@ -100,7 +100,7 @@ export class TLSSocket extends Socket implements SecureEnd {
   declare readonly server: EventEmitter | undefined;
   #context: SecureContext;
   #stream: Duplex | null = null;
-  #channel: Channel | null = null;
+  #channel: TlsChannel | null = null;
   #agreement: NegotiatedParameters | null = null;
   /** The server name that the client will request (SNI). */
   #requestedServername: string | null = null;
@@ -195,7 +195,7 @@ export class TLSSocket extends Socket implements SecureEnd {
   private expectHint(hint: unknown): void {
     expectString('options.pskIdentityHint', hint);
     if (Buffer.byteLength(hint) > MAX_HINT_BYTES)
-      this.refused(
+      this.onHandshakeError(
         withCode(new Error('Failed to set PSK identity hint'), 'ERR_TLS_PSK_SET_IDENTIY_HINT_FAILED'),
       );
   }
@@ -222,11 +222,11 @@ export class TLSSocket extends Socket implements SecureEnd {
     channel.begin(client);
   }
 
-  agreed(agreement: NegotiatedParameters): void {
+  onServerHello(agreement: NegotiatedParameters): void {
     this.#agreement = agreement;
   }
 
-  secured(agreement: NegotiatedParameters): void {
+  onSecure(agreement: NegotiatedParameters): void {
     const { _tlsOptions: options } = this;
     this.#agreement = agreement;
     if (!agreement.isContinued) this.#session = this.#ticket ?? null;
@@ -247,11 +247,11 @@ export class TLSSocket extends Socket implements SecureEnd {
     this.emit('secure');
   }
 
-  asked(servername: string): void {
+  onServerName(servername: string): void {
     this.servername = servername;
   }
 
-  given(tickets: readonly string[]): void {
+  onTickets(tickets: readonly string[]): void {
     for (const ticket of tickets) {
       const session = Buffer.from(ticket, 'base64');
       this.#session = session;
@@ -269,7 +269,7 @@ export class TLSSocket extends Socket implements SecureEnd {
     if (pendingSession !== null && this.listenerCount('session') > 0) this.emit('session', pendingSession);
   }
 
-  refused(error?: Error): void {
+  onHandshakeError(error?: Error): void {
     if (this._hadError) return;
     this._hadError = true;
     if (this._secureEstablished && error !== undefined) this._emitTLSError(error);
@@ -469,7 +469,7 @@ export class TLSSocket extends Socket implements SecureEnd {
       _parentWrap: stream,
       _parent: Reflect.get(stream, '_handle') as unknown,
     });
-    this.#channel = new Channel(stream, (error) => {
+    this.#channel = new TlsChannel(stream, (error) => {
       if (error !== undefined && !(stream instanceof Socket)) this._emitTLSError(error);
       else this.destroy(error);
     });

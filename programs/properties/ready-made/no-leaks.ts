@@ -65,9 +65,9 @@ export function noLeaks(options: Pick<QuietOptions, 'quiet'> = {}): PropertyWith
         report.exercise(CONNECTION);
         for (const program of runningPrograms(view)) {
           const node = program.kernel.self;
-          for (const { name, lent, waiting } of poolsOf(program)) {
-            const closed = lent.filter((each) => closedBefore.has(each));
-            const ports = lent.map((each) => socketOf(each)?.localPort);
+          for (const { name, checkedOut, waiting } of poolsOf(program)) {
+            const closed = checkedOut.filter((each) => closedBefore.has(each));
+            const ports = checkedOut.map((each) => socketOf(each)?.localPort);
             const unused = idle.filter(
               ({ session }) =>
                 session.client === node && ports.includes(session.clientPort) && !session.hasSessionState,
@@ -101,7 +101,7 @@ export function noLeaks(options: Pick<QuietOptions, 'quiet'> = {}): PropertyWith
             closedBefore = new Set(
               runningPrograms(view)
                 .flatMap(poolsOf)
-                .flatMap(({ lent }) => lent.filter(isClosed)),
+                .flatMap(({ checkedOut }) => checkedOut.filter(isClosed)),
             );
             checkAt = view.now + DEFAULT_TIMEOUT;
             report.wakeAt(checkAt);

@@ -1,5 +1,5 @@
 import { globalObject } from '../../node/globals/globals.ts';
-import { builtinOf, requireFor } from '../../node/modules.ts';
+import { createGetBuiltinModule, createBuiltinRequire } from '../../node/modules.ts';
 import { loadEnvFile } from '../../node/process/process-calls.ts';
 import { program } from '../current.ts';
 import { isolate } from '../isolation/builtin-changes.ts';
@@ -29,7 +29,7 @@ export function startProgram(
 ): unknown {
   const started = program();
   isolate(started);
-  const require = requireFor();
+  const require = createBuiltinRequire();
   const loader = new Loader(started, modules, require);
   started.global = globalObject(started.process, programConsole.get(started), (name) =>
     loader.globalChanged(name),
@@ -37,7 +37,7 @@ export function startProgram(
   started.loader = loader;
   started.places = places;
   started.runChildEntry = (childEntry) => void startProgram({ modules, places }, childEntry);
-  Object.assign(started.process, { getBuiltinModule: builtinOf(require) });
+  Object.assign(started.process, { getBuiltinModule: createGetBuiltinModule(require) });
   for (const path of started.invocation.envFiles ?? []) loadEnvFile(path);
   const importer = started.files.absolutePath('[preload]');
   // Nothing is awaited unless a module awaits something, so that all of it runs before the first tick.
