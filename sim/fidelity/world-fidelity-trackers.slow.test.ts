@@ -96,11 +96,11 @@ describe('world-fidelity keeps books', () => {
     });
 
     it('a disk that is full and takes saves all the same', () => {
-      sabotage<object, [number, Fault, Node], void>(
+      sabotage<object, [number, Fault, object, Node], void>(
         DiskFaults.prototype,
         'impose',
-        (_self, impose, serial, fault, machine) => {
-          impose(serial, fault, machine);
+        (_self, impose, serial, fault, effect, machine) => {
+          impose(serial, fault, effect, machine);
           machine.diskFull = 0;
         },
       );
