@@ -397,7 +397,7 @@ export function fork(file: unknown, ...given: unknown[]): ChildProcess {
   const stdio = normalizeStdio(options.stdio, options.silent === true ? 'pipe' : 'inherit');
   const path = pathOf(file, 'modulePath');
   const spawned = [NODE_PATH, path, ...args] as const;
-  const source = { place: files.absolutePath(path) };
+  const source = { path: files.absolutePath(path) };
   const { execArgv = [] } = options;
   return new ChildProcess({ spawned, source, args, execArgv, options, stdio: [...stdio, 'ipc'] });
 }
