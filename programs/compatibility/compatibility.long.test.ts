@@ -5,7 +5,7 @@ import { beforeAll, expect, it } from 'vitest';
 import { paymentService, program, simulate } from 'lockstep';
 import { formatted } from '../../dev/lint/testing/format.ts';
 import { simulatedModules } from '../node/modules.ts';
-import { remedies } from '../node/unsupported/modules.ts';
+import { unsupportedModuleHints } from '../node/unsupported/modules.ts';
 import { asCode, libraryFiles, rowOf } from './testing/compatibility-table.ts';
 
 const DOCUMENT = resolve('docs/compatibility.md');
@@ -32,7 +32,7 @@ Simulated: ${listed(simulatedModules())}.
 
 | refused | instead |
 | --- | --- |
-${remedies()
+${unsupportedModuleHints()
   .map(([name, hint]) => `| \`${name}\` | ${asCode(hint)} |`)
   .join('\n')}
 

@@ -7,7 +7,10 @@ export type Admin = SqlAdmin | MongodbAdmin | RedisAdmin | MockAdmin;
 /** A privileged session that never waits for a lock. */
 export interface SqlAdmin {
   readonly kind: 'postgres' | 'mariadb';
-  /** The rows of a statement. PostgreSQL takes several statements, and returns only the first value, in the column `value`. */
+  /**
+   * Runs a statement and returns its rows. PostgreSQL accepts several statements, and returns only the first
+   * value, in the column `value`.
+   */
   query(statement: string): Promise<readonly Readonly<Record<string, unknown>>[]>;
 }
 
@@ -32,7 +35,7 @@ export interface SentWebhook {
   readonly body: string;
 }
 
-/** The state of a mock. */
+/** Direct access to the state of a mock HTTP or SMTP service. */
 export interface MockAdmin {
   readonly kind: 'http' | 'smtp';
   state(): object;

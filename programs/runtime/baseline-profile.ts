@@ -9,8 +9,8 @@ const OBSERVED_MICROS = 15 * SECOND;
 const SEED = 'habits';
 
 /**
- * Range of timer delays that count as timeouts: shorter ones are not timeouts, and faults that outlast longer ones
- * would fill the run.
+ * The range of timer delays, in milliseconds, that count as timeouts. Shorter delays are not timeouts, and
+ * faults that outlast longer ones would fill the run.
  */
 const DELAYS_MS = { least: 50, most: 20_000 };
 
@@ -32,7 +32,7 @@ export async function baselineProfileOf(system: DefinedSystem): Promise<ProgramH
   return profileOfRun(spec, world.view, senders);
 }
 
-/** The profile of the programs in a finished run. `senders`: the nodes that sent anything. */
+/** Returns the profile of the programs in a finished run. `senders` holds the nodes that sent any message. */
 export function profileOfRun(
   spec: RunSpec<ProcessTypes>,
   view: WorldView<ProcessTypes>,

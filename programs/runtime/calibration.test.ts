@@ -42,11 +42,11 @@ it('starts requests and faults when the service is ready, apart from faults duri
   expect(inputs.flatMap(({ plan }) => plan.faults.map(({ fault }) => faultKey(fault)))).toEqual(
     expect.arrayContaining(['reset', 'dns']),
   );
-  // Scenario files with `generate` use this.
+  // Scenario files with `generate` take this path.
   expect(system.service?.uncalibrated.generate(1).plan.requests).toEqual(before.plan.requests);
 });
 
-it('sends no more than a serial service can serve, and more to a concurrent one', async () => {
+it('limits the request rate for a serial service, and allows a higher one for a concurrent service', async () => {
   const [serial, concurrent] = [slowService(true), slowService(false)];
   const run = await observedRun(serial, { faults: [] });
   expect(run.violation).toBeNull();
@@ -83,14 +83,14 @@ it('serves every request of a service that listens only after many round trips',
   }
 });
 
-it('waits for the server that refuses the connections of a called program', async () => {
+it("waits for a server that still refuses a called program's connections", async () => {
   const system = defineSystem({
     nodes: {
       app: programWith(`
         import { createServer } from 'node:http';
         setTimeout(() => createServer((_, response) => response.end()).listen(80), 20_000);`),
       customer: programWith(`export const visit = async () => (await fetch('http://app/')).text();`),
-      // This makes the system a service.
+      // This option makes the system count as a service.
       ann: httpClient(),
     },
     requests: { customer: [{ call: 'visit' }] },

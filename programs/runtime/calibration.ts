@@ -20,24 +20,30 @@ import { programOf } from './program-states.ts';
 import { formatTarget, isFetch } from './requests/requests.ts';
 import { runToEnd } from './settle.ts';
 
-/** Max startup time of a service, and (`MAX_STRAGGLER_WAIT`) the max wait for its other targets once one has responded. */
+/**
+ * The maximum startup time of a service. `MAX_STRAGGLER_WAIT` limits the wait for its other targets once one
+ * has responded.
+ */
 const MAX_STARTUP = 120 * SECOND;
 const MAX_STRAGGLER_WAIT = 15 * SECOND;
 
-/** Served requests from which the service time is taken, and the longest wait for them. */
+/**
+ * The number of served requests from which the service time is estimated. `MAX_SAMPLING` limits the wait for
+ * them.
+ */
 const SAMPLES = 12;
 const MAX_SAMPLING = 10 * SECOND;
 
-/** Start-up takes longer with some seeds. */
-const MARGIN = 1.25;
+/** The safety factor for the measured startup time, which is longer with some seeds. */
+const STARTUP_MARGIN = 1.25;
 const GRANULARITY = 100 * MILLISECOND;
 
 /** The service time where no request was served. */
 const DEFAULT_SERVICE_TIME = 10 * MILLISECOND;
 
 /**
- * Probes a service in a run without faults: when it is ready, and how much load it can handle. The result depends
- * only on the code. `baseline`: the profile of its programs' first seconds.
+ * Probes a service in a run without faults, to measure when it is ready and how much load it can handle. The
+ * result depends only on the code. `baseline` is the profile of the programs' first seconds.
  */
 export async function calibrate(system: DefinedSystem, baseline: ProgramHabits): Promise<Calibration> {
   const sample = system.service?.sample() ?? system.generate('calibration');
@@ -45,7 +51,7 @@ export async function calibrate(system: DefinedSystem, baseline: ProgramHabits):
   const span = { chaos: targets.size === 0 ? SECOND : MAX_STARTUP + MAX_SAMPLING, recovery: 0 };
   const spec = system.build({ ...sample, span, plan: { faults: [], requests: probesOf(targets) } }, true);
   const properties = spec.families.map(({ name }) => name).filter((name) => name === PROGRAMS_RESTART);
-  const probe = new Probe([...targets.keys()]);
+  const probe = new ReadinessProbe([...targets.keys()]);
   const world = createWorld({ ...spec, properties, watch: (view) => probe.monitor(view) });
   const { view } = world;
   try {
@@ -65,7 +71,7 @@ export async function calibrate(system: DefinedSystem, baseline: ProgramHabits):
     phases.set(name, [...(sessionsOf(programOf(view.state(node)))?.phases ?? [])]);
   const { readyAt, serviceTime } = probe;
   return {
-    start: readyAt < GRANULARITY ? 0 : Math.ceil((readyAt * MARGIN) / GRANULARITY) * GRANULARITY,
+    start: readyAt < GRANULARITY ? 0 : Math.ceil((readyAt * STARTUP_MARGIN) / GRANULARITY) * GRANULARITY,
     serviceTime,
     starts: world.result().neverStarted === undefined,
     phases,
@@ -79,7 +85,7 @@ function targetOf(node: string, request: unknown): string {
   return /^https?:\/\/[^/?#]+/.exec(request.url)?.[0] ?? `${node}/`;
 }
 
-/** The requests by their target, with each kind once before any is repeated. */
+/** Groups requests by target. Within a group, each kind of request appears once before any is repeated. */
 function byTarget(requests: readonly TimedRequest[]): ReadonlyMap<string, readonly TimedRequest[]> {
   const seen = new Set<string>();
   const isFirst = ({ node, body }: TimedRequest): boolean =>
@@ -95,7 +101,10 @@ function byTarget(requests: readonly TimedRequest[]): ReadonlyMap<string, readon
   return targets;
 }
 
-/** One request to each target every 100 ms at first, and less often later. */
+/**
+ * Schedules the probe requests: one to each target every 100 ms for the first 5 s, and every 500 ms
+ * afterwards.
+ */
 function probesOf(targets: ReadonlyMap<string, readonly TimedRequest[]>): readonly TimedRequest[] {
   const probes: TimedRequest[] = [];
   for (let [at, round] = [0, 0]; at < MAX_STARTUP + MAX_SAMPLING; round += 1) {
@@ -108,16 +117,22 @@ function probesOf(targets: ReadonlyMap<string, readonly TimedRequest[]>): readon
   return probes;
 }
 
-/** Observes the responses to the probes. */
-class Probe {
+/**
+ * Observes the responses to probe requests, to determine when a service is ready and how long it takes to
+ * serve a request.
+ */
+class ReadinessProbe {
   readonly senders = new Set<NodeIndex>();
   private readonly targets: readonly string[];
-  /** When each target has first served a request, or has loaded its module. */
+  /** The time at which each target first served a request or finished loading its module. */
   private readonly ready = new Map<string, Micros>();
-  /** When each has first responded with a server error. */
+  /** The time at which each target first responded with a server error. */
   private readonly failing = new Map<string, Micros>();
   private readonly served: { readonly target: string; readonly askedAt: Micros; readonly at: Micros }[] = [];
-  /** Those that were refused a connection before they served a request. For them, having loaded is not enough. */
+  /**
+   * The targets that got `ECONNREFUSED` before they served any request. Loading its module does not make such
+   * a target ready.
+   */
   private readonly refused = new Set<string>();
 
   constructor(targets: readonly string[]) {
@@ -170,7 +185,10 @@ class Probe {
     );
   }
 
-  /** The mean latency; or the time between responses, if that is less: the service handles slow requests concurrently. */
+  /**
+   * The estimated service time of the slowest target: its mean latency, or the mean time between responses if
+   * that is shorter because it handles requests concurrently.
+   */
   get serviceTime(): Micros {
     const times = this.targets.flatMap((target) => {
       const all = this.served.filter((each) => each.target === target);

@@ -9,7 +9,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { program } from './program.ts';
 import { simulate } from '../script/simulate.ts';
 
-it('a debugger that stops in a program finds the line in its source', async () => {
+it("maps a debugger's breakpoint in a program to the line in its source file", async () => {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'lockstep-debugger-')));
   const file = join(folder, 'main.ts');
   writeFileSync(file, 'interface Unused {}\nexport const sum: number = 1 + 2;\ndebugger;\n');

@@ -1,7 +1,7 @@
 /**
- * Rejects a misspelt option, which would otherwise be ignored.
+ * Rejects an unknown option, so that a misspelt one is not silently ignored.
  *
- * @throws {TypeError} that names it
+ * @throws {TypeError} naming the option and listing the valid ones
  */
 export function expectKnown(caller: string, options: object, names: readonly string[]): void {
   const unknown = Object.keys(options).find((name) => !names.includes(name));

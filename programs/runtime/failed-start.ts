@@ -1,13 +1,14 @@
 import type { Kernel } from './kernel.ts';
 
 /**
- * Whether an uncaught error is a failed start, and no crash: after a fault, a server has used the network and does not listen
- * yet. Most servers exit if their database is down when they start, and rely on a restart; `programs-restart` checks that.
+ * Returns whether an uncaught error counts as a failed start rather than a crash. That is the case if, after
+ * a fault, a server has used the network but is not listening yet. Most servers exit if their database is
+ * down at startup and rely on being restarted, which `programs-restart` checks.
  */
 export function isFailedStart(kernel: Kernel): boolean {
   const { out, ports, host, self } = kernel;
   const { statedRequests = [], version = null } = out;
-  // A script judges starts itself, and a version that cannot start is what a test of an upgrade looks for.
+  // A script checks starts itself, and an upgrade test exists to find a version that cannot start.
   if (statedRequests.length === 0 || version !== null || out.followsFault?.() !== true) return false;
   const { hasListened, hasConnected } = ports.activity;
   const hasUsedNetwork = hasConnected || out.isDnsDown?.() === true;

@@ -15,9 +15,9 @@ it.each<[Fault, string, number]>([
   [{ kind: 'crash', node: 'server', signal: 'SIGKILL' }, 'crash server', 2],
   [{ kind: 'pause', node: 'server', for: 2 * SECOND }, 'pause server', 3],
   [{ kind: 'isolate', node: 'server', only: 'connection' }, 'reset server', 1],
-  // The recovery heals it.
+  // The recovery phase heals this fault.
   [{ kind: 'cut', link }, 'cut ann → server', 10],
-])('the period of %j at 1 s is named "%s", and ends at %i s', async (fault, name, end) => {
+])('names the fault period of %j at 1 s "%s", and ends it at %i s', async (fault, name, end) => {
   const system = defineSystem({
     nodes: { server: program('../testing/failing-server.ts'), ann: httpClient() },
     properties: [always('there are nodes', ({ nodes }) => nodes.length > 0)],

@@ -5,7 +5,7 @@ import { withConnectionFaults } from './generate-service-faults.ts';
 
 const SEEDS = Array.from({ length: 200 }, (_, index) => index + 1);
 
-/** The plans of a service with two requests, whose database's sessions reach these phases. */
+/** Generates the plans for a service with two requests, whose database sessions reach the given phases. */
 function plansOf(phases: readonly string[], kinds = ['reset', 'terminate', 'kill']): readonly FaultPlan[] {
   const choices = {
     servers: ['db', 'app'],
@@ -32,7 +32,7 @@ it('repeats one request in a burst, more often than a pool has connections', () 
   expect(new Set(bursts.map((burst) => burst[0]?.body))).toEqual(new Set(['read', 'write']));
 });
 
-it('ends a transaction in each burst, also one that has waited for a connection', () => {
+it('aborts a transaction in each burst, sometimes one that had to wait for a connection', () => {
   const plans = plansOf(['connect', 'begin', 'transaction', 'commit', 'statement']);
   for (const plan of plans)
     for (const { at } of plan.requests) expect(inTransactions(plan).map((each) => each.at)).toContain(at);

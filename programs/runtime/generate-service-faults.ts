@@ -20,15 +20,18 @@ import type {
 
 type ConnectionFault = 'reset' | 'terminate' | 'kill';
 
-/** More requests than the 10 connections that most pools have. */
+/** The number of requests in a burst. It exceeds the 10 connections that most pools have. */
 const BURST = 16;
 
-/** The input with faults of single connections, slow links and DNS failures, each in some of the runs. */
+/**
+ * Adds faults of single connections, slow links and DNS failures to a run's input. Each kind is added in only
+ * some runs.
+ */
 export function withConnectionFaults(input: SystemInput, choices: ServiceChoices): SystemInput {
   const { plan, span } = input;
   if (span.chaos < SECOND || choices.servers.length === 0) return input;
   const stream = streams(input.seed).stream('generate/connections');
-  const ends = connectionEnds(stream, input, choices);
+  const ends = repeatedConnectionFaults(stream, input, choices);
   // A restart would repair a pool before its leak shows, so half of these runs have no general faults.
   const isAlone = ends.length > 0 && stream.chance(0.5);
   const general = plan.faults.filter(({ fault }) => !isAlone || descriptorOf(fault).scope === 'versions');
@@ -42,13 +45,13 @@ export function withConnectionFaults(input: SystemInput, choices: ServiceChoices
     ...input,
     plan: {
       ...plan,
-      faults: inOrder([...general, ...added, ...bursts.flatMap(({ faults }) => faults)]),
-      requests: inOrder([...plan.requests, ...bursts.flatMap(({ requests }) => requests)]),
+      faults: sortByTime([...general, ...added, ...bursts.flatMap(({ faults }) => faults)]),
+      requests: sortByTime([...plan.requests, ...bursts.flatMap(({ requests }) => requests)]),
     },
   };
 }
 
-/** The input with faults before the service is ready, in a quarter of the runs. */
+/** Adds faults that occur before the service is ready to a run's input, in a quarter of the runs. */
 export function withStartupFaults(
   input: SystemInput,
   { servers, databases, general, kinds, calibration }: ServiceChoices,
@@ -72,11 +75,14 @@ export function withStartupFaults(
       },
     };
   });
-  return { ...input, plan: { ...input.plan, faults: inOrder([...faults, ...input.plan.faults]) } };
+  return { ...input, plan: { ...input.plan, faults: sortByTime([...faults, ...input.plan.faults]) } };
 }
 
-/** The same fault again and again, each just before a request: a pool that loses one connection each time runs dry. */
-function connectionEnds(
+/**
+ * Generates repetitions of one connection fault, each just before a request. A pool that leaks a connection
+ * each time is eventually exhausted.
+ */
+function repeatedConnectionFaults(
   stream: Stream,
   { plan, span }: SystemInput,
   choices: ServiceChoices,
@@ -91,12 +97,12 @@ function connectionEnds(
   const server = stream.pick(databases.length > 0 ? databases : servers);
   const phases = calibration?.phases.get(server) ?? [];
   if (kind === 'kill' && phases.length === 0) return [];
-  // Null: any connection, most likely an idle one.
+  // A null phase targets any connection, most likely an idle one.
   const phase = stream.pick<SessionPhase | null>(kind === 'kill' ? phases : [null, ...phases]);
-  const asked = plan.requests.map(({ at }) => at).filter((at) => at > 0 && at < span.chaos);
+  const requestTimes = plan.requests.map(({ at }) => at).filter((at) => at > 0 && at < span.chaos);
   const count = kind === 'kill' ? stream.int(1, 4) : stream.pick([1, 4, 16]);
   return Array.from({ length: count }, () => {
-    const at = asked.length > 0 ? stream.pick(asked) : stream.int(1, span.chaos - 1);
+    const at = requestTimes.length > 0 ? stream.pick(requestTimes) : stream.int(1, span.chaos - 1);
     const node = kind === 'kill' ? stream.pick(servers) : server;
     const n = phase === 'transaction' || phase === 'statement' ? stream.int(1, 4) : 1;
     return {
@@ -111,8 +117,9 @@ function connectionFault(kind: ConnectionFault, node: string, phase: SessionPhas
 }
 
 /**
- * A burst that exhausts a pool at the time of a fault. It repeats one request, because in a mixture the quick ones free
- * their connections. One of its transactions also loses its connection, which the pool then gives to a waiting request.
+ * Generates a burst of requests that exhausts a pool at the time of a fault. It repeats one request, because
+ * in a mix the quick ones would free their connections. One of its transactions also loses its connection,
+ * which the pool then hands to a waiting request.
  */
 function burstAt(
   stream: Stream,
@@ -132,7 +139,7 @@ function burstAt(
   return { requests, faults: [{ at, fault }] };
 }
 
-/** A server that is far away for a long time, which widens the window of every race. */
+/** Generates a long period of high latency to one server, which widens the window of every race. */
 function slowLinks(
   stream: Stream,
   chaos: Micros,
@@ -163,6 +170,6 @@ function dnsFailures(
   }));
 }
 
-function inOrder<A extends { readonly at: Micros }>(items: readonly A[]): readonly A[] {
+function sortByTime<A extends { readonly at: Micros }>(items: readonly A[]): readonly A[] {
   return items.toSorted((a, b) => a.at - b.at);
 }

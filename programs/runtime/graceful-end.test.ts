@@ -4,7 +4,7 @@ import { loadPrograms } from './load-programs.ts';
 import { program } from './program.ts';
 import { runToEnd } from './settle.ts';
 
-it('a server that ends its idle connections does so in the same order each time', async () => {
+it("closes a server's idle connections in the same order in every run", async () => {
   const system = defineSystem({
     nodes: {
       server: program('../testing/graceful-server.ts'),

@@ -5,16 +5,16 @@ import { program } from './program.ts';
 import { hintFor } from './hints.ts';
 import { runSystem } from './run-system.ts';
 
-it('a file that is missing is to be named, and another machine reached by its name', () => {
+it('hints at the option files for a missing file, and at node names for a refused localhost connection', () => {
   const missing = new Error("ENOENT: no such file or directory, open './config.json'");
   expect(hintFor(missing)).toContain("program(…, { files: { 'config.json': '…' } })");
   const cause = new Error('connect ECONNREFUSED 127.0.0.1:9090');
   expect(hintFor(new Error('fetch failed', { cause }))).toContain('http://NAME:9090');
-  // A server that is down is no mistake of the system.
+  // A server that is down does not indicate a mistake in the system definition.
   expect(hintFor(new Error('connect ECONNREFUSED 10.0.0.2:9090'))).toBeUndefined();
 });
 
-it('an event for an error needs a listener, or a supervisor', () => {
+it('hints at a listener or a supervisor for an unhandled error event', () => {
   class Queue extends EventEmitter {}
   const thrownBy = (emitter: EventEmitter, stack: string): unknown => {
     try {
@@ -33,7 +33,7 @@ it('an event for an error needs a listener, or a supervisor', () => {
   expect(hintFor(new Error('read ECONNRESET'))).toBeUndefined();
 });
 
-it('a property that asks for a state which a program does not show is told so', async () => {
+it('explains the error when a property reads a state that the program does not expose', async () => {
   const remedyOf = async (options: Parameters<typeof program>[1]): Promise<string | undefined> => {
     const system = defineSystem({
       nodes: { server: program('../testing/echo-server.ts', options) },
@@ -51,7 +51,7 @@ it('a property that asks for a state which a program does not show is told so', 
   expect(await remedyOf({ state: () => ({ seats: 0 }) })).toBeUndefined();
 });
 
-it('a property that finds nothing of interest in such a state is not', async () => {
+it('gives no such explanation when a property tolerates the missing state', async () => {
   const file = '../testing/echo-server.ts';
   const system = defineSystem({
     nodes: { quiet: program(file), full: program(file, { state: () => ({ seats: 0 }) }) },

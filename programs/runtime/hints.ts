@@ -1,7 +1,7 @@
 /**
- * A hint for a program's error, or undefined. The fix is in the system if the simulated machine lacks something that
- * the real one has, such as a file beside the program or a server on localhost; or in the program if it lacks an
- * `error` listener.
+ * Returns a hint for a program's error, or undefined. The hint points to the system definition if the
+ * simulated machine lacks something that the real one has, such as a file or a server on localhost. It points
+ * to the program if an `error` listener is missing.
  */
 export function hintFor(error: unknown): string | undefined {
   const listenerHint = hintForUnhandledErrorEvent(error);

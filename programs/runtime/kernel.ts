@@ -15,67 +15,79 @@ import type { Timer, TimerOwner } from './timer-queue.ts';
 /** Input event of a program. */
 export type ProgramInput = Input<ProcessTypes>;
 
-/** Clock reads per step that take no time. After these, the program may be busy-waiting. */
+/**
+ * The number of clock reads per step that take no virtual time. Beyond it, the program may be busy-waiting.
+ */
 const FREE_CLOCK_READS = 5000;
 /**
- * The first million further reads take 1 µs each, the next million 2 µs, and so on. A busy wait of a minute ends after 11 million reads,
- * and a finite loop that reads the clock never gains more than seconds or minutes.
+ * The number of clock reads after which the cost of a read rises by 1 µs: beyond the free reads, the first
+ * million take 1 µs each, the next million 2 µs, and so on. A busy wait of a minute thus ends after 11
+ * million reads, while a finite loop that reads the clock gains only seconds or minutes.
  */
 const CLOCK_READS_PER_STEP_UP = 1_000_000;
 
-/** Retry interval for reaching a file server. */
+/** The interval, in microseconds, at which a blocked program retries to reach a file server. */
 export const RETRY_MICROS = 100_000;
 
-/** The machine of a program: its clock, its timers, its random numbers and its network, for one start. */
+/**
+ * The simulated operating system for one start of a program: its clock, timers, random numbers and network
+ * ports.
+ */
 export class Kernel {
   readonly self: NodeIndex;
   readonly incarnation: number;
   readonly host: Host;
   readonly random: Stream;
   readonly ports: Ports;
-  /** The names of all nodes, by their position. */
+  /** The names of all nodes, by node index. */
   readonly nodes: readonly string[];
   readonly startedAt: Micros;
   readonly tap: Tap | null;
   timers = new TimerQueue();
-  /** Receives the effects of the step. */
+  /** The outbox that receives the effects of the current step. */
   out: HostOutbox<ProcessTypes>;
   /** Whether the program's code is running only to compute its state for properties. */
   isObserved = false;
-  /** Whether the program has synced a file, and (`hasChanged`) whether it has changed one. */
+  /** Whether the program has synced any file. `hasChanged` records whether it has changed any. */
   hasSynced = false;
   hasChanged = false;
   /**
-   * Whether a crash has killed the program in mid-step, and (`losesPower`) whether that was a power loss in this
-   * step.
+   * Whether a crash has killed the program in the middle of a step. `losesPower` records whether this step's
+   * crash is a power loss.
    */
   isCrashing = false;
   losesPower = false;
   private time: Micros;
-  /** How long the program has been busy in this step, and (`reads`) its number of clock reads. */
+  /**
+   * The virtual time for which the program has been busy in this step. `reads` counts its clock reads in this
+   * step.
+   */
   spent: Micros = 0;
   private reads = 0;
   /** Number of synchronous file operations in this step. */
   calls = 0;
-  /** Whether programs of other nodes can see its file operations. */
+  /** Whether programs on other nodes can see this program's file operations. */
   sharesFiles = false;
   /** The condition that the program is blocked on; null for none. */
-  private awaited: (() => boolean) | null = null;
+  private blockedOn: (() => boolean) | null = null;
   private ownDiskRandom: Stream | null = null;
   private busyUntil: Micros = 0;
-  /** How long the program has been busy since its start. */
+  /** The total virtual time for which the program has been busy since its start. */
   busy: Micros = 0;
-  /** Inputs that arrived while it was busy, with their arrival times and event numbers. */
+  /** The inputs that arrived while the program was busy, with their arrival times and event numbers. */
   private readonly postponed: {
     readonly input: ProgramInput;
     readonly at: Micros;
     readonly since: number;
   }[] = [];
-  /** Outputs held back until the program is no longer busy, and the timer for that. */
+  /** The outputs that are held back until the program is no longer busy, and the timer that releases them. */
   private held: { readonly outputs: (() => void)[]; readonly timer: Timer } | null = null;
   /** When the world's wake-up timer is set to fire; null if it is not set. */
   private wakeAt: Micros | null = null;
-  /** The child processes and threads, which share this program's wake-up timer; null if this is one of them. */
+  /**
+   * The child processes and threads that share this program's wake-up timer; null if this program is itself a
+   * child.
+   */
   childProcesses: ChildProcesses | null = null;
 
   constructor(host: Host, self: NodeIndex, incarnation: number, now: Micros, out: HostOutbox<ProcessTypes>) {
@@ -99,7 +111,7 @@ export class Kernel {
     return childKernel;
   }
 
-  /** The name of its node. */
+  /** The name of the program's node. */
   get name(): string {
     return this.nodes[this.self] ?? '';
   }
@@ -114,14 +126,17 @@ export class Kernel {
     return this.time + this.spent;
   }
 
-  /** A clock read by the program; excessive reads take time. */
+  /**
+   * Reads the clock on behalf of the program. Excessive reads in one step take virtual time, so that a busy
+   * wait ends.
+   */
   read(): Micros {
     this.reads += 1;
     if (this.reads > FREE_CLOCK_READS) this.spend(this.reads / CLOCK_READS_PER_STEP_UP);
     return this.now;
   }
 
-  /** Like `read`, as Unix time in milliseconds. */
+  /** Reads the clock like `read`, but returns Unix time in milliseconds. */
   readMilliseconds(): number {
     return START_OF_RUN + this.read() / 1000;
   }
@@ -136,7 +151,7 @@ export class Kernel {
 
   /** Blocks the program after this step until the condition holds. */
   waitUntil(condition: () => boolean): void {
-    this.awaited = condition;
+    this.blockedOn = condition;
   }
 
   /** The number of the current event. */
@@ -150,9 +165,9 @@ export class Kernel {
   }
 
   /** Whether a timer, port or connection keeps the program alive. */
-  get isAwaited(): boolean {
+  get isKeptAlive(): boolean {
     const { ports, timers } = this;
-    // The cached checks first: they need no search.
+    // Try the cached results first, because they need no search.
     return ports.hasKnown || timers.hasKnown || ports.areAwaited || timers.areAwaited;
   }
 
@@ -206,18 +221,18 @@ export class Kernel {
   }
 
   /**
-   * The input to handle now. While the program is busy, inputs are queued and null is returned; afterwards they are
-   * handled one per step.
+   * Returns the input to handle in this step, or null if there is none. While the program is busy, inputs are
+   * queued; afterwards they are handled one per step.
    */
   admit(input: ProgramInput): ProgramInput | null {
     const { postponed, time, held } = this;
-    if (this.awaited !== null && time >= this.busyUntil) {
+    if (this.blockedOn !== null && time >= this.busyUntil) {
       const isKilled = input.kind === 'timer' && input.name === 'SIGKILL';
-      if (isKilled || this.awaited()) this.awaited = null;
+      if (isKilled || this.blockedOn()) this.blockedOn = null;
       else this.busyUntil = time + RETRY_MICROS;
     }
     if (time >= this.busyUntil && postponed.length === 0 && held === null) return input;
-    // The world wakes the program for a timer of its own, or because it is no longer busy.
+    // A wake-up means that one of the program's timers is due, or that its busy period has ended.
     const isWake = input.kind === 'timer' && !isFaultTimer(input.name);
     const since = this.event;
     if (isWake) this.wakeAt = null;
@@ -225,7 +240,7 @@ export class Kernel {
     else postponed.push({ input, at: time, since });
     if (time < this.busyUntil) return null;
     if (held !== null) {
-      // A separate step, so that reports can show its cause.
+      // Releasing the held outputs is a step of its own, so that reports can show its cause.
       if (isWake) this.out.tell?.(() => ({ since: held.timer.since }));
       this.release();
       if (isWake) return null;
@@ -237,7 +252,10 @@ export class Kernel {
     return first.input;
   }
 
-  /** On exit: flushes held outputs, cancels the timers and closes all sockets. */
+  /**
+   * Shuts the kernel down when the program exits: flushes held outputs, cancels all timers and closes all
+   * sockets.
+   */
   end(): void {
     this.release();
     this.timers = new TimerQueue();
@@ -283,7 +301,7 @@ export class Kernel {
     this.wakeAt = null;
   }
 
-  /** When this program next has work; null if it has none. */
+  /** The time at which this program next has work to do, or null if it has none. */
   get ownWake(): Micros | null {
     const due = this.postponed.length > 0 ? this.time : this.timers.nextDue;
     return due === null ? null : Math.max(due, this.busyUntil);

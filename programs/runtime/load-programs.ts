@@ -11,7 +11,7 @@ export async function loadCode(
   folderOf?: FolderOf,
   earlier?: EarlierRelease,
 ): Promise<string> {
-  // Its thread starts while the code loads.
+  // Start the watchdog now, so that its thread starts up while the code loads.
   if (system.programs !== undefined) setWatchdog(false);
   const present = earlier === undefined ? [] : undeployedPrograms(system);
   const digests = (system.programs ?? [])
@@ -20,7 +20,10 @@ export async function loadCode(
   return (await Promise.all(digests)).join(' ');
 }
 
-/** The user's programs that a system with steps of a deployment leaves out of them, such as the clients of the test. */
+/**
+ * Returns the user's programs that take part in no step of the system's deployment, such as the test's
+ * clients. Empty if the system has no deployment.
+ */
 function undeployedPrograms(system: DefinedSystem): readonly Process<ProcessTypes>[] {
   const { nodes, deployment } = system.build(system.generate(0), true).system;
   if (deployment === undefined) return [];
@@ -30,12 +33,12 @@ function undeployedPrograms(system: DefinedSystem): readonly Process<ProcessType
   );
 }
 
-/** The digest of each system whose programs have been observed, or are being observed. */
-const observed = new WeakMap<DefinedSystem, Promise<string>>();
+/** The code digest of each system whose programs have been profiled, or are being profiled. */
+const profiledSystems = new WeakMap<DefinedSystem, Promise<string>>();
 
 /**
- * Loads and profiles a system's programs, so that faults can be tuned to them, and returns their digest. `folderOf`:
- * for bundled systems, whose stack traces do not name their source files.
+ * Loads and profiles a system's programs, so that faults can be tuned to them, and returns the digest of
+ * their code. `folderOf` is needed for bundled systems, whose stack traces do not name their source files.
  */
 export async function loadPrograms(
   system: DefinedSystem,
@@ -43,13 +46,16 @@ export async function loadPrograms(
   earlier?: EarlierRelease,
 ): Promise<string> {
   await loadCode(system, folderOf, earlier);
-  const known = observed.get(system) ?? observe(system);
-  observed.set(system, known);
+  const known = profiledSystems.get(system) ?? profileSystem(system);
+  profiledSystems.set(system, known);
   return known;
 }
 
-/** The digest covers the modules that this one run loads. It is the same run in every process, whatever seeds follow. */
-async function observe(system: DefinedSystem): Promise<string> {
+/**
+ * Profiles and calibrates a system, and returns its code digest. The digest covers the modules that this
+ * profiling loads, which are the same in every process, whatever seeds follow.
+ */
+async function profileSystem(system: DefinedSystem): Promise<string> {
   if (system.learn !== undefined) {
     const profile = await baselineProfileOf(system);
     system.learn(profile);

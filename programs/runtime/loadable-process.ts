@@ -4,29 +4,35 @@ import { isSettling } from '../../sim/index.ts';
 
 /** A node that runs a program, a server or a mock: the result of `program`, `postgres`, `httpService` and the like. */
 export interface ProgramProcess extends SettlingProcess<ProcessTypes>, Partial<WithServiceFaults> {
-  /** Only on a shared disk: its initial files. */
+  /** The initial files of a shared disk. Other processes do not have this field. */
   readonly sharedFiles?: InitialFiles;
-  /** Only on a database, once loaded: the paths of its schema files. */
+  /**
+   * Returns the paths of a database's schema files, once it is loaded. Other processes do not have this
+   * method.
+   */
   schemaFiles?(): readonly string[];
   /**
-   * Loads the code, before any run. Returns its digest, including the modules that runs have loaded so far.
-   * `earlier`: the release that it starts with.
+   * Loads the program's code, before any run. Returns a digest of the code, including the modules that runs
+   * have loaded so far. If `earlier` is given, the program starts in that release.
    */
   load(folderOf?: FolderOf, earlier?: EarlierRelease): Promise<string>;
-  /** The observed behaviour of the program with this state, for tuning faults. */
-  habits(state: unknown): Habits;
+  /** Returns the behaviour that was observed of the program with this state, to which faults are tuned. */
+  habits(state: unknown): ObservedBehaviour;
   /** Whether the program's module has finished evaluating, including top-level `await`, or the program has exited. */
   hasLoaded(state: unknown): boolean;
 }
 
-/** The folder of the source file in which an error was made; undefined if that is not known. */
+/** Returns the folder of the source file in which an error was created, or undefined if it is unknown. */
 export type FolderOf = (error: Error) => string | undefined;
 
-/** An earlier release of the project. Each function gives its counterpart of a path in the working tree, or null if it has none. */
+/**
+ * An earlier release of the project. Each method maps a path in the working tree to its counterpart in that
+ * release, or to null if it has none.
+ */
 export interface EarlierRelease {
-  /** With its dependencies, and built. */
+  /** Returns the path of a program in the earlier release, built and with its dependencies installed. */
   program(path: string): Promise<string | null>;
-  /** A file or a folder, as it was committed. */
+  /** Returns the path of a file or folder as it was committed in the earlier release. */
   files(path: string): Promise<string | null>;
 }
 
@@ -36,16 +42,16 @@ export function isProgram(process: Process<ProcessTypes>): process is ProgramPro
 }
 
 /** The observed behaviour of a program since its start. */
-export interface Habits {
-  /** The delays of its timers, in milliseconds. */
+export interface ObservedBehaviour {
+  /** The delays of the timers that the program has set, in milliseconds. */
   readonly delays: readonly number[];
   readonly syncsFiles: boolean;
   readonly changesFiles?: boolean;
   /**
-   * The names of the functions that its module exports; while it is loading, of all exports. Absent if it failed
-   * while loading.
+   * The names of the functions that the program's module exports, or of all its exports while it is still
+   * loading. Absent if loading failed.
    */
   readonly functions?: readonly string[];
-  /** The first TCP port that it listens on; null: none. */
+  /** The first TCP port that the program listens on, or null if it listens on none. */
   readonly port?: number | null;
 }

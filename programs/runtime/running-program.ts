@@ -205,7 +205,7 @@ export class RunningProgram {
   private endIfDone(): void {
     const { kernel, termination } = this;
     if (this.places === null || termination.exitCode !== null || termination.hasFinished) return;
-    if (this.canBeCalled === true || kernel.isAwaited) {
+    if (this.canBeCalled === true || kernel.isKeptAlive) {
       termination.resume();
       return;
     }
@@ -223,7 +223,7 @@ export class RunningProgram {
 
   private end(): void {
     this.isEnding = false;
-    if (this.kernel.isAwaited) return;
+    if (this.kernel.isKeptAlive) return;
     this.termination.finish(this.process, this.hasLoaded);
   }
 }

@@ -131,7 +131,7 @@ export class Termination {
       this.hasEmittedBeforeExit = true;
       process.emit('beforeExit', process.exitCode ?? 0);
       // The handlers' work may complete within this step.
-      if (this.kernel.isAwaited) this.resume();
+      if (this.kernel.isKeptAlive) this.resume();
       return;
     }
     const defaultCode = hasLoaded ? 0 : EXIT_UNSETTLED_TOP_LEVEL_AWAIT;

@@ -117,10 +117,10 @@ function accept(server: ServerInternals, stream: Duplex): void {
 /** After the handshake: checks the client's certificate, and emits `secureConnection`. */
 function onServerSocketSecure(server: ServerInternals, socket: TLSSocket): void {
   if (socket._requestCert) {
-    const { problem } = socket;
-    socket.authorized = problem === null;
-    if (problem !== null) {
-      socket.authorizationError = (problem as { code?: string }).code;
+    const { verifyError } = socket;
+    socket.authorized = verifyError === null;
+    if (verifyError !== null) {
+      socket.authorizationError = (verifyError as { code?: string }).code;
       if (socket._rejectUnauthorized) socket.destroy();
     }
   }

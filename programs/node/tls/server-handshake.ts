@@ -33,10 +33,13 @@ export interface ServerOptions {
   findStatus(context: SecureContext, found: (status: Buffer | null) => void): void;
   /** The program's session store; null for none. */
   readonly sessions: {
-    keep(id: Buffer, session: Buffer, kept: () => void): void;
+    save(id: Buffer, session: Buffer, kept: () => void): void;
     find(id: Buffer, found: (session: Buffer | null) => void): void;
   } | null;
-  /** Returns a client's pre-shared key, or null if it is unknown. Null if PSK is not used. */
+  /**
+   * Looks up a client's pre-shared key by identity, and returns null for an unknown one. The field itself is
+   * null if the server does not use PSK.
+   */
   readonly keyOf: ((identity: string) => Uint8Array | null) | null;
 }
 
@@ -54,7 +57,7 @@ interface Negotiated {
   readonly isAnonymous: boolean;
 }
 
-/** The ciphers for pre-shared keys. */
+/** The cipher that is used with a pre-shared key before TLS 1.3. */
 const PSK_CIPHER = 'ECDHE-PSK-CHACHA20-POLY1305';
 const PSK_CIPHER_TLS13 = 'TLS_CHACHA20_POLY1305_SHA256';
 
@@ -80,7 +83,7 @@ export class ServerHandshake implements Negotiator {
   private context: SecureContext;
   /** The available certificate chains, one per key type. */
   private chains: readonly Chain[];
-  private settled: Negotiated | null = null;
+  private negotiated: Negotiated | null = null;
 
   constructor(end: HandshakeListener, context: SecureContext, options: ServerOptions) {
     this.end = end;
@@ -98,8 +101,8 @@ export class ServerHandshake implements Negotiator {
         this.lookUpSession(message, version, (hello) =>
           this.selectContext(hello, () => this.sendServerHello(hello, version, channel)),
         );
-    } else if (message.kind === 'client-finished' && this.settled !== null) {
-      this.finish(this.settled, message.certificates.map(parseCertificate), message.shared, channel);
+    } else if (message.kind === 'client-finished' && this.negotiated !== null) {
+      this.finish(this.negotiated, message.certificates.map(parseCertificate), message.shared, channel);
     } else if (message.kind === 'alert') {
       this.end.onHandshakeError(sslError(message.alert));
     }
@@ -132,12 +135,12 @@ export class ServerHandshake implements Negotiator {
   }
 
   /** Saves new sessions in the program's store, then calls `resume`. */
-  private keep(tickets: readonly string[], version: SecureVersion, resume: () => void): void {
+  private save(tickets: readonly string[], version: SecureVersion, resume: () => void): void {
     const { sessions } = this.options;
     const [first, ...others] = tickets;
     if (sessions === null || first === undefined || (version !== 'TLSv1.3' && this.context.hasTickets))
       resume();
-    else sessions.keep(idOf(first), Buffer.from(first, 'base64'), () => this.keep(others, version, resume));
+    else sessions.save(idOf(first), Buffer.from(first, 'base64'), () => this.save(others, version, resume));
   }
 
   /** Selects the context for the requested server name (SNI). */
@@ -196,17 +199,17 @@ export class ServerHandshake implements Negotiator {
       hello.ticket !== null &&
       options.ticketKeys !== null &&
       canResume(hello.ticket, options.ticketKeys, version);
-    const settled = {
+    const negotiated = {
       ...{ version, protocol, servername, ...chosen, wantsShared, isAnonymous },
       isContinued: isTicketKnown || isProven,
       text: newNonce(),
     };
     const send = (status: Buffer | null): void => {
       if (this.end.destroyed) return;
-      this.settled = settled;
+      this.negotiated = negotiated;
       channel.send({
         kind: 'server-hello',
-        ...settled,
+        ...negotiated,
         certificates: isAnonymous ? [] : chainToSend(context, own),
         wantsCertificate: options.requestCert && !isAnonymous,
         status: status?.toString('base64') ?? null,
@@ -245,14 +248,14 @@ export class ServerHandshake implements Negotiator {
   }
 
   private finish(
-    settled: Negotiated,
+    negotiated: Negotiated,
     certificates: readonly X509Certificate[],
     shared: PskProof | null,
     channel: TlsChannel,
   ): void {
     const { requestCert, rejectUnauthorized, keyOf } = this.options;
-    const isTls13 = settled.version === 'TLSv1.3';
-    if (settled.wantsShared) {
+    const isTls13 = negotiated.version === 'TLSv1.3';
+    if (negotiated.wantsShared) {
       const key = shared === null ? null : (keyOf?.(shared.identity) ?? null);
       if (this.end.destroyed) return;
       if (key === null) {
@@ -264,20 +267,20 @@ export class ServerHandshake implements Negotiator {
         return;
       }
     }
-    const isChecked = requestCert && !settled.isAnonymous;
+    const isChecked = requestCert && !negotiated.isAnonymous;
     if (isChecked && rejectUnauthorized && certificates.length === 0) {
       const alert = isTls13 ? 'tlsv13 alert certificate required' : 'sslv3 alert handshake failure';
       this.failWithAlert(['peer did not return a certificate', alert], channel);
       return;
     }
-    const tickets = this.newTickets(settled);
+    const tickets = this.newTickets(negotiated);
     const secure = (): void => {
       channel.open();
       channel.deferFinished(() => channel.send({ kind: 'server-finished', tickets }));
       this.end.onSecure({
-        ...settled,
-        protocol: settled.protocol ?? false,
-        servername: settled.servername ?? false,
+        ...negotiated,
+        protocol: negotiated.protocol ?? false,
+        servername: negotiated.servername ?? false,
         certificates,
         problem: isChecked ? this.verifyChain(certificates) : null,
         status: null,
@@ -287,7 +290,7 @@ export class ServerHandshake implements Negotiator {
     };
     // In TLS 1.3, the client may already have sent data.
     if (isTls13) secure();
-    this.keep(tickets, settled.version, isTls13 ? () => {} : secure);
+    this.save(tickets, negotiated.version, isTls13 ? () => {} : secure);
   }
 
   /** Issues as many session tickets as OpenSSL does. */

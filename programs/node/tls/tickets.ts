@@ -5,11 +5,11 @@ import { newNonce } from './secrets.ts';
 
 /** A TLS session ticket. Real ones are encrypted with the server's ticket keys. */
 interface Ticket {
-  /** A digest of these keys. */
+  /** A digest of the ticket keys of the server that issued the ticket. */
   readonly keys: string;
   readonly version: SecureVersion;
   readonly text: string;
-  /** In milliseconds since 1970, by the clock of the server. */
+  /** The ticket's expiry time by the server's clock, in milliseconds since the Unix epoch. */
   readonly until: number;
 }
 

@@ -18,7 +18,7 @@ import type { Socket } from '../net/socket.ts';
 
 type Callback = (...given: unknown[]) => unknown;
 
-/** Options with which a program takes part in a handshake. */
+/** The TLS options through which a program takes part in a handshake: ALPN, SNI and pre-shared keys. */
 export interface TlsCallbacks {
   readonly ALPNProtocols?: unknown;
   readonly ALPNCallback?: Callback | undefined;
@@ -112,7 +112,7 @@ export function sessionStore(socket: Socket, server: EventEmitter | undefined): 
   )
     return null;
   return {
-    keep(id, session, kept) {
+    save(id, session, kept) {
       let isKept = false;
       const done = (): void => {
         if (isKept) return;

@@ -133,15 +133,15 @@ export class TLSSocket extends Socket implements HandshakeListener {
     this.server = options.server;
     this._requestCert = isServer !== true || Boolean(options.requestCert);
     this._rejectUnauthorized = Boolean(options.rejectUnauthorized);
-    this.on('error', this.own('_tlsError'));
+    this.on('error', this.unboundMethod('_tlsError'));
     if (isServer !== true && Boolean(options.session)) this.setSession(options.session);
     if (Boolean(options.pskCallback)) expectFunction('pskCallback', options.pskCallback);
     if (options.pauseOnConnect === true) this.pause();
-    if (stream !== undefined && stream !== null) this.over(stream);
-    if (stream instanceof Socket) this.connectWith(stream);
+    if (stream !== undefined && stream !== null) this.attachTo(stream);
+    if (stream instanceof Socket) this.followConnect(stream);
     const { handshakeTimeout = 0, pskIdentityHint } = options;
     if (isServer === true && Boolean(pskIdentityHint)) this.expectHint(pskIdentityHint);
-    if (handshakeTimeout > 0) this.setTimeout(handshakeTimeout, this.own('_handleTimeout'));
+    if (handshakeTimeout > 0) this.setTimeout(handshakeTimeout, this.unboundMethod('_handleTimeout'));
   }
 
   override get pending(): boolean {
@@ -149,18 +149,18 @@ export class TLSSocket extends Socket implements HandshakeListener {
   }
 
   /** An unbound method, for use as a removable listener. */
-  private own(name: '_handleTimeout' | '_tlsError' | 'renegotiate'): () => void {
+  private unboundMethod(name: '_handleTimeout' | '_tlsError' | 'renegotiate'): () => void {
     return Reflect.get(this, name) as () => void;
   }
 
   protected override newHandle(): Handle {
     return Object.assign(super.newHandle(), {
-      verifyError: () => this.problem,
+      verifyError: () => this.verifyError,
       getServername: () => this.#agreement?.servername ?? this.#requestedServername ?? false,
     });
   }
 
-  /** The handle, which packages read. */
+  /** The socket's handle, under the internal name that some packages read. */
   get ssl(): object | null {
     return this._handle;
   }
@@ -174,7 +174,7 @@ export class TLSSocket extends Socket implements HandshakeListener {
     socket.connect(...given.filter((value) => typeof value !== 'function'));
     this.connecting = true;
     this._host = socket._host;
-    this.over(socket);
+    this.attachTo(socket);
     socket.once('connect', () => {
       this.ends = socket.ends;
       this.connected();
@@ -183,7 +183,7 @@ export class TLSSocket extends Socket implements HandshakeListener {
   }
 
   /** Follows an underlying socket that the program connects itself. */
-  private connectWith(socket: Socket): void {
+  private followConnect(socket: Socket): void {
     this.connecting = socket.pending;
     socket.once('connect', () => {
       this.ends = socket.ends;
@@ -202,11 +202,11 @@ export class TLSSocket extends Socket implements HandshakeListener {
 
   /** Sends the client hello as soon as the socket is connected. */
   _start(): void {
-    if (this.connecting) this.once('connect', () => this.greet());
-    else this.greet();
+    if (this.connecting) this.once('connect', () => this.sendClientHello());
+    else this.sendClientHello();
   }
 
-  private greet(): void {
+  private sendClientHello(): void {
     const { _tlsOptions: options } = this;
     const channel = this.#channel;
     if (channel === null || this.#hasSentHello || this.destroyed || options.isServer === true) return;
@@ -243,7 +243,7 @@ export class TLSSocket extends Socket implements HandshakeListener {
     this.alpnProtocol = agreement.protocol;
     this.servername ??= agreement.servername;
     this._secureEstablished = true;
-    if ((options.handshakeTimeout ?? 0) > 0) this.setTimeout(0, this.own('_handleTimeout'));
+    if ((options.handshakeTimeout ?? 0) > 0) this.setTimeout(0, this.unboundMethod('_handleTimeout'));
     this.emit('secure');
   }
 
@@ -261,8 +261,8 @@ export class TLSSocket extends Socket implements HandshakeListener {
     }
   }
 
-  /** Marks the peer as verified, and emits any pending `session` event. */
-  verified(): void {
+  /** Marks the peer as verified, and emits any `session` event that was held back. */
+  markVerified(): void {
     const pendingSession = this.#pendingSession;
     this.#isVerified = true;
     this.#pendingSession = null;
@@ -277,12 +277,12 @@ export class TLSSocket extends Socket implements HandshakeListener {
   }
 
   /** The peer's certificate verification error, if any. */
-  get problem(): Error | null {
+  get verifyError(): Error | null {
     return this.#agreement?.problem ?? null;
   }
 
   /** Whether the server identity check is skipped: for Lockstep's certificate, or a resumed session. */
-  get isKnown(): boolean {
+  get skipsIdentityCheck(): boolean {
     return this.#agreement?.isProvided === true || this.isSessionReused() === true;
   }
 
@@ -303,7 +303,7 @@ export class TLSSocket extends Socket implements HandshakeListener {
   _releaseControl(): boolean {
     if (this._controlReleased) return false;
     this._controlReleased = true;
-    this.removeListener('error', this.own('_tlsError'));
+    this.removeListener('error', this.unboundMethod('_tlsError'));
     return true;
   }
 
@@ -331,7 +331,7 @@ export class TLSSocket extends Socket implements HandshakeListener {
     if (done !== undefined) expectFunction('callback', done);
     if (this.destroyed) return undefined;
     if (this.#agreement?.version !== 'TLSv1.3')
-      unsupported('tls.TLSSocket.renegotiate', 'Open another connection.', this.own('renegotiate'));
+      unsupported('tls.TLSSocket.renegotiate', 'Open another connection.', this.unboundMethod('renegotiate'));
     if (done !== undefined) process.nextTick(done, sslError('wrong ssl version'));
     return false;
   }
@@ -431,7 +431,7 @@ export class TLSSocket extends Socket implements HandshakeListener {
   }
 
   override _write(...given: Parameters<Socket['_write']>): void {
-    if (!this.connecting) this.greet();
+    if (!this.connecting) this.sendClientHello();
     super._write(...given);
   }
 
@@ -458,7 +458,7 @@ export class TLSSocket extends Socket implements HandshakeListener {
     return super.unref();
   }
 
-  private over(stream: Duplex): void {
+  private attachTo(stream: Duplex): void {
     this.#stream = stream;
     if (stream instanceof Socket) {
       this.ends = stream.ends;

@@ -6,7 +6,7 @@ import { runProgram } from '../../testing/run-program.ts';
 
 const nothing = always('there are nodes', ({ nodes }) => nodes.length > 0);
 
-describe('secure connections', async () => {
+describe('TLS connections', async () => {
   const { seen: real } = await import('../../testing/use-tls.ts');
   const state = ({ seen }: { seen: object }): object => seen;
   const system = defineSystem({
@@ -16,12 +16,12 @@ describe('secure connections', async () => {
   const { result, view } = await runProgram(system, 1);
   const simulated = view.state(0) as Readonly<Record<string, unknown>>;
 
-  it('come to an end', () => {
+  it('finish in every test case', () => {
     expect(result.violation).toBeNull();
   });
 
-  it.each(Object.keys(real))('are as those of a real machine: %s', (name) => {
-    // JSON leaves out what is undefined.
+  it.each(Object.keys(real))('behave as on a real machine: %s', (name) => {
+    // The round trip through JSON drops undefined fields.
     expect(simulated[name]).toEqual(JSON.parse(JSON.stringify(real[name])));
   });
 });

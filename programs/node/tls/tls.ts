@@ -62,7 +62,7 @@ function newContext(options: SecureContextOptions): SecureContext {
   );
 }
 
-/** `tls.connect`. */
+/** Implements `tls.connect` over the simulated network. */
 export function connect(...given: unknown[]): TLSSocket {
   const [userOptions, listener] = normalizeConnectArgs(given);
   const options = {
@@ -110,7 +110,7 @@ export function connect(...given: unknown[]): TLSSocket {
     if (!verifyServer(socket, options, isStrict)) return;
     socket.secureConnecting = false;
     socket.emit('secureConnect');
-    socket.verified();
+    socket.markVerified();
     socket.removeListener('end', failAtEnd);
   });
   socket.prependListener('end', failAtEnd);
@@ -128,8 +128,8 @@ function verifyServer(socket: TLSSocket, options: ConnectOptions, isStrict: bool
   }
   const host = options.servername || options.host || options.socket?._host || 'localhost';
   const problem =
-    socket.problem ??
-    (socket.isKnown
+    socket.verifyError ??
+    (socket.skipsIdentityCheck
       ? undefined
       : options.checkServerIdentity(host, socket.getPeerCertificate(true) as PeerCertificate));
   socket.authorized = !problem;
@@ -139,9 +139,9 @@ function verifyServer(socket: TLSSocket, options: ConnectOptions, isStrict: bool
   return !isStrict;
 }
 
-/** `tls.Server`. */
+/** Simulates `tls.Server`. */
 export class Server extends PlainServer {
-  /** HTTPS servers match too. */
+  /** Makes `instanceof tls.Server` also accept HTTPS servers. */
   static override [Symbol.hasInstance](value: unknown): boolean {
     const isOne = Function.prototype[Symbol.hasInstance].call(this, value);
     return isOne || (this.prototype === Server.prototype && isTlsServer(value));
@@ -180,7 +180,7 @@ const supportedExports = {
     setDefaultAuthorities(parseCertificateOption(certificates)),
 };
 
-/** `node:tls`. */
+/** The exports of the simulated `node:tls`. */
 export const simulatedTls = withUnsupportedStubs(
   'tls',
   tls,

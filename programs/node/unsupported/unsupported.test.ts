@@ -8,7 +8,7 @@ import { runToEnd } from '../../runtime/settle.ts';
 
 const FILE = 'programs/testing/use-unsupported.ts';
 
-describe('what is not simulated', async () => {
+describe('an API that is not simulated', async () => {
   const env: Record<string, string> = {};
   let names: readonly string[] = [];
   const state = (exports: { names: readonly string[] }): object => {
@@ -35,7 +35,7 @@ describe('what is not simulated', async () => {
     expect(names.length).toBeGreaterThanOrEqual(25);
   });
 
-  it('ends the run with its name, its place and a remedy', async () => {
+  it('ends the run with an error that gives its name, the call site and a hint', async () => {
     for (const name of names) {
       const error = await run(name);
       expect(error, name).toBeInstanceOf(ImpureProcessError);

@@ -4,7 +4,10 @@ import { program } from '../../runtime/current.ts';
 
 type Callee = (...values: never[]) => unknown;
 
-/** Libraries call from deep down: the stack has to reach the user's code. */
+/**
+ * The number of stack frames to capture. Libraries call from deep in the stack, and the trace must reach the
+ * user's code.
+ */
 const MAX_FRAMES = 60;
 
 /**
@@ -73,7 +76,7 @@ export function withUnsupportedStubs(api: string, real: object, hint: string, ke
       const value: unknown = Reflect.get(real, name);
       return typeof value === 'function' ? unsupportedFunction(`${api}.${name}`, hint) : value;
     };
-    // Node warns of some when they are read.
+    // Getters stay lazy, because Node emits a warning when some of them are read.
     if (Object.getOwnPropertyDescriptor(real, name)?.get === undefined) stub[name] = read();
     else Object.defineProperty(stub, name, { get: read, enumerable: true, configurable: true });
   }

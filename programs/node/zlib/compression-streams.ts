@@ -1,7 +1,7 @@
 import { withoutThreads } from './zlib.ts';
 
-/** `CompressionStream`, without other threads. */
+/** A `CompressionStream` that works on the program's event loop instead of the thread pool. */
 export const CompressionStream = withoutThreads(globalThis.CompressionStream);
 
-/** `DecompressionStream`. */
+/** A `DecompressionStream` that works on the program's event loop instead of the thread pool. */
 export const DecompressionStream = withoutThreads(globalThis.DecompressionStream);

@@ -16,7 +16,7 @@ interface Handle {
   onerror: Call;
 }
 
-/** Whether the streams that Node makes now are a program's. */
+/** Whether the zlib streams that Node is creating right now belong to a program. */
 let isForProgram = false;
 let areHandlesPatched = false;
 
@@ -86,7 +86,7 @@ const DECODERS: Readonly<Record<string, () => Transform>> = {
   deflate: zlib.createInflate,
 };
 
-/** Undoes a `content-encoding`. */
+/** Creates the stream that decompresses a body with this `Content-Encoding`. */
 export function decoderOf(encoding: string): Transform {
   return forProgram(DECODERS[encoding] ?? zlib.createGunzip);
 }
@@ -94,7 +94,7 @@ export function decoderOf(encoding: string): Transform {
 /** The ZIP APIs of Node 26, which read real files and use the thread pool. */
 const ARCHIVES = ['ZipBuffer', 'ZipEntry', 'ZipFile', 'createZipArchive', 'createZipArchiveSync', 'zipFiles'];
 
-/** `node:zlib`: Node's own, without other threads. */
+/** Creates the simulated `node:zlib`, which runs Node's implementation without the thread pool. */
 export function zlibModule(): object {
   const properties: PropertyDescriptorMap = Object.getOwnPropertyDescriptors(zlib);
   for (const [name, property] of Object.entries(properties)) {

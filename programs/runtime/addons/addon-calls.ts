@@ -9,22 +9,31 @@ import { cacheResult, cachedResult, cacheKeyOf } from './pure-calls.ts';
 
 type Call = (this: unknown, ...args: unknown[]) => unknown;
 
-/** The virtual duration of an asynchronous call, drawn from the seed. */
+/**
+ * The range of virtual time that an asynchronous addon call takes. The actual duration is drawn from the
+ * seed.
+ */
 const DURATION_MICROS = {
   expensive: [10 * MILLISECOND, 100 * MILLISECOND],
   other: [100, MILLISECOND],
 } as const;
-/** In real time. */
+/** The real time, in milliseconds, within which an asynchronous addon call must complete. */
 const TIMEOUT_MS = 120_000;
 
-/** How each asynchronous expensive function has responded, so that a cached result is delivered in the same form. */
+/**
+ * Records whether each expensive asynchronous function uses a promise or a callback, so that a cached result
+ * is delivered the same way.
+ */
 const asyncStyles = new Map<
   string,
   { readonly kind: 'promise' } | { readonly kind: 'callback'; readonly noError: unknown }
 >();
 const wrappedPrototypes = new WeakSet<object>();
 
-/** The exports of a real addon, for one start of a program. `id`: identifies its file. */
+/**
+ * Wraps the exports of a real addon for one start of a program, so that its calls are deterministic. `id`
+ * identifies the addon's file.
+ */
 export function wrapAddon(real: unknown, name: string, id: string, rules: AddonRules): unknown {
   if (typeof real === 'function') return wrapFunction(real as Call, name, id, {});
   if (typeof real !== 'object' || real === null) return real;
@@ -53,7 +62,10 @@ function wrapFunction(real: Call, name: string, id: string, rule: CallRule): Cal
   });
 }
 
-/** Native code creates instances itself, so the methods of a class are replaced in place, once. */
+/**
+ * Wraps the methods of an addon's class in place, once. A subclass would not do, because native code creates
+ * instances itself.
+ */
 function wrapMethods(type: Call, name: string): void {
   const prototype: unknown = type.prototype;
   if (typeof prototype !== 'object' || prototype === null || wrappedPrototypes.has(prototype)) return;
@@ -70,7 +82,10 @@ interface Callee {
   readonly rule: CallRule;
 }
 
-/** A call is asynchronous if it returns a promise, or returns nothing and has not yet called the callback that is its last argument. */
+/**
+ * Calls an addon function under its rule, with caching and seeding. The call counts as asynchronous if it
+ * returns a promise, or returns nothing and has not yet called the callback in its last argument.
+ */
 function callAddon(real: Call, given: readonly unknown[], callee: Callee): unknown {
   const { id, rule } = callee;
   const args = rule.prepareArgs?.(given) ?? given;
@@ -122,7 +137,10 @@ function deliverAsPromise(work: Promise<unknown>, callee: Callee): Promise<unkno
   return new Promise((resolve) => deliverLater(Promise.allSettled([work]), callee, () => resolve(work)));
 }
 
-/** The current step waits for the real work, while virtual time stands still. A later step delivers the result. */
+/**
+ * Delivers the result of real asynchronous work in a later step. The current step waits for the work, while
+ * virtual time stands still.
+ */
 function deliverLater<T>(
   work: Promise<T>,
   { name, rule }: Callee,

@@ -55,7 +55,7 @@ it('covers every addon that runs by default', () => {
   expect(Object.keys(VERSIONS)).toEqual(expect.arrayContaining([...KNOWN_ADDONS.keys()]));
 });
 
-it('computes what plain Node does, also from the cache', async () => {
+it('gives the same results as plain Node, including from the cache', async () => {
   const script = `import(${JSON.stringify(FILE)}).then(async ({ computed }) => console.log(JSON.stringify(await computed())))`;
   const expected: unknown = JSON.parse(execFileSync(process.execPath, ['-e', script], { encoding: 'utf8' }));
   const first = await run('computed');

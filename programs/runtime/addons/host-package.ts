@@ -1,25 +1,25 @@
 import { readFileSync } from 'node:fs';
 
-/** A machine, in the terms of `process`. */
-interface Host {
+/** The operating system, CPU architecture and C library of a real machine. */
+interface HostPlatform {
   readonly platform: string;
   readonly arch: string;
   readonly isMusl: boolean;
 }
 
-let thisHost: Host | undefined;
+let thisHost: HostPlatform | undefined;
 
-function detectHost(): Host {
+function detectHost(): HostPlatform {
   const { platform, arch } = process;
   const isMusl = platform === 'linux' && readFileSync('/proc/self/maps', 'latin1').includes('ld-musl-');
   return { platform, arch, isMusl };
 }
 
 /**
- * Programs see Linux on x64, and so load binaries such as `@node-rs/argon2-linux-x64-gnu`. Returns the specifier of
- * the one that is installed on the real machine.
+ * Maps the specifier of a Linux x64 binary package, such as `@node-rs/argon2-linux-x64-gnu`, to the one for
+ * the real machine. Programs request the former because every simulated machine is Linux on x64.
  */
-export function toHostSpecifier(specifier: string, host?: Host): string {
+export function toHostSpecifier(specifier: string, host?: HostPlatform): string {
   const binary = /(?<=^[@\w][\w./-]*-)linux-x64-gnu(?=\/|$)|(?<=^@img\/sharp-(?:libvips-)?)linux-x64(?=\/|$)/;
   return specifier.replace(binary, (matched) => {
     const { platform, arch, isMusl } = host ?? (thisHost ??= detectHost());

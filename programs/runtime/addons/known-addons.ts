@@ -3,7 +3,10 @@ import { withSimulatedFiles } from './sharp.ts';
 
 /** How Lockstep treats one function of an addon. */
 export interface CallRule {
-  /** It is pure and slow, as a password hash is: results are cached, and an asynchronous call takes tens of milliseconds. */
+  /**
+   * Whether the function is pure and slow, like a password hash. If so, its results are cached, and an
+   * asynchronous call takes tens of milliseconds of virtual time.
+   */
   readonly isExpensive?: true;
   /** Adds the inputs that the addon would otherwise get from the operating system: a salt, or the content of a file. */
   readonly prepareArgs?: (args: readonly unknown[]) => readonly unknown[];
@@ -11,7 +14,7 @@ export interface CallRule {
   readonly seedResult?: () => (result: unknown) => unknown;
 }
 
-/** Rules by function name. */
+/** The rules for an addon's functions, by function name. */
 export type AddonRules = Readonly<Record<string, CallRule>>;
 
 const SALT_BYTES = 16;
@@ -69,7 +72,10 @@ export const KNOWN_ADDONS: ReadonlyMap<string, AddonRules> = new Map([
   ),
 ]);
 
-/** Packages that only make JavaScript faster, and whose users fall back to that. Their refusal is not worth a report. */
+/**
+ * Addons that only speed up a package, which falls back to JavaScript without them. Refusing one is not
+ * reported.
+ */
 export const OPTIONAL_ADDONS: ReadonlySet<string> = new Set([
   'bufferutil',
   'cbor-extract',

@@ -74,7 +74,7 @@ it('reports a refusal that the program catches, unless the addon is optional', a
   ]);
 });
 
-it('asks for the binary of the real machine', () => {
+it("requests the binary package for the real machine's platform", () => {
   const mac = { platform: 'darwin', arch: 'arm64', isMusl: false };
   expect(toHostSpecifier('@node-rs/argon2-linux-x64-gnu/package.json', mac)).toBe(
     '@node-rs/argon2-darwin-arm64/package.json',

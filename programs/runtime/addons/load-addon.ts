@@ -12,18 +12,18 @@ import { PRISMA_HINT } from './prisma.ts';
 
 /** A `.node` file that a program loads. */
 export interface Addon {
-  /** On the simulated machine. */
+  /** The addon's path on the simulated machine. */
   readonly path: string;
-  /** Null: the file exists only on the simulated disk. */
+  /** The addon's path on the real machine, or null if the file exists only on the simulated disk. */
   readonly realPath: string | null;
-  /** The machine paths of the modules through which it was reached, nearest first. */
+  /** The simulated paths of the modules through which the addon was imported, nearest first. */
   readonly importers: readonly string[];
 }
 
 /** A trace note: a program was refused an addon. Reports show it even if the program catches the error. */
 export interface AddonNote {
   readonly kind: 'addon-refused';
-  /** The package, and who imported it. */
+  /** The addon's package name, followed by the chain of its importers. */
   readonly addon: string;
   readonly hint: string;
 }
@@ -39,7 +39,7 @@ export function loadAddon({ path, realPath, importers }: Addon): unknown {
   const simulated = SIMULATED.get(posix.basename(path));
   if (simulated !== undefined) return simulated();
   const name = expectAllowed(path, importers, loadAddon);
-  if (realPath === null) throw refuseAddon(path, 'It is no file of the project.', loadAddon);
+  if (realPath === null) throw refuseAddon(path, 'The file is not part of the project.', loadAddon);
   return wrapAddon(loadReal(name, realPath, realPath), name, realPath, KNOWN_ADDONS.get(name) ?? {});
 }
 
@@ -59,7 +59,7 @@ export function addonFinder(finderName: string): (request?: unknown) => unknown 
       find,
       importers,
     );
-    if (typeof real !== 'string') throw refuseAddon(name, 'It is no file of the project.', find);
+    if (typeof real !== 'string') throw refuseAddon(name, 'The file is not part of the project.', find);
     const root = packageRootOf(dirname(real));
     const options = typeof request === 'string' ? { bindings: request } : (request as object | undefined);
     const addon = loadReal(
@@ -77,7 +77,10 @@ const [from, specifier, argument] = JSON.parse(process.argv[1]);
 const exported = require('node:module').createRequire(from)(specifier);
 if (argument !== null) exported(argument);
 process.exit();`;
-/** The signal that has killed a process which loaded an addon, or null. */
+/**
+ * For each trial load of an addon in a child process, the signal that killed that process, or null if it
+ * survived.
+ */
 const probeSignals = new Map<string, string | null>();
 
 /**
@@ -122,7 +125,10 @@ function packageOf(path: string): string | null {
   return packageNames.get(real) ?? null;
 }
 
-/** Returns the name by which the option `addons` allows a file. `chain`: the modules to blame, nearest first. */
+/**
+ * Checks that an addon is allowed, and returns its name as the option `addons` spells it. `chain` lists the
+ * importing modules for the error message, nearest first. @throws if the addon is not allowed
+ */
 function expectAllowed(
   path: string,
   importers: readonly string[],
@@ -131,7 +137,7 @@ function expectAllowed(
 ): string {
   const { loader } = program();
   const holder = packageOf(path);
-  // The package that users know: `sharp`, and not `@img/sharp-linux-x64`.
+  // Name the package that users know: `sharp` rather than `@img/sharp-linux-x64`.
   const owner =
     holder !== null && PLATFORM_PACKAGE.test(holder)
       ? (importers.map(packageOf).find((each) => each !== holder) ?? holder)

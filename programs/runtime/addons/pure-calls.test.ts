@@ -14,7 +14,7 @@ it('computes a result once, and gives each caller a copy', () => {
   expect(compute).toHaveBeenCalledTimes(2);
 });
 
-it('does not cache calls with arguments that are no plain data', () => {
+it('does not cache calls whose arguments are not plain data', () => {
   for (const argument of [new Map(), new Uint16Array(1), new ArrayBuffer(1), () => 1, { a: { b: { c: 1 } } }])
     expect(cacheKeyOf('test', [argument])).toBeNull();
 });

@@ -32,16 +32,16 @@ function canonicalize(value: unknown, depth: number): string | null {
   return `${Array.isArray(value) ? '[' : '{'}${fields.join()}}`;
 }
 
-/** Callers may change a buffer. */
+/** Copies a result if it is a buffer, because callers may modify it. */
 const copyOf = (result: Result): Result => {
   if (typeof result !== 'object') return result;
-  // Not from the shared pool, like the original.
+  // Like the original, the copy must not be a slice of Node's shared buffer pool.
   const copy = Buffer.alloc(result.length);
   result.copy(copy);
   return copy;
 };
 
-/** Undefined: it is not cached. */
+/** Returns a copy of the cached result for a key, or undefined if there is none. */
 export function cachedResult(key: string | null): Result | undefined {
   const result = results.get(key ?? '');
   return result === undefined ? undefined : copyOf(result);
@@ -56,7 +56,7 @@ export function cacheResult(key: string | null, result: unknown): void {
   results.set(key, copyOf(result));
 }
 
-/** A synchronous pure function whose results are cached across runs. */
+/** Wraps a synchronous pure function so that its results are cached across runs. */
 export function withCache(
   name: string,
   compute: (...args: never[]) => unknown,

@@ -48,7 +48,10 @@ function outputFormat({ fileOut = '', formatOut = 'input' }: Options): string {
   return named === 'dz' && fileOut !== '' ? refuse('tiles or a vips file as output') : (named ?? formatOut);
 }
 
-/** The arguments of sharp's native calls, with buffers in the place of files: the addon would open those on the real machine. */
+/**
+ * Rewrites the arguments of sharp's native calls to use buffers instead of file paths, which the addon would
+ * open on the real machine.
+ */
 export function withSimulatedFiles(args: readonly unknown[]): readonly unknown[] {
   const [options, callback] = args as readonly [Options, Callback];
   const fs = program().loader?.Module._load('node:fs') as typeof Fs;

@@ -5,7 +5,7 @@ import { simulate } from '../../script/simulate.ts';
 import { temporaryProject } from '../../testing/temporary-project.ts';
 import { program } from '../program.ts';
 
-/** Each changes something, and tells whether that is in place. */
+/** Each case changes a built-in object, and reports whether the change is visible. */
 const CHANGES: Readonly<Record<string, readonly [change: string, probe: string]>> = {
   reflect: ['Reflect.added = 1', 'Reflect.added'],
   prototype: ['Array.prototype.added = 1', '[].added'],
@@ -21,7 +21,7 @@ const CHANGES: Readonly<Record<string, readonly [change: string, probe: string]>
   format: ['Error.prepareStackTrace = () => 1', 'new Error().stack === 1'],
 };
 
-/** These are noticed only while modules load. */
+/** These changes are detected only while modules load. */
 const OF_NODE: typeof CHANGES = {
   emitter: ["require('node:events').prototype.added = 1", "new (require('node:stream').Readable)().added"],
   listeners: [
@@ -51,7 +51,7 @@ const programOf = (changes: typeof CHANGES): string => `
 it.each([
   ['at once', { ...CHANGES, ...OF_NODE }],
   ['later', CHANGES],
-])('what a program changes in built-in objects %s is its own', async (when, changes) => {
+])("keeps a program's changes to built-in objects %s private to that program", async (when, changes) => {
   const file = join(temporaryProject({ 'main.cjs': programOf(changes) }), 'main.cjs');
   const all = Object.keys(changes).join();
   const { isSafeInteger } = Number;

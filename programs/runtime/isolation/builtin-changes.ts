@@ -2,33 +2,37 @@ import { SharedObjects } from './shared-objects.ts';
 import type { PropertyChange } from './shared-objects.ts';
 import { adoptImplicitGlobals, removeFreeNames } from './free-names.ts';
 
-/** A start of a program, as far as isolation is concerned. */
-export interface Isolated {
+/** The part of a running program that the isolation of built-in objects needs. */
+export interface IsolatedProgram {
   readonly global: object;
   readonly hasSloppyCode: boolean;
 }
 
 /**
- * Programs share the built-in objects of the simulator's realm: a context for each start takes eight times as long in hot code, and Node's
- * errors, arrays and buffers would fail `instanceof` in it. Instead, what a program changes is found by comparison with snapshots, undone
- * when another program runs, and applied again when it runs itself.
+ * Keeps the programs of one run from seeing each other's changes to built-in objects.
  *
- * A comparison is too slow for every step. It follows the steps in which a change is likely, and the run as a whole. A change whose
- * author is not certain stays for all programs until the run ends.
+ * Programs share the built-ins of the simulator's realm, because a separate context for each start is eight
+ * times slower in hot code, and Node's errors, arrays and buffers would fail `instanceof` in it. Instead, a
+ * program's changes are detected by comparison with snapshots, undone when another program runs, and
+ * reapplied when the program runs again.
+ *
+ * Comparing after every step would be too slow, so it happens only after steps in which a change is likely,
+ * and at the end of the run. A change that cannot be attributed to one program stays visible to all until the
+ * run ends.
  */
 class RunIsolation {
   readonly objects = new SharedObjects();
   /** Each program's changes. Clients and servers, which run no user code, have no entry. */
-  readonly changes = new Map<Isolated, PropertyChange[]>();
+  readonly changes = new Map<IsolatedProgram, PropertyChange[]>();
   private readonly unowned: PropertyChange[] = [];
   /** The program whose changes are in place. */
-  private active: Isolated | null = null;
+  private active: IsolatedProgram | null = null;
   /** Whether only `active` has run since the last comparison. */
   private isCertain = true;
   /** Whether a comparison is due before another program runs. */
   private isDue = false;
 
-  enter(program: Isolated): void {
+  enter(program: IsolatedProgram): void {
     const own = this.changes.get(program);
     if (own === undefined || program === this.active) return;
     const wasCompared = this.isDue || this.active === null;
@@ -38,8 +42,10 @@ class RunIsolation {
     this.objects.apply(own);
   }
 
-  /** The active program is about to change something. */
-  expect(): void {
+  /**
+   * Announces that the active program may be about to change a built-in object, so that a comparison follows.
+   */
+  expectChanges(): void {
     if (!this.isCertain) this.compare();
     this.isDue = true;
   }
@@ -65,21 +71,21 @@ class RunIsolation {
   }
 }
 
-/** Null: no program with code has started in this run. */
+/** The isolation state of the current run, or null until a program with user code starts. */
 let run: RunIsolation | null = null;
 let isInStep = false;
 
 /** The objects that every program can reach without `require`. */
 let watchedGlobals: readonly unknown[] = [];
 
-/** Names the shared objects that programs reach as globals. */
+/** Registers the shared objects that programs reach as globals, to be watched for changes in every run. */
 export function watchInEveryRun(values: readonly unknown[]): void {
   watchedGlobals = values;
   if (run !== null) for (const value of values) run.objects.watch(value);
 }
 
 /** Registers the current program, which is about to run its code. */
-export function isolate(program: Isolated): void {
+export function isolate(program: IsolatedProgram): void {
   guardDefinitions();
   if (run === null) {
     run = new RunIsolation();
@@ -90,22 +96,25 @@ export function isolate(program: Isolated): void {
 }
 
 /** Begins a step of this program; null ends the step. Changes stay in place until another program with code runs. */
-export function switchBuiltins(program: Isolated | null): void {
+export function switchBuiltins(program: IsolatedProgram | null): void {
   isInStep = program !== null;
   if (program !== null) run?.enter(program);
 }
 
-/** The running program is about to execute code that may change built-in objects. */
+/** Announces that the running program is about to execute code that may change built-in objects. */
 export function expectBuiltinChanges(): void {
-  run?.expect();
+  run?.expectChanges();
 }
 
-/** The exports of Node's modules that libraries add to: classes, tables, and two functions with settings. */
+/**
+ * Matches the exports of Node's modules that libraries modify: classes, tables, and two functions that carry
+ * settings.
+ */
 const SHARED_EXPORT = /^[A-Z][a-z]|^URL|^(?:STATUS_CODES|METHODS|constants|types|inspect|promisify)$/;
 
 /**
- * Watches a Node module that a program has loaded. `isShared`: whether all programs share this object, and not only
- * its classes.
+ * Watches a Node module that a program has loaded for changes. `isShared` is true if all programs share the
+ * module object itself, rather than only its classes.
  */
 export function watchModule(module: object, isShared: boolean): void {
   if (isShared) run?.objects.watch(module);
@@ -122,10 +131,13 @@ export function restoreBuiltins(): void {
 
 let areDefinitionsGuarded = false;
 
-/** A new property of a built-in object could not be removed unless it is configurable. */
+/**
+ * Returns the descriptor to use when a program defines a property. On a watched built-in object it is made
+ * configurable, because the property could otherwise not be removed again.
+ */
 function makeConfigurable(target: unknown, key: PropertyKey, property: unknown): unknown {
   if (!isInStep || run?.objects.markSuspect(target as object) !== true) return property;
-  run.expect();
+  run.expectChanges();
   run.objects.markSuspect(target as object);
   const isFixed = Reflect.getOwnPropertyDescriptor(target as object, key)?.configurable === false;
   return isFixed || typeof property !== 'object' || property === null

@@ -1,7 +1,13 @@
-/** The names that the real global object looks up in the running program, for this run. */
+/**
+ * The names that have been added to the real global object in this run, as accessors that forward to the
+ * running program's global object.
+ */
 const freeNames = new Set<string>();
 
-/** The enumerable properties of the real global object when the run's first program started; null: none has. */
+/**
+ * The enumerable properties that the real global object had when the run's first program started; null before
+ * that.
+ */
 let realNames: ReadonlySet<string> | null = null;
 
 /**
@@ -42,7 +48,10 @@ function isImplicit(name: string): boolean {
   return realNames?.has(name) === false && Object.prototype.propertyIsEnumerable.call(globalThis, name);
 }
 
-/** Code that is not strict creates a real global by assigning to an undeclared name. This moves such names to the program's `global`. */
+/**
+ * Moves implicit globals to the program's own `global`. Non-strict code creates them on the real global
+ * object by assigning to undeclared names.
+ */
 export function adoptImplicitGlobals(global: object): void {
   if (realNames === null) return;
   for (const name of Object.keys(globalThis))

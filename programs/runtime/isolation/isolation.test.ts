@@ -18,10 +18,10 @@ import { globalObject } from '../../node/globals/globals.ts';
 import { runToEnd } from '../settle.ts';
 import { THREAD_STATUS } from '../watchdog/watchdog.ts';
 
-/** Functions of these modules that work at once, so that Node makes nothing that a hook would see. */
+/** These functions are synchronous, so Node creates no async resource for them that a hook could see. */
 const WITH_SYNCHRONOUS_CALLS = [fs, childProcess] as object[] as Record<string, () => unknown>[];
 
-/** Which of them are called while something is done. */
+/** Returns which of those functions are called during an action. */
 async function synchronousCallsOf(action: () => Promise<void>): Promise<readonly string[]> {
   const spies = WITH_SYNCHRONOUS_CALLS.flatMap((module) =>
     Object.keys(module)
@@ -41,9 +41,9 @@ async function synchronousCallsOf(action: () => Promise<void>): Promise<readonly
 }
 
 interface Resources {
-  /** The kinds that Node makes while something is done. */
+  /** Returns the types of the async resources that Node creates during an action. */
   readonly made: ReadonlySet<string>;
-  /** The kinds of those that have called back. */
+  /** The types of the resources whose callbacks have run. */
   readonly used: ReadonlySet<string>;
 }
 
@@ -62,7 +62,10 @@ async function resourcesOf(action: () => Promise<void>): Promise<Resources> {
   return { made: new Set(kinds.values()), used };
 }
 
-/** What lives in the thread alone. Everything else stands for a socket, a file, a query, a process or another thread. */
+/**
+ * The resource types that stay within the thread. Any other stands for a socket, a file, a DNS query, a
+ * process or another thread.
+ */
 const HARMLESS = [
   'PROMISE',
   'Microtask',
@@ -72,7 +75,10 @@ const HARMLESS = [
   'HTTPCLIENTREQUEST',
 ];
 
-/** Synchronous calls make these, too, which never call back. Node's http server sets a timer, which is cancelled at once. */
+/**
+ * Synchronous calls also create these resources, which never call back. Node's HTTP server sets a timer,
+ * which is cancelled at once.
+ */
 const UNUSED = ['ZLIB', 'PBKDF2REQUEST', 'SCRYPTREQUEST', 'Timeout'];
 
 const without = (kinds: ReadonlySet<string>, ...allowed: string[]): string[] =>
@@ -84,7 +90,7 @@ describe('a program', async () => {
     nodes: { server: program('../../testing/reach-out.mjs', { state }) },
     properties: [always('there are nodes', ({ nodes }) => nodes.length > 0)],
   });
-  // Without a run before this one: what that had left under way would end this one.
+  // There is no warm-up run, because work that it left pending would end this run.
   await loadCode(system);
   // The program's eval needs the parser, which Lockstep reads from the disk on first use.
   library('acorn');
@@ -95,7 +101,7 @@ describe('a program', async () => {
     resources = await resourcesOf(() => runToEnd(world));
   });
 
-  it('finds the simulated globals, whichever way it takes', () => {
+  it('gets the simulated globals, however it accesses them', () => {
     expect(world.result().violation).toBeNull();
     expect(world.view.state(0)).toEqual({
       leaks: [],
@@ -103,21 +109,21 @@ describe('a program', async () => {
     });
   });
 
-  it('opens no socket or file of the machine, and asks nothing of it', () => {
+  it('opens no real socket or file, and reads nothing from the real machine', () => {
     expect(without(resources.made, ...HARMLESS, ...UNUSED)).toEqual([]);
     expect(without(resources.used, ...HARMLESS)).toEqual([]);
     expect(calls).toEqual([]);
   });
 
-  it('is given each global name of Node, so that none leads to the machine', () => {
-    // In a process of its own: here, the test runner has names besides, such as __vitest_worker__.
+  it('has its own binding for every global of Node, so that none reaches the real machine', () => {
+    // This runs in a separate process, because the test runner adds globals such as __vitest_worker__.
     const list = join(import.meta.dirname, '../../testing/global-names.mjs');
     const names = JSON.parse(String(childProcess.execFileSync(process.execPath, [list]))) as string[];
     expect(names).toContain('process');
     expect(names.filter((name) => !(name in globalObject(null, console, () => undefined)))).toEqual([]);
   });
 
-  it('would be noticed if it did', async () => {
+  it('would be detected by these tests if it reached the real machine', async () => {
     const calls = await synchronousCallsOf(() => {
       existsSync(import.meta.filename);
       return Promise.resolve();
@@ -137,7 +143,7 @@ describe('a program', async () => {
   });
 });
 
-it('a program keeps to itself what it makes of Date.now and Math.random', async () => {
+it("keeps a program's replacements of Date.now and Math.random private to that program", async () => {
   const { now } = Date;
   const state = ({ seen }: { seen: unknown }): unknown => seen;
   const node = program('../../testing/replaces-clock.mjs', { state });

@@ -8,14 +8,19 @@ export interface PropertyChange {
   readonly after: PropertyDescriptor | undefined;
 }
 
-/** Properties that Lockstep itself sets while programs run, in `patches/` and in `node:domain`. */
+/**
+ * Returns whether Lockstep itself sets this property while programs run, in `patches/` or in `node:domain`.
+ */
 function isManaged(target: object, key: PropertyKey): boolean {
   if (target === Error) return key === 'prepareStackTrace' || key === 'stackTraceLimit';
   if (target === EventEmitter) return key === 'init';
   return key === 'constructor' || (key === 'stream' && target === Blob.prototype);
 }
 
-/** Accessors of Node that only store a value. They are compared and restored as data. */
+/**
+ * Returns whether a property is one of Node's accessors that only store a value. These are compared and
+ * restored like data properties.
+ */
 function isSetting(target: object, key: PropertyKey): boolean {
   return target === EventEmitter && (key === 'defaultMaxListeners' || key === 'captureRejections');
 }
@@ -83,7 +88,7 @@ class Snapshot {
   }
 }
 
-/** The original, from before `builtin-changes.ts` wrapped it. */
+/** The original `Reflect.defineProperty`, saved before `builtin-changes.ts` wraps it. */
 const { defineProperty } = Reflect;
 
 function isSame(a: PropertyDescriptor | undefined, b: PropertyDescriptor | undefined): boolean {
@@ -97,7 +102,9 @@ function isSame(a: PropertyDescriptor | undefined, b: PropertyDescriptor | undef
 export class SharedObjects {
   private readonly snapshots = new Map<object, Snapshot>();
 
-  /** Adds an object. For a class, it adds the prototypes of its instances, too. */
+  /**
+   * Starts watching an object for changes. For a class, the prototype chain of its instances is watched too.
+   */
   watch(value: unknown): void {
     const isObject = typeof value === 'function' || (typeof value === 'object' && value !== null);
     if (!isObject || this.snapshots.has(value)) return;

@@ -11,7 +11,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-it('counts what a program says of itself as one failure, whatever names it puts in', async () => {
+it("groups a program's own error messages as one failure, whatever names they contain", async () => {
   const file = join(folder, 'seats.mjs');
   const text = `
     const { GUESTS = '', LATE } = process.env;

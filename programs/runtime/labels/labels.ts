@@ -172,7 +172,10 @@ function mergeSegments(messages: readonly unknown[]): readonly unknown[] {
   return whole;
 }
 
-/** An HTTP message by its first line and its body; other data by its beginning. */
+/**
+ * Formats the data of a TCP segment for a report: a message of a known protocol by its meaning, an HTTP
+ * message by its first line and body, and any other data by its first bytes.
+ */
 function formatData(bytes: string, to: Side, requestLine?: string): string {
   const frame = textOfFrame(Buffer.from(bytes, 'latin1'));
   if (frame !== null) return `a WebSocket message ${quote(frame)}`;

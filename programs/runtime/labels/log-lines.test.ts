@@ -6,7 +6,7 @@ const pino = JSON.stringify({ level: 50, time: 1, err: { message: 'no stock', st
 const winston = JSON.stringify({ level: 'error', message: 'order failed no stock', stack });
 const usual = JSON.stringify({ level: 30, msg: 'request completed' });
 
-it('each line of a logger has its own level, and other lines that of their stream', () => {
+it('takes the level of a JSON log line from the line, and that of any other line from its stream', () => {
   expect(splitLogEntries([pino, usual, winston].join('\n'), 'info')).toEqual([
     ['error', pino],
     ['info', usual],
@@ -15,13 +15,13 @@ it('each line of a logger has its own level, and other lines that of their strea
   expect(splitLogEntries('{"id":1}', 'error')).toEqual([['error', '{"id":1}']]);
 });
 
-it("a logger's line is shown with its level, message and error", () => {
+it('shows a JSON log line as its level, message and error', () => {
   expect([pino, winston].map(readableLine)).toEqual(new Array(2).fill(`error: order failed: ${stack}`));
   expect(readableLine(usual)).toBe('info: request completed');
   for (const other of ['{"level":3,"floor":2}', '{"level":50,"msg":"cut', 'plain'])
     expect(readableLine(other)).toBe(other);
 });
 
-it('shows a line without the colours of its logger', () => {
+it("strips a logger's colour codes from a line", () => {
   expect(readableLine('\u{1b}[31merror\u{1b}[39m: the store is gone')).toBe('error: the store is gone');
 });

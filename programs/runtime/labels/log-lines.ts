@@ -65,7 +65,7 @@ export function readableLine(logged: string): string {
   return [level, own.replace(/[:\s]+$/, ''), error].filter((part) => part !== '').join(': ');
 }
 
-/** A line that a program has written. */
+/** A trace note that records a line of a program's log output. */
 export interface LogNote {
   readonly kind: 'log';
   readonly level: 'debug' | 'info' | 'warn' | 'error';

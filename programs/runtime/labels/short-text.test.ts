@@ -11,6 +11,6 @@ it.each([
   ],
   [`{"title":"${long}${long}`, `{"title":"${'x'.repeat(70)}…`],
   [`no JSON,\n  ${long}${long}`, `no JSON, ${'x'.repeat(71)}…`],
-])('shortens long values before it cuts fields: %s', (text, expected) => {
+])('shortens long JSON values before it drops fields: %s', (text, expected) => {
   expect(shortenContent(text)).toBe(expected);
 });

@@ -3,7 +3,7 @@ import { withRunTimes } from '../../../sim/format/text/run-times.ts';
 /** Max length of a text in a report. */
 export const MAX_TEXT_LENGTH = 80;
 
-/** Max length of a string, and (`MAX_ITEMS`) of an array, in shortened JSON. */
+/** The maximum length of a string in shortened JSON. `MAX_ITEMS` is the maximum length of an array. */
 const MAX_STRING_LENGTH = 24;
 const MAX_ITEMS = 3;
 
@@ -16,7 +16,10 @@ export function shorten(text: string): string {
   return line.length > MAX_TEXT_LENGTH ? `${line.slice(0, MAX_TEXT_LENGTH)}…` : line;
 }
 
-/** As {@link shorten}; but of long JSON, inner values are cut first, so that all of its fields are seen. */
+/**
+ * Shortens a text like {@link shorten}. In long JSON, nested values are cut first, so that all top-level
+ * fields stay visible.
+ */
 export function shortenContent(text: string): string {
   if (text.length <= MAX_TEXT_LENGTH || !/^\s*[[{]/.test(text)) return shorten(text);
   let value: unknown;

@@ -10,7 +10,7 @@ import { setOutputPaths } from './lockstep-output.ts';
 const WHERE = `const fs = require('node:fs'); console.log(process.cwd(), __filename, process.argv[1]);`;
 
 describe('the option cwd', () => {
-  it('puts the project into a folder of its own', async () => {
+  it('mounts the project in its own folder on the simulated machine', async () => {
     const folder = temporaryProject({
       'package.json': {},
       '.env': 'COLOR=blue',
@@ -24,7 +24,7 @@ describe('the option cwd', () => {
     ]);
   });
 
-  it('keeps the folders of a workspace', async () => {
+  it('keeps the folder structure of a workspace', async () => {
     const folder = temporaryProject({
       'package.json': { workspaces: ['apps/*'] },
       'apps/api/package.json': {},
@@ -36,7 +36,7 @@ describe('the option cwd', () => {
     ]);
   });
 
-  it('is refused if there is no such folder', async () => {
+  it('is rejected if the folder does not exist', async () => {
     const folder = temporaryProject({ 'main.js': '' });
     await expect(logsOf(join(folder, 'main.js'), { cwd: join(folder, 'none') })).rejects.toThrow(
       'cwd names a folder',
@@ -80,7 +80,7 @@ it("programs do not see Lockstep's output", async () => {
   expect(await logsOf(join(folder, 'main.js'))).toEqual(['home,home/node,main.js,own,own/trace.jsonl,tmp']);
 });
 
-describe('the digest', () => {
+describe('the code digest', () => {
   const TREE = {
     'package.json': {},
     'src/main.js': `require('a'); exports.later = (name) => [require('../late.js'), require('./plugins/' + name)];`,

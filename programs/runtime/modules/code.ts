@@ -20,23 +20,29 @@ import { scanProject } from './static-scan.ts';
 export interface Code {
   /** Digest of the code known before any run. */
   readonly digest: string;
-  /** Whether it imports `lockstep/assert`. */
+  /** Whether the program imports `lockstep/assert`. */
   readonly hasAssertions: boolean;
-  /** The texts of the program's own modules, without packages. Absent: it has none. */
+  /** The source texts of the program's own modules, excluding packages. Absent if it has none. */
   readonly sources?: readonly string[];
-  /** The same fields, including all modules that runs have loaded so far. Absent: runs load none. */
+  /**
+   * Returns the digest, assertion flag and sources, updated with all modules that runs have loaded so far.
+   * Absent if runs load no further modules.
+   */
   readonly loaded?: () => Pick<Code, 'digest' | 'hasAssertions' | 'sources'>;
   /** Runs the module, and returns its exports. */
   readonly start: () => unknown;
-  /** The machine path of its entry file. Absent: that of the invocation. */
+  /** The path of the entry file on the simulated machine. Default: the file of the invocation. */
   readonly file?: string;
-  /** Its working directory on the machine. Absent: `/`. */
+  /** The program's working directory on the simulated machine. Default: `/`. */
   readonly directory?: string;
-  /** The arguments and environment from its start command. Absent: it is started by file name. */
+  /**
+   * The arguments and environment from the program's start command. Absent if the program is started by its
+   * file name.
+   */
   readonly command?: Pick<Required<Invocation>, 'args' | 'env' | 'envFiles'>;
-  /** The project files visible on its machine. Absent: none. */
+  /** The project files that are visible on the program's machine. By default, there are none. */
   readonly project?: ProjectFiles;
-  /** The code that an upgrade installs. Absent: it has one version. */
+  /** The code that an upgrade installs. Absent if the program has only one version. */
   readonly next?: { readonly code: Code; readonly isMigration?: true };
 }
 
@@ -44,13 +50,19 @@ export interface Code {
 export interface CodeOptions extends Pick<Code, 'command'> {
   /** Packages whose native addons may run, besides the known ones. */
   readonly addons?: readonly string[];
-  /** The real folder in which it starts. The project then lies at `/app` on the machine. Absent: the file's folder is `/`. */
+  /**
+   * The real folder in which the program starts. If it is given, the project is mounted at `/app` on the
+   * simulated machine; otherwise the entry file's folder is mounted at `/`.
+   */
   readonly cwd?: string;
-  /** The real folder of the module that names the program. */
+  /** The real folder of the module that calls `program()`. */
   readonly namedIn?: string;
-  /** Resolved from the working directory. */
+  /** The modules to load before the entry file, resolved from the working directory. */
   readonly preloads?: readonly Preload[];
-  /** The real file that is loaded for a specifier, for every importer but that file. */
+  /**
+   * Maps a specifier to the real file that is loaded in its place. The replacement file itself can still
+   * import the original.
+   */
   readonly replacements?: Readonly<Record<string, string>>;
 }
 
@@ -64,13 +76,18 @@ function mergeSummaries(old: Summary, next: Summary): Summary {
   };
 }
 
-/** The old code of a program with its next version. */
+/**
+ * Combines a program's old code with the version that an upgrade installs. The digest and sources cover both.
+ */
 export function withNext(old: Code, next: NonNullable<Code['next']>): Code {
   const loaded = (): Summary => mergeSummaries(old.loaded?.() ?? old, next.code.loaded?.() ?? next.code);
   return { ...old, ...mergeSummaries(old, next.code), loaded, next };
 }
 
-/** The file of a program that is named as for `node`: also without its extension, or by a folder. */
+/**
+ * Resolves a program's entry file as `node` does, so the name may lack its extension or refer to a folder.
+ * @throws {ProgramError} if there is no such file
+ */
 function entryFile(named: string): string {
   if (statSync(named, { throwIfNoEntry: false })?.isFile() === true) return named;
   try {
@@ -80,7 +97,10 @@ function entryFile(named: string): string {
   }
 }
 
-/** An installed application belongs to the project that has installed it, unless the system itself is a part of that package. */
+/**
+ * Determines the project layout for an entry file. An application under `node_modules` belongs to the project
+ * that installed it, unless the system definition is itself part of that package.
+ */
 function layoutFor(file: string, { cwd, namedIn = '' }: CodeOptions): ProjectLayout {
   if (cwd !== undefined) {
     if (statSync(cwd, { throwIfNoEntry: false })?.isDirectory() !== true)

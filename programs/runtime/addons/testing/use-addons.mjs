@@ -8,7 +8,7 @@ const require = createRequire(import.meta.url);
 const DATA = Buffer.from('lamp '.repeat(100));
 const CHEAP = { memoryCost: 1024, timeCost: 2 };
 
-/** Results that are the same in plain Node. */
+/** Calls several addons, and returns results that must equal those in plain Node. */
 export async function computed() {
   const [snappy, lz4, xxhash] = [require('snappy'), require('lz4-napi'), require('@node-rs/xxhash')];
   const salt = '$2b$04$abcdefghijklmnopqrstuu';
@@ -56,10 +56,10 @@ export async function images() {
   return { info, format, width, missing, bytes: readFileSync(out, 'hex') };
 }
 
-/** Would write a folder of files. */
+/** Requests tiled output from sharp, which would write a folder of files and is not supported. */
 export const tiles = () => square(4, 'red').tile().toFile('tiles.dzi');
 
-/** Hashes with random salts, made concurrently, in the order of their completion. */
+/** Computes hashes with random salts concurrently, and returns them in order of completion. */
 export async function salted() {
   const [bcrypt, argon2, rustBcrypt, rustArgon2] = [
     'bcrypt',

@@ -11,25 +11,27 @@ import { CompileError } from './transpile.ts';
 /** The variables of a CommonJS module, in the order of its wrapper. */
 const COMMONJS_NAMES = ['exports', 'require', 'module', '__filename', '__dirname'] as const;
 
-/** Gives the module's variables for `globals` new values. */
+/** Assigns new values to the local variables through which a compiled module reads its globals. */
 export type GlobalsSetter = (values: readonly unknown[]) => void;
 
 /** A module compiled by V8. Every start of a program evaluates it again. */
 export interface CompiledModule
   extends Omit<TransformedModule, 'code' | 'globals'>, Pick<TransformSettings, 'type' | 'isOwn'> {
-  /** Of its source text. */
+  /** The hash of the module's source text. */
   readonly hash: string;
   readonly globals: readonly string[];
   /**
-   * Takes the module's context, the decorator helpers, the values of `globals`, and then those of {@link COMMONJS_NAMES}. The body of an
-   * ES module is a generator that pauses after it has defined its exports, or an async function.
+   * Creates an instance of the module. It takes the module's context, the decorator helpers, the values of
+   * `globals`, and then the values of {@link COMMONJS_NAMES}, and returns the globals setter and the module's
+   * body. The body of an ES module is either a generator that pauses after defining its exports, or an async
+   * function.
    */
   readonly instantiate: (...values: unknown[]) => [GlobalsSetter, (...args: unknown[]) => unknown];
 }
 
 /** A file to compile. */
 export interface ModuleText {
-  /** On the simulated machine. Stack frames carry it. */
+  /** The file's path on the simulated machine, which appears in stack frames. */
   readonly path: string;
   readonly text: string;
   readonly settings: TransformSettings;
@@ -37,10 +39,16 @@ export interface ModuleText {
   readonly debugComment?: (module: TransformedModule, code: string) => string;
 }
 
-/** Programs with the same file share its compiled code, including V8's optimizations. */
+/**
+ * The in-memory cache of compiled modules. Programs that load the same file share its compiled code,
+ * including V8's optimizations.
+ */
 const compiled = new Map<string, CompiledModule>();
 
-/** Compiles a file of the project, unless the process or the cache has it. @throws {CompileError} */
+/**
+ * Compiles a project file, reusing a result from memory or from the disk cache where there is one. @throws
+ * {CompileError}
+ */
 export function compileCached(file: ModuleText, cache: TransformCache | null): CompiledModule {
   const hash = sha1(file.text);
   const key = sha1(hash + JSON.stringify(file.settings));
@@ -56,7 +64,7 @@ export function compileCached(file: ModuleText, cache: TransformCache | null): C
   return module;
 }
 
-/** Compiles a text that may never recur. @throws {CompileError} */
+/** Compiles source text without caching it, for text that may never occur again. @throws {CompileError} */
 export function compileUncached(file: ModuleText): CompiledModule {
   return transformAndCompile(file, sha1(file.text), () => undefined);
 }
@@ -105,11 +113,14 @@ function compileWithV8(
   };
 }
 
-/** Modules with `import` statements may declare these names themselves, so they are not parameters of the body. */
+/**
+ * Returns the CommonJS variable names to declare outside a module's body. A module with `import` statements
+ * may declare the same names itself, so they cannot be parameters of the body.
+ */
 function outerNames(module: TransformedModule, { isOwn }: TransformSettings): readonly string[] {
   if (module.interface === null) return [];
   if (module.format === 'commonjs') return COMMONJS_NAMES;
-  // The project's own ES modules have three of them, as under a bundler.
+  // The project's own ES modules get `require`, `__filename` and `__dirname`, as they would under a bundler.
   return isOwn ? ['lockstep_exports', 'require', 'lockstep_commonjs', '__filename', '__dirname'] : [];
 }
 

@@ -13,17 +13,20 @@ const GLOBAL_NAMES: ReadonlySet<string> = new Set(
   ),
 );
 
-/** Whether programs have a variable of their own for this global. */
+/** Returns whether a name is a global for which each program has its own variable. */
 export function isGlobalName(name: string): boolean {
   return GLOBAL_NAMES.has(name);
 }
 
-/** The globals of code that may use any of them, through `eval`. */
+/** Returns the names of all globals, for code that may access any of them through `eval`. */
 export function allGlobalNames(): readonly string[] {
   return [...GLOBAL_NAMES];
 }
 
-/** The globals that code may use. Words in comments and strings count, too, which does no harm. */
+/**
+ * Returns the names of the globals that occur in the code. Words in comments and strings match too, which
+ * does no harm.
+ */
 export function globalsMentioned(code: string): readonly string[] {
   return [...new Set(code.match(CANDIDATE))].filter(isGlobalName);
 }

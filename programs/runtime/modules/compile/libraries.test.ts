@@ -2,7 +2,7 @@ import { Module } from 'node:module';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { library } from './libraries.ts';
 
-it('says that a missing binary is one of Lockstep, and why it may not have been installed', () => {
+it("reports a missing native binary as Lockstep's dependency, with the likely reasons", () => {
   // Test files share their modules, so `vi.mock` would come too late.
   const spy = vi.spyOn(Module.prototype, 'require').mockImplementationOnce(() => {
     throw new Error('Cannot find native binding. npm has a bug related to optional dependencies');

@@ -14,7 +14,7 @@ import type { ImportEntry, ModuleInterface } from './transformed-module.ts';
 
 type Statement = ImportDeclaration | ExportAllDeclaration | ExportNamedDeclaration | ExportDefaultDeclaration;
 
-/** Holds a default export that has no name. */
+/** The name of the variable that holds an anonymous default export. */
 const DEFAULT = 'lockstep_default';
 
 /** The start of an anonymous function, up to where its name would be. */
@@ -36,10 +36,10 @@ const member = (object: string, name: string): string =>
 export class ModuleStatements {
   /** The expression that replaces each imported name. */
   readonly bindings = new Map<string, string>();
-  /** Each statement that names a module, for the dependency scan. */
+  /** The specifier literal of each `import` or `export … from` statement, for the dependency scan. */
   readonly sources: Literal[] = [];
   private readonly imports: (ImportEntry & { readonly variable: string })[] = [];
-  /** By exported name: a local variable, or an expression. */
+  /** Maps each exported name to the local variable or expression that provides its value. */
   private readonly exports = new Map<string, string>();
   private readonly removed: { readonly node: Statement; readonly from: number; readonly to: number }[] = [];
   private setup = '';
@@ -64,12 +64,15 @@ export class ModuleStatements {
     }
   }
 
-  /** Whether it neither imports nor exports anything. */
+  /** Whether the module neither imports nor exports anything. */
   get isEmpty(): boolean {
     return this.imports.length + this.exports.size === 0;
   }
 
-  /** For `commonjs`, each import is a `require` at its place, as TypeScript emits it. */
+  /**
+   * Removes the collected statements from the code and returns the module's interface. In the `commonjs`
+   * format, each import becomes a `require` in its original position, as TypeScript emits it.
+   */
   finish(format: 'commonjs' | 'module', isAsync: boolean): ModuleInterface {
     for (const { node, from, to } of this.removed) {
       const required = this.imports
@@ -89,7 +92,10 @@ export class ModuleStatements {
     };
   }
 
-  /** Returns the variable that holds the entry. Error messages show it, so it resembles the specifier. */
+  /**
+   * Adds an import entry and returns the name of the variable that holds it. The name resembles the
+   * specifier, because error messages show it.
+   */
   private addEntry(source: Literal, kind: ImportEntry['kind'], names: string[], local?: string): string {
     const specifier = String(source.value);
     const [, stem = ''] = /([a-z_]\w*)(?:\.[cm]?[jt]sx?)?\W*$/i.exec(specifier) ?? [];
@@ -98,7 +104,7 @@ export class ModuleStatements {
     return variable;
   }
 
-  /** Returns an expression for each name. */
+  /** Adds import entries for the given export names, and returns an expression that reads each name. */
   private addNames(source: Literal, names: readonly string[]): string[] {
     const others = names.filter((name) => name !== 'default');
     const ofDefault = others.length < names.length ? this.addEntry(source, 'names', ['default']) : '';
@@ -139,7 +145,7 @@ export class ModuleStatements {
     this.exports.set('default', name ?? DEFAULT);
     if (name !== undefined) this.edits.overwrite(start, keywordsEnd, ';');
     else if (declaration.type === 'FunctionDeclaration') {
-      // It stays a declaration, which is hoisted.
+      // The function stays a declaration, so that it is still hoisted.
       this.edits.overwrite(start, keywordsEnd, ';');
       this.edits.insert(this.endOf(FUNCTION_HEAD, declaration.start), ` ${DEFAULT}`);
       this.setup = `${CONTEXT}.nameDefault(${DEFAULT}); `;

@@ -46,7 +46,7 @@ export function isFunction(node: AnyNode): node is Extract<AnyNode, { params: un
   return 'params' in node;
 }
 
-/** The variables that are in scope within a node and not around it. */
+/** Returns the variables whose scope is this node: they are visible inside it but not outside. */
 export function namesScopedTo(node: AnyNode, parent: AnyNode | null): readonly string[] {
   if (isFunction(node)) return [...namesInPattern(node.id), ...node.params.flatMap(namesInPattern)];
   if (node.type === 'BlockStatement' || node.type === 'StaticBlock' || node.type === 'Program') {

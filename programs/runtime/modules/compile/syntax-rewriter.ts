@@ -5,7 +5,10 @@ import type { TextEdits } from './text-edits.ts';
 import { CONTEXT } from './transformed-module.ts';
 import type { Dependency } from './transformed-module.ts';
 
-/** Each start of a program has its own of these. */
+/**
+ * Matches the objects of which each start of a program has its own copy, so that writes to them need no
+ * tracking.
+ */
 const PER_PROGRAM =
   /^(?:module|exports|process|Math|Reflect|JSON|Date|Error\.(?:stackTraceLimit|prepareStackTrace))\b(?!\.prototype)/;
 
@@ -19,15 +22,15 @@ interface Scope {
   readonly isTopLevel: boolean;
 }
 
-/** A specifier at an offset in the code. */
+/** A module specifier that was found in the code, with its offset. */
 export interface FoundDependency extends Pick<Dependency, 'specifier' | 'kind'> {
   readonly offset: number;
 }
 
 /**
- * Rewrites the expressions that must go through the loader: imported names, `import()`, `import.meta`, `eval`, a
- * `this` that could be the real global object, and writes to built-in objects. Also collects the facts that the
- * loader needs.
+ * Rewrites the expressions that must go through the loader: imported names, `import()`, `import.meta`,
+ * `eval`, a `this` that could be the real global object, and writes to built-in objects. It also collects the
+ * facts about the module that the loader needs.
  */
 export class SyntaxRewriter {
   readonly dependencies: FoundDependency[] = [];
@@ -35,13 +38,16 @@ export class SyntaxRewriter {
   hasTopLevelAwait = false;
   hasImportMeta = false;
   hasDirectEval = false;
-  /** Whether it has `using`, which older versions of Node lack. */
+  /** Whether the code has a `using` declaration, which older versions of Node cannot parse. */
   hasUsing = false;
-  /** Whether its top level writes to a property of another module or of a global. */
+  /** Whether the module's top level writes to a property of another module or of a global. */
   writesAtTopLevel = false;
   private readonly edits: TextEdits;
   private readonly source: string;
-  /** Where statements begin that a leading `(` would join to the previous line. */
+  /**
+   * The offsets at which expression statements begin. A `(` inserted there would join the statement to the
+   * previous line.
+   */
   private readonly statementStarts = new Set<number>();
   /** The variables whose properties are written, as `Array` in `Array.prototype.last = …`. */
   private readonly written = new Set<AnyNode>();
@@ -51,7 +57,7 @@ export class SyntaxRewriter {
     this.edits = edits;
   }
 
-  /** `imported`: the replacement of each imported name. */
+  /** Rewrites a whole program. `imported` maps each imported name to the expression that replaces it. */
   rewrite(program: Program, imported: ReadonlyMap<string, string> = new Map()): void {
     const bindings = new Map([...imported, ['eval', `${CONTEXT}.eval`]]);
     const isStrict = program.sourceType === 'module' || hasUseStrict(program.body);
@@ -80,7 +86,7 @@ export class SyntaxRewriter {
     if (type === 'CallExpression') this.visitCall(node, scope);
     else if (type === 'AssignmentExpression') this.visitWrite(node.left, scope);
     else if (type === 'ImportExpression') {
-      // With the parenthesis, at which V8 reports the call.
+      // Include the parenthesis in the edit, because V8 reports the call at its position.
       const keyword = this.source.startsWith('import(', start) ? 'import(' : 'import';
       this.edits.replace(start, start + keyword.length, `${CONTEXT}.${keyword}`);
       this.addDependency(node.source, 'dynamic-import');
@@ -106,7 +112,7 @@ export class SyntaxRewriter {
     else if (name === 'Object.assign' || name === 'Reflect.set') this.visitWrite(first, scope, true);
     else if (name === 'eval' && isDirectEval(node, scope)) {
       this.hasDirectEval = true;
-      // Around all arguments, since the first may be in parentheses.
+      // Wrap the whole argument list, since the first argument may be in parentheses.
       this.edits.insert(this.source.indexOf('(', callee.end) + 1, `${CONTEXT}.evalCode(`);
       this.edits.insert(node.end - 1, ')');
     }
@@ -118,7 +124,10 @@ export class SyntaxRewriter {
     else this.dependencies.push({ specifier, kind, offset: node.start });
   }
 
-  /** `isObject`: `target` is the object that is written to, and not a property of it. */
+  /**
+   * Records a write to a property. If `isObject` is true, `target` is the object that is written to rather
+   * than the property.
+   */
   private visitWrite(target: AnyNode, scope: Scope, isObject = false): void {
     if (!isObject && target.type !== 'MemberExpression') return;
     let root = target;
@@ -178,7 +187,7 @@ function hasUseStrict(body: readonly AnyNode[]): boolean {
   return body.some((node) => node.type === 'ExpressionStatement' && node.directive === 'use strict');
 }
 
-/** Statements that `ModuleStatements` removes entirely. */
+/** Returns whether a node is an import or export statement that `ModuleStatements` removes entirely. */
 function isOnlyModuleSyntax(node: AnyNode): boolean {
   if (node.type === 'ExportNamedDeclaration') return !node.declaration;
   return node.type === 'ImportDeclaration' || node.type === 'ExportAllDeclaration';
@@ -194,7 +203,10 @@ function isDirectEval({ callee, optional }: CallExpression, { bindings }: Scope)
   return callee.type === 'Identifier' && callee.name === 'eval' && !optional && bindings.has('eval');
 }
 
-/** `this.count` and `this instanceof Parser` are the same for either global object, and stay as they are. */
+/**
+ * Returns whether a use of `this` could expose the real global object. Uses such as `this.count` and `this
+ * instanceof Parser` behave the same for either global object, and are left alone.
+ */
 function mayExposeGlobals(parent: AnyNode | null, field: string): boolean {
   if (parent?.type === 'BinaryExpression') return parent.operator !== 'instanceof';
   if (parent?.type !== 'MemberExpression' || field !== 'object' || parent.computed) return true;

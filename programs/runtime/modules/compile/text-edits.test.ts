@@ -5,7 +5,7 @@ import { TextEdits, columnBefore } from './text-edits.ts';
 const textOf = (...units: string[]): fc.Arbitrary<string> =>
   fc.string({ unit: fc.constantFrom(...units), maxLength: 5 });
 
-it('what is not edited keeps its line, and its column can be found again', () => {
+it('keeps unedited text on its line, and maps its column back to the original', () => {
   const piece = fc.record({ old: textOf('o', '\n'), text: textOf('n'), gap: textOf(' ', '\n') });
   const marks = (text: string): number[][] =>
     text.split('\n').flatMap((line, at) => [...line.matchAll(/!/g)].map(({ index }) => [at, index]));

@@ -21,7 +21,10 @@ export class TextEdits {
     return this.edits.length === 0;
   }
 
-  /** `text` has no line break. Those in the range are kept after it. */
+  /**
+   * Replaces a range with `text`, which must not contain a line break. Line breaks in the range are kept
+   * after the new text.
+   */
   replace(start: number, end: number, text: string): void {
     this.edits.push({ start, end, text });
   }
@@ -30,7 +33,10 @@ export class TextEdits {
     this.replace(at, at, text);
   }
 
-  /** As `replace`, padded so that what follows keeps its column where possible. */
+  /**
+   * Replaces a range like `replace`, but pads the text so that the following code keeps its column where
+   * possible.
+   */
   overwrite(start: number, end: number, text: string): void {
     const isOneLine = this.source.slice(start, end).search(LINE_BREAK) < 0;
     this.replace(start, end, isOneLine ? text.padEnd(end - start) : text);
@@ -62,7 +68,10 @@ export class TextEdits {
   }
 }
 
-/** The 0-based column before the edits. Inside a replacement, it is where that begins. */
+/**
+ * Maps a 0-based column in the edited code back to the original. A column inside a replacement maps to the
+ * start of the replaced range.
+ */
 export function columnBefore(shifts: ColumnShifts, line: number, column: number): number {
   let moved = 0;
   for (const [atLine, at, length, oldLength] of shifts) {

@@ -18,7 +18,10 @@ import type { TransformedModule } from './transformed-module.ts';
 /** The entries of another version of Lockstep or Node are deleted after this time without additions. */
 const MAX_AGE_MS = 7 * 24 * 3600 * 1000;
 
-/** Most files need no rewriting. Their short entries are lines of one file, which is quicker to read than thousands. */
+/**
+ * The name of the file that holds all short cache entries, one per line. Most modules need no rewriting, and
+ * one file is quicker to read than thousands.
+ */
 const SHORT_ENTRIES = 'short-entries';
 const MAX_SHORT_CHARS = 1000;
 
@@ -29,7 +32,10 @@ export function sha1(text: string): string {
 
 let version: string | undefined;
 
-/** Changes with Node and with the files that hold this code, whether they are sources or a bundle. */
+/**
+ * Returns the cache's version, which changes with the Node version and with the files that hold this
+ * compiler, whether they are sources or a bundle.
+ */
 function cacheVersion(): string {
   const folder = import.meta.dirname;
   const code = (): string[] => readdirSync(folder).filter((name) => /\.[jt]s$/.test(name));
@@ -45,10 +51,10 @@ export class TransformCache {
   private readonly parent: string;
   private readonly folder: string;
   private isPrepared = false;
-  /** JSON by key. Null: not read yet. */
+  /** The JSON of each short entry, by key; null until the file has been read. */
   private shortEntries: ReadonlyMap<string, string> | null = null;
 
-  /** `packageFolder`: a `node_modules` of the project. */
+  /** @param packageFolder the project's `node_modules` folder in which the cache is stored */
   constructor(packageFolder: string) {
     this.parent = join(packageFolder, '.cache/lockstep/modules');
     this.folder = join(this.parent, cacheVersion());
@@ -70,7 +76,7 @@ export class TransformCache {
       if (!this.isPrepared) this.prepare();
       const json = JSON.stringify(module);
       if (json.length <= MAX_SHORT_CHARS) {
-        // A line that is cut short is no valid JSON, and does not spoil the next.
+        // A truncated line is invalid JSON, and the leading newline keeps it from corrupting the next entry.
         appendFileSync(join(this.folder, SHORT_ENTRIES), `\n${key} ${json}`);
         return;
       }

@@ -19,7 +19,7 @@ it.each([
   ['in a line comment', `// 'use strict';\nrun();`, true],
   ['after a statement between two comments', `/* a */ run(); /* b */ 'use strict';`, true],
   ['in an expression', `'use strict'.length;`, true],
-])('tells the mode of a file with "use strict" %s', (_where, code, expected) => {
+])('detects whether a file is in strict mode, with "use strict" %s', (_where, code, expected) => {
   expect(isSloppy(code)).toBe(expected);
 });
 

@@ -11,16 +11,21 @@ import type { CompilerOptions, Language, Transpiled } from './transpile.ts';
 /** All inputs of a file's transformation, besides its text. */
 export interface TransformSettings {
   readonly language: Language;
-  /** `module` by its extension or `package.json`; otherwise its syntax decides. */
+  /**
+   * `module` if the file's extension or `package.json` makes it an ES module; `detect` if its syntax decides.
+   */
   readonly type: 'module' | 'detect';
   /** Whether `import` statements mean `require`, as in TypeScript that is compiled to CommonJS. */
   readonly emitsCommonJs: boolean;
-  /** Whether it belongs to the project, and not to an installed package. */
+  /** Whether the file belongs to the project rather than to an installed package. */
   readonly isOwn: boolean;
   readonly compilerOptions: CompilerOptions;
 }
 
-/** Each is tried if V8 rejects the result of the one before. `quick` does not parse CommonJS that needs no rewriting. */
+/**
+ * The transformation levels, from cheapest to most thorough. Each is tried if V8 rejects the result of the
+ * previous one. `quick` does not parse CommonJS that needs no rewriting.
+ */
 export const EFFORTS = ['quick', 'parse', 'lower'] as const;
 /** How thoroughly a file is transformed. */
 export type Effort = (typeof EFFORTS)[number];
@@ -29,7 +34,10 @@ const SPACE_OR_COMMENT = /\s+|\/\/.*|\/\*[^]*?\*\//y;
 const USE_STRICT = /^(['"])use strict\1(?!\s*[-+*%.,?([`=<>&|^])/;
 const IMPORT_OR_EVAL = /\bimport\s*(?:\(|\/\*)|\beval\b/;
 
-/** Skips the comments one by one: a single pattern would backtrack into them, in exponential time. */
+/**
+ * Returns whether code lacks a leading `'use strict'`. Comments are skipped one by one, because a single
+ * pattern would backtrack into them in exponential time.
+ */
 function isSloppy(code: string): boolean {
   let start = 0;
   SPACE_OR_COMMENT.lastIndex = 0;
@@ -37,17 +45,20 @@ function isSloppy(code: string): boolean {
   return !USE_STRICT.test(code.slice(start));
 }
 
-/** False if `SyntaxRewriter` would change nothing that matters. */
+/**
+ * Checks cheaply whether code needs `SyntaxRewriter`. False means that rewriting would change nothing that
+ * matters.
+ */
 function needsRewriting(code: string): boolean {
   return IMPORT_OR_EVAL.test(code) || (/\bthis\b/.test(code) && isSloppy(code));
 }
 
-/** The text without a byte order mark, and with a hashbang as a comment. */
+/** Removes a byte order mark from source text, and turns a hashbang into a comment. */
 export function withoutHashbang(text: string): string {
   return text.replace(/^\uFEFF/, '').replace(/^#!/, '//');
 }
 
-/** Null: it has a syntax error, or syntax that the parser does not know. */
+/** Parses code, and returns null if it has a syntax error or syntax that the parser does not know. */
 function parse(code: string, options: Partial<Options>): Program | null {
   try {
     return library('acorn').parse(code, { ecmaVersion: 'latest', ...options });
@@ -58,9 +69,9 @@ function parse(code: string, options: Partial<Options>): Program | null {
 }
 
 /**
- * Turns a source file into the body of a function. Null: it needs more effort.
+ * Transforms a source file into the body of a function. Returns null if the file needs a higher effort level.
  *
- * @throws {CompileError} with the last effort
+ * @throws {CompileError} at the highest level, if the file has a syntax error
  */
 export function transform(
   source: string,

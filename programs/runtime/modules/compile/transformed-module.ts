@@ -1,21 +1,27 @@
-/** The one name that transformed code needs besides globals. See `ModuleContext`. */
+/**
+ * The name of the variable through which transformed code reaches its `ModuleContext`. It is the only free
+ * name besides globals.
+ */
 export const CONTEXT = 'lockstep_module';
 
 /** One binding that an `import` or `export … from` statement creates. */
 export interface ImportEntry {
   readonly specifier: string;
-  /** `names`: an object with just these exports; `namespace`: `* as ns`; `star`: `export *`. */
+  /**
+   * The form of the binding: `names` is an object with only the listed exports, `namespace` is `* as ns`, and
+   * `star` is `export *`.
+   */
   readonly kind: 'names' | 'namespace' | 'star';
-  /** Either `default` alone, or other names. */
+  /** The imported names: either only `default`, or only other names. */
   readonly names: readonly string[];
 }
 
-/** What the `import` and `export` statements of a module declare. */
+/** The imports and exports that a module declares. */
 export interface ModuleInterface {
   readonly imports: readonly ImportEntry[];
-  /** In the order of the getters that the module passes to `define`. */
+  /** The exported names, in the order of the getters that the module passes to `define`. */
   readonly exports: readonly string[];
-  /** Whether it has a top-level `await`. */
+  /** Whether the module has a top-level `await`. */
   readonly isAsync: boolean;
   /** Statements on one line that run before the module's code. */
   readonly prelude: string;
@@ -25,7 +31,7 @@ export interface ModuleInterface {
 export interface Dependency {
   readonly specifier: string;
   readonly kind: 'static-import' | 'dynamic-import' | 'require';
-  /** 1-based, in the code before it was rewritten. */
+  /** The 1-based line of the specifier, in the code before it was rewritten. */
   readonly line: number;
   readonly column: number;
 }
@@ -38,23 +44,34 @@ export type ColumnShifts = readonly (readonly [
   oldLength: number,
 ])[];
 
-/** A source file as the body of a function. Plain data: it is cached on disk. */
+/**
+ * A source file, transformed into the body of a function. It is plain data, so that it can be cached on disk.
+ */
 export interface TransformedModule {
-  /** `commonjs` with an `interface`: TypeScript whose `import` statements mean `require`. */
+  /**
+   * The module format. `commonjs` together with an `interface` means TypeScript whose `import` statements
+   * compile to `require`.
+   */
   readonly format: 'commonjs' | 'module';
-  /** Null: the source text needs no change. */
+  /** The transformed code, or null if the source text needs no change. */
   readonly code: string | null;
   readonly interface: ModuleInterface | null;
-  /** The globals that the text mentions; null: it may use any, through `eval`. */
+  /** The globals that the text mentions, or null if it may use any of them through `eval`. */
   readonly globals: readonly string[] | null;
-  /** Complete only for the project's own files. */
+  /**
+   * The modules that the file imports by literal specifier. The list is complete only for the project's own
+   * files.
+   */
   readonly dependencies: readonly Dependency[];
   readonly hasComputedDependencies: boolean;
-  /** False only if evaluating it is unlikely to change a built-in object. */
+  /** Whether evaluating the module may change a built-in object. It is false only if that is unlikely. */
   readonly mayChangeBuiltins: boolean;
-  /** Whether it may be in sloppy mode, and so assign to undeclared names. */
+  /** Whether the code may be in sloppy mode, and can thus assign to undeclared names. */
   readonly isSloppy: boolean;
   readonly shifts: ColumnShifts;
-  /** From the code before it was rewritten to the source, as JSON; null: they are the same. */
+  /**
+   * The source map, as JSON, from the transpiled code (before rewriting) to the source; null if the two are
+   * the same.
+   */
   readonly sourceMap: string | null;
 }
