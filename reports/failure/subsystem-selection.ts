@@ -13,6 +13,9 @@ const MAX_STEPS = 12;
 const OWN_CHANGES = 5;
 const OTHER_CHANGES = 2;
 
+/** So many of the violating node's changes rank above those of the other nodes. */
+const PREFERRED_CHANGES = 3;
+
 /** The most steps that are selected because the property has to see them. */
 const MAX_WITNESSES = 4;
 
@@ -80,25 +83,29 @@ export function selectSteps(
   const needed = index
     .containing(witnesses)
     .filter((step) => index.isRelevant(step) || index.changesDetails(step));
+  const ownChanges = index.variedChangesAt(own, 2).slice(0, OWN_CHANGES);
+  const otherChanges = others.flatMap((node) => index.variedChangesAt(node, 1).slice(0, OTHER_CHANGES));
+  const latestNeeded = needed.toReversed().slice(0, MAX_WITNESSES);
+  // A missed deadline has no wrong step to start from: any node involved may have failed to react to something.
+  const preferred = isDeadline
+    ? [...ownChanges.slice(0, PREFERRED_CHANGES), ...otherChanges, ...inputs]
+    : [...senders.slice(0, 1), ...latestNeeded, ...ownChanges.slice(0, PREFERRED_CHANGES), ...senders];
   const ranked = [
     ...decisive,
     ...(clockStart === undefined ? [] : [clockStart]),
     ...decisive.flatMap((step) => index.overtaking(step) ?? []),
-    ...senders.slice(0, 1),
-    ...needed.toReversed().slice(0, MAX_WITNESSES),
-    ...index.variedChangesAt(own, 2).slice(0, OWN_CHANGES),
-    // A step that has just violated a rule needs no others to show what the node failed to react to.
-    ...(isDeadline ? inputs : inputs.slice(0, 2)),
-    ...senders,
-    ...others.flatMap((node) => index.variedChangesAt(node, 1).slice(0, OTHER_CHANGES)),
+    ...preferred,
+    ...otherChanges,
+    ...ownChanges,
+    ...inputs.slice(0, 2),
+    ...latestNeeded,
     ...index.lastChangeOfEachField(own),
-    ...index
-      .containing(chain)
-      .filter((step) => index.changing.includes(step))
-      .toReversed(),
+    ...index.containing(chain).filter((step) => index.changing.includes(step)).toReversed(),
   ];
   const chosen = [...new Set(ranked)].slice(0, MAX_STEPS);
-  const steps = [...new Set([...chosen, ...index.otherCopies(chosen)])].sort((a, b) => a.end.n - b.end.n);
+  // The second copy of a routine message, which is shown only as a latest input, explains nothing.
+  const effective = chosen.filter((step) => !inputs.includes(step) || decisive.includes(step) || index.changing.includes(step));
+  const steps = [...new Set([...chosen, ...index.otherCopies(effective)])].sort((a, b) => a.end.n - b.end.n);
   return {
     steps,
     decisive: new Set(decisive),
@@ -181,6 +188,7 @@ class StepIndex {
     const latest = new Map<string, NodeStep>();
     for (const step of this.steps.toReversed()) {
       if (latest.size === LATEST_INPUTS) break;
+      if (duplicateOf(step.input) !== null) continue;
       if (step.node !== node || !isStepOf(this.states.subsystem, step)) continue;
       const from = senderOf(step.input);
       if (from !== null && senders.length > 0 && !senders.includes(from)) continue;

@@ -169,6 +169,9 @@ describe('the page of a run', () => {
     // What the event changed, beside what it was before.
     expect(await page.locator('.comparison del').allInnerTexts()).toContain('candidate');
     expect(await page.locator('.command').innerText()).toContain('/shrunk/trace.jsonl');
+    expect(await steps.last().locator('.field-changes').innerText()).toMatch(/voted for: ctrl\d → ctrl\d/);
+    expect(await page.locator('.which-run strong').allInnerTexts()).toEqual(['Shrunk run', 'Original run']);
+    expect(await page.locator('.nodes h2').first().innerText()).toContain('in the shrunk run');
     const last = await event(page);
     await page.keyboard.press('ArrowUp');
     expect(await event(page)).toBeLessThan(last);

@@ -4,7 +4,7 @@ import { NONE, formatCluster, formatId, formatList, formatTime } from '../field-
 import type { NodeNames } from '../field-format.ts';
 
 /** A controller's state in each of its roles in a join: the leader, the joining node, and the forwarder of a request. */
-export function joinState({ cluster, membership, raft }: ControllerState, names: NodeNames): StateFields {
+export function joinState({ cluster, membership, raft }: ControllerState, names: NodeNames, time: ClockFormat): StateFields {
   const { leading, target, asked } = membership.joining;
   const { job, unbound } = leading;
   const { reservation, ticket, voted } = target.slice;
@@ -26,6 +26,7 @@ export function joinState({ cluster, membership, raft }: ControllerState, names:
     'recorded as bound': names.list(
       raft.replica.machine.bound.flatMap((record, id) => (record === undefined ? [] : [id])),
     ),
+    ...(membership.apiDownUntil > 0 && { 'API down until': time(membership.apiDownUntil) }),
     ...(job !== null && { join: `${formatId(job.join)}, as ${job.question.suffrage}` }),
     ...(job !== null &&
       job.ticket >= 0 && { ticket: `${formatId(job.ticket)}${job.proposed ? ', proposed' : ''}` }),

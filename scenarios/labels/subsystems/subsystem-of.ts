@@ -4,7 +4,7 @@ import { propertiesUnder } from '../../../sim/property/headline.ts';
 import type { MemberState } from '../../properties/cluster.ts';
 import { HEADLINES, WITHOUT_HEADLINE } from '../../properties/headlines.ts';
 import { MEMBERSHIP_KINDS } from '../../raft-cluster/membership-words.ts';
-import { asController, asMember } from '../../raft-cluster/types.ts';
+import { asController, asForeign, asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { NodeNames } from '../field-format.ts';
 import { electionDetails, electionState } from './election-fields.ts';
@@ -102,10 +102,10 @@ function definitions({ node, others }: Violation, names: NodeNames): Readonly<Re
         'join-ended',
         'join-reservation',
         'join-binding',
-        'join-given-up',
+        'join-given-up', 'api-outage',
       ],
       timers: ['joining'],
-      state: ofController((controller) => joinState(controller, names)),
+      state: ofController((controller, time) => joinState(controller, names, time)),
       details: ofController((controller, time) => joinDetails(controller, names, time)),
     },
     replication: { kinds: RAFT_KINDS, timers: [...RAFT_TIMERS, 'apply', ...CLIENT_TIMERS] },
@@ -131,7 +131,7 @@ function ofMember(fields: Fields<MemberState>): NonNullable<Subsystem['state']> 
 
 function ofController(fields: Fields<ControllerState>): NonNullable<Subsystem['state']> {
   return (state: ClusterTypes['State'], time) => {
-    const controller = asController(state);
+    const controller = asController(state) ?? asForeign(state);
     return controller === undefined ? undefined : fields(controller, time);
   };
 }

@@ -31,6 +31,13 @@ const doubling: Script = {
 const doubled: ScriptedRun = { script: doubling, chaos: 10 * SECOND, eventsPerSecond: 1_000 };
 
 describe('no-storm', () => {
+  it('names the property that depends on the most frequent kind of message', () => {
+    const spec = specOf(doubled);
+    const propertyServedBy = (subject: string): string => `served-by-${subject}`;
+    const { violation } = run({ ...spec, system: { ...spec.system, propertyServedBy } });
+    expect(violation).toMatchObject({ property: 'no-storm', protects: 'served-by-ping' });
+  });
+
   it('is violated by nodes that keep each other ever busier, and names who sends what to whom', () => {
     const { result } = runScripted(doubled);
     expect(result.verdict).toBe('violated');
