@@ -80,8 +80,11 @@ export function selectSteps(
   const [own = '', ...others] = nodes;
   const clockStart = isDeadline ? index.changeAt(violation.since, nodes) : undefined;
   const inputs = index.latestInputs(own, others);
+  // A node that met the same deadline is a witness too, since it would otherwise have been the first to miss it.
+  const isInScope = (step: NodeStep): boolean => !isDeadline || nodes.includes(step.node);
   const needed = index
     .containing(witnesses)
+    .filter(isInScope)
     .filter((step) => index.isRelevant(step) || index.changesDetails(step));
   const ownChanges = index.variedChangesAt(own, 2).slice(0, OWN_CHANGES);
   const otherChanges = others.flatMap((node) => index.variedChangesAt(node, 1).slice(0, OTHER_CHANGES));
@@ -100,11 +103,17 @@ export function selectSteps(
     ...inputs.slice(0, 2),
     ...latestNeeded,
     ...index.lastChangeOfEachField(own),
-    ...index.containing(chain).filter((step) => index.changing.includes(step)).toReversed(),
+    ...index
+      .containing(chain)
+      .filter(isInScope)
+      .filter((step) => index.changing.includes(step))
+      .toReversed(),
   ];
   const chosen = [...new Set(ranked)].slice(0, MAX_STEPS);
   // The second copy of a routine message, which is shown only as a latest input, explains nothing.
-  const effective = chosen.filter((step) => !inputs.includes(step) || decisive.includes(step) || index.changing.includes(step));
+  const effective = chosen.filter(
+    (step) => !inputs.includes(step) || decisive.includes(step) || index.changing.includes(step),
+  );
   const steps = [...new Set([...chosen, ...index.otherCopies(effective)])].sort((a, b) => a.end.n - b.end.n);
   return {
     steps,

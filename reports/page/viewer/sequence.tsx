@@ -93,11 +93,12 @@ export function Sequence({
 
 /** What a run does that is the same up to here, and passes. */
 function Instead({ nearest }: { readonly nearest: NearestPass }): JSX.Element | null {
-  const { instead } = nearest;
+  const { event, instead } = nearest;
   const difference = differenceOf(nearest);
   if (difference === null) return null;
-  if (difference.passing === null)
-    return <small class="instead">A similar run that passes does not have this fault at this time.</small>;
+  // The next step of another node is no alternative to this one.
+  if (difference.passing === null || (instead.node !== null && instead.node !== event.node))
+    return <small class="instead">A similar run that passes does not have this step at this time.</small>;
   return (
     <small class="instead">
       A similar run that passes has this step instead: <time>{moment(instead.at)}</time> <b>{instead.node}</b>{' '}

@@ -4,7 +4,11 @@ import { NONE, formatCluster, formatId, formatList, formatTime } from '../field-
 import type { NodeNames } from '../field-format.ts';
 
 /** A controller's state in each of its roles in a join: the leader, the joining node, and the forwarder of a request. */
-export function joinState({ cluster, membership, raft }: ControllerState, names: NodeNames, time: ClockFormat): StateFields {
+export function joinState(
+  { cluster, membership, raft }: ControllerState,
+  names: NodeNames,
+  time: ClockFormat,
+): StateFields {
   const { leading, target, asked } = membership.joining;
   const { job, unbound } = leading;
   const { reservation, ticket, voted } = target.slice;

@@ -30,7 +30,8 @@ export function leaderlessState(
 export function leaderlessDetails({ fixed, raft }: ControllerState, time: ClockFormat): StateFields {
   const { warnAfter, criticalAfter, settledAfter } = fixed.settings.leaderless;
   return {
-    ...(raft.leader >= 0 && raft.role.kind !== 'leader' && { 'leader heard at': formatTime(raft.heardAt, time) }),
+    ...(raft.leader >= 0 &&
+      raft.role.kind !== 'leader' && { 'leader heard at': formatTime(raft.heardAt, time) }),
     'warning after': durationOfMicros(warnAfter),
     'critical after': durationOfMicros(criticalAfter),
     'leader settled after': durationOfMicros(settledAfter),
