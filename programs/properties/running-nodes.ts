@@ -21,7 +21,7 @@ export interface OpenSession {
 export function runningPrograms(view: WorldView<ProcessTypes>): readonly RunningProgram[] {
   return Array.from({ length: view.nodeCount }, (_, node) => programOf(view.state(node)) ?? [])
     .flat()
-    .filter(({ isGone }) => !isGone);
+    .filter(({ hasTerminated }) => !hasTerminated);
 }
 
 /** The sessions of all databases. */

@@ -12,7 +12,7 @@ const SEED = 'habits';
  * The range of timer delays, in milliseconds, that count as timeouts. Shorter delays are not timeouts, and
  * faults that outlast longer ones would fill the run.
  */
-const DELAYS_MS = { least: 50, most: 20_000 };
+const DELAYS_MS = { min: 50, max: 20_000 };
 
 /**
  * Profiles a system's programs in one run without faults: their timer delays, and whether they change and sync files.
@@ -52,7 +52,7 @@ export function profileOfRun(
     if (profile.functions !== undefined) functions.set(name, profile.functions);
   }
   const silent = spec.system.nodes.filter((_, node) => !senders.has(node)).map(({ name }) => name);
-  const timeouts = [...delays].filter((ms) => ms >= DELAYS_MS.least && ms <= DELAYS_MS.most);
+  const timeouts = [...delays].filter((ms) => ms >= DELAYS_MS.min && ms <= DELAYS_MS.max);
   return {
     delays: timeouts.sort((a, b) => a - b).map((ms) => ms * MILLISECOND),
     syncing,

@@ -168,7 +168,7 @@ export class Kernel {
   get isKeptAlive(): boolean {
     const { ports, timers } = this;
     // Try the cached results first, because they need no search.
-    return ports.hasKnown || timers.hasKnown || ports.areAwaited || timers.areAwaited;
+    return ports.hasKnown || timers.hasCachedKeepAlive || ports.areAwaited || timers.keepsProgramAlive;
   }
 
   /** A random number in `[0, 1)`. */

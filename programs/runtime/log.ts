@@ -7,9 +7,13 @@ let current: LogNote['level'] | null = null;
 
 /** Writes a line to the trace. */
 export function log(level: LogNote['level'], text: string): void {
-  const { kernel, places } = program();
+  const { kernel, sourceLocations } = program();
   for (const [own, entry] of splitLogEntries(text, current ?? level))
-    kernel.note({ kind: 'log', level: own, text: places?.mapLoggedStacks(entry) ?? entry } satisfies LogNote);
+    kernel.note({
+      kind: 'log',
+      level: own,
+      text: sourceLocations?.mapLoggedStacks(entry) ?? entry,
+    } satisfies LogNote);
 }
 
 /** Runs `write`, logging its output at this level. */

@@ -1,4 +1,4 @@
-/** A program that cannot be loaded: it does not exist, or does not compile. */
+/** The error for a program that cannot be loaded, because it does not exist or does not compile. */
 export class ProgramError extends Error {
   /** The location of the error; lines and columns count from 1. Null if the cause is not in a file. */
   readonly position: { readonly file: string; readonly line?: number; readonly column?: number } | null;
@@ -10,7 +10,9 @@ export class ProgramError extends Error {
   }
 }
 
-/** A mistake in the options or the configuration of a node that shows only when it starts. */
+/**
+ * The error for a mistake in a node's options or configuration that is detected only when the node starts.
+ */
 export class ConfigurationError extends ProgramError {
   constructor(message: string) {
     super(message, null);

@@ -2,20 +2,23 @@ import { program } from './current.ts';
 import type { RunningProgram } from './running-program.ts';
 
 /**
- * A variable of which each start of a program has its own value, created at first use. Node's modules keep their state in such
- * variables, so that the runtime does not depend on them.
+ * A variable that has a separate value for each start of a program, created on first use. The simulated Node
+ * modules keep their state in such variables, so that the runtime does not depend on those modules.
  */
 export class ProgramLocal<T> {
   private readonly create: (owner: RunningProgram) => T;
   private readonly isResetAtExit: boolean;
 
-  /** `isResetAtExit`: the value is discarded when the process exits, although its machine may still execute requests. */
+  /**
+   * If `isResetAtExit` is set, the value is discarded when the process exits, although its machine may still
+   * execute requests.
+   */
   constructor(create: (owner: RunningProgram) => T, { isResetAtExit = false } = {}) {
     this.create = create;
     this.isResetAtExit = isResetAtExit;
   }
 
-  /** The value of a program, by default the current one. */
+  /** Returns the variable's value for a program, by default the current one. */
   get(owner = program()): T {
     if (!owner.locals.has(this)) this.set(this.create(owner), owner);
     return owner.locals.get(this) as T;

@@ -10,8 +10,9 @@ export interface ProgramOptions {
   /** Command-line arguments after the file name. Default: none. */
   readonly args?: readonly string[];
   /**
-   * The folder in which it starts, from the folder of the module that calls `program`: `'.'`. The project then lies at `/app` on its
-   * machine, with its folders as they are. Absent: it starts in `/`, which holds the files of its own folder and of the project's.
+   * The program's working directory, relative to the module that calls `program`, such as `'.'`. The project
+   * is then mounted at `/app` on the simulated machine, with its folder structure intact. By default, the
+   * program starts in `/`, which holds the files of both its own folder and the project's root.
    */
   readonly cwd?: string;
   /**
@@ -48,7 +49,7 @@ export interface ProgramOptions {
   readonly mounts?: Readonly<Record<string, string>>;
 }
 
-/** The path of a file that a module in a folder names. */
+/** Resolves a path or `file:` URL against the folder of the module that specified it. */
 export function pathOf(path: string, folder = ''): string {
   return path.startsWith('file:') ? fileURLToPath(path) : resolve(folder, path);
 }

@@ -15,7 +15,7 @@ import type { Invocation } from './simulated-process.ts';
 import { responseProperties, isServed } from '../properties/responses.ts';
 import { CONNECTION_FAULTS, SIGNALS } from './signals.ts';
 import { assertionsHold } from '../properties/assertions.ts';
-import { exportedFunctionNames, answerRequest } from './requests/requests.ts';
+import { exportedFunctionNames, handlePlanRequest } from './requests/requests.ts';
 import { RunningProgram } from './running-program.ts';
 import { digestOfSegment } from '../os/tcp/digest.ts';
 import type { Segment } from '../os/tcp/segment.ts';
@@ -35,33 +35,37 @@ const FINISHED = 'finished';
 
 /** A program's machine and its mounted disks. */
 export interface Placement {
-  /** Absent: it has a machine of its own. */
+  /** The name of the machine that the program shares with others. By default, it has its own. */
   readonly machine?: string;
   readonly mounts?: Mounts;
-  /** Its stack shows where the system declares the program. */
+  /** An error whose stack shows where the system definition declares the program. */
   readonly statedAt?: Error;
 }
 
 /**
- * A program as a process of the simulated world. `seen` returns its state for properties, as JSON; null if it exposes
- * none. `seenAtEnd` returns that state after it has exited.
+ * Wraps a program as a process of the simulated world. `exposeState` returns the state that properties see,
+ * as JSON, and is null if the program exposes none. `stateAfterExit` returns that state once the program has
+ * exited.
  */
 export function createProgramProcess(
   load: (folderOf?: FolderOf, earlier?: EarlierRelease) => Promise<Code>,
   invocation: Invocation & Placement,
   seen: ((program: RunningProgram) => unknown) | null,
-  seenAtEnd: (exitCode: number) => unknown = (exitCode) => ({ exitCode }),
+  stateAfterExit: (exitCode: number) => unknown = (exitCode) => ({ exitCode }),
 ): ProgramProcess {
   let code: Code | null = null;
   const { machine, mounts = {}, statedAt } = invocation;
 
-  /** The next state: the same object while nothing visible to properties has changed. */
+  /**
+   * Computes the program's next state. It returns the same object as long as nothing that properties can see
+   * has changed.
+   */
   const stateOf = (program: RunningProgram, before: unknown): unknown => {
     const { exitCode, hasFinished } = program.termination;
-    const visible = exitCode === null ? (seen === null ? {} : seen(program)) : seenAtEnd(exitCode);
+    const visible = exitCode === null ? (seen === null ? {} : seen(program)) : stateAfterExit(exitCode);
     const text = hasFinished && seen === null ? FINISHED : JSON.stringify(visible ?? null);
-    if (text === program.seen) return before;
-    program.seen = text;
+    if (text === program.exposedStateJson) return before;
+    program.exposedStateJson = text;
     // `exitCode` is not enumerable: properties still see an empty state, but a script can see the exit.
     if (text === FINISHED) return stateFor(program, Object.defineProperty({}, 'exitCode', { value: 0 }));
     if (text === 'null') return stateFor(program, new UnseenState());
@@ -72,7 +76,8 @@ export function createProgramProcess(
   };
   const stateFor = (program: RunningProgram, state: object): object => {
     programsByState.set(state, program);
-    // Invariants are not checked again while it stays the same (`always`).
+    // The state must be immutable, because `always` does not evaluate an invariant again for the same state
+    // object.
     return Object.freeze(state);
   };
   const runningOf = (state: unknown): RunningProgram => {
@@ -89,7 +94,7 @@ export function createProgramProcess(
     }
   };
 
-  /** The version that the node runs. */
+  /** Returns the code of the version that the node is running. */
   const runningCode = ({ out }: Kernel): Code => {
     if (code === null) throw new Error(`${invocation.file} is not loaded`);
     return (out.version?.running === 'next' ? code.next?.code : undefined) ?? code;
@@ -185,7 +190,7 @@ export function createProgramProcess(
       files.disk.begin(active.kernel);
       files.disk.project = runningCode(kernel).project ?? null;
       const handled = active.kernel.admit(input);
-      program.takesPart = handled !== null;
+      program.ranUserCode = handled !== null;
       const { version = null } = out;
       begin(active, () => {
         if (handled === null) return;
@@ -195,10 +200,10 @@ export function createProgramProcess(
         else if (handled.kind === 'timer' && handled.name === 'terminate')
           sessionsOf(program)?.terminateOne();
         else if (handled.kind === 'timer') active.wake(handled.name);
-        else if (handled.kind === 'request') answerRequest(active, handled.id, handled.body);
-        else program.takesPart = active.kernel.ports.take(handled.from, handled.message as Segment);
+        else if (handled.kind === 'request') handlePlanRequest(active, handled.id, handled.body);
+        else program.ranUserCode = active.kernel.ports.take(handled.from, handled.message as Segment);
       });
-      if (program.termination.startsAgain) {
+      if (program.termination.isRestartDue) {
         // The machine kept running, so the disk is unchanged.
         const next = new Kernel(kernel.host, kernel.self, kernel.random.int(1, 2 ** 52), now, out);
         next.ports.inherit(kernel.ports);
@@ -211,7 +216,7 @@ export function createProgramProcess(
       }
       return state;
     },
-    goesOn: (state) => runningOf(state).takesPart,
+    goesOn: (state) => runningOf(state).ranUserCode,
     settled(state) {
       const program = runningOf(state);
       const { exitCode, hasFinished } = program.termination;
@@ -229,7 +234,7 @@ export function createProgramProcess(
   };
 }
 
-/** The files of the option `files`, whose paths begin in the working directory. */
+/** Resolves the paths in the option `files` against the program's working directory. */
 function initialFiles({ directory = '/' }: Code, files: InitialFiles): InitialFiles {
   return Object.fromEntries(
     Object.entries(files).map(([path, content]) => [posix.resolve(directory, path), content]),
@@ -237,8 +242,8 @@ function initialFiles({ directory = '/' }: Code, files: InitialFiles): InitialFi
 }
 
 /** Whether a program without exposed state is still running, so that its state is unchanged. */
-function hasInitialState({ termination, seen }: RunningProgram): boolean {
-  return termination.exitCode === null && !termination.hasFinished && seen === '{}';
+function hasInitialState({ termination, exposedStateJson }: RunningProgram): boolean {
+  return termination.exitCode === null && !termination.hasFinished && exposedStateJson === '{}';
 }
 
 /**

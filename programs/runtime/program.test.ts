@@ -64,7 +64,7 @@ describe('an ordinary Node program', () => {
     expect(large).toBeGreaterThan(300_000);
   });
 
-  it('does the same again with the same seed, and something else with another one', async () => {
+  it('behaves identically with the same seed, and differently with another', async () => {
     const hashes = [];
     for (const seed of [2, 2, 3]) hashes.push((await run(system, seed)).result.hash);
     expect(hashes[0]).toBe(hashes[1]);
@@ -72,14 +72,14 @@ describe('an ordinary Node program', () => {
   });
 });
 
-describe('what a plan asks a program for', () => {
+describe("a plan's request to a program", () => {
   const system = defineSystem({
     nodes: { server: program('../testing/echo-server.ts'), ann: httpClient() },
     properties: [nothing],
     requests: { ann: [{ url: 'http://server:8080/a', json: { x: 1 } }], server: [{ url: '/own' }] },
   });
 
-  it('is asked over HTTP, from the machine of the node', async () => {
+  it("is sent over HTTP from the node's machine", async () => {
     const input = system.generate(1, 10_000_000);
     const requests = [
       { at: 1_000_000, node: 'ann', body: { url: 'http://server:8080/a', json: { x: 1 } } },
@@ -108,7 +108,7 @@ describe('what a plan asks a program for', () => {
     ]);
   });
 
-  it('is told as HTTP, and as a call', () => {
+  it('appears in the report as an HTTP request or as a call', () => {
     const words = (request: unknown): string | undefined => programLabels.message?.(request);
     expect(words({ url: 'http://server:8080/a', json: { x: 1 } })).toBe('POST http://server:8080/a {"x":1}');
     expect(words({ url: '/own' })).toBe('GET /own');
@@ -121,7 +121,7 @@ describe('what a plan asks a program for', () => {
     expect(words({ ...response, request: 'GET /own' })).toBe('200 OK (GET /own) 7');
   });
 
-  it('has no state before it exports what that is made from', async () => {
+  it('finds no state before the program has exported the values that it is computed from', async () => {
     const seen = new Set<unknown>();
     const { result } = await run(
       defineSystem({
@@ -142,23 +142,23 @@ describe('what a plan asks a program for', () => {
     expect([...seen]).toEqual([undefined, { is: 42 }]);
   });
 
-  it('is told with what a loss of power has taken, and with signals', () => {
+  it('appears in the report together with signals and the data lost in a power loss', () => {
     const lost = { kind: 'lost', files: ['/a', '/b', '/c'], more: 2 };
     expect(programLabels.note?.(lost)).toBe('loses unsynced changes to /a, /b, /c, 2 more');
     expect(programLabels.timer?.('SIGTERM')).toBe('receives SIGTERM');
   });
 
-  it('comes all the time, as users do', () => {
+  it('keeps arriving throughout the run, like real user traffic', () => {
     const { requests } = system.generate(1).plan;
     expect(requests.length).toBeGreaterThanOrEqual(60);
   });
 });
 
-describe('a program that cannot be run as it is meant', () => {
+describe('a misconfigured program', () => {
   const broken = (file: string): DefinedSystem =>
     defineSystem({ nodes: { a: program(file) }, properties: [nothing] });
 
-  it('is refused with its place', async () => {
+  it('is rejected with the source location of the error', async () => {
     await expect(loadPrograms(broken('../testing/nowhere.ts'))).rejects.toMatchObject({
       message: 'there is no such program',
       position: { file: expect.stringMatching(/\/programs\/testing\/nowhere\.ts$/) as string },
@@ -176,7 +176,7 @@ describe('a program that cannot be run as it is meant', () => {
       'timeout is a number of milliseconds, and not "15s"',
     ],
     ['with an unknown part', { methd: 'PUT' }, "a request has no 'methd'; there are url, method, headers"],
-  ])('refuses a request %s', async (_, part, sentence) => {
+  ])('rejects a request %s', async (_, part, sentence) => {
     const system = defineSystem({
       nodes: { server: program('../testing/echo-server.ts'), ann: httpClient() },
       properties: [nothing],
@@ -193,7 +193,7 @@ describe('a program that cannot be run as it is meant', () => {
       "the program exports no function 'tern'; it exports: ",
     ],
     ['with an unknown part', { call: 'tern', args: [1] }, "a request has no 'args'; there are call, with"],
-  ])('refuses a call %s', async (_, request, sentence) => {
+  ])('rejects a call %s', async (_, request, sentence) => {
     const system = defineSystem({
       nodes: { server: program('../testing/echo-server.ts') },
       properties: [nothing],
@@ -206,7 +206,7 @@ describe('a program that cannot be run as it is meant', () => {
     });
   });
 
-  it('shows nothing if every request goes to a host that is not there', async () => {
+  it('proves nothing if every request goes to a host that does not exist', async () => {
     const exercised = async (host: string): Promise<boolean> => {
       const system = defineSystem({
         nodes: { server: program('../testing/echo-server.ts'), ann: httpClient() },
@@ -227,7 +227,7 @@ describe('assertions in programs', () => {
       properties: [sometimes('a turn comes'), linearizable(register)],
     });
 
-  it('are checked, and histories with them', async () => {
+  it('are checked, as are operation histories', async () => {
     const { result } = await run(system('no'), 1);
     expect(result.violation).toBeNull();
     expect(result.properties.filter(({ exercised }) => exercised > 0).map(({ id }) => id)).toEqual([
@@ -245,18 +245,18 @@ describe('assertions in programs', () => {
     ['read', 'linearizable', 'No order of the operations explains this response'],
     ['throw', 'no-crash', 'a lie'],
     ['reject', 'no-crash', 'a lie'],
-  ])('fail for a program that is wrong: %s', async (lies, property, message) => {
+  ])('fail for an incorrect program: %s', async (lies, property, message) => {
     const { result } = await run(system(lies), 1);
     expect(result.violation).toMatchObject({ property, message, node: 'a' });
   });
 
-  it('say where an error was thrown that nothing catches', async () => {
+  it('report where an uncaught error was thrown', async () => {
     const { result } = await run(system('throw'), 1);
     expect(result.violation?.seen).toMatch(/^it threw at .*\(?asserting\.ts:\d+:\d+\)?/);
   });
 });
 
-it('refuses an option that there is not', () => {
+it('rejects an unknown option', () => {
   const misspelt: object = { environment: { PORT: '8080' } };
   expect(() => program('./server.ts', misspelt)).toThrow(
     "program: there is no option 'environment'; available: args",

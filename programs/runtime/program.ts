@@ -14,11 +14,14 @@ import { validateSessionOptions, httpSessionOf } from './requests/http-session.t
 import type { HttpRequest } from './requests/request-types.ts';
 import type { ProgramOptions } from './program-options.ts';
 
-/** The call of {@link program} that has made a node, for starting the same program on the real machine. */
+/**
+ * The arguments of the {@link program} call that created a node, for starting the same program on the real
+ * machine.
+ */
 export interface ProgramCall {
   readonly entry: string;
   readonly options: ProgramOptions;
-  /** Of the calling module; known once the node is loaded. */
+  /** The folder of the calling module. It is known once the node is loaded. */
   folder: string | undefined;
 }
 
@@ -78,7 +81,7 @@ export function program(file: string, options: ProgramOptions = {}): ProgramProc
     try {
       return state?.(exports as never);
     } catch (error) {
-      // A module that waits for something at its top level does not export everything yet.
+      // A module that is suspended at a top-level `await` has not initialized all its exports yet.
       if (hasLoaded) throw error;
       return undefined;
     }
@@ -107,11 +110,15 @@ export function program(file: string, options: ProgramOptions = {}): ProgramProc
 
 /** Options of {@link httpClient}. */
 export interface HttpClientOptions extends Pick<ProgramOptions, 'env' | 'files'> {
-  /** Whether it keeps cookies as a browser does. A request's own `cookie` header takes precedence. Default: true. */
+  /**
+   * Whether the client keeps cookies as a browser does. A request's own `cookie` header takes precedence.
+   * Default: true.
+   */
   readonly cookies?: boolean;
   /**
-   * A request that it sends before its first one, and again after a status 401. Unless `headers` are stated, a field
-   * such as `token` or `access_token` of the response is sent as a bearer token. Default: none.
+   * A login request that the client sends before its first request, and again after a 401 response. Unless
+   * `headers` is given, a field of the login response such as `token` or `access_token` is sent as a bearer
+   * token. Default: no login.
    */
   readonly login?: HttpRequest;
   /** Headers for all other requests, which can use fields of the login's response: `{ 'x-token': '{data.key}' }`. */
@@ -141,7 +148,7 @@ export function httpClient(options: HttpClientOptions = {}): ProgramProcess {
   const client = createProgramProcess(
     () => Promise.resolve(nothing),
     invocation,
-    ({ lastAnswer }) => lastAnswer ?? NOTHING,
+    ({ lastCompletedRequest }) => lastCompletedRequest ?? NOTHING,
   );
   return { ...client, isClient: true };
 }
@@ -150,7 +157,10 @@ const NOTHING = {};
 
 export { expectKnown };
 
-/** The folder of the module that has called {@link program}, by the error that was made there. */
+/**
+ * Returns the folder of the module that called {@link program}, from the stack of an error created in that
+ * call.
+ */
 export function folderInStack({ stack = '' }: Error): string | undefined {
   const [, , caller = ''] = stack.split('\n');
   const [, place] = /\(?((?:file:)?\/.*?):\d+:\d+\)?$/.exec(caller) ?? [];

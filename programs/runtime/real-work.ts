@@ -5,7 +5,7 @@
 let pendingCount = 0;
 let resume: (() => void) | null = null;
 
-/** Whether a step waits for the real machine. */
+/** Returns whether the current step is waiting for work on the real machine. */
 export function hasPendingRealWork(): boolean {
   return pendingCount > 0;
 }

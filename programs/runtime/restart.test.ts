@@ -5,7 +5,10 @@ import { program } from './program.ts';
 import type { ProgramOptions } from './program-options.ts';
 import { runProgram } from '../testing/run-program.ts';
 
-/** What a request says that was on its way when its connection ended: whether there is one is a matter of chance. */
+/**
+ * The error of a request that was in flight when its connection closed. Whether there is such a request
+ * depends on the seed.
+ */
 const BROKEN = ['ECONNRESET', 'UND_ERR_SOCKET'];
 
 interface Outcome {
@@ -14,7 +17,10 @@ interface Outcome {
   readonly violated: string | null;
 }
 
-/** A server that ends after half a second, by itself or by a fault, and what its client sees of that. */
+/**
+ * Runs a server that exits after half a second, by itself or through a fault, and returns what its client
+ * observes.
+ */
 async function outcome(
   env: Record<string, string>,
   options: ProgramOptions = {},
@@ -41,16 +47,16 @@ async function outcome(
   };
 }
 
-describe('a program that ends', () => {
+describe('a program that exits', () => {
   const again = ['200', 'ECONNREFUSED', '200'];
 
-  it('starts again after an error, on a machine that was running: nothing is lost', async () => {
+  it('restarts after an error on a machine that kept running, so no data is lost', async () => {
     const { server, answers } = await outcome({ ENDS: '1' });
     expect(server).toEqual(['start', 'exit 1', 'start']);
     expect(answers).toEqual(again);
   });
 
-  it('has finished if it exits without an error, or is not to start again', async () => {
+  it('stays down if it exits without an error, or if restarts are disabled', async () => {
     const finished = { answers: again.slice(0, 2), violated: null };
     expect(await outcome({ ENDS: '0' })).toEqual({ server: { exitCode: 0 }, ...finished });
     expect(await outcome({ ENDS: '3' }, { restart: false })).toEqual({
@@ -59,13 +65,13 @@ describe('a program that ends', () => {
     });
   });
 
-  it('violates a property by an error that nothing catches, unless it is said when it starts again', async () => {
+  it('violates a property with an uncaught error, unless a restart delay is configured', async () => {
     expect(await outcome({ ENDS: 'throw' })).toMatchObject({ violated: 'no-crash' });
     const expected = { server: ['start', 'exit 1', 'start'], violated: null };
     expect(await outcome({ ENDS: 'throw' }, { restart: '200ms' })).toMatchObject(expected);
   });
 
-  it('refuses a time that is none', () => {
+  it('rejects an invalid restart delay', () => {
     expect(() => program('../testing/watcher.ts', { restart: '0s' })).toThrow(/'0s' is not a restart delay/);
   });
 });
@@ -78,7 +84,7 @@ describe('a signal', () => {
     expect(server).toEqual(['start', 'SIGTERM', 'exit 0', 'start']);
   });
 
-  it('ends the process otherwise, and not the machine', async () => {
+  it('otherwise terminates the process, but not the machine', async () => {
     expect((await outcome({}, {}, signal('SIGTERM'))).server).toEqual(['start', 'start']);
     const killed = await outcome({ HANDLES: 'yes' }, {}, signal('SIGKILL'));
     expect(killed).toEqual({
@@ -88,7 +94,7 @@ describe('a signal', () => {
     });
   });
 
-  it('waits for a moment like other crashes', async () => {
+  it('waits for its trigger, like other crash faults', async () => {
     const fault: Fault = { kind: 'crash', node: 'server', signal: 'SIGKILL', when: { on: 'send', n: 3 } };
     expect((await outcome({}, {}, fault)).server).toEqual(['start', 'start']);
   });

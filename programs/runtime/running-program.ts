@@ -18,7 +18,7 @@ import { Termination } from './termination.ts';
 import type { HttpSession } from './requests/http-session.ts';
 import type { Entry, ProgramLoader } from './modules/program-loader.ts';
 
-/** What the runtime knows of a `net.Socket`. */
+/** The part of a `net.Socket` that the runtime uses. */
 interface OpenSocket {
   readonly _handle: object | null;
   hasRef(): boolean;
@@ -32,31 +32,40 @@ export class RunningProgram {
   readonly invocation: Invocation;
   readonly process: SimulatedProcess;
   readonly termination: Termination;
-  /** The values of its `ProgramLocal` variables. */
+  /** The values of the program's `ProgramLocal` variables. */
   readonly locals = new Map<object, unknown>();
   readonly locale: Locale;
-  /** The sockets that are open. */
+  /** The program's open sockets. */
   readonly sockets = new Set<OpenSocket>();
-  /** The servers that listen. */
+  /** The program's listening servers. */
   readonly servers = new Set<object>();
   readonly timerLists: TimerLists;
   /** The exports of the program's module, once it has run. */
   exports: unknown = {};
-  /** Whether its module has finished evaluating. */
+  /** Whether the program's entry module has finished evaluating. */
   hasLoaded = false;
   /** Resolves when the module has finished evaluating. */
   loading: Promise<void> | null = null;
-  /** Its `globalThis`. Clients have none. */
+  /** The program's own `globalThis`. It stays empty for clients, which run no user code. */
   global: object = {};
-  /** Whether some of its code may create a global by assigning to an undeclared name. */
+  /**
+   * Whether any of the program's code is non-strict, and so may create a global by assigning to an undeclared
+   * name.
+   */
   hasSloppyCode = false;
   stackSettings: StackSettings | null = null;
-  places: SourceLocations | null = null;
-  /** Null: it runs no code of the user. */
+  sourceLocations: SourceLocations | null = null;
+  /** The program's module loader, or null if it runs no user code. */
   loader: ProgramLoader | null = null;
-  /** Runs a module of its project as the entry of the current program, a thread or child process. Null: it runs no code of the user. */
+  /**
+   * Runs a module of this project as the entry of the current program, which is a thread or child process.
+   * Null if this program runs no user code.
+   */
   runChildEntry: ((entry: Entry) => void) | null = null;
-  /** Names the last native addon that it was refused, with the hint. Null: there is none. */
+  /**
+   * A message that names the last native addon that the program was refused, with a hint; null if there was
+   * none.
+   */
   addonHint: string | null = null;
   /** Whether callbacks keep their async context. Off until needed: it is slow, and few programs use it. */
   keepsContext = false;
@@ -64,35 +73,40 @@ export class RunningProgram {
   inDomain: ((callback: (...values: unknown[]) => unknown) => (...values: unknown[]) => unknown) | null =
     null;
   /** Whether the program's code runs in this step, rather than only its kernel. */
-  takesPart = true;
-  /** Its last state for properties, as JSON. */
-  seen = '{}';
+  ranUserCode = true;
+  /** The last state that the program exposed to properties, as JSON. */
+  exposedStateJson = '{}';
   /** The last completed request of the plan. */
-  lastAnswer: CompletedRequest | null = null;
-  /** Null unless it is a database or a mock. */
+  lastCompletedRequest: CompletedRequest | null = null;
+  /** Direct access to the data of a database or mock; null for any other program. */
   admin: Admin | null = null;
   /** The cookies and the login of an `httpClient()`. */
   httpSession: HttpSession | null = null;
-  /** Whether the plan has called one of its functions since it has loaded. */
+  /** Whether the plan has sent the program a request since it finished loading. */
   wasCalled = false;
-  /** When it has last responded to an HTTP request whose client had given up. */
+  /**
+   * The last time at which the program responded to an HTTP request whose client had already disconnected.
+   */
   lateResponseAt = -Infinity;
-  /** Releases its real resources after the run. */
+  /** Releases the program's real resources after the run; null if it holds none. */
   release: (() => void) | null = null;
   /** An error that the program's handlers have already received. */
   private handledError: { readonly error: unknown } | null = null;
   private operations = 0;
   /** The machine's power loss count when the program started. */
-  private readonly boot: number;
+  private readonly bootCount: number;
   /** Whether the program is about to exit because its event loop is empty. */
   private isEnding = false;
-  /** Whether the plan can call its module's exports; null until that is needed. */
+  /** Whether the module exports functions that the plan can call; null until this is first determined. */
   canBeCalled: boolean | null = null;
 
-  /** The other programs on its machine. */
+  /** The threads and child processes of the program's node. */
   readonly childProcesses: ChildProcesses;
 
-  /** `createProcess` creates its `process` object. `parent`: set if another program started it, rather than the machine. */
+  /**
+   * `createProcess` creates the program's `process` object. `parent` is set if another program started this
+   * one, rather than the machine.
+   */
   constructor(
     kernel: Kernel,
     files: Files,
@@ -107,7 +121,7 @@ export class RunningProgram {
     if (parent === null) kernel.childProcesses = this.childProcesses;
     else this.canBeCalled = false;
     this.kernel = kernel;
-    this.boot = kernel.host.losses;
+    this.bootCount = kernel.host.losses;
     if (parent === null) kernel.host.programs.set(kernel.self, this);
     this.files = files;
     this.invocation = invocation;
@@ -117,26 +131,26 @@ export class RunningProgram {
     this.locale = new ProgramLocale(() => this.process.env);
   }
 
-  /** Programs print sockets, which refer to this object. */
+  /** Keeps this object out of logs: programs print sockets, which refer to it. */
   [inspect.custom](): string {
     return 'Program {}';
   }
 
-  /** The name of its node. */
+  /** The name of the program's node. */
   get name(): string {
     return this.kernel.name;
   }
 
-  /** Whether its process has exited, or its machine has rebooted since. */
-  get isGone(): boolean {
+  /** Whether the program's process has exited, or its machine has rebooted since it started. */
+  get hasTerminated(): boolean {
     const { termination, kernel } = this;
-    return termination.exitCode !== null || termination.hasFinished || kernel.host.losses !== this.boot;
+    return termination.exitCode !== null || termination.hasFinished || kernel.host.losses !== this.bootCount;
   }
 
   /**
-   * After the run: frees Node's HTTP parsers, which it would keep while their connections are open. Also drops other
-   * references: V8 keeps each getter and class until its next full collection, and would copy everything reachable
-   * from them.
+   * Releases the program's resources after the run. It frees the HTTP parsers that Node would keep while
+   * their connections are open. It also drops other references, because V8 keeps each getter and class until
+   * its next full collection, and would copy everything reachable from them.
    */
   dispose(): void {
     for (const socket of this.sockets) socket.dispose();
@@ -198,13 +212,17 @@ export class RunningProgram {
     this.kernel.settle();
     this.termination.clearExitCodeIfFinished();
     const failure = this.termination.takeFailure();
-    if (failure !== null) throw this.places?.withLocation(failure.error, this.addonHint) ?? failure.error;
+    if (failure !== null)
+      throw this.sourceLocations?.withLocation(failure.error, this.addonHint) ?? failure.error;
   }
 
-  /** As in Node, a program exits when its event loop is empty. One whose functions the plan can call stays alive. */
+  /**
+   * Exits the program if its event loop is empty, as Node does. A program whose exported functions the plan
+   * can call stays alive.
+   */
   private endIfDone(): void {
     const { kernel, termination } = this;
-    if (this.places === null || termination.exitCode !== null || termination.hasFinished) return;
+    if (this.sourceLocations === null || termination.exitCode !== null || termination.hasFinished) return;
     if (this.canBeCalled === true || kernel.isKeptAlive) {
       termination.resume();
       return;
@@ -213,7 +231,7 @@ export class RunningProgram {
     if (this.canBeCalled === true || this.isEnding) return;
     // Node does not wait for an unreferenced timer, such as that of `AbortSignal.timeout`. Programs that rely on one
     // are still tested.
-    if (!this.hasLoaded && kernel.timers.areSet) return;
+    if (!this.hasLoaded && kernel.timers.hasProgramTimers) return;
     this.isEnding = true;
     const { process } = this;
     // Exit handlers get their own step, in which their ticks and promises settle.

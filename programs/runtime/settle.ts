@@ -8,7 +8,7 @@ import { redirectWarnings } from './patches/warnings.ts';
 import { setStreamDefaults } from './patches/stream-defaults.ts';
 import { setWatchdog } from './watchdog/watchdog.ts';
 
-// As early as possible: by the first run of a program it may be too late.
+// This must run as early as possible: by the first run of a program it may be too late.
 keepTicksFast();
 
 /** A run whose steps may continue asynchronously, as those of programs do. */
@@ -17,13 +17,19 @@ export interface UnsettledRun {
   step(): boolean;
   /** Whether a program's step is still in progress. */
   readonly unsettled: boolean;
-  /** Whether any node runs a program: then all steps are made by {@link RunDriver}. Absent: only those that follow one. */
+  /**
+   * Whether any node runs a program. If so, {@link RunDriver} drives every step; otherwise it takes over only
+   * from the first step that does not finish synchronously.
+   */
   readonly hasPrograms?: boolean;
   /** Ends the step in progress. */
   settle(): void;
 }
 
-/** Immediates scheduled per batch: the work between two event loop iterations takes longer than a step. */
+/**
+ * The number of immediates scheduled per batch. Batching pays off because Node's work between two event loop
+ * iterations takes longer than a step.
+ */
 const IMMEDIATES_PER_BATCH = 64;
 
 /** Drives a run with programs: lets each step's promises and ticks settle before the next event. */
@@ -119,9 +125,9 @@ export async function runToEnd(run: UnsettledRun): Promise<void> {
 
 const EVENTS = ['uncaughtException', 'unhandledRejection'] as const;
 
-/** The interception of programs' uncaught errors. */
+/** A handle to the interception of programs' uncaught errors. */
 interface CaughtErrors {
-  /** Whether there was one since the last call. */
+  /** Returns whether an uncaught error has occurred since the last call. */
   takeAny(): boolean;
   /** Restores the process's own error listeners. */
   end(): void;

@@ -1,12 +1,15 @@
 import { constants } from 'node:os';
 
-/** The signals that a plan can send, as timers of the process: the world lets one fire when a fault sends it. */
+/**
+ * The signals that a plan can send. Each is modelled as a timer of the process, which the world fires when a
+ * fault sends that signal.
+ */
 export const SIGNALS = ['SIGTERM', 'SIGKILL'] as const;
 
 /** A signal that can be sent to a program. */
 export type Signal = (typeof SIGNALS)[number];
 
-/** The numbers of all signals on Linux: programs of one machine can send each other most of them. */
+/** The numbers of all Linux signals, by name. Programs on one machine can send most of them to each other. */
 export const SIGNAL_NUMBERS: Readonly<Record<string, number>> = constants.signals;
 
 /** Signals that do not terminate a program, even without a listener. */
@@ -30,7 +33,10 @@ export function toSignalName(nameOrNumber: unknown): string | undefined {
 /** The faults that end one connection. Like signals, they arrive as timers of the process. */
 export const CONNECTION_FAULTS = ['reset', 'terminate'] as const;
 
-/** Whether a timer stands for a fault, and not for something that the program waits for. */
+/**
+ * Returns whether a timer name stands for an injected fault rather than for something that the program is
+ * waiting for.
+ */
 export function isFaultTimer(timer: string | undefined): boolean {
   return isSignal(timer) || timer === 'reset' || timer === 'terminate';
 }

@@ -6,16 +6,19 @@ import type { Restart } from './restart.ts';
 /** The startup parameters of a program. */
 export interface Invocation {
   readonly file: string;
-  /** `process.argv0`; default `node`. */
+  /** The value of `process.argv0`. Default: `node`. */
   readonly argv0?: string;
   readonly args: readonly string[];
   readonly env: Readonly<Record<string, string>>;
-  /** Files with more variables. */
+  /** The paths of env files from which further variables are loaded. */
   readonly envFiles?: readonly string[];
-  /** The files on its disk at the first start. */
+  /** The files on the program's disk at its first start. */
   readonly files: InitialFiles;
   readonly restart?: Restart;
-  /** Set for a child process; a worker thread has the `pid` of its process. */
+  /**
+   * The process id, if it is already assigned, as for a child process. A worker thread has the `pid` of its
+   * process.
+   */
   readonly pid?: number;
   readonly ppid?: number;
   /** Intercepts writes to stdout (1) and stderr (2). Returns false if the text should be logged. */
@@ -26,7 +29,7 @@ export interface Invocation {
 export type SimulatedProcess = EventEmitter & {
   readonly argv: readonly string[];
   readonly pid: number;
-  /** The program may change it. */
+  /** The environment variables, which the program may change. */
   readonly env: Readonly<Record<string, string>>;
   readonly stdin: Readable;
   readonly stdout: Writable;

@@ -4,7 +4,7 @@ import { loadPrograms } from './load-programs.ts';
 import { program } from './program.ts';
 import { runToEnd } from './settle.ts';
 
-it('a program that loads slowly shows its state later, and an error of a file has its place', async () => {
+it('exposes the state of a slowly loading program later, and locates an error in its source file', async () => {
   const seen: unknown[] = [];
   const state = ({ loaded }: { loaded: readonly string[] }): object => ({ count: loaded.length });
   const system = defineSystem({

@@ -2,7 +2,10 @@ import type { Transport } from '../os/tcp/connection.ts';
 import type { Segment } from '../os/tcp/segment.ts';
 import type { RunningProgram } from './running-program.ts';
 
-/** Observes and intercepts what the programs of one world do. Only the worlds of `check` have one. */
+/**
+ * Hooks that observe and intercept the timers and network traffic of one world's programs. Only the worlds of
+ * `lockstep check` have them.
+ */
 export interface Tap {
   /** Returns the callback to store for a timer that is being set. */
   timerSet(callback: () => void): () => void;
@@ -12,5 +15,5 @@ export interface Tap {
   accepted(server: RunningProgram, transport: Transport): Transport;
 }
 
-/** By the list of a world's nodes. */
+/** The tap of each world, keyed by the world's node list. */
 export const taps = new WeakMap<readonly string[], Tap>();

@@ -15,7 +15,7 @@ import { NON_TERMINATING_SIGNALS, SIGNAL_NUMBERS, isSignal } from './signals.ts'
 export interface EndNote {
   readonly kind: 'end';
   readonly exitCode: number;
-  /** The signal that killed it; null for none. */
+  /** The signal that killed the program, or null. */
   readonly signal: string | null;
   /** The uncaught error; null for none. */
   readonly error: ProgramRecord['lastError'];
@@ -24,11 +24,14 @@ export interface EndNote {
 /** A trace note: a program was restarted on a running machine. */
 export interface StartNote {
   readonly kind: 'start';
-  /** Absent: it has one version. */
+  /** The version that was started. Absent if the program has only one. */
   readonly version?: Version | 'migration';
 }
 
-/** Whether a program can take requests after this note; undefined for other notes. */
+/**
+ * Returns whether a program can accept requests after this trace note, or undefined if the note does not
+ * change that.
+ */
 export function runsAfter(note: unknown): boolean | undefined {
   const lifecycleNote = note as EndNote | StartNote | null;
   if (lifecycleNote?.kind === 'start') return true;
@@ -48,24 +51,27 @@ const GRACE_MICROS = 10_000_000;
 
 /** Handles a program's exit (normal, by an error or by a signal) and its restart. */
 export class Termination {
-  /** Null while the program runs. */
+  /** The program's exit code, or null while it is running. */
   exitCode: number | null = null;
-  /** Whether it exited normally with an empty event loop. Its machine can still execute requests. */
+  /**
+   * Whether the program has exited normally because its event loop was empty. Its machine can still execute
+   * requests.
+   */
   hasFinished = false;
   /** The capture callback, which receives all uncaught errors instead of the other handlers. */
   capture: ((error: unknown) => void) | null = null;
   /** Passes an error to the domain in which it was thrown. Returns false if there is none. */
-  takes: ((error: unknown) => boolean) | null = null;
-  /** Called when the process exits, for any reason. */
+  passToDomain: ((error: unknown) => boolean) | null = null;
+  /** The callbacks that run when the process exits, for any reason. */
   readonly atEnd = new Set<() => void>();
   /** Whether a restart is due. */
-  startsAgain = false;
+  isRestartDue = false;
   private readonly kernel: Kernel;
   private readonly files: Files;
   private readonly restart: Restart;
   /** Whether the `exit` event has been emitted. */
   isExiting = false;
-  /** Whether it is being replaced by its other version. */
+  /** Whether the program is being stopped so that its other version can start. */
   private isReplaced = false;
   private signalled: string | null = null;
   private lastError: EndNote['error'] = null;
@@ -89,7 +95,7 @@ export class Termination {
     this.restart = restart;
   }
 
-  /** Handles an uncaught error. `promise`: the rejected promise; null for an exception. */
+  /** Handles an uncaught error. `promise` is the rejected promise, or null for an exception. */
   fail(process: SimulatedProcess, error: unknown, promise: unknown): void {
     if (error instanceof ExitError || this.exitCode !== null) return;
     const origin = promise === null ? 'uncaughtException' : 'unhandledRejection';
@@ -98,7 +104,7 @@ export class Termination {
       const uncaughtError =
         promise === null || error instanceof Error ? error : unhandledRejectionError(error);
       process.emit('uncaughtExceptionMonitor', uncaughtError, origin);
-      if (this.takes?.(uncaughtError) === true) return;
+      if (this.passToDomain?.(uncaughtError) === true) return;
       if (this.capture !== null) {
         this.capture(uncaughtError);
         return;
@@ -123,8 +129,8 @@ export class Termination {
   }
 
   /**
-   * Called when the event loop is empty: exits, unless `beforeExit` handlers add work. `hasLoaded`: whether the
-   * module has finished evaluating.
+   * Exits the program because its event loop is empty, unless `beforeExit` handlers add work. `hasLoaded` is
+   * true if the entry module has finished evaluating.
    */
   finish(process: SimulatedProcess, hasLoaded: boolean): void {
     if (!this.hasEmittedBeforeExit && process.listenerCount('beforeExit') > 0) {
@@ -164,10 +170,13 @@ export class Termination {
     this.end(128 + number);
   }
 
-  /** Stops the program for its other version, which then starts however this one exits. */
+  /**
+   * Stops the program for an upgrade or downgrade, with SIGTERM and later SIGKILL. The other version then
+   * starts, however this one exits.
+   */
   replace(process: SimulatedProcess): void {
     if (this.exitCode !== null || this.hasFinished) {
-      this.startsAgain = true;
+      this.isRestartDue = true;
       return;
     }
     if (!this.isReplaced) this.kernel.after(GRACE_MICROS, () => this.signal(process, 'SIGKILL'));
@@ -175,7 +184,7 @@ export class Termination {
     this.signal(process, 'SIGTERM');
   }
 
-  /** Whether it exited with code 0, without a signal. */
+  /** Whether the program has exited with code 0, without a signal. */
   get hasSucceeded(): boolean {
     return this.exitCode === 0 && this.signalled === null;
   }
@@ -241,7 +250,7 @@ export class Termination {
     const delay = code === 0 && signal === null ? null : restartDelay(restart);
     if (delay === null) return;
     this.kernel.after(delay, () => {
-      this.startsAgain = true;
+      this.isRestartDue = true;
     });
   }
 }
@@ -258,6 +267,7 @@ function unhandledRejectionError(reason: unknown): Error {
 
 function summarizeError(error: unknown): EndNote['error'] {
   const [message = ''] = String(error).split('\n', 1);
-  const place = error instanceof Error ? currentProgramOrNull()?.places?.firstOwnLocation(error) : null;
+  const place =
+    error instanceof Error ? currentProgramOrNull()?.sourceLocations?.firstOwnLocation(error) : null;
   return { message, place: place ?? null };
 }

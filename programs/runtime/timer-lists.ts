@@ -1,16 +1,20 @@
 import type { Micros } from '../../sim/index.ts';
 import type { Kernel } from './kernel.ts';
 
-/** Max lateness of a timer, even on an idle machine: Node's timers have millisecond resolution. */
+/**
+ * The maximum time by which a timer fires late, even on an idle machine. Node's timers have millisecond
+ * resolution.
+ */
 const MAX_LATE_MICROS = 1000;
 
 /**
- * Schedules a program's timers. Those due at nearly the same time, or when data arrives, fire in any order, with one
- * exception, as in Node: timers with the same delay fire in the order in which they were set.
+ * Chooses when a program's timers fire. Timers that are due at nearly the same time, or when data arrives,
+ * fire in any order. As in Node, the exception is that timers with the same delay fire in the order in which
+ * they were set.
  */
 export class TimerLists {
   private readonly kernel: Kernel;
-  /** By delay in milliseconds: when the last such timer is due. */
+  /** For each delay in milliseconds, the due time of the last timer that was set with it. */
   private readonly last = new Map<number, Micros>();
 
   constructor(kernel: Kernel) {

@@ -15,14 +15,14 @@ export const PROMISE_CALL_OWNER: TimerOwner = { hasRef: () => true, resource: 'F
 
 /** A callback that is due at some time. */
 export interface Timer {
-  /** When it is due, by the node's own clock. */
+  /** The time at which the timer is due, by the node's own clock. */
   readonly due: Micros;
   /** Breaks ties between timers that are due at the same time. */
   readonly order: number;
   readonly owner: TimerOwner | null;
-  /** The number of the event in which it was set. */
+  /** The number of the event in which the timer was set. */
   readonly since: number;
-  /** Null once it has been called or cancelled. */
+  /** The timer's callback, or null once it has been called or cancelled. */
   callback: (() => void) | null;
 }
 
@@ -31,7 +31,7 @@ export class TimerQueue {
   private readonly heap: Timer[] = [];
   private added = 0;
   /** A cached timer that keeps the program alive: searching for another is slow. */
-  private awaited: Timer | undefined;
+  private cachedKeepAlive: Timer | undefined;
 
   add(due: Micros, callback: () => void, owner: TimerOwner | null = null, since = 0): Timer {
     this.added += 1;
@@ -55,20 +55,20 @@ export class TimerQueue {
     return this.heap.flatMap((timer) => (keepsAlive(timer) && timer.owner !== null ? [timer.owner] : []));
   }
 
-  /** Whether the program has any timer, such as one that does not keep it running. */
-  get areSet(): boolean {
+  /** Whether the program has any pending timer of its own, even an unreferenced one. */
+  get hasProgramTimers(): boolean {
     return this.heap.some(({ owner, callback }) => callback !== null && owner !== null);
   }
 
   /** Whether the cached timer still keeps the program alive. */
-  get hasKnown(): boolean {
-    return this.awaited !== undefined && keepsAlive(this.awaited);
+  get hasCachedKeepAlive(): boolean {
+    return this.cachedKeepAlive !== undefined && keepsAlive(this.cachedKeepAlive);
   }
 
-  /** Whether a timer keeps the program running. */
-  get areAwaited(): boolean {
-    if (!this.hasKnown) this.awaited = this.heap.find(keepsAlive);
-    return this.awaited !== undefined;
+  /** Whether any timer keeps the program alive. */
+  get keepsProgramAlive(): boolean {
+    if (!this.hasCachedKeepAlive) this.cachedKeepAlive = this.heap.find(keepsAlive);
+    return this.cachedKeepAlive !== undefined;
   }
 
   /** When the next timer is due; null if there is none. */
@@ -125,5 +125,8 @@ function isBefore(a: Timer, b: Timer): boolean {
   return a.due < b.due || (a.due === b.due && a.order < b.order);
 }
 
-/** Duration of an event loop iteration. With 0, a program that keeps waiting for the next one would stop the clock. */
+/**
+ * The virtual duration of one event loop iteration, in microseconds. If it were 0, a program that keeps
+ * waiting for the next iteration would stop the clock.
+ */
 export const LOOP_TURN_MICROS = 5;

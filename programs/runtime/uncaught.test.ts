@@ -3,7 +3,7 @@ import { always, defineSystem } from '../../sim/index.ts';
 import { program } from './program.ts';
 import { runProgram } from '../testing/run-program.ts';
 
-it('handlers of uncaught errors are asked, and may end the program', async () => {
+it('calls the handlers for uncaught errors, which may exit the program', async () => {
   const of = (way: string): ReturnType<typeof program> =>
     program('../testing/last-words.mjs', {
       args: [way],

@@ -55,7 +55,7 @@ export class Causes {
   /** Notes the lines of the user's code that are running, or that await what is running. */
   locate(): void {
     if (this.stopLocating === null || this.current === null) return;
-    const sourceLocations = currentProgramOrNull()?.places ?? null;
+    const sourceLocations = currentProgramOrNull()?.sourceLocations ?? null;
     const stack = sourceLocations === null ? [] : ownLines(sourceLocations);
     if (stack.length > 0) this.current = { ...this.current, stack };
   }

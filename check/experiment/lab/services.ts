@@ -74,7 +74,7 @@ export class Services {
 
   async killAll(scheduler: Scheduler): Promise<void> {
     for (const program of [...this.programs.values()])
-      if (!program.isGone) await scheduler.runOn(program, () => kill(program));
+      if (!program.hasTerminated) await scheduler.runOn(program, () => kill(program));
   }
 
   /**
@@ -97,7 +97,7 @@ export class Services {
       if (exited.length > 0) restarts += 1;
       for (const program of exited)
         await scheduler.runOn(program, () => {
-          program.termination.startsAgain = true;
+          program.termination.isRestartDue = true;
         });
       await scheduler.sleep(restarts > 1 ? SECOND : POLL);
     }

@@ -47,7 +47,7 @@ export class FileLocks {
   private highestOf(except: LockHolder | null): number {
     let highest: number = LOCK.none;
     for (const [connection, level] of this.held)
-      if (connection !== except && !connection.program.isGone && level > highest) highest = level;
+      if (connection !== except && !connection.program.hasTerminated && level > highest) highest = level;
     return highest;
   }
 }
@@ -72,7 +72,7 @@ export class SharedIndex {
   /** Where a part is in the memory of a connection; 0 if there is none, and none is to be made. */
   map(connection: LockHolder, region: number, size: number, shouldExtend: boolean): number {
     const { library } = connection;
-    for (const user of this.users) if (user.program.isGone) this.users.delete(user);
+    for (const user of this.users) if (user.program.hasTerminated) this.users.delete(user);
     // Who comes first builds it anew from the log.
     if (this.users.size === 0) {
       this.copies.clear();
@@ -123,8 +123,8 @@ export class SharedIndex {
     const isShared = (flags & SHARED) !== 0;
     const isFree = slots.every(
       ({ readers, writer }) =>
-        (writer === null || writer === connection || writer.program.isGone) &&
-        (isShared || [...readers].every((reader) => reader === connection || reader.program.isGone)),
+        (writer === null || writer === connection || writer.program.hasTerminated) &&
+        (isShared || [...readers].every((reader) => reader === connection || reader.program.hasTerminated)),
     );
     if (!isFree) return false;
     for (const slot of slots) {

@@ -339,7 +339,9 @@ export class FileSystem {
 
 /** Ends the run if a write-ahead log is used from two machines, which have no memory in common for its index. */
 function expectOneMachine({ index, program: { kernel } }: OpenFile): void {
-  if ([...index.users].every(({ program: other }) => other.isGone || other.kernel.host === kernel.host))
+  if (
+    [...index.users].every(({ program: other }) => other.hasTerminated || other.kernel.host === kernel.host)
+  )
     return;
   const hint = 'SQLite does not support that either. Use journal_mode = delete on a shared disk.';
   unsupported('a write-ahead log of SQLite together with another machine', hint, expectOneMachine);

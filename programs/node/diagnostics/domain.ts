@@ -153,7 +153,7 @@ export function domainModule(): object {
   const own = program();
   own.keepsContext = true;
   patchEmitterInit();
-  own.termination.takes = (error) => {
+  own.termination.passToDomain = (error) => {
     const domain = (isObject(error) ? thrownIn.get(error) : undefined) ?? domainStack.getStore()?.domain;
     if (domain === undefined || domain.listenerCount('error') === 0) return false;
     annotateError(error, domain, { domainThrown: true });

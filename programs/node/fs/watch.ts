@@ -58,8 +58,8 @@ export class FSWatcher extends EventEmitter {
       return inside === null || (!recursive && inside.includes('/')) ? null : inside;
     };
     const onFileChange = (kind: FileAction['kind'], ...paths: (string | undefined)[]): void => {
-      if (owner.isGone) watchers.delete(onFileChange);
-      const event = owner.isGone ? undefined : EVENTS[kind];
+      if (owner.hasTerminated) watchers.delete(onFileChange);
+      const event = owner.hasTerminated ? undefined : EVENTS[kind];
       // For a link, only the new name has changed.
       const changed = kind === 'link' ? paths.slice(1) : paths;
       for (const each of event === undefined ? [] : changed) {

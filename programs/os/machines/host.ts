@@ -80,7 +80,7 @@ export class Host {
   processWith(pid: number): RunningProgram | undefined {
     return [...this.programs.values()]
       .flatMap((main) => [main, ...main.childProcesses.all.map(({ program }) => program)])
-      .find((each) => each.process.pid === pid && !each.isGone);
+      .find((each) => each.process.pid === pid && !each.hasTerminated);
   }
 
   /** Whether a node is on this machine. */

@@ -119,7 +119,7 @@ export const programLabels: SystemWords = {
       }
       case 'always':
       case 'sometimes':
-        return `finds ${typedNote.holds ? 'that' : 'the opposite of'} ${quote(typedNote.sentence)}`;
+        return `finds that ${quote(typedNote.sentence)}${typedNote.holds ? '' : ' is false'}`;
       case 'invariant':
         if (typedNote.unavailable !== undefined)
           return `cannot check ${quote(typedNote.sentence)}: ${shorten(typedNote.unavailable.message)}`;

@@ -5,15 +5,16 @@ import type { Inode } from '../../os/disk/volume.ts';
 const MAX_LINKS = 40;
 
 /** The inode at a path on the simulated disk, excluding project files that have not been opened. */
-interface Found {
-  /** Without symbolic links. */
+interface DiskEntry {
+  /** The resolved path, without symbolic links. */
   readonly path: string;
   readonly node: Inode | null;
 }
 
 /**
- * Modules on the simulated disk: those that a program has written, or that its option `files` provides. Lookups take
- * no time and leave no event, since packages probe for optional modules only in some versions of Node.
+ * Finds and reads modules on the simulated disk: files that a program has written, or that its option `files`
+ * provides. Lookups take no time and record no event, because packages probe for optional modules only on
+ * some versions of Node.
  */
 export class DiskModules {
   private readonly files: Files;
@@ -22,7 +23,10 @@ export class DiskModules {
     this.files = files;
   }
 
-  /** Null: there is no file, or only the project's own, unchanged. */
+  /**
+   * Returns the text of a file on the simulated disk, or null if there is no such file or it is an unchanged
+   * project file.
+   */
   text(path: string): string | null {
     const found = this.peek(path);
     const { node } = found;
@@ -31,7 +35,7 @@ export class DiskModules {
       : null;
   }
 
-  /** Whether a `package.json` on the disk makes a file an ES module. */
+  /** Returns whether the nearest `package.json` on the simulated disk has `"type": "module"`. */
   isModuleFolder(folder: string): boolean {
     if (this.text(posix.join(folder, 'package.json')) !== null)
       return this.manifest(folder)['type'] === 'module';
@@ -61,7 +65,7 @@ export class DiskModules {
     return { ...(JSON.parse(this.text(posix.join(folder, 'package.json')) ?? '{}') as object) };
   }
 
-  private peek(path: string, links = 0): Found {
+  private peek(path: string, links = 0): DiskEntry {
     const { disk, mounts } = this.files;
     let { volume } = disk;
     let node: Inode | undefined = volume.root;

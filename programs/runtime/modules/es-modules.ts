@@ -7,30 +7,39 @@ type Getter = () => unknown;
 
 /** The values passed to an ES module's code when it is instantiated. */
 export interface Linkage {
-  /** One object for each of its import entries. */
+  /** One object for each of the module's import entries. */
   readonly imports: readonly object[];
   readonly define: (getters: readonly Getter[]) => void;
-  /** A promise that an async module awaits before its first statement; null: it runs at once. */
+  /** A promise that an async module awaits before its first statement, or null if it runs immediately. */
   readonly gate: Promise<void> | null;
 }
 
-/** A module as `import` finds it. */
+/** The resolved location of an imported module. */
 export interface ModuleLocation {
-  /** Its URL, which identifies the instance. */
+  /** The module's URL, which identifies its instance. */
   readonly url: string;
-  /** Its machine path, or the name of a built-in module. */
+  /** The module's path on the simulated machine, or the name of a built-in module. */
   readonly path: string;
 }
 
 /** The loader functions that linking needs. */
 export interface ModuleHost {
   locate(specifier: string, importer: string): ModuleLocation;
-  /** Null: it is not an ES module, and `require` loads it. */
+  /**
+   * Returns the compiled ES module at a path, or null if the file is not an ES module and `require` must load
+   * it.
+   */
   esModuleAt(path: string): CompiledModule | null;
   require(path: string): unknown;
-  /** Calls the module's function. Returns its generator, or its promise. */
+  /**
+   * Calls the module's compiled function, and returns the resulting generator or, for an async module,
+   * promise.
+   */
   instantiate(location: ModuleLocation, code: CompiledModule, linkage: Linkage): unknown;
-  /** Whether the default import of a CommonJS module honors `__esModule` in this importer, as TypeScript has it. */
+  /**
+   * Returns whether default imports of CommonJS modules honour `__esModule` in this importer, as they do in
+   * TypeScript.
+   */
   usesInterop(importer: string): boolean;
   /** Wraps `run`, which evaluates a module's top level. */
   evaluate<R>(path: string, code: CompiledModule, run: () => R): R;
@@ -38,7 +47,7 @@ export interface ModuleHost {
 
 /** One instance of a module in the graph of `import`. */
 interface ModuleRecord extends ModuleLocation {
-  /** Null for CommonJS, JSON and built-in modules. */
+  /** The compiled ES module, or null for a CommonJS, JSON or built-in module. */
   readonly code: CompiledModule | null;
   readonly namespace: Namespace;
   /** For each import entry: the module, and the object through which the code reads it. */
@@ -51,10 +60,13 @@ interface ModuleRecord extends ModuleLocation {
   getters: readonly Getter[] | null;
   /** Runs the statements of an instantiated module. */
   run: (() => unknown) | null;
-  /** Set while it or a dependency awaits. */
+  /**
+   * A promise for the end of evaluation, set while the module or a dependency is suspended at a top-level
+   * `await`.
+   */
   pending: Promise<void> | null;
   failure: { readonly error: unknown } | null;
-  /** Whether it re-exports all of a CommonJS module, whose names are known only once that has run. */
+  /** Whether the module uses `export *` on a CommonJS module, whose names are known only after it has run. */
   hasLateExports: boolean;
   /** `module.exports`, if `code` is null. */
   exports: unknown;
@@ -67,7 +79,7 @@ const interfaceOf = ({ code }: ModuleRecord): ModuleInterface => code?.interface
 /** A module whose evaluation has begun. */
 export interface Evaluation {
   readonly namespace: Namespace;
-  /** Null: it has finished. */
+  /** A promise for the end of evaluation, or null if the module has finished. */
   readonly pending: Promise<void> | null;
 }
 
@@ -95,7 +107,9 @@ export class EsModules {
     return false;
   }
 
-  /** `usesInterop`: see {@link ModuleHost.usesInterop}. */
+  /**
+   * Links and evaluates a module and its dependencies. For `usesInterop`, see {@link ModuleHost.usesInterop}.
+   */
   import(location: ModuleLocation, usesInterop = false): Evaluation {
     const record = this.linkGraph(location);
     const pending = this.evaluate(record);
@@ -169,7 +183,10 @@ export class EsModules {
     return undefined;
   }
 
-  /** A cycle reads an export of an async module before its turn, so that has to wait at a gate. */
+  /**
+   * Instantiates an async module before its turn, because an import cycle reads one of its exports. Its
+   * statements wait at a gate until it is evaluated.
+   */
   private instantiateEarly(record: ModuleRecord): void {
     let open = (): void => undefined;
     const finished = this.instantiate(record, new Promise((resolve) => (open = resolve)));
@@ -214,7 +231,10 @@ export class EsModules {
     }
   }
 
-  /** Returns a promise only if something awaits. */
+  /**
+   * Evaluates a module after its dependencies. Returns a promise only if one of them awaits, and null
+   * otherwise.
+   */
   private evaluate(record: ModuleRecord): Promise<void> | null {
     if (record.failure !== null) throw record.failure.error;
     if (record.status !== 'linked') return record.pending;

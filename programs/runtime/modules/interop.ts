@@ -3,7 +3,10 @@ import type { ImportEntry } from './compile/transformed-module.ts';
 /** The object through which `import` reads the exports of a module. */
 export type Namespace = Record<string, unknown>;
 
-/** The `exports` of TypeScript modules that were compiled to CommonJS. Every importer sees them as ES modules. */
+/**
+ * The `exports` objects of TypeScript modules that were compiled to CommonJS. Every importer sees them as ES
+ * modules.
+ */
 const transpiled = new WeakSet<object>();
 
 /** Whether a value can have properties of its own. */
@@ -20,7 +23,7 @@ function defineLive(target: object, name: string, source: Namespace): void {
   Object.defineProperty(target, name, { get: () => source[name], enumerable: true, configurable: true });
 }
 
-/** `export *`, from a module whose names are known only after it has run. */
+/** Implements `export *` for a source module whose names are known only after it has run. */
 export function addLiveExports(target: object, source: unknown): void {
   if (!isObject(source)) return;
   for (const name of Object.keys(source))
@@ -28,8 +31,8 @@ export function addLiveExports(target: object, source: unknown): void {
 }
 
 /**
- * Defines the imported names of `module.exports` on `target`: `names`, or all for null. As in Node, they keep their
- * current values. A getter is called only on use.
+ * Defines imported names from a CommonJS `module.exports` on `target`: those in `names`, or all if it is
+ * null. As in Node, data properties keep their current values. A getter is called only when the name is used.
  */
 export function fillImported(
   target: Namespace,
@@ -49,7 +52,10 @@ export function fillImported(
   }
 }
 
-/** Node finds the names in the source text. Here they are the properties, also the static methods of a class. */
+/**
+ * Returns the export names of a CommonJS module: its own properties, including the static methods of a class.
+ * Node would find them in the source text instead.
+ */
 function exportedNames(exports: Namespace): readonly string[] {
   const skipped = typeof exports === 'function' ? /^(?:length|name|prototype|arguments|caller)$/ : /^$/;
   if (Array.isArray(exports)) return [];
@@ -67,7 +73,9 @@ export function namespaceForRequire(namespace: Namespace): unknown {
   return Object.create(null, marked) as Namespace;
 }
 
-/** An export that is read before its declaration or its import has run is undefined, as in CommonJS. */
+/**
+ * Reads an export, and returns undefined, as CommonJS would, if its declaration or import has not run yet.
+ */
 function readIfInitialized(get: () => unknown): unknown {
   try {
     return get();
@@ -76,12 +84,17 @@ function readIfInitialized(get: () => unknown): unknown {
   }
 }
 
-/** An ES module's exports for properties, which may read them before they are initialized. */
+/**
+ * Wraps an ES module's namespace for the run's properties, which may read an export before it is initialized.
+ */
 export function observableExports(namespace: Namespace): object {
   return new Proxy(namespace, { get: (target, name) => readIfInitialized(() => Reflect.get(target, name)) });
 }
 
-/** Defines the exports of TypeScript that is compiled to CommonJS. Others may overwrite them, as they can after `tsc`. */
+/**
+ * Defines the exports of a TypeScript module that is compiled to CommonJS. Other modules may overwrite them,
+ * as they can with the output of `tsc`.
+ */
 export function defineTranspiledExports(
   exports: object,
   names: readonly string[],
@@ -102,13 +115,17 @@ export function defineTranspiledExports(
   }
 }
 
-/** The object through which TypeScript that is compiled to CommonJS reads an import. `exports` are its own. */
+/**
+ * Returns the object through which a TypeScript module that is compiled to CommonJS reads an import.
+ * `exports` is the importing module's own exports object.
+ */
 export function transpiledImport({ kind, names }: ImportEntry, required: unknown, exports: object): unknown {
   if (kind === 'star') addLiveExports(exports, required);
   const isEsModule = isObject(required) && Boolean(required['__esModule']);
   if (isEsModule || (kind !== 'namespace' && names[0] !== 'default')) return required;
   if (kind !== 'namespace' || !isObject(required)) return { default: required };
-  // Without `esModuleInterop`, `import * as express` is the function itself. With it, that is its `default`.
+  // Without `esModuleInterop`, `import * as express` yields the function itself; with it, the function is the
+  // `default`. The proxy supports both.
   return new Proxy(required, {
     get: (target, key) => (key === 'default' ? target : (Reflect.get(target, key) as unknown)),
   });

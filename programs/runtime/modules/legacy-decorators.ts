@@ -6,13 +6,14 @@ interface MetadataApi {
 }
 
 /**
- * The functions that compiled legacy decorators call. `reflect`: the program's `Reflect`. Migration scripts get the text of this function,
- * so it refers to nothing outside of itself.
+ * Creates the helper functions that compiled legacy decorators call. `reflect` returns the program's
+ * `Reflect`. Migration scripts receive this function as source text, so it must not refer to anything outside
+ * itself.
  */
 export function decoratorHelpers(reflect: () => MetadataApi): object {
   /**
-   * The compiler sees one file at a time, and takes an imported type for a class. An enum becomes the type of its values, as with `tsc`,
-   * and anything else that is no class becomes `Object`.
+   * Corrects a design-time type. The compiler sees one file at a time, and assumes that an imported type is a
+   * class. As with `tsc`, an enum becomes the type of its values, and any other non-class becomes `Object`.
    */
   function designType(type: unknown): unknown {
     if (typeof type !== 'object' || type === null) return type;
@@ -24,7 +25,10 @@ export function decoratorHelpers(reflect: () => MetadataApi): object {
   }
 
   return {
-    /** `descriptor` is null for a method or accessor, and undefined for a field. Without a key, the target is a class. */
+    /**
+     * Applies decorators to a member or, without a key, to a class. `descriptor` is null for a method or
+     * accessor, and undefined for a field.
+     */
     decorate(
       decorators: readonly (Decorator | undefined)[],
       target: object,

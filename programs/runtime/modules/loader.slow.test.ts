@@ -6,7 +6,7 @@ import type { ProjectTree } from '../../testing/temporary-project.ts';
 
 const FAILURE = 'const failure = (error) => error.code ?? error.name;';
 
-/** The first file of each is the entry. */
+/** The first file of each test project is its entry module. */
 const PROJECTS: Readonly<Record<string, ProjectTree>> = {
   'live bindings and every form of export': {
     'main.mjs': `import f, { count, add, 'a b' as spaced, x, rest } from './a.mjs'
@@ -153,7 +153,7 @@ const PROJECTS: Readonly<Record<string, ProjectTree>> = {
   },
 };
 
-it.each(Object.entries(PROJECTS))('as in Node: %s', async (_, tree) => {
+it.each(Object.entries(PROJECTS))('loads modules as Node does: %s', async (_, tree) => {
   const entry = join(temporaryProject(tree), Object.keys(tree)[0] ?? '');
   const simulated = await logsOf(entry);
   const real = execFileSync(process.execPath, ['--no-warnings', entry], { encoding: 'utf8', env: {} }).trim();

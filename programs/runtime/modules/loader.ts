@@ -29,10 +29,10 @@ import type { ProjectModules } from './project-modules.ts';
 import { TYPESCRIPT_FILE } from './resolver.ts';
 import type { Entry, ProgramLoader } from './program-loader.ts';
 
-/** An entry whose evaluation has begun. */
+/** An entry module whose evaluation has begun. */
 export interface StartedEntry {
   readonly exports: unknown;
-  /** Null: it has finished. */
+  /** A promise for the end of evaluation, or null if the module has finished. */
   readonly pending: Promise<void> | null;
 }
 
@@ -47,13 +47,16 @@ export class Loader implements ProgramLoader {
   private readonly finder: ModuleFinder;
   private readonly esModules: EsModules;
   private readonly helpers = decoratorHelpers(() => Reflect.get(this.program.global, 'Reflect') as object);
-  /** Every module has variables of its own for the globals that it mentions. */
+  /**
+   * The instantiated modules, each with the globals that it keeps in local variables and the setter that
+   * updates them.
+   */
   private readonly instances: { readonly globals: readonly string[]; readonly set: GlobalsSetter }[] = [];
   /** The paths of the modules whose top level is running, innermost last. */
   private readonly evaluating: string[] = [];
   private entry = '';
 
-  /** `builtin`: `require` for the modules of Node. */
+  /** @param builtin the `require` function for Node's built-in modules */
   constructor(program: RunningProgram, project: ProjectModules, builtin: (name: string) => unknown) {
     this.program = program;
     this.project = project;
@@ -79,7 +82,7 @@ export class Loader implements ProgramLoader {
     });
   }
 
-  /** Runs the first module. */
+  /** Runs the entry module. */
   start({ path: named, text }: Entry): StartedEntry {
     const path = text === undefined ? this.finder.resolveRequire(named, null, [named], () => []) : named;
     this.entry = path;
@@ -97,7 +100,7 @@ export class Loader implements ProgramLoader {
     return { exports: module.exports, pending: null };
   }
 
-  /** As `import` in the module at a path. */
+  /** Imports a specifier as an `import` statement in the module at the path `importer` would. */
   import(specifier: string, importer: string): Evaluation {
     return this.esModules.import(this.finder.resolveImport(specifier, importer), this.usesInterop(importer));
   }
@@ -144,7 +147,7 @@ export class Loader implements ProgramLoader {
     ]);
   }
 
-  /** A `Module` that stands for a file, and is not in `require.cache`. */
+  /** Creates a `Module` object for a file, without adding it to `require.cache`. */
   private moduleAt(path: string): Module {
     return Object.assign(new this.Module(path), {
       filename: path,
@@ -161,7 +164,7 @@ export class Loader implements ProgramLoader {
     throw systemError('ENOENT', 'open', path);
   }
 
-  /** `sourceText`: source text to use instead of the file's. */
+  /** Compiles the module at a path. If `sourceText` is given, it is used instead of the file's content. */
   private compile(path: string, sourceText?: string): CompiledModule {
     const isInProject = this.project.realPath(path) !== null;
     const text = sourceText ?? (isInProject ? this.disk.text(path) : this.textAt(path));
@@ -274,7 +277,10 @@ export class Loader implements ProgramLoader {
   }
 }
 
-/** For CommonJS, returns V8's own error, as Node does. */
+/**
+ * Converts a compile error to the `SyntaxError` that the program sees. For CommonJS that is V8's own error,
+ * as in Node.
+ */
 function syntaxError({ message, line, column }: CompileError, path: string, text: string): unknown {
   if (!/\.[cm]?tsx?$|\.mjs$/.test(path) && !/^\s*(?:import|export)\b/m.test(text))
     try {

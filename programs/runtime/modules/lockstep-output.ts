@@ -3,20 +3,20 @@ import { basename, join } from 'node:path';
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
 import { isWithin } from './project-layout.ts';
 
-/** Where Lockstep writes by default, in any folder. */
+/** Matches the folders to which Lockstep writes by default, wherever they are. */
 const DEFAULT_OUTPUT = /[/\\](?:reports[/\\]out|node_modules[/\\]\.cache[/\\]lockstep)(?:[/\\]|$)/;
 
-/** The threads of a campaign inherit it. */
+/** The environment data key for the output paths. The worker threads of a campaign inherit its value. */
 const OUTPUT_KEY = 'lockstep-output';
 
-/** Names the real files and folders that the current command writes. */
+/** Registers the real files and folders that the current command writes, so that programs do not see them. */
 export function setOutputPaths(paths: readonly string[]): void {
   setEnvironmentData(OUTPUT_KEY, paths);
 }
 
 /**
- * Whether Lockstep has written a real file or folder that exists. Programs do not see it, or a run would depend on the runs before it.
- * `programFolder` stays visible even if the output goes there.
+ * Returns whether an existing real file or folder is Lockstep's own output. Programs must not see that, or a
+ * run would depend on earlier runs. `programFolder` stays visible even if the output is written there.
  */
 export function isLockstepOutput(path: string, programFolder: string): boolean {
   if (isWithin(programFolder, path)) return false;

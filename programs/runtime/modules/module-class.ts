@@ -1,15 +1,15 @@
 import { posix } from 'node:path';
 import { invalidType, invalidValue } from '../../node/internal/argument-errors.ts';
 
-/** How the modules of a program are found, read and run. */
+/** The operations with which a program's `Module` class finds, reads and runs modules. */
 export interface ModuleSource {
-  /** A module that has no file of its own, such as those of Node. */
+  /** Returns a module that has no file, such as one of Node's built-in modules. */
   builtin(name: string): unknown;
   isBuiltin(request: string, parent?: Module | null): boolean;
-  /** Resolves a request to a machine path. `paths`: the folders to search. */
+  /** Resolves a request to a path on the simulated machine. `paths` lists the folders to search. */
   find(request: string, parent: Module | null, paths?: readonly string[]): string;
   read(filename: string): string;
-  /** Without `content`, it runs the file itself. */
+  /** Runs a CommonJS module: the source text `content` or, by default, the file itself. */
   run(module: Module, filename: string, content?: string): unknown;
   addon(filename: string): unknown;
   /** Called when the program's entry module is CommonJS, before it runs. */
@@ -29,19 +29,19 @@ export interface Module {
   loaded: boolean;
   readonly children: Module[];
   paths?: readonly string[];
-  /** Undefined in a program whose entry is an ES module. */
+  /** The module that first required this one. It is undefined in a program whose entry is an ES module. */
   parent: Module | null | undefined;
   load(filename: string): void;
   require(id: unknown): unknown;
   _compile(content: string, filename: string): unknown;
 }
 
-/** `node:module`: the class of modules, whose functions programs may replace. */
+/** The `Module` class of `node:module`, whose static functions programs may replace. */
 export interface ModuleClass {
   new (id?: string, parent?: Module | null): Module;
   readonly _cache: Record<string, Module>;
   readonly _extensions: Record<string, Extension>;
-  /** `require.main`. */
+  /** The entry module, which programs read as `require.main`. */
   [MAIN]: Module | undefined;
   _load(request: string, parent?: Module | null, isMain?: boolean): unknown;
   _resolveFilename(
@@ -67,7 +67,7 @@ export function packageFolders(from: string): string[] {
 
 const isRelative = (request: string): boolean => /^\.\.?(?:\/|$)/.test(request);
 
-/** The class of modules for one start of a program. */
+/** Creates the `Module` class for one start of a program. */
 export function moduleClass(source: ModuleSource): ModuleClass {
   class OwnModule implements Module {
     static readonly _cache: Record<string, Module> = Object.create(null) as Record<string, Module>;
@@ -185,7 +185,7 @@ export function moduleClass(source: ModuleSource): ModuleClass {
       }
     }
 
-    /** `NODE_PATH` is read at each lookup, so there is nothing to do. */
+    /** Does nothing, because `NODE_PATH` is read at each lookup. */
     static _initPaths(): void {}
 
     static _nodeModulePaths(from: string): string[] {
@@ -206,7 +206,7 @@ function validateRequest(request: unknown): void {
   if (typeof request !== 'string') throw invalidType('request', 'of type string', request);
 }
 
-/** The function `require` of a module. */
+/** Creates the `require` function of a module. */
 export function requireOf(Module: ModuleClass, module: Module): (id: unknown) => unknown {
   const require = (id: unknown): unknown => module.require(id);
   const resolve = (request: string, options?: { readonly paths?: readonly string[] }): string => {

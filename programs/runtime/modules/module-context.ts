@@ -4,20 +4,26 @@ import { program } from '../current.ts';
 import type { Linkage } from './es-modules.ts';
 import { rewriteGeneratedCode } from './rewrite-generated-code.ts';
 
-/** The object that rewritten code accesses as `lockstep_module`. `compile/` generates the calls. */
+/**
+ * The object that rewritten code accesses as `lockstep_module`. The code in `compile/` generates the calls to
+ * it.
+ */
 export interface ModuleContext extends Partial<Linkage> {
   readonly import: (specifier: unknown) => Promise<unknown>;
   readonly meta?: object;
-  /** Loads an import entry of TypeScript that is compiled to CommonJS. */
+  /** Loads the import entry with this index, for TypeScript that is compiled to CommonJS. */
   readonly require?: (index: number) => unknown;
-  /** For `this` in a function that is not strict. */
+  /**
+   * Maps `this` in a non-strict function: the real global object becomes the program's, and other values are
+   * unchanged.
+   */
   readonly self: (value: unknown) => unknown;
-  /** For `eval`, other than in a direct call. */
+  /** Replaces `eval` wherever it is not called directly. */
   readonly eval: (code: unknown) => unknown;
-  /** For the argument of a direct `eval`. */
+  /** Rewrites the code that is passed to a direct `eval`. */
   readonly evalCode: (code: unknown) => unknown;
-  /** For a global whose properties are about to be written. */
-  readonly written: (value: unknown) => unknown;
+  /** Announces that a property of a built-in global is about to be written, and returns that global. */
+  readonly beforeBuiltinWrite: (value: unknown) => unknown;
   readonly nameDefault: (declared: object) => void;
 }
 
@@ -25,7 +31,7 @@ const self = (value: unknown): unknown => (value === globalThis ? program().glob
 
 const evalCode = (code: unknown): unknown => (typeof code === 'string' ? rewriteGeneratedCode(code) : code);
 
-function written(value: unknown): unknown {
+function beforeBuiltinWrite(value: unknown): unknown {
   expectBuiltinChanges();
   return value;
 }
@@ -34,9 +40,9 @@ function nameDefault(declared: object): void {
   Object.defineProperty(declared, 'name', { value: 'default' });
 }
 
-/** `own`: the members that differ between modules. */
+/** Creates a module's context. `own` holds the members that differ between modules. */
 export function moduleContext(
   own: Pick<ModuleContext, 'import' | 'meta' | 'require' | keyof Linkage>,
 ): ModuleContext {
-  return { self, eval: simulatedEval, evalCode, written, nameDefault, ...own };
+  return { self, eval: simulatedEval, evalCode, beforeBuiltinWrite, nameDefault, ...own };
 }

@@ -14,7 +14,7 @@ const IMPORTABLE = /^(?:\.(?:[cm]?[jt]s|[jt]sx|json|node))?$/;
 
 const isPath = (specifier: string): boolean => /^(?:\.{0,2}\/|\.{1,2}$)/.test(specifier);
 
-/** The URL of each machine path. They are the same at every start, and slow to make. */
+/** A cache of the `file:` URL of each simulated path. URLs are slow to build, and the same at every start. */
 const urls = new Map<string, string>();
 
 /** The `file:` URL of a machine path. */
@@ -24,11 +24,14 @@ export function urlOf(path: string): string {
   return url;
 }
 
-/** Finds modules for one start of a program: in its project first, and then on its simulated disk. Its errors are those of Node. */
+/**
+ * Resolves module specifiers for one start of a program: first in its project, then on its simulated disk. It
+ * throws the same errors as Node.
+ */
 export class ModuleFinder {
   private readonly project: ProjectModules;
   private readonly disk: DiskModules;
-  /** The keys of `require.extensions`. */
+  /** Returns the file extensions that are registered in `require.extensions`. */
   private readonly extensions: () => readonly string[];
   /** The first importer of each module. */
   private readonly firstImporters = new Map<string, string>();
@@ -44,14 +47,17 @@ export class ModuleFinder {
     return isProvided(specifier) && !this.project.isReplaced(specifier, importer);
   }
 
-  /** The modules through which one was first reached, nearest first. */
+  /** Returns the chain of importers through which a module was first reached, nearest first. */
   importersOf(path: string): readonly string[] {
     const chain = new Set([path]);
     for (const each of chain) chain.add(this.firstImporters.get(each) ?? each);
     return [...chain].slice(1);
   }
 
-  /** For `require`. `importers`: the files from which to look; `folders`: more folders with packages. */
+  /**
+   * Resolves a request as `require` does. `importers` are the files from which to search, and `folders`
+   * returns further package folders.
+   */
   resolveRequire(
     request: string,
     parent: Module | null,
@@ -71,7 +77,9 @@ export class ModuleFinder {
     });
   }
 
-  /** For `import`. A query or a fragment makes another instance of the same file. */
+  /**
+   * Resolves a specifier as `import` does. A query or fragment yields a separate instance of the same file.
+   */
   resolveImport(specifier: string, importer: string): ModuleLocation {
     if (specifier.startsWith('data:')) return { url: specifier, path: specifier };
     if (specifier.startsWith('node:') || this.isBuiltin(specifier, importer))
@@ -95,7 +103,7 @@ export class ModuleFinder {
     return { url: url === null ? urlOf(path) : urlOf(path) + url.search + url.hash, path };
   }
 
-  /** `import.meta.resolve`, for which a file need not exist. */
+  /** Implements `import.meta.resolve`, for which the file need not exist. */
   importUrl(specifier: string, importer: string): string {
     try {
       return this.resolveImport(specifier, importer).url;

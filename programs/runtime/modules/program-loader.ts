@@ -3,24 +3,27 @@ import type { ProjectModules } from './project-modules.ts';
 
 /** The entry module of a process or thread. */
 export interface Entry {
-  /** On the machine. */
+  /** The module's path on the simulated machine. */
   readonly path: string;
-  /** Its code, where no file has it. */
+  /** The module's source code, if it is given inline rather than as a file. */
   readonly text?: string;
 }
 
-/** What Node's simulated modules use of the loader of their program. */
+/** The part of a program's module loader that the simulated Node modules use. */
 export interface ProgramLoader {
-  /** `node:module`. */
+  /** The program's `Module` class, which `node:module` exports. */
   readonly Module: ModuleClass;
   readonly project: ProjectModules;
-  /** `createRequire`. */
+  /** Implements `module.createRequire`. */
   requireAt(from: unknown): (id: unknown) => unknown;
-  /** The module whose top level is running, and those through which it was reached. Empty if none is running. */
+  /**
+   * Returns the module whose top level is running, followed by its chain of importers. Empty if no top level
+   * is running.
+   */
   importers(): readonly string[];
   /** The real file or folder behind a machine path; null if there is none. */
   realPath(path: string): string | null;
-  /** The context of code that `eval` or `new Function` makes now. */
+  /** Returns the module context for code that `eval` or `new Function` is generating now. */
   generatedContext(): object;
   /** The program's current values of these globals. */
   valuesOf(globals: readonly string[]): readonly unknown[];

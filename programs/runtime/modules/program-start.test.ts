@@ -15,7 +15,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-/** What a program of this text exports, and what becomes of it, in a second without faults. */
+/** Runs a program with this source for one second without faults, and returns its exports and its outcome. */
 async function outcomeOf(
   name: string,
   text: string,
@@ -46,21 +46,18 @@ async function outcomeOfProgram(file: string, options: ProgramOptions = {}): Ret
 }
 
 describe('a program', () => {
-  it.each(['\n', '\r\n', '\uFEFF'])(
-    'may begin with the line that names its interpreter (%j)',
-    async (kind) => {
-      const end = kind === '\uFEFF' ? '\n' : kind;
-      const first = `${kind === end ? '' : kind}#!/usr/bin/env -S node --flag${end}`;
-      for (const [name, line] of [
-        ['app.cjs', 'exports.seen = 1;'],
-        ['app.mjs', 'export const seen = 1;'],
-        ['app.ts', 'export const seen: number = 1;'],
-      ] as const)
-        expect((await outcomeOf(name, first + line)).state).toEqual({ seen: 1 });
-    },
-  );
+  it.each(['\n', '\r\n', '\uFEFF'])('may start with a hashbang line (%j)', async (kind) => {
+    const end = kind === '\uFEFF' ? '\n' : kind;
+    const first = `${kind === end ? '' : kind}#!/usr/bin/env -S node --flag${end}`;
+    for (const [name, line] of [
+      ['app.cjs', 'exports.seen = 1;'],
+      ['app.mjs', 'export const seen = 1;'],
+      ['app.ts', 'export const seen: number = 1;'],
+    ] as const)
+      expect((await outcomeOf(name, first + line)).state).toEqual({ seen: 1 });
+  });
 
-  it('hands lines to a thread that forwards them, as pino does, also what it says last', async () => {
+  it('passes log lines to a transport thread as pino does, including its last lines', async () => {
     writeFileSync(
       join(folder, 'forward.cjs'),
       `module.exports = async ({ path }) => require('node:fs').createWriteStream(path, { flags: 'a' });`,
@@ -78,7 +75,7 @@ describe('a program', () => {
     expect(state).toEqual({ before: 'begins\nends\n' });
   });
 
-  it('may ask for packages that are missing, and hears of it when it does', async () => {
+  it('may require missing packages, and gets the error when it does', async () => {
     const text = `
       import { createRequire } from 'node:module';
       const codeOf = (asked) => asked.then(() => 'there', ({ code }) => code);
@@ -99,7 +96,7 @@ describe('a program', () => {
     await expect(outcomeOf('needed.mjs', "import 'missing';")).rejects.toThrow('Could not resolve "missing"');
   });
 
-  it('hears that a file is no module, and does not run it, as in Node', async () => {
+  it('gets an error for a file that is not a module, without running it, as in Node', async () => {
     const module = 'export const isRun = true;';
     for (const file of ['data.txt', 'data.yaml', 'users.service.mjs'])
       writeFileSync(join(folder, file), module);
@@ -122,10 +119,10 @@ describe('a program', () => {
   });
 });
 
-describe('what is reported of a program', () => {
+describe("the report of a program's exit", () => {
   const restart = '300ms';
 
-  it('names the error that ends it each time', async () => {
+  it('names the error with which the program exits on every start', async () => {
     const text = 'const named = "missing";\nawait import(named);';
     const { record, remark } = await outcomeOf('ends.mjs', text, { restart });
     expect(record).toMatchObject({ node: 'app', starts: 4, ends: 4, lastError: { place: 'ends.mjs:2:7' } });
@@ -134,27 +131,27 @@ describe('what is reported of a program', () => {
     );
   });
 
-  it('is what it has logged last if it ends itself', async () => {
+  it('quotes the last log line if the program exits by itself', async () => {
     const text = 'try { null.x } catch (error) { console.error("fatal", error); process.exit(3); }';
     const { record } = await outcomeOf('exits.mjs', text, { restart: false });
     expect(record).toMatchObject({ starts: 1, ends: 1, lastError: { place: 'exits.mjs:1:12' } });
     expect(record?.lastError?.message).toMatch(/^fatal TypeError: Cannot read properties of null/);
   });
 
-  it('is the message and the error of a line that a logger has written as JSON', async () => {
+  it('quotes the message and error of a JSON log line', async () => {
     const entry = '{ level: 60, msg: "no start", err: { stack: new Error("no key").stack } }';
     const text = `import { write } from 'node:fs';\nwrite(1, JSON.stringify(${entry}), () => {}); process.exit(1);`;
     const { record } = await outcomeOf('logger.mjs', text, { restart: false });
     expect(record?.lastError?.message).toBe('fatal: no start: Error: no key');
   });
 
-  it('is nothing if it has done its work', async () => {
+  it('is empty if the program finishes normally', async () => {
     const { record, remark } = await outcomeOf('done.mjs', 'console.error("a warning"); process.exit();');
     expect([record, remark]).toEqual([{ node: 'app', starts: 1, ends: 1, lastError: null }, undefined]);
   });
 });
 
-it('finds a program that is named without its ending, or by its folder, as Node does', async () => {
+it('resolves a program that is named without its extension, or by its folder, as Node does', async () => {
   writeFileSync(join(folder, 'bare.js'), 'exports.name = "bare"');
   mkdirSync(join(folder, 'whole'));
   writeFileSync(join(folder, 'whole/package.json'), '{ "main": "start.js" }');

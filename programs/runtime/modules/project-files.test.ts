@@ -11,7 +11,7 @@ import { runProgram } from '../../testing/run-program.ts';
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-project-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** What a program of this text in `app/src` of the folder exports as `seen`. */
+/** Runs a program with this source in the folder's `app/src`, and returns its export `seen`. */
 async function seen(
   text: string,
   faults: readonly TimedFault[] = [],
@@ -34,7 +34,7 @@ async function seen(
   return (view.state(0) as { seen: unknown }).seen;
 }
 
-it('a machine has the files of the project, and nothing from outside of it', async () => {
+it("shows a machine the project's files, and nothing outside the project", async () => {
   mkdirSync(join(folder, 'app'), { recursive: true });
   symlinkSync(join(folder, 'outside.txt'), join(folder, 'app/link.txt'));
   const text = `
@@ -43,7 +43,7 @@ it('a machine has the files of the project, and nothing from outside of it', asy
   expect(await seen(text)).toEqual([true, true, true, false, false, false]);
 });
 
-it('what a program changes stays changed after a loss of power, and the project as it is', async () => {
+it("keeps a program's file changes across a power loss, and leaves the real project unchanged", async () => {
   const text = `
     const there = ['/views/home.html', 'package.json', 'new.txt'].map((path) => fs.existsSync(path));
     if (there[0]) {
@@ -57,7 +57,7 @@ it('what a program changes stays changed after a loss of power, and the project 
   expect(existsSync(join(folder, 'app/new.txt'))).toBe(false);
 });
 
-it('variables come from a file, as with --env-file, unless they are set', async () => {
+it('reads variables from an env file as --env-file does, without overriding those already set', async () => {
   mkdirSync(join(folder, 'app'), { recursive: true });
   writeFileSync(join(folder, 'app/.env'), 'COLOUR=blue\nSHAPE=round');
   const text = 'export const seen = [process.env.COLOUR, process.env.SHAPE];';
@@ -66,7 +66,7 @@ it('variables come from a file, as with --env-file, unless they are set', async 
   expect(await seen(text, [], { envFile: ['.env', 'later.env'], files })).toEqual(['blue', 'oval']);
 });
 
-it('a simulated run does not begin with what a real one has written', async () => {
+it('hides files that a real run has written from a simulated run', async () => {
   const text = `
     export const seen = fs.existsSync('count') ? Number(fs.readFileSync('count', 'utf8')) : 0;
     fs.writeFileSync('count', String(seen + 1));`;

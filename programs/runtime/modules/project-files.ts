@@ -6,7 +6,7 @@ import type { ProjectLayout } from './project-layout.ts';
 /** A file's content, or the marker for a folder. */
 export type ProjectFile = Buffer | 'folder';
 
-/** Folders omitted from listings because they are large. Their contents can still be read. */
+/** The folders that directory listings omit because they are large. Their contents can still be read. */
 const UNLISTED: ReadonlySet<string> = new Set(['node_modules', '.git']);
 
 const ENV_FILE = /\/\.env\.[^/]*$|\.env$/;
@@ -17,7 +17,7 @@ const ENV_FILE = /\/\.env\.[^/]*$|\.env$/;
  */
 export class ProjectFiles {
   private readonly layout: ProjectLayout;
-  /** Cache by machine path, so that all runs see the same files. */
+  /** A cache of files by simulated path, so that all runs see the same content. */
   private readonly known = new Map<string, ProjectFile | null>();
   /** Paths that the program writes itself: copies left by a real run are hidden from simulated runs. */
   private readonly written = new Set<string>();
@@ -36,7 +36,10 @@ export class ProjectFiles {
     return ENV_FILE.test(path) || envFiles.includes(path) ? files.fileAt(path) : null;
   }
 
-  /** An earlier release has no untracked files. From now on, it finds the env files of the working tree, and those at these paths. */
+  /**
+   * Falls back to the working tree's `files` for env files, and for the paths in `envFiles`. An earlier
+   * release needs this because it has no untracked files.
+   */
   takeEnvFilesFrom(files: ProjectFiles, envFiles: readonly string[]): void {
     this.workingTree = { files, envFiles };
   }
@@ -49,12 +52,13 @@ export class ProjectFiles {
     const stats = file === null ? null : statSync(file);
     const isFolder = stats?.isDirectory() ?? this.layout.syntheticNames(path).length > 0;
     const found = isFolder ? 'folder' : file !== null && stats?.isFile() === true ? readFileSync(file) : null;
-    // A folder appears there when a module in it is loaded.
+    // Misses under `/.outside` are not cached, because a folder appears there when one of its modules is
+    // loaded.
     if (found !== null || !path.startsWith('/.outside')) this.known.set(path, found);
     return found;
   }
 
-  /** The names in a folder. `at` decides which of them exist. */
+  /** Returns the candidate names in a folder, sorted. Call `at` to find out which of them are visible. */
   namesIn(path: string): readonly string[] {
     const names = this.layout
       .candidates(path)

@@ -2,19 +2,22 @@ import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join, posix, relative, sep } from 'node:path';
 import { readManifest } from './resolver.ts';
 
-/** Where the project lies on the machine if the program has a `cwd`. */
+/** The folder at which the project is mounted on the simulated machine, if the program has a `cwd`. */
 const PROJECT_FOLDER = '/app';
 const PACKAGES = '/node_modules';
 
-/** Holds modules that have no other place: `/.outside/2/lib/a.js` is `../../lib/a.js` from the project. */
+/**
+ * Matches the simulated paths of modules outside the project: `/.outside/2/lib/a.js` stands for
+ * `../../lib/a.js` relative to the project.
+ */
 const OUTSIDE = /^\/\.outside\/(\d+)(\/.*)?$/;
 
-/** Whether a path is a folder or lies below it. */
+/** Returns whether `path` is `folder` itself or lies below it. */
 export function isWithin(path: string, folder: string, separator: string = sep): boolean {
   return path === folder || path.startsWith(folder.endsWith(separator) ? folder : folder + separator);
 }
 
-/** A folder and those above it, nearest first. */
+/** Returns a folder and all its ancestors, nearest first. */
 export function ancestorsOf(folder: string): string[] {
   return dirname(folder) === folder ? [folder] : [folder, ...ancestorsOf(dirname(folder))];
 }
@@ -34,13 +37,13 @@ function isWorkspaceRoot(folder: string): boolean {
 const toPosix = (path: string): string => path.replaceAll(sep, '/');
 
 /**
- * Maps between real paths and paths on the simulated machine. Each real file has one path there, and that does not depend on where the
- * project is checked out.
+ * Maps between real paths and paths on the simulated machine. Each real file has exactly one simulated path,
+ * which does not depend on where the project is checked out.
  */
 export class ProjectLayout {
   /** The real folder of the project. */
   readonly root: string;
-  /** The real folder of its working directory. */
+  /** The real folder that corresponds to the program's working directory. */
   readonly programFolder: string;
   /** The program's working directory on the machine. */
   readonly directory: string;
@@ -54,8 +57,9 @@ export class ProjectLayout {
   private readonly machinePaths = new Map<string, string>();
 
   /**
-   * Without `isWorkingDirectory`, `folder` holds the entry file. It is `/` on the machine, and so is the root of its package. With it,
-   * that root, or the root of its workspace, is `/app`.
+   * If `isWorkingDirectory` is false, `folder` holds the entry file, and both it and its package root are
+   * mounted at `/`. If it is true, `folder` is the working directory, and its package root, or the root of
+   * its workspace, is mounted at `/app`.
    */
   constructor(folder: string, isWorkingDirectory: boolean) {
     const own = realpathSync(folder);
@@ -76,7 +80,7 @@ export class ProjectLayout {
     return !file.includes('node_modules') || !relative(this.root, file).split(sep).includes('node_modules');
   }
 
-  /** The real paths that may be behind a machine path. The first that exists counts. */
+  /** Returns the real paths that may correspond to a simulated path. The first one that exists is used. */
   candidates(path: string): readonly string[] {
     const [, levels, rest = ''] = OUTSIDE.exec(path) ?? [];
     if (levels !== undefined) {
@@ -89,7 +93,10 @@ export class ProjectLayout {
     return this.layers.map((layer) => join(layer, `./${path.slice(this.mountPoint.length)}`));
   }
 
-  /** The names in a machine folder that lead to the project or to outside modules, and have no real folder behind them. */
+  /**
+   * Returns the entries of a simulated folder that have no real folder behind them, and only lead to the
+   * project or to outside modules.
+   */
   syntheticNames(folder: string): readonly string[] {
     const prefix = folder === '/' ? '/' : `${folder}/`;
     return [this.mountPoint, ...(folder === '/' ? [] : this.outside.keys())]
@@ -97,7 +104,7 @@ export class ProjectLayout {
       .map((path) => path.slice(prefix.length).split('/')[0] ?? '');
   }
 
-  /** Where a real file lies on the machine. Its path has no symbolic links. */
+  /** Returns the simulated path of a real file, whose path must not contain symbolic links. */
   machinePath(file: string): string {
     let path = this.machinePaths.get(file);
     if (path === undefined) {
@@ -113,7 +120,7 @@ export class ProjectLayout {
       .map((layer) => posix.join(this.mountPoint, toPosix(file.slice(layer.length))));
     const [, folder, rest = ''] = /^(.*?[/\\]node_modules)([/\\].*)$/.exec(file) ?? [];
     if (inProject.length > 0 || folder === undefined) return inProject;
-    // A linked package finds its dependencies where it really is.
+    // A linked package resolves its dependencies from its real location.
     if (!this.packageFolders.includes(folder)) this.packageFolders.push(folder);
     return [PACKAGES + toPosix(rest)];
   }
@@ -123,7 +130,10 @@ export class ProjectLayout {
     return first === file || (first !== undefined && realpathSync(first) === file);
   }
 
-  /** Also makes the package of the file readable: modules read templates and the like beside them. */
+  /**
+   * Assigns a path under `/.outside` to a real file. It also makes the file's package readable, because
+   * modules read neighbouring files such as templates.
+   */
   private outsidePath(file: string): string {
     const pathOf = (real: string): string => {
       const names = toPosix(relative(this.layers[0], real)).split('/');

@@ -13,10 +13,15 @@ import { Resolver, TYPESCRIPT_FILE } from './resolver.ts';
 import type { Condition } from './resolver.ts';
 import { debugCommentFor } from './source-maps.ts';
 
-/** A machine path, or why Node would fail other than by not finding a file. Null: there is none. */
+/**
+ * The result of resolving a specifier: a simulated path, null if no file was found, or the error that Node
+ * would throw for any other reason.
+ */
 export type Resolved = string | { readonly code: string; readonly message: string } | null;
 
-/** Max cached generated modules: a program may write different ones in each run. */
+/**
+ * The maximum number of generated modules in the cache. A program may generate different ones in each run.
+ */
 const MAX_TEXTS = 2000;
 
 const isRelative = (specifier: string): boolean => /^\.\.?(?:\/|$)/.test(specifier);
@@ -36,7 +41,10 @@ export class ProjectModules {
   readonly ownTexts = new Map<string, string>();
   /** Whether a loaded module mentions `lockstep/assert`. */
   hasAssertions = false;
-  /** False if TypeScript stays an ES module, whatever its `tsconfig.json` says. */
+  /**
+   * Whether TypeScript may be compiled to CommonJS. If false, it stays an ES module regardless of its
+   * `tsconfig.json`.
+   */
   private allowsCommonJs = true;
   private readonly resolver = new Resolver();
   private readonly cache: TransformCache | null;
@@ -52,7 +60,7 @@ export class ProjectModules {
   /** The latest compiled module for each path, for mapping stack frames. */
   private readonly latest = new Map<string, CompiledModule>();
 
-  /** `replacements`: the real file that is loaded for a specifier. */
+  /** @param replacements maps a specifier to the real file that is loaded in its place */
   constructor(
     layout: ProjectLayout,
     replacements: ReadonlyMap<string, string>,
@@ -66,7 +74,7 @@ export class ProjectModules {
     this.cache = packages === undefined ? null : new TransformCache(packages);
   }
 
-  /** Makes a real file a module of the project. Returns its machine path. */
+  /** Registers a real file as a module of the project, and returns its simulated path. */
   add(file: string): string {
     const path = this.layout.machinePath(file);
     this.realPaths.set(path, file);
@@ -84,7 +92,7 @@ export class ProjectModules {
     return file !== undefined && file !== this.realPath(importer);
   }
 
-  /** `importer` is a machine path, and need not exist. */
+  /** Resolves a specifier, with caching. `importer` is a simulated path, and need not exist. */
   resolve(specifier: string, importer: string, condition: Condition): Resolved {
     let known = this.resolved[condition].get(importer);
     if (known === undefined) this.resolved[condition].set(importer, (known = new Map<string, Resolved>()));
@@ -105,7 +113,7 @@ export class ProjectModules {
     return text;
   }
 
-  /** The module of a real file. @throws {CompileError} */
+  /** Returns the compiled module for the real file behind a simulated path. @throws {CompileError} */
   compileFile(path: string): CompiledModule {
     let module = this.compiledFiles.get(path);
     if (module === undefined) {
@@ -120,9 +128,9 @@ export class ProjectModules {
     return module;
   }
 
-  /** The module with a text that a program has written or passed. @throws {CompileError} */
+  /** Compiles source text that a program has written to disk or passed directly. @throws {CompileError} */
   compileText(path: string, text: string, isModule?: boolean): CompiledModule {
-    // A hook of `require` has passed the file on as it is.
+    // A `require` hook has passed the file's text on unchanged.
     if (this.texts.get(path) === text) return this.compileFile(path);
     const key = `${path} ${isModule}\n${text}`;
     const module =
@@ -134,12 +142,15 @@ export class ProjectModules {
     return module;
   }
 
-  /** The module whose stack frames carry this path. */
+  /**
+   * Returns the module that was last compiled for this path, for mapping its stack frames; null if there is
+   * none.
+   */
   compiledAt(path: string): CompiledModule | null {
     return this.latest.get(path) ?? null;
   }
 
-  /** From now on, no TypeScript becomes CommonJS. */
+  /** Stops compiling TypeScript to CommonJS, and discards the files that were compiled so far. */
   keepEsModules(): void {
     this.allowsCommonJs = false;
     this.compiledFiles.clear();
@@ -177,7 +188,10 @@ export class ProjectModules {
     return null;
   }
 
-  /** A real path from which packages are found as from a machine path that is no real module. */
+  /**
+   * Returns a real path to use as the importer when resolving packages from a simulated path that has no real
+   * module.
+   */
   private realImporterFor(path: string): string {
     for (let folder = posix.dirname(path); ; folder = posix.dirname(folder)) {
       const real = this.layout.candidates(folder).find((each) => existsSync(each));

@@ -7,13 +7,16 @@ import type { CompilerOptions } from './compile/transpile.ts';
 /** The condition that selects among the `exports` of a package. */
 export type Condition = 'import' | 'require';
 
-/** A real file, or why Node would fail other than by not finding one. Null: there is none. */
+/**
+ * The result of resolving a specifier: a real file, null if none was found, or the error that Node would
+ * throw for any other reason.
+ */
 export type Resolution = string | { readonly code: string; readonly message: string } | null;
 
 const NODE_EXTENSIONS = ['.js', '.json', '.node'];
 const TYPESCRIPT_EXTENSIONS = ['.ts', '.tsx', '.jsx'];
 
-/** The extensions of TypeScript. */
+/** Matches the name of a TypeScript file. */
 export const TYPESCRIPT_FILE = /\.(?:[cm]?ts|tsx)$/;
 
 const ERROR_CODES: readonly (readonly [RegExp, string])[] = [
@@ -25,8 +28,9 @@ const ERROR_CODES: readonly (readonly [RegExp, string])[] = [
 ];
 
 /**
- * Node's resolution on the real file system, with symbolic links followed. As under `tsx`, `import` may omit an extension, `./a.js` may
- * mean `./a.ts`, and the `paths` of a `tsconfig.json` apply. It reads each folder once.
+ * Implements Node's module resolution on the real file system, following symbolic links. As under `tsx`,
+ * `import` may omit an extension, `./a.js` may mean `./a.ts`, and the `paths` of a `tsconfig.json` apply.
+ * Each folder is read once.
  */
 export class Resolver {
   private readonly base: ResolverFactory = new (library('oxc-resolver').ResolverFactory)({
@@ -35,7 +39,10 @@ export class Resolver {
   private readonly variants = new Map<string, ResolverFactory>();
   private readonly moduleFolders = new Map<string, boolean>();
 
-  /** `isOwn`: whether the importer belongs to the project, and not to an installed package. */
+  /**
+   * Resolves a specifier from a real importer. `isOwn` is true if the importer belongs to the project rather
+   * than to an installed package.
+   */
   resolve(importer: string, specifier: string, condition: Condition, isOwn: boolean): Resolution {
     const isTyped = isOwn && TYPESCRIPT_FILE.test(importer);
     const attempt = (name: string, by: Condition, usesTsconfig: boolean): ResolveResult => {
@@ -97,7 +104,7 @@ export class Resolver {
   }
 }
 
-/** The fields of a `package.json`. One that is not valid has none. */
+/** Reads the fields of a `package.json`. A missing or invalid file gives an empty object. */
 export function readManifest(file: string): Readonly<Record<string, unknown>> {
   try {
     return { ...(JSON.parse(readFileSync(file, 'utf8').replace(/^\uFEFF/, '')) as object) };

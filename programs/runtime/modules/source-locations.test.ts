@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { logsOf, temporaryProject } from '../../testing/temporary-project.ts';
 
-it('a logged stack trace names the lines and columns of the sources, and nothing of this machine', async () => {
+it('maps a logged stack trace to source lines and columns, without paths of the real machine', async () => {
   const folder = temporaryProject({
     'main.ts': `interface Unused {}\nimport { call, id } from 'caller';\n\nconst run = (): void => id(1) && call(() => console.log(new Error('here')));\nrun();`,
     'node_modules/caller/index.js': `export const id = (x) => x;\nexport function call(f) { f(); }`,
@@ -17,7 +17,7 @@ it('a logged stack trace names the lines and columns of the sources, and nothing
   expect(log).not.toMatch(/loader|node:/);
 });
 
-it('a built file is named by its source map', async () => {
+it('maps a built file to its source through its source map', async () => {
   const folder = temporaryProject({
     'package.json': {},
     'dist/main.js': 'console.log(new Error("here"));\n//# sourceMappingURL=main.js.map',
@@ -29,7 +29,7 @@ it('a built file is named by its source map', async () => {
   ]);
 });
 
-it('an uncaught error with a read-only stack is reported as itself', async () => {
+it('reports an uncaught error with a read-only stack unchanged', async () => {
   const folder = temporaryProject({
     'main.mjs': `setTimeout(() => { throw Object.defineProperty(new Error('here'), 'stack', { writable: false }); }, 1);`,
   });

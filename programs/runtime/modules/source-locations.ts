@@ -15,10 +15,10 @@ const FRAME = /^(\s*at (?:.*? \(|async )?)(file:\/\/)?(\/.*):(\d+):(\d+)(\)?)$/;
 /** Matches a stack frame within logged text, where details of the error may follow. */
 const LOGGED_FRAME = /\n\s+at [^\n]*:\d+:\d+\)?(?=\n| \{|$)/g;
 
-/** Max functions named in an error's location. */
+/** The maximum number of functions that an error's location names. */
 const MAX_LOCATIONS = 4;
 
-/** The text of the file in which an error was made, a package's too. */
+/** Returns the source text of the file in which an error was created, even if it belongs to a package. */
 function sourceOf({ stack = '' }: Error): string | undefined {
   const file = /^\s*at (?:.* \()?(\/.*):\d+:\d+\)?$/m.exec(stack)?.[1];
   return file === undefined || !existsSync(file) ? undefined : readFileSync(file, 'utf8');
@@ -27,10 +27,10 @@ function sourceOf({ stack = '' }: Error): string | undefined {
 /** Maps the stack frames of a program's modules to their source files. */
 export class SourceLocations {
   private readonly modules: ProjectModules;
-  /** The real folder from which reports name files. */
+  /** The real folder to which the file names in reports are relative. */
   private readonly directory: string;
   private readonly maps = new WeakMap<CompiledModule, SourceMap | null>();
-  /** The real file behind each machine path that a stack has shown. */
+  /** The real file behind each simulated path that has appeared in a stack trace. */
   private readonly files = new Map<string, string>();
   private readonly restored = new WeakSet<Error>();
 
@@ -39,7 +39,10 @@ export class SourceLocations {
     this.directory = directory;
   }
 
-  /** A position in compiled code as the program sees it: in a source file of its machine. Null: it is in no module of the program. */
+  /**
+   * Maps a position in compiled code to the location that the program sees: a `file:` URL of the source on
+   * its simulated machine. Returns null if the position is not in one of the program's modules.
+   */
   machineLocation(script: string, line: number, column: number): string | null {
     const position = this.toSourcePosition(script, line, column);
     if (position === null) return null;
@@ -66,8 +69,8 @@ export class SourceLocations {
   }
 
   /**
-   * A text that a program logs. Stack traces in it name the program's files as seen from its folder, and nothing of the machine, so
-   * that it is the same everywhere.
+   * Rewrites the stack traces in a program's log text. They keep only the program's frames, with paths
+   * relative to its folder, so that the text is the same on every machine.
    */
   mapLoggedStacks(text: string): string {
     return text.replace(LOGGED_FRAME, (logged) => {
@@ -76,7 +79,10 @@ export class SourceLocations {
     });
   }
 
-  /** The innermost line of the program's own files that an error has passed through, without packages; null if there is none. */
+  /**
+   * Returns the innermost location in an error's stack that lies in the project's own files rather than in a
+   * package, or null.
+   */
   firstOwnLocation({ stack = '' }: Error): string | null {
     for (const frame of stack.split('\n')) {
       const found = this.mapFrame(frame);
@@ -88,8 +94,8 @@ export class SourceLocations {
   }
 
   /**
-   * Wraps a program's error with its source location, for reports. `fallbackHint`: for an error without a hint of its
-   * own.
+   * Wraps a program's error with its source location, for reports. `fallbackHint` is used if no hint applies
+   * to the error itself.
    */
   withLocation(error: unknown, fallbackHint: string | null = null): unknown {
     this.restore(error instanceof ImpureProcessError ? error.cause : error);
@@ -99,7 +105,7 @@ export class SourceLocations {
     return places === null ? error : new LocatedError(places, error, hint, sourceOf(error));
   }
 
-  /** The functions of the program that an error has passed through, the innermost first; null for none. */
+  /** Formats the program's functions in an error's stack, innermost first. Returns null if there are none. */
   private formatCallChain(error: Error): string | null {
     const found = (error.stack ?? '').split('\n').flatMap((frame) => {
       const [, name, file, line, column] =
@@ -122,7 +128,10 @@ export class SourceLocations {
     return { before, place: `${position.file}:${position.line}:${position.column}`, after };
   }
 
-  /** Null: the position is in no module, or in the function that surrounds one. */
+  /**
+   * Maps a position in compiled code to its source. Returns null if it is outside all modules, or in the
+   * wrapper function around one.
+   */
   private toSourcePosition(script: string, line: number, rewrittenColumn: number): SourcePosition | null {
     const module = this.modules.compiledAt(script);
     if (module === null || line < 1) return null;

@@ -18,12 +18,12 @@ export interface Preload {
 /** The state shared by all starts of a program, including its child processes and threads. */
 export interface LoadedProject {
   readonly modules: ProjectModules;
-  readonly places: SourceLocations;
+  readonly sourceLocations: SourceLocations;
 }
 
 /** Sets up the current program's globals and loader, and runs its entry module. Returns the exports so far. */
 export function startProgram(
-  { modules, places }: LoadedProject,
+  { modules, sourceLocations }: LoadedProject,
   entry: Entry,
   preloads: readonly Preload[] = [],
 ): unknown {
@@ -35,12 +35,12 @@ export function startProgram(
     loader.globalChanged(name),
   );
   started.loader = loader;
-  started.places = places;
-  started.runChildEntry = (childEntry) => void startProgram({ modules, places }, childEntry);
+  started.sourceLocations = sourceLocations;
+  started.runChildEntry = (childEntry) => void startProgram({ modules, sourceLocations }, childEntry);
   Object.assign(started.process, { getBuiltinModule: createGetBuiltinModule(require) });
   for (const path of started.invocation.envFiles ?? []) loadEnvFile(path);
   const importer = started.files.absolutePath('[preload]');
-  // Nothing is awaited unless a module awaits something, so that all of it runs before the first tick.
+  // Await only if a module does, so that otherwise all top-level code runs before the first tick.
   const run = async (): Promise<void> => {
     try {
       for (const { kind, specifier } of preloads)
@@ -53,7 +53,7 @@ export function startProgram(
       started.exports = exports;
       if (pending !== null) await pending;
     } catch (error) {
-      // To Node, that is an uncaught exception, and not a rejected promise.
+      // Node treats an error in the entry module as an uncaught exception, not as an unhandled rejection.
       started.fail(error);
     }
   };

@@ -11,16 +11,18 @@ import { originalPosition, loadSourceMap } from './source-maps.ts';
 
 const SCRIPT = /\.(?:[cm]?[jt]s|[jt]sx)$|\/[^./]+$/;
 
-/** Source files that a computed name may mean: neither tests nor declarations. */
+/** Matches the source files that a computed specifier might load: all but tests and type declarations. */
 const LOADABLE = /^(?!.*\.(?:test|spec|d)\.).*\.[cm]?[jt]sx?$/;
 const SKIPPED_FOLDERS = /^(?:node_modules|dist|build|coverage|reports|\..*)$/;
 const MAX_LOADABLE_FILES = 500;
 
 /**
- * Compiles the project's own files that entry files name with literals, before any run: a syntax error or a missing import is then
- * reported with its position. Installed packages are compiled when they are loaded.
+ * Compiles, before any run, the project's own files that are reachable from the entry files through literal
+ * specifiers. A syntax error or missing import is thus reported with its position. Installed packages are
+ * compiled when they are loaded.
  *
- * Returns what the digest covers besides the modules that are compiled, as a hash for each machine path.
+ * Returns a hash, by simulated path, of each file that the code digest covers in addition to the compiled
+ * modules.
  *
  * @throws {ProgramError}
  */
@@ -29,14 +31,14 @@ export function scanProject(
   entries: readonly string[],
   isProvided: (specifier: string) => boolean,
 ): ReadonlyMap<string, string> {
-  const scan = new Scan(modules, isProvided);
+  const scan = new ProjectScan(modules, isProvided);
   for (const entry of entries) scan.visit(entry, true, true);
   if (!scan.requiresAsyncModule) return scan.covered;
   modules.keepEsModules();
   return scanProject(modules, entries, isProvided);
 }
 
-class Scan {
+class ProjectScan {
   readonly covered = new Map<string, string>();
   private hasAsyncModule = false;
   private hasTranspiledImports = false;
@@ -50,12 +52,18 @@ class Scan {
     this.isProvided = isProvided;
   }
 
-  /** TypeScript that has become CommonJS could not import a file with a top-level `await`. */
+  /**
+   * Whether the project has both a top-level `await` and TypeScript that was compiled to CommonJS, which
+   * could not import such a module.
+   */
   get requiresAsyncModule(): boolean {
     return this.hasAsyncModule && this.hasTranspiledImports;
   }
 
-  /** `isNeeded`: whether every start loads it. Otherwise its errors are thrown only when the program loads it. */
+  /**
+   * Scans a module and its dependencies. `isNeeded` is true if every start loads the module; otherwise its
+   * errors are deferred until the program loads it.
+   */
   visit(path: string, isNeeded: boolean, isEntry = false): void {
     const file = this.modules.realPath(path) ?? '';
     if (this.visited.has(path)) return;
@@ -114,7 +122,10 @@ class Scan {
     if (path !== null && !this.covered.has(path)) this.covered.set(path, sha1(readFileSync(file, 'latin1')));
   }
 
-  /** Plugins and the like may be loaded in a few runs only, and the digest must not depend on the seed. */
+  /**
+   * Adds all loadable files below a folder to the digest. Plugins and the like may be loaded in only a few
+   * runs, and the digest must not depend on the seed.
+   */
   private coverFolder(first: string): void {
     if (this.listed.has(first)) return;
     this.listed.add(first);

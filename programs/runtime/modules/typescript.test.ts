@@ -20,16 +20,19 @@ const DECORATED = {
     @injectable class Service { constructor(readonly store: Store, size: number, o: Options, c: Color, s: Size) {} }`,
 };
 
-it.each(['commonjs', 'esnext'])('decorators find the types of parameters, with module %s', async (module) => {
-  const options = { module, experimentalDecorators: true };
-  expect(await logsWith({ ...options, emitDecoratorMetadata: true }, DECORATED)).toEqual([
-    'design:paramtypes Store,Number,Object,String,Number',
-    'Service',
-  ]);
-  expect(await logsWith(options, DECORATED)).toEqual(['Service']);
-});
+it.each(['commonjs', 'esnext'])(
+  'gives decorators the types of parameters, with module %s',
+  async (module) => {
+    const options = { module, experimentalDecorators: true };
+    expect(await logsWith({ ...options, emitDecoratorMetadata: true }, DECORATED)).toEqual([
+      'design:paramtypes Store,Number,Object,String,Number',
+      'Service',
+    ]);
+    expect(await logsWith(options, DECORATED)).toEqual(['Service']);
+  },
+);
 
-it('imports mean require where the project compiles to CommonJS', async () => {
+it('treats import as require in a project that compiles to CommonJS', async () => {
   const logs = await logsWith(
     { module: 'commonjs', target: 'es2021', baseUrl: '.', paths: { '@/*': ['src/*'] } },
     {
@@ -47,7 +50,7 @@ it('imports mean require where the project compiles to CommonJS', async () => {
   expect(logs).toEqual(['called called before,undefined false true', 'true true']);
 });
 
-it('a project that compiles to CommonJS may await at the top level all the same', async () => {
+it('allows top-level await even in a project that compiles to CommonJS', async () => {
   const tree = {
     'src/a.ts': 'export const a = await 1;',
     'src/main.ts': `import { a } from './a'; console.log(a);`,

@@ -1,4 +1,4 @@
-/** A prototype's `constructor`, which has one value in programs and another elsewhere. */
+/** A prototype whose `constructor` has one value inside programs and another outside them. */
 interface Constructors {
   readonly prototype: { constructor: unknown };
   readonly inPrograms: unknown;
@@ -9,7 +9,10 @@ interface Constructors {
 const all: Constructors[] = [];
 let isProgram = false;
 
-/** Called twice per step, so it uses the fastest way: an assignment. */
+/**
+ * Sets a prototype's `constructor` for the code that runs next. It uses a plain assignment for speed, because
+ * it is called twice per step.
+ */
 function applyConstructor(each: Constructors): void {
   each.prototype.constructor = isProgram ? each.inPrograms : each.elsewhere;
 }

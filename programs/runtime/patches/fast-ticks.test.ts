@@ -3,7 +3,10 @@ import { readFileSync } from 'node:fs';
 import { transformSync } from 'esbuild';
 import { expect, it } from 'vitest';
 
-/** What V8 has noted of the objects that `process.nextTick` makes, with a full collection between two series of ticks. */
+/**
+ * Returns V8's feedback on the objects that `process.nextTick` creates, with a full garbage collection
+ * between two series of ticks.
+ */
 function feedbackAfter(first: string): readonly string[] {
   const source = readFileSync(new URL('fast-ticks.ts', import.meta.url), 'utf8');
   const script = `${transformSync(source, { loader: 'ts', format: 'cjs' }).code}
@@ -18,7 +21,10 @@ function feedbackAfter(first: string): readonly string[] {
   return [...new Set(printed.match(/(?<=DefineKeyedOwnPropertyInLiteral )\w+/g))];
 }
 
-it.runIf(process.versions.node.startsWith('20.'))('keeps V8 from giving up on the objects of ticks', () => {
-  expect(feedbackAfter('')).toContain('MEGAMORPHIC');
-  expect(feedbackAfter('keepTicksFast()')).toEqual(['MONOMORPHIC']);
-});
+it.runIf(process.versions.node.startsWith('20.'))(
+  'keeps V8 from deoptimizing the tick objects of process.nextTick',
+  () => {
+    expect(feedbackAfter('')).toContain('MEGAMORPHIC');
+    expect(feedbackAfter('keepTicksFast()')).toEqual(['MONOMORPHIC']);
+  },
+);

@@ -1,15 +1,17 @@
 import { AsyncResource } from 'node:async_hooks';
 
-/** It is never read: it only has to stay alive. */
-const kept: object[] = [];
+/** Holds the objects that pin the hidden class of ticks. They are never read, and only have to stay alive. */
+const pinnedObjects: object[] = [];
 
 /**
- * Keeps `process.nextTick` quick, which Node's streams call about ten times for each request. Node 20 writes each tick as an object
- * with computed keys. V8 gives up optimising that for good once the object's hidden class has changed, and a tick takes four times as
- * long from then on. That happens when a full collection finds no tick alive, or when an id is first stored as a fraction. An object
- * of the same shape, with fractions, prevents both. It has to exist before many ticks have passed.
+ * Keeps `process.nextTick` fast, which Node's streams call about ten times per request.
+ *
+ * Node 20 stores each tick as an object with computed keys. Once that object's hidden class changes, V8
+ * permanently stops optimizing it, and a tick takes four times as long. The class changes when a full garbage
+ * collection finds no live tick, or when an id is first stored as a double. Keeping one object of the same
+ * shape alive, with doubles, prevents both. It must be created before many ticks have run.
  */
 export function keepTicksFast(): void {
   const [id = '', trigger = ''] = Object.getOwnPropertySymbols(new AsyncResource('TickObject'));
-  kept.push({ [id]: 0.5, [trigger]: 0.5, callback: keepTicksFast, args: undefined });
+  pinnedObjects.push({ [id]: 0.5, [trigger]: 0.5, callback: keepTicksFast, args: undefined });
 }

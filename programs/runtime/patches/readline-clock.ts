@@ -8,7 +8,10 @@ const SHARED_PROTOTYPE = Object.getPrototypeOf(Interface.prototype) as object;
 /** The field in which an interface stores the real time of a carriage return; 0 if the last character was not one. */
 const SAW_RETURN_AT = findSawReturnAtSymbol();
 
-/** That time on the program's clock; null for none. */
+/**
+ * For each interface, the time of its last carriage return on the program's clock, or null if the last
+ * character was not one.
+ */
 const seenAt = new WeakMap<object, number | null>();
 
 /**
@@ -25,7 +28,8 @@ export function useVirtualReadlineClock(): () => void {
     get(this: { readonly crlfDelay: number }) {
       const at = seenAt.get(this) ?? null;
       if (at === null) return 0;
-      // Node subtracts this from the real time: with these, it is always recent, or never.
+      // Node subtracts this value from the real time, so an infinite value decides its comparison regardless
+      // of the real clock.
       return now() - at <= this.crlfDelay ? Infinity : -Infinity;
     },
   });

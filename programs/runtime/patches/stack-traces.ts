@@ -1,15 +1,15 @@
 import type { SourceLocations } from '../modules/source-locations.ts';
 
-/** The settings of `Error` that each program has for itself. */
+/** A program's own values of `Error.prepareStackTrace` and `Error.stackTraceLimit`. */
 export interface StackSettings {
   readonly format: typeof Error.prepareStackTrace;
   readonly limit: number;
 }
 
-/** A program, as far as stack traces are concerned. */
+/** The part of a running program that stack trace formatting needs. */
 interface StackOwner {
-  readonly places: SourceLocations | null;
-  /** Null: it has changed nothing. */
+  readonly sourceLocations: SourceLocations | null;
+  /** The program's own stack trace settings, or null if it has not changed them. */
   stackSettings: StackSettings | null;
 }
 
@@ -30,7 +30,7 @@ let owner: StackOwner | null = null;
 function ownStack(error: Error, frames: readonly NodeJS.CallSite[]): string {
   const own = frames.flatMap((frame) => {
     const [path, line, column] = [frame.getFileName(), frame.getLineNumber(), frame.getColumnNumber()];
-    const location = owner?.places?.machineLocation(path ?? '', line ?? 0, column ?? 0) ?? null;
+    const location = owner?.sourceLocations?.machineLocation(path ?? '', line ?? 0, column ?? 0) ?? null;
     if (location === null) return [];
     return [`\n    at ${(frame as Frame).toString().replace(`${path}:${line}:${column}`, () => location)}`];
   });

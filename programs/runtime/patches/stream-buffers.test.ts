@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { program } from '../program.ts';
 import { simulate } from '../../script/simulate.ts';
 
-it('streams of programs hold as much in each version of Node, and others as much as before', async () => {
+it('gives programs the same stream buffer size on every version of Node, and leaves it unchanged for other code', async () => {
   const before = getDefaultHighWaterMark(false);
   const file = fileURLToPath(new URL('../../testing/stream-buffers.mjs', import.meta.url));
   await simulate(1, async (world) => {

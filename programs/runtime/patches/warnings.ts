@@ -1,9 +1,15 @@
 import { currentProgramOrNull } from '../current.ts';
 
-/** Node emits these once per process, so a second run would not get them. */
+/**
+ * The warning types that Node emits once per process. They are dropped, because a second run would not get
+ * them.
+ */
 const ONCE_PER_PROCESS: readonly unknown[] = ['DeprecationWarning', 'ExperimentalWarning'];
 
-/** Exceptions that Node emits on each call: for key options, and for promisifying a function that returns a promise. */
+/**
+ * The deprecation codes that Node emits on every call rather than once: for key options, and for promisifying
+ * a function that returns a promise.
+ */
 const AT_EACH_CALL: readonly unknown[] = ['DEP0154', 'DEP0174'];
 
 /**

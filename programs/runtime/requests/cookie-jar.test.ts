@@ -18,11 +18,11 @@ it.each([
   ['id=1; Path=/; Secure', 'http://shop.example/', 0, ''],
   ['id=1; Path=/; Max-Age=2; Expires=Thu, 01 Jan 1970 00:00:01 GMT', 'http://shop.example/', 1999, 'id=1'],
   ['id=1; Path=/; Expires=Thu, 01 Jan 1970 00:00:01 GMT', 'http://shop.example/', 1000, ''],
-])('after %s, a request to %s at %i ms has the cookie %j', (header, url, now, expected) => {
+])('after %s, sends a request to %s at %i ms with the cookie %j', (header, url, now, expected) => {
   expect(sentAfter(header, url, now)).toBe(expected);
 });
 
-it('sends no cookie to another site, whatever the header says', () => {
+it('sends no cookie to another site, whatever the Set-Cookie header contains', () => {
   const part = fc.oneof(
     fc.string(),
     fc.constantFrom('a=1', 'Path=/', 'Domain=other.test', 'Domain=.', 'Max-Age=9'),

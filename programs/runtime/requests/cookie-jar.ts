@@ -2,11 +2,11 @@ interface Cookie {
   readonly name: string;
   readonly value: string;
   readonly domain: string;
-  /** Whether subdomains get it, too. */
+  /** Whether the cookie is also sent to subdomains. */
   readonly hasSubdomains: boolean;
   readonly path: string;
   readonly isSecure: boolean;
-  /** In milliseconds since 1970. */
+  /** The cookie's expiry time, in milliseconds since the Unix epoch. */
   readonly expires: number;
 }
 
@@ -14,7 +14,7 @@ interface Cookie {
 export class CookieJar {
   private readonly cookies = new Map<string, Cookie>();
 
-  /** Takes the value of a `Set-Cookie` header. `now`: in milliseconds since 1970. */
+  /** Stores the cookie from a `Set-Cookie` header. `now` is in milliseconds since the Unix epoch. */
   store(header: string, url: URL, now: number): void {
     const [pair = '', ...rest] = header.split(';');
     const [name, value] = splitPair(pair);
@@ -32,7 +32,7 @@ export class CookieJar {
     this.cookies.set(JSON.stringify([cookie.domain, cookie.path, name]), cookie);
   }
 
-  /** The `Cookie` header for a request; empty if it gets none. */
+  /** Returns the `Cookie` header for a request, or an empty string if no cookie applies. */
   headerFor({ hostname, pathname, protocol }: URL, now: number): string {
     if (this.cookies.size === 0) return '';
     return [...this.cookies.values()]

@@ -8,7 +8,7 @@ import { runToEnd } from '../settle.ts';
 
 const URL = 'http://server:8080';
 
-describe('a request that needs a field of an earlier answer', () => {
+describe('a request that needs a field of an earlier response', () => {
   const ask = async (
     bodies: readonly object[],
     later: readonly object[] = [],
@@ -28,7 +28,7 @@ describe('a request that needs a field of an earlier answer', () => {
     return world.view;
   };
 
-  it('is made with its latest value', async () => {
+  it("is sent with the field's latest value", async () => {
     const view = await ask([
       { url: `${URL}/new` },
       { url: `${URL}/new` },
@@ -39,7 +39,7 @@ describe('a request that needs a field of an earlier answer', () => {
     });
   });
 
-  it('finds it by the name of an answer', async () => {
+  it('finds the field by the name of a response', async () => {
     const view = await ask([
       { url: `${URL}/new`, as: 'first' },
       { url: `${URL}/new` },
@@ -48,14 +48,14 @@ describe('a request that needs a field of an earlier answer', () => {
     expect(view.state(1)).toMatchObject({ answer: { body: { url: '/1/2' } } });
   });
 
-  it('takes a field alone from an answer without a name, if one has it', () => {
+  it('takes a bare field from an unnamed response, if one has it', () => {
     const earlier = new EarlierResponses();
     const pay = { url: '/orders/{id}/payment' };
     const response = (body: unknown, as?: string): void => {
       earlier.add(body, { ...(as !== undefined && { as }), given: earlier.valuesFor(pay) });
     };
     response({ id: 1 }, 'guest');
-    // There is no other yet, and to be told the same again is no news.
+    // No unnamed response has the field yet, and one that only echoes the request does not redefine it.
     response({ id: 1, paid: true });
     response({ id: 2 }, 'guest');
     expect(earlier.fill(pay).url).toBe('/orders/2/payment');
@@ -64,7 +64,7 @@ describe('a request that needs a field of an earlier answer', () => {
     expect(earlier.fill({ url: '/{id}/{guest.id}' }).url).toBe('/70/3');
   });
 
-  it('keeps the fields of an answer that a later one of the same name does not have', () => {
+  it('keeps fields that a later response of the same name lacks', () => {
     const earlier = new EarlierResponses();
     earlier.add({ guest: { id: 'g1', name: 'ann' } });
     earlier.add({ guest: { error: 'already exists' } });
@@ -73,17 +73,17 @@ describe('a request that needs a field of an earlier answer', () => {
     expect(earlier.fill({ url: '/{guest.id}' }).url).toBe('/g2');
   });
 
-  it('finds what another node was answered, by its name', async () => {
+  it("finds a response to another node by that node's name", async () => {
     const view = await ask([{ url: `${URL}/new` }], [{ url: `${URL}/{ann.served}` }]);
     expect(view.state(2)).toMatchObject({ answer: { body: { url: '/1' } } });
   });
 
-  it('is not made before there is one', async () => {
+  it('is not sent until a response has the field', async () => {
     const view = await ask([{ url: `${URL}/first` }, { url: `${URL}/{id}` }]);
     expect(view.state(1)).toMatchObject({ answer: { body: { url: '/first', served: 1 } } });
   });
 
-  it('is named if no answer of a campaign has the field', () => {
+  it('is reported if no response in a campaign has the field', () => {
     const { properties } = defineSystem({
       nodes: { server: program('../../testing/echo-server.ts'), ann: httpClient() },
       properties: [always('there are nodes', ({ nodes }) => nodes.length > 0)],
@@ -98,8 +98,8 @@ describe('a request that needs a field of an earlier answer', () => {
   });
 });
 
-describe('the fields of a request', () => {
-  it('are written as a part of a path, as a whole link, and into headers', () => {
+describe('the placeholders of a request', () => {
+  it('are filled in as a path segment, as a whole URL, and in headers', () => {
     const earlier = new EarlierResponses();
     earlier.add({ id: 'a/b', next: '/orders?page=2', user: { name: 'Ann' } });
     earlier.add([{ id: 7 }]);
@@ -111,7 +111,7 @@ describe('the fields of a request', () => {
     expect(() => earlier.fill({ url: '/{user.age}' })).toThrow("no answer has had 'user.age' yet");
   });
 
-  it('are not looked for in a body, which is sent as it is', () => {
+  it('are not expanded in a raw body, which is sent unchanged', () => {
     expect(fieldsNeededBy({ url: '/', body: '{id}', json: { a: ['{x}', '{ y }', '{1}'] } })).toEqual(['x']);
   });
 });

@@ -19,7 +19,10 @@ export function fieldOf(body: unknown, field: string): unknown {
   return value ?? undefined;
 }
 
-/** Each node's earlier responses, by a world's node list. They survive a crash, as a user's memory does. */
+/**
+ * The earlier responses of each node, keyed by the node list of its world. They survive a crash, as a user's
+ * memory would.
+ */
 const worlds = new WeakMap<readonly string[], Map<string, EarlierResponses>>();
 
 /** The earlier responses of a node in a running world. */
@@ -48,12 +51,14 @@ export class EarlierResponses {
   private readonly fields = new Map<string, unknown>();
   private readonly others: ReadonlyMap<string, EarlierResponses>;
 
-  /** `others`: the earlier responses of all nodes, by name. */
+  /** @param others the earlier responses of all nodes, by node name */
   constructor(others: ReadonlyMap<string, EarlierResponses> = new Map()) {
     this.others = others;
   }
 
-  /** Records a response. `as`: its name. `given`: the placeholder values of its request. */
+  /**
+   * Records a response. `as` is the response's name, and `given` holds the placeholder values of its request.
+   */
   add(body: unknown, { as: name, given }: ResponseOrigin = {}): void {
     if (name !== undefined) merge(this.named, { [name]: body });
     if (!isRecord(body)) return;
@@ -104,7 +109,10 @@ export class EarlierResponses {
     };
   }
 
-  /** `{ann.id}` refers to the responses of the node ann, unless a response to this node has a field `ann`. */
+  /**
+   * Looks up the value of a placeholder. `{ann.id}` refers to the responses of the node `ann`, unless a
+   * response to this node has a field `ann`.
+   */
   private valueFor(field: string): unknown {
     const { named, unnamed, fields } = this;
     const own = [named, unnamed, fields]

@@ -36,7 +36,7 @@ async function session(options: HttpClientOptions, ...sent: readonly (string | H
 describe('httpClient', () => {
   const login = { url: 'http://api/login', json: {} };
 
-  it('keeps cookies, also from a redirect, unless a request states its own or the jar is off', async () => {
+  it('keeps cookies, including those of a redirect, unless a request has its own or cookies are off', async () => {
     const own = { url: 'http://api/echo', headers: { Cookie: 'mine=1' } };
     expect((await session({}, '/form', '/echo', own)).said).toEqual(['sid=7; a=1', 'sid=7; a=1', 'mine=1']);
     expect((await session({ cookies: false }, '/form', '/echo')).said).toEqual(['nothing', 'nothing']);
@@ -55,7 +55,7 @@ describe('httpClient', () => {
     ]);
   });
 
-  it('fills stated headers from the login, and names a field that is missing', async () => {
+  it('fills the configured headers from the login response, and names a missing field', async () => {
     expect((await session({ login, headers: { 'x-key': '{data.access_token}' } }, '/echo')).said).toEqual([
       't1',
     ]);
@@ -64,7 +64,7 @@ describe('httpClient', () => {
     ]);
   });
 
-  it('has tested nothing if every protected request got 401', async () => {
+  it('counts as having tested nothing if every protected request got 401', async () => {
     const asRoot = (path: string): HttpRequest => ({
       url: `http://api${path}`,
       headers: { authorization: 'root' },
@@ -104,7 +104,7 @@ describe('CookieJar', () => {
     expect(sentTo(url, header)).toBe(expected);
   });
 
-  it('takes any text, and sends nothing to an unrelated host', () => {
+  it('accepts any header text, and sends nothing to an unrelated host', () => {
     const part = fc.oneof(
       fc.string(),
       fc.constantFrom('a=1', 'Domain=', 'Domain=.', 'Path=/', 'Max-Age=9e9'),

@@ -2,7 +2,7 @@ import { CookieJar } from './cookie-jar.ts';
 import { EarlierResponses, fieldOf } from './earlier-responses.ts';
 import type { HttpRequest, HttpResponse } from './request-types.ts';
 
-/** See the options of `httpClient`. */
+/** The options of `httpClient` that configure its session: cookies, login and headers. */
 export interface SessionOptions {
   readonly cookies?: boolean;
   readonly login?: HttpRequest;
@@ -12,12 +12,15 @@ export interface SessionOptions {
 type Send = (request: HttpRequest) => Promise<Required<Pick<HttpResponse, 'status' | 'body'>>>;
 type HeaderMap = Readonly<Record<string, string>>;
 
-/** Where the responses of common login endpoints have their token. */
+/** The fields in which common login endpoints return their token. */
 const TOKEN_FIELDS = ['', 'data.', 'user.'].flatMap((within) =>
   ['access_token', 'accessToken', 'token', 'jwt'].map((name) => within + name),
 );
 
-/** @throws {TypeError} if an option has the wrong type */
+/**
+ * Validates the session options of `httpClient`, and applies their defaults. @throws {TypeError} if an option
+ * has the wrong type
+ */
 export function validateSessionOptions({ cookies = true, login, headers }: SessionOptions): SessionOptions {
   if (typeof cookies !== 'boolean') throw new TypeError('httpClient: cookies must be true or false');
   if (login !== undefined && typeof (Object(login) as HttpRequest).url !== 'string')
@@ -34,7 +37,10 @@ export function validateSessionOptions({ cookies = true, login, headers }: Sessi
   return { cookies, ...(login && { login }), ...(headers && { headers }) };
 }
 
-/** By the list of a world's nodes, the jar of each: a browser keeps its cookies through a crash. */
+/**
+ * The cookie jar of each node, keyed by the node list of its world. Like a browser, a client keeps its
+ * cookies across a crash.
+ */
 const jars = new WeakMap<readonly string[], Map<number, CookieJar>>();
 
 /** The session for one start of a client. */
@@ -52,7 +58,10 @@ export function httpSessionOf(
 export class HttpSession {
   readonly jar: CookieJar | null;
   private readonly options: SessionOptions;
-  /** The headers from the login, which concurrent requests share; null if it has to log in. */
+  /**
+   * The headers obtained from the login, which concurrent requests share; null if the client has to log in
+   * first.
+   */
   private login: Promise<HeaderMap> | null = null;
 
   constructor(options: SessionOptions, jar: CookieJar | null) {
@@ -95,7 +104,10 @@ export class HttpSession {
   }
 }
 
-/** The request's own headers take precedence: `fetch` keeps the last of each name. */
+/**
+ * Adds default headers to a request. The request's own headers take precedence, because `fetch` keeps the
+ * last value of each name.
+ */
 function withHeaders(request: HttpRequest, headers: HeaderMap): HttpRequest {
   return { ...request, headers: { ...headers, ...request.headers } };
 }

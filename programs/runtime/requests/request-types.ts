@@ -5,13 +5,13 @@ export type ProgramRequest = CallRequest | HttpRequest;
 export interface CallRequest {
   /** Name of the exported function. */
   readonly call: string;
-  /** Its arguments. Default: none. */
+  /** The arguments of the call. Default: none. */
   readonly with?: readonly unknown[];
   /** Whether the call waits until the module has loaded, including top-level `await`. Default: false. */
   readonly whenLoaded?: boolean;
 }
 
-/** A call from a script, which gets an invalid call's error as its result. */
+/** A call from a test script. If it is invalid, the script gets the error as the call's result. */
 export interface ScriptCall extends CallRequest {
   readonly from: 'script';
 }
@@ -19,7 +19,7 @@ export interface ScriptCall extends CallRequest {
 /** An HTTP request from the program's machine. A URL that is only a path addresses the program itself. */
 export interface HttpRequest {
   readonly url: string;
-  /** Default: `POST` if there is a `json` or `body`, otherwise `GET`. */
+  /** The HTTP method. Default: `POST` if there is a `json` or `body`, otherwise `GET`. */
   readonly method?: string;
   readonly headers?: Readonly<Record<string, string>>;
   /** A body that is sent as JSON. */
@@ -62,7 +62,10 @@ type RequestResult = Outcome & Pick<HttpResponse, 'method' | 'url'>;
 
 /** A request of the plan with its placeholders filled in, and its outcome. */
 export interface CompletedRequest {
-  /** Null if it was not sent, because no earlier response has a field that it needs. */
+  /**
+   * The request as it was sent, or null if it was not sent because no earlier response has a field that it
+   * needs.
+   */
   readonly request: unknown;
   readonly answer: RequestResult;
 }

@@ -16,11 +16,13 @@ import { earlierResponsesOf } from './earlier-responses.ts';
 
 const DEFAULT_TIMEOUT_MS = 5000;
 
-/** Has a program execute a request of the plan, which may take several steps, and respond with its outcome. */
-export function answerRequest(own: RunningProgram, id: number, request: unknown): void {
-  own.wasCalled ||= own.hasLoaded && !own.isGone;
+/**
+ * Makes a program execute a request of the plan, which may take several steps, and respond with the outcome.
+ */
+export function handlePlanRequest(own: RunningProgram, id: number, request: unknown): void {
+  own.wasCalled ||= own.hasLoaded && !own.hasTerminated;
   void executeRequest(request, earlierResponsesOf(own.kernel.nodes, own.name)).then((done) => {
-    if (done.request !== null) own.lastAnswer = done;
+    if (done.request !== null) own.lastCompletedRequest = done;
     own.kernel.respond(id, done.answer);
   });
 }
@@ -74,7 +76,7 @@ function isFunction(value: unknown): value is AnyFunction {
   return typeof value === 'function';
 }
 
-/** @throws {TypeError} if a request of the plan is invalid, and so would fail in every run */
+/** Validates a request of the plan. @throws {TypeError} if it is invalid, and so would fail in every run */
 function validateRequest(request: unknown): void {
   if (!isCall(request) && !isFetch(request)) return;
   const parts = isCall(request) ? CALL_KEYS : HTTP_REQUEST_KEYS;
@@ -135,7 +137,10 @@ function methodOf({ method, json, body }: HttpRequest): string {
   return method ?? (json === undefined && body === undefined ? 'GET' : 'POST');
 }
 
-/** `POST http://server:8080/lock {"client":"ann"}`, or `work(1)`; undefined for anything else. */
+/**
+ * Formats a request of the plan, as in `POST http://server:8080/lock {"client":"ann"}` or `work(1)`. Returns
+ * undefined for any other value.
+ */
 export function formatRequest(request: unknown): string | undefined {
   if (isCall(request)) {
     const values = (request.with ?? []).map((value) => JSON.stringify(value));
@@ -148,15 +153,18 @@ export function formatRequest(request: unknown): string | undefined {
 }
 
 /**
- * A request's target, without its arguments or body: `POST http://server:8080/orders/{id}` or `work()`; undefined for
- * anything else.
+ * Formats a request's target without its arguments or body, as in `POST http://server:8080/orders/{id}` or
+ * `work()`. Returns undefined for any other value.
  */
 export function formatTarget(request: unknown): string | undefined {
   if (isCall(request)) return `${request.call}()`;
   return isFetch(request) ? `${methodOf(request)} ${withoutFields(request.url)}` : undefined;
 }
 
-/** `200 (GET http://shop:8080/orders/o1) {"id":"o1"}`; undefined for anything but an HTTP response. */
+/**
+ * Formats an HTTP response, as in `200 (GET http://shop:8080/orders/o1) {"id":"o1"}`. Returns undefined for
+ * any other value.
+ */
 export function formatResponse(answer: unknown): string | undefined {
   if (!isFetch(answer) || !('status' in answer || 'error' in answer)) return undefined;
   const { status, body, error, method = '', url } = answer as HttpResponse & { readonly url: string };

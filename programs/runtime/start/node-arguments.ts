@@ -2,20 +2,23 @@ import type { Preload } from '../modules/start-program.ts';
 import { CommandError } from './shell-line.ts';
 
 /** The arguments of `node`, besides the entry file. */
-export interface NodeStart {
+export interface NodeArguments {
   readonly args: readonly string[];
   readonly preloads: readonly Preload[];
-  /** Highest precedence first. */
+  /** The env files to load, highest precedence first. */
   readonly envFiles: readonly { readonly path: string; readonly isOptional: boolean }[];
 }
 
-/** An option; `value` is empty for a flag. */
+/** A command-line option. `value` is empty for a flag. */
 interface Option {
   readonly name: string;
   readonly value: string;
 }
 
-/** Splits off the options before the first other word, or before `--`. `withValue`: those that take the next word. */
+/**
+ * Parses the leading options of a command, up to the first other argument or `--`. `withValue` lists the
+ * options that take the next argument as their value.
+ */
 export function parseOptions(
   argv: readonly string[],
   withValue: readonly string[],
@@ -35,10 +38,13 @@ export function parseOptions(
 
 const PRELOADS = ['-r', '--require', '--import', '--loader', '--experimental-loader'];
 const ENV_FILES = ['--env-file', '--env-file-if-exists'];
-/** These would change what is loaded. All other options, such as `--watch` or `--inspect`, make no difference in a simulation. */
+/**
+ * The options of `node` that are rejected because they would change what is loaded. All other options, such
+ * as `--watch` or `--inspect`, make no difference in a simulation.
+ */
 const UNSUPPORTED = ['-e', '--eval', '-p', '--print', '-C', '--conditions', '--test', '--run'];
 
-/** Those of `node`, `tsx` and `ts-node`. */
+/** The options of `node`, `tsx` and `ts-node` that take a value. */
 export const NODE_OPTIONS_WITH_VALUE: readonly string[] = [
   ...PRELOADS,
   ...ENV_FILES,
@@ -63,22 +69,28 @@ export const NODE_OPTIONS_WITH_VALUE: readonly string[] = [
   ],
 ];
 
-/** Hooks for TypeScript, its paths and source maps: the loader does their work. */
+/**
+ * Matches preloaded hooks for TypeScript, its path aliases and source maps. They are skipped, because the
+ * loader does their work.
+ */
 const BUILT_INTO_LOADER =
   /^(?:tsx|ts-node|tsconfig-paths|esbuild-register|@esbuild-kit\/[\w-]+|@swc-node\/register|@swc\/register|source-map-support)(?:\/|$)/;
 
-/** @throws {CommandError} if there is no entry file, or an option is not supported */
-export function parseNodeArguments(argv: readonly string[]): NodeStart & { readonly entry: string } {
+/**
+ * Parses the arguments of a `node` command. @throws {CommandError} if there is no entry file, or an option is
+ * not supported
+ */
+export function parseNodeArguments(argv: readonly string[]): NodeArguments & { readonly entry: string } {
   const { options, rest } = parseOptions(argv, NODE_OPTIONS_WITH_VALUE);
   const preloads = options.filter(
     ({ name, value }) => PRELOADS.includes(name) && !BUILT_INTO_LOADER.test(value),
   );
-  const refused =
+  const unsupportedOption =
     options.find(({ name }) => UNSUPPORTED.includes(name)) ??
     preloads.find(({ name }) => name.endsWith('loader'));
-  if (refused !== undefined)
+  if (unsupportedOption !== undefined)
     throw new CommandError(
-      `the option ${`${refused.name} ${refused.value}`.trim()} of node is not supported`,
+      `the option ${`${unsupportedOption.name} ${unsupportedOption.value}`.trim()} of node is not supported`,
     );
   const [entry, ...args] = rest;
   if (entry === undefined) throw new CommandError('it names no file');

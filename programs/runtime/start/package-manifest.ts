@@ -14,12 +14,15 @@ export interface Manifest {
   readonly devDependencies?: object;
 }
 
-/** False for a folder, and for a path that does not exist. */
+/** Returns whether a path exists and is a regular file. */
 export function isFile(path: string): boolean {
   return existsSync(path) && statSync(path).isFile();
 }
 
-/** An empty object if the file does not exist. @throws {ProgramError} if it is no JSON */
+/**
+ * Reads a JSON file, or returns an empty object if it does not exist. @throws {ProgramError} if it is not
+ * valid JSON
+ */
 export function readJson(file: string): object {
   if (!isFile(file)) return {};
   try {
@@ -29,12 +32,15 @@ export function readJson(file: string): object {
   }
 }
 
-/** Empty if the folder has no `package.json`. */
+/** Reads the `package.json` in a folder, or returns an empty object if there is none. */
 export function manifestIn(folder: string): Manifest {
   return readJson(join(folder, 'package.json'));
 }
 
-/** The file of a command that a dependency provides. `node_modules/.bin` will not do: pnpm puts shell scripts there. */
+/**
+ * Finds the file that implements a command of an installed dependency, or returns null. It does not use
+ * `node_modules/.bin`, because pnpm puts shell scripts there.
+ */
 export function binOf(command: string, cwd: string): string | null {
   const folders = ancestorsOf(cwd);
   const declared = folders

@@ -14,7 +14,10 @@ export function isCommand(text: string, folder: string | undefined): boolean {
   return /\s/.test(text) && !['', '.js', '.ts'].some((extension) => existsSync(path + extension));
 }
 
-/** The code of `program(entry, options)`, with its other version. `folder`: of the module that calls `program`. */
+/**
+ * Loads the code for `program(entry, options)`, including its next version or earlier release. `folder` is
+ * the folder of the module that calls `program`.
+ */
 export async function programCode(
   entry: string,
   options: ProgramOptions,
@@ -71,7 +74,10 @@ export async function programCode(
   return withNext(old, { code });
 }
 
-/** What a folder is to the package of one file, for the same file of another version. */
+/**
+ * Maps a folder to its counterpart in another version of the project. `file` and `otherFile` are the same
+ * file in the two versions, and locate their package roots.
+ */
 function counterpartOf(folder: string, file: string, otherFile: string): string {
   return resolve(packageRootOf(dirname(otherFile)), relative(packageRootOf(dirname(file)), folder));
 }

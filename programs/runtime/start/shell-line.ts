@@ -1,12 +1,13 @@
 import { parse } from 'shell-quote';
 import type { ParseEntry } from 'shell-quote';
 
-/** A command cannot be followed to the Node process that it starts. */
+/** The error for a start command that cannot be resolved to the Node process that it starts. */
 export class CommandError extends Error {}
 
 /**
- * The commands of a shell line, as words with variables expanded. Redirections and what follows a pipe, such as `| pino-pretty`, are
- * dropped: a program's output goes to the trace.
+ * Parses a shell line into commands, each a list of arguments with variables expanded. Redirections and
+ * everything after a pipe, such as `| pino-pretty`, are dropped, because a program's output goes to the
+ * trace.
  *
  * @throws {CommandError} for other syntax, such as subshells and background jobs
  */
@@ -15,15 +16,15 @@ export function parseCommands(
   env: Readonly<Record<string, string>>,
 ): readonly (readonly string[])[] {
   if (/\$\(|`/.test(line)) throw new CommandError(`command substitution is not supported, in '${line}'`);
-  let words: string[] = [];
-  const commands = [words];
+  let argv: string[] = [];
+  const commands = [argv];
   let isDropped = false;
   for (const token of tokenize(line.replace(/(?<=\s)[12](?=>)/g, ''), env)) {
     if (typeof token === 'object' && 'comment' in token) break;
     if (typeof token === 'string' || token.op === 'glob') {
-      if (!isDropped) words.push(typeof token === 'string' ? token : token.pattern);
+      if (!isDropped) argv.push(typeof token === 'string' ? token : token.pattern);
     } else if (token.op === '&&' || token.op === ';') {
-      commands.push((words = []));
+      commands.push((argv = []));
       isDropped = false;
     } else if (['|', '|&', '>', '>>', '>&'].includes(token.op)) isDropped = true;
     else

@@ -58,7 +58,7 @@ it.each([
   ['nest start worker -- --once', 'apps/worker/run.ts --once'],
   ['npx web start -p 80', 'node_modules/@web/cli/bin/web start -p 80'],
   ['node node_modules/.bin/web start', 'node_modules/@web/cli/bin/web start'],
-])('follows %s', (command, expected) => {
+])('resolves the start command %s to its entry file', (command, expected) => {
   const { file, args, preloads } = resolveStart(command, root, { HOST: 'api' });
   expect([relative(root, file), ...args].join(' ')).toBe(expected);
   expect(preloads).toHaveLength(command.includes('nested') ? 2 : 0);
@@ -85,11 +85,11 @@ it.each([
   ['node -C development dist/main', 'the option -C of node is not supported'],
   ['./run.sh now', "'./run.sh' is neither a Node program"],
   ['python app.py', "'python' is neither a Node program"],
-])('refuses %s', (command, message) => {
+])('rejects the start command %s', (command, message) => {
   expect(() => resolveStart(command, root)).toThrow(message);
 });
 
-it('follows any command to a file, or refuses it', () => {
+it('resolves any command to a file, or rejects it with a clear error', () => {
   const words =
     'npm run start dev node tsx nest nodemon --exec -r -- && | > cd . A=1 $A ${ " dist/main constructor'.split(
       ' ',

@@ -3,12 +3,12 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { packageRootOf } from '../modules/project-layout.ts';
 import { ProgramError } from '../program-error.ts';
 import { NODE_OPTIONS_WITH_VALUE, parseNodeArguments, parseOptions } from './node-arguments.ts';
-import type { NodeStart } from './node-arguments.ts';
+import type { NodeArguments } from './node-arguments.ts';
 import { binOf, isFile, manifestIn, readJson } from './package-manifest.ts';
 import { CommandError, parseCommands } from './shell-line.ts';
 
 /** The Node process that a command ends up starting. */
-export interface Start extends NodeStart {
+export interface ResolvedCommand extends NodeArguments {
   /** The absolute path of the entry file. */
   readonly file: string;
   readonly cwd: string;
@@ -16,29 +16,30 @@ export interface Start extends NodeStart {
   readonly env: Readonly<Record<string, string>>;
 }
 
-interface Context {
+interface CommandContext {
   readonly cwd: string;
   readonly env: Readonly<Record<string, string>>;
-  /** The variables of the node, which take precedence. */
+  /** The variables from the node's option `env`, which take precedence over the command's. */
   readonly outerEnv: Readonly<Record<string, string>>;
-  /** Highest precedence first. */
-  readonly envFiles: NodeStart['envFiles'];
-  /** The scripts that led here. */
+  /** The env files collected so far, highest precedence first. */
+  readonly envFiles: NodeArguments['envFiles'];
+  /** The package scripts that have been followed so far, for detecting recursion. */
   readonly scripts: readonly string[];
   /** The commands before `&&`, which are not run. */
   readonly skipped: readonly string[];
 }
 
 /**
- * Follows a command such as `npm start` through scripts and wrappers to the Node process that it starts. Nothing is executed.
+ * Follows a command such as `npm start` through scripts and wrappers to the Node process that it starts.
+ * Nothing is executed.
  *
- * @throws {ProgramError} that names the command and what is wrong with it
+ * @throws {ProgramError} naming the command and its problem
  */
 export function resolveStart(
   command: string,
   cwd: string,
   outerEnv: Readonly<Record<string, string>> = {},
-): Start {
+): ResolvedCommand {
   try {
     return resolveLine(command, [], { cwd, env: {}, outerEnv, envFiles: [], scripts: [], skipped: [] });
   } catch (error) {
@@ -47,8 +48,11 @@ export function resolveStart(
   }
 }
 
-/** The last command of a line is the service. Of the others, only `cd` and `export` count. */
-function resolveLine(line: string, extraArgs: readonly string[], outer: Context): Start {
+/**
+ * Resolves a shell line. Its last command is taken to be the service; of the earlier ones, only `cd` and
+ * `export` have an effect.
+ */
+function resolveLine(line: string, extraArgs: readonly string[], outer: CommandContext): ResolvedCommand {
   let context = outer;
   const commands = parseCommands(line, { ...outer.env, ...outer.outerEnv });
   for (const argv of commands.slice(0, -1)) {
@@ -62,14 +66,14 @@ function resolveLine(line: string, extraArgs: readonly string[], outer: Context)
 
 function withAssignments(
   argv: readonly string[],
-  context: Context,
-): { context: Context; rest: readonly string[] } {
+  context: CommandContext,
+): { context: CommandContext; rest: readonly string[] } {
   const [, name, value = ''] = /^([A-Za-z_]\w*)=(.*)$/s.exec(argv[0] ?? '') ?? [];
   if (name === undefined) return { context, rest: argv };
   return withAssignments(argv.slice(1), { ...context, env: { ...context.env, [name]: value } });
 }
 
-function resolveCommand(argv: readonly string[], outer: Context): Start {
+function resolveCommand(argv: readonly string[], outer: CommandContext): ResolvedCommand {
   const { context, rest } = withAssignments(argv, outer);
   const [command, ...args] = rest;
   if (command === undefined) throw new CommandError('it has no command');
@@ -106,13 +110,17 @@ function resolveCommand(argv: readonly string[], outer: Context): Start {
   }
 }
 
-function resolvePackageManager(manager: string, argv: readonly string[], context: Context): Start {
+function resolvePackageManager(
+  manager: string,
+  argv: readonly string[],
+  context: CommandContext,
+): ResolvedCommand {
   const [verb = '', ...others] = argv;
   if (verb === 'exec') return resolveCommand(parseOptions(others, []).rest, context);
   const [script = '', ...args] = verb === 'run' || verb === 'run-script' ? others : argv;
   const selector = [script, ...args.slice(0, manager === 'npm' ? undefined : 0)]
-    .filter((_word, at, all) => !all.slice(0, at).includes('--'))
-    .find((word) => /^(?:-[wCF]|--workspace|--prefix|--filter|--dir|--cwd|workspace)(?:=|$)/.test(word));
+    .filter((_arg, at, all) => !all.slice(0, at).includes('--'))
+    .find((arg) => /^(?:-[wCF]|--workspace|--prefix|--filter|--dir|--cwd|workspace)(?:=|$)/.test(arg));
   if (selector !== undefined)
     throw new CommandError(`'${selector}' is not supported: name the package's folder with the option cwd`);
   const cwd = packageRootOf(context.cwd);
@@ -135,8 +143,8 @@ function resolvePackageManager(manager: string, argv: readonly string[], context
   // npm keeps the options before `--` for itself.
   const separator = args.indexOf('--');
   const passed = args.filter(
-    (word, at) =>
-      at !== separator && (manager !== 'npm' || !word.startsWith('-') || (separator >= 0 && at > separator)),
+    (arg, at) =>
+      at !== separator && (manager !== 'npm' || !arg.startsWith('-') || (separator >= 0 && at > separator)),
   );
   return resolveLine(line, passed, {
     ...context,
@@ -147,7 +155,11 @@ function resolvePackageManager(manager: string, argv: readonly string[], context
   });
 }
 
-function resolveEnvWrapper(argv: readonly string[], fileOptions: readonly string[], context: Context): Start {
+function resolveEnvWrapper(
+  argv: readonly string[],
+  fileOptions: readonly string[],
+  context: CommandContext,
+): ResolvedCommand {
   const { options, rest } = parseOptions(argv, fileOptions);
   const named = options.filter(({ name }) => fileOptions.includes(name)).map(({ value }) => value);
   const envFiles = (named.length === 0 ? ['.env'] : named).map((path) => ({ path, isOptional: true }));
@@ -169,7 +181,7 @@ const NODEMON_OPTIONS_WITH_VALUE = [
   '--exec',
 ];
 
-function resolveNodemon(argv: readonly string[], context: Context): Start {
+function resolveNodemon(argv: readonly string[], context: CommandContext): ResolvedCommand {
   const { options, rest } = parseOptions(argv, [...NODEMON_OPTIONS_WITH_VALUE, ...NODE_OPTIONS_WITH_VALUE]);
   const valueOf = (...names: string[]): string | undefined =>
     options.find(({ name }) => names.includes(name))?.value;
@@ -192,8 +204,11 @@ interface NestProject {
   readonly projects?: Readonly<Record<string, NestProject>>;
 }
 
-/** `nest start` compiles the sources and runs the result. The loader runs the sources themselves. */
-function resolveNest(argv: readonly string[], context: Context): Start {
+/**
+ * Resolves `nest start` to the project's entry source file. Nest would compile the sources first, but the
+ * loader runs them directly.
+ */
+function resolveNest(argv: readonly string[], context: CommandContext): ResolvedCommand {
   if (argv[0] !== 'start') throw new CommandError(`'nest ${argv[0] ?? ''}' starts no service`);
   const withValue = [
     '-c',
@@ -228,7 +243,7 @@ function resolveNest(argv: readonly string[], context: Context): Start {
 }
 
 /** The JavaScript file of a command that a dependency provides, or of a path. */
-function executableOf(name: string, { cwd }: Context): string {
+function executableOf(name: string, { cwd }: CommandContext): string {
   const file = name.includes('/') ? resolve(cwd, name) : binOf(name, cwd);
   if (
     file !== null &&
@@ -243,7 +258,7 @@ function executableOf(name: string, { cwd }: Context): string {
 
 const EXTENSIONS = ['', '.js', '.ts', '.mjs', '.cjs', '.mts', '.tsx'];
 
-function resolveNode(argv: readonly string[], context: Context): Start {
+function resolveNode(argv: readonly string[], context: CommandContext): ResolvedCommand {
   const { cwd, env, outerEnv, skipped } = context;
   const [inherited = []] = parseCommands(outerEnv['NODE_OPTIONS'] ?? env['NODE_OPTIONS'] ?? '', {});
   const { entry, ...start } = parseNodeArguments([...inherited, ...argv]);

@@ -60,7 +60,7 @@ export function setWatchdog(isOn: boolean): void {
 
 /** Called at the end of each step. Short steps can fill the heap between two inspections of the watchdog's thread. */
 export function checkHeap(program: RunningProgram): void {
-  if (program.places === null || (uncheckedSteps += 1) < STEPS_PER_CHECK) return;
+  if (program.sourceLocations === null || (uncheckedSteps += 1) < STEPS_PER_CHECK) return;
   uncheckedSteps = 0;
   if (limitSeconds === 0 || shared[WATCHING] === 0) return;
   // A collection takes as long as a step that hangs.
@@ -80,7 +80,7 @@ function inspect(): (() => void) | null {
   const frames = interruptedFrames();
   if (CRITICAL.test(frames[0]?.getFileName() ?? '')) return null;
   const own = frames.filter((frame) =>
-    program.places?.machineLocation(frame.getFileName() ?? '', frame.getLineNumber() ?? 0, 1),
+    program.sourceLocations?.machineLocation(frame.getFileName() ?? '', frame.getLineNumber() ?? 0, 1),
   );
   // This is the simulator's part of a short step, which must not be left half done.
   if (isFirstInspection && own.length === 0) return null;
@@ -150,12 +150,15 @@ function interruptedFrames(): readonly NodeJS.CallSite[] {
   return frames.slice(frames.findIndex((frame) => !frame.getFileName()) + 1);
 }
 
-function formatFrames({ places }: RunningProgram, frames: readonly NodeJS.CallSite[]): readonly string[] {
+function formatFrames(
+  { sourceLocations }: RunningProgram,
+  frames: readonly NodeJS.CallSite[],
+): readonly string[] {
   return frames
     .slice(0, MAX_REPORTED_FRAMES)
     .map(
       (frame) =>
-        places
+        sourceLocations
           ?.mapLoggedStacks(
             `\n at ${frame.getFileName()}:${frame.getLineNumber()}:${frame.getColumnNumber()}`,
           )

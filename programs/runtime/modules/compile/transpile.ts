@@ -1,7 +1,7 @@
 import type { BuildFailure, Loader } from 'esbuild';
 import { library } from './libraries.ts';
 
-/** The options of a `tsconfig.json` that change what a file means. */
+/** The `tsconfig.json` options that affect how a source file is compiled. */
 export interface CompilerOptions {
   readonly module?: string;
   readonly target?: string;
@@ -20,13 +20,13 @@ export interface CompilerOptions {
 /** The syntax of a source file. */
 export type Language = 'js' | 'jsx' | 'ts' | 'tsx';
 
-/** JavaScript, and its source map as JSON. */
+/** The JavaScript that a compiler produced, with its source map as JSON. */
 export interface Transpiled {
   readonly code: string;
   readonly sourceMap: string | null;
 }
 
-/** A file does not compile. Lines and columns count from 1. */
+/** The error for a source file that does not compile. Lines and columns count from 1. */
 export class CompileError extends Error {
   readonly line: number;
   readonly column: number;
@@ -39,7 +39,7 @@ export class CompileError extends Error {
   }
 }
 
-/** The comment that attaches a source map to the code before it. */
+/** Returns the comment that attaches a source map, given as JSON, to the code before it. */
 export function inlineSourceMap(json: string): string {
   return `\n//# sourceMappingURL=data:application/json;base64,${Buffer.from(json).toString('base64')}`;
 }
@@ -54,8 +54,8 @@ function definesClassFields({
 }
 
 /**
- * Removes types and JSX, and turns legacy decorators into calls with their metadata. Names and all other syntax stay as they are.
- * Null: the file needs {@link lower}.
+ * Removes types and JSX, and turns legacy decorators into calls with their metadata. Names and all other
+ * syntax stay unchanged. Returns null if the file needs {@link lower} instead.
  */
 export function stripTypes(text: string, lang: Language, options: CompilerOptions): Transpiled | null {
   const assignsFields = lang.startsWith('ts') && !definesClassFields(options);
@@ -89,8 +89,8 @@ export function stripTypes(text: string, lang: Language, options: CompilerOption
 }
 
 /**
- * Compiles to what the oldest supported Node runs: standard decorators, `using`, and namespaces with variables. It is slower than
- * {@link stripTypes}, and emits no decorator metadata.
+ * Compiles newer syntax (standard decorators, `using`, and namespaces with variables) down to what the oldest
+ * supported Node runs. It is slower than {@link stripTypes}, and emits no decorator metadata.
  *
  * @throws {CompileError}
  */
