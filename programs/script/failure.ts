@@ -4,7 +4,7 @@ import { duration } from '../../sim/format/text/number-format.ts';
 import type { RunResult, SystemWords } from '../../sim/index.ts';
 import { lastEvents } from './last-events.ts';
 import type { RecordedEvents } from './recorded-events.ts';
-import { printable } from '../../reports/index.ts';
+import { printable } from '../../reports/terminal/printable.ts';
 
 /** How a script has ended: it has thrown something, or it waits for ever. */
 export type Failure = { readonly error: unknown } | 'unfinished';
