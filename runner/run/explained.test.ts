@@ -2,9 +2,9 @@ import { expect, it } from 'vitest';
 import { ReportedEvents } from '../../reports/index.ts';
 import { SECOND, always, createWorld, defineSystem } from '../../sim/index.ts';
 import type { Process, ProcessTypes, SystemRun } from '../../sim/index.ts';
-import { explained } from './explained.ts';
-import type { Explained } from './explained.ts';
+import type { Explained } from '../backend/explained.ts';
 import { limited } from '../host/time-limit.ts';
+import { explained } from './explained.ts';
 
 interface Types extends ProcessTypes {
   readonly State: number;
