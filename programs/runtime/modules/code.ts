@@ -146,7 +146,7 @@ export function loadProgramCode(named: string, options: CodeOptions = {}): Code 
       sources: [...modules.ownTexts.values()],
     };
   };
-  const project = { modules, places: new SourceLocations(modules, dirname(realpathSync(real))) };
+  const project = { modules, sourceLocations: new SourceLocations(modules, dirname(realpathSync(real))) };
   return {
     ...loaded(),
     loaded,
