@@ -3,7 +3,7 @@ import { isProgram } from '../../programs/runtime/loadable-process.ts';
 import { withNeutralLocale } from '../../programs/node/globals/neutral-locale.ts';
 import { runToEnd } from '../../programs/runtime/settle.ts';
 import type { EndNote } from '../../programs/runtime/termination.ts';
-import { Logs } from '../../programs/script/logs.ts';
+import { LogCollector } from '../../programs/script/logs.ts';
 import { SECOND, createWorld } from '../../sim/index.ts';
 import type { DefinedSystem, NodeIndex } from '../../sim/index.ts';
 import { messageOf } from '../../runner/host/command-error.ts';
@@ -26,7 +26,7 @@ export function startOnce(system: DefinedSystem): Promise<FirstStart> {
     const process = spec.system.nodes[service]?.process;
     if (process === undefined || !isProgram(process))
       return { port: null, problem: 'the system has no program', log: [] };
-    const logs = new Logs();
+    const logs = new LogCollector();
     let port = null as number | null;
     const onStep = (node: NodeIndex, _before: unknown, state: unknown): void => {
       if (node === service) port ??= process.habits(state).port ?? null;

@@ -18,14 +18,14 @@ async function interrupt(world: ScriptWorld, n: number): Promise<void> {
     'job',
     migration('./testing/migrations', { env: { DATABASE_URL: 'mysql://app@db/app' } }),
   );
-  // A fault can wait only for a kind of message that has been seen.
+  // A fault can only be triggered by a kind of message that has already been seen.
   await world.start('web', program('./testing/old-counter.ts'));
   await world.fetch('http://web:8080');
   await world.inject({ kind: 'crash', node: 'job', when: { on: 'send', n, message: 'data' }, for: 500_000 });
 }
 
-// After a file's statement, the row that records it, and its commit.
-it.each([6, 7, 8])('carries out each new file once, though it loses power after message %i', async (n) => {
+// The crash points are after a file's statement, after the row that records it, and after its commit.
+it.each([6, 7, 8])('applies each new file once, even if it loses power after message %i', async (n) => {
   await simulate(1, async (world) => {
     await interrupt(world, n);
     await world.upgrade('job');
@@ -34,7 +34,7 @@ it.each([6, 7, 8])('carries out each new file once, though it loses power after 
   });
 });
 
-it('begins a file again that was interrupted after it had changed a table', async () => {
+it('restarts a file that was interrupted after it had altered a table', async () => {
   await simulate(1, async (world) => {
     await interrupt(world, 9);
     await world.inject({ kind: 'restart', node: 'job', version: 'next' });

@@ -10,10 +10,13 @@ import { statementsIn } from '../databases/mariadb/statements-in.ts';
 import { quoteIdentifier } from '../databases/mariadb/template.ts';
 import type { Dialect } from './dialect.ts';
 
-/** The files that have been carried out, as migration tools keep them. */
+/** The table that records which files have been applied, as migration tools keep one. */
 const TABLE = 'lockstep_migrations';
 
-/** MariaDB commits with each change of a table's definition, so a file is recorded last, together with what follows these. */
+/**
+ * The migration dialect for MariaDB and MySQL. MariaDB commits implicitly at each schema change, so a file is
+ * recorded last, in one transaction with the statements that follow its last schema change.
+ */
 export const mariadbDialect: Dialect = {
   port: 3306,
   user: 'root',
@@ -33,7 +36,7 @@ export const mariadbDialect: Dialect = {
     let isGreeted = false;
     return {
       sendQuery: (statement) => write(encodeQuery(statement)),
-      take(data) {
+      receive(data) {
         buffered = Buffer.concat([buffered, data]);
         const { packets, rest } = parsePackets(buffered);
         const response = parseResponse(packets);

@@ -6,10 +6,16 @@ import type { EndNote } from '../runtime/termination.ts';
 const ID = 'migration-succeeds';
 const SENTENCE = 'A migration succeeds after the faults end, even if it was interrupted before.';
 
-/** The first attempt may have begun during a fault, and the second may find the database still starting. */
+/**
+ * The number of failed attempts after recovery that violates the property. The first attempt may have begun
+ * during a fault, and the second may find the database still starting.
+ */
 const ATTEMPTS = 3;
 
-/** A migration that fails for ever stops the deployment, and whatever comes after it is never tested. */
+/**
+ * The property that a migration eventually succeeds once the faults have ended. A migration that always fails
+ * blocks the deployment, so its later steps would never be tested.
+ */
 export const migrationSucceeds: PropertyFamily<ProcessTypes> = {
   name: ID,
   properties: [{ id: ID, sentence: SENTENCE, requirements: [], kind: 'eventually' }],

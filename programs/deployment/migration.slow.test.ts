@@ -6,13 +6,14 @@ import { migration } from './migration.ts';
 
 const env = { DATABASE_URL: 'postgres://app@db/app' };
 
-// After a row of its table, a file's statement, and the commit of each of two files.
-it.each([3, 4, 5, 8])('carries out each new file once, though it loses power after message %i', async (n) => {
+// The crash points are after a row of the bookkeeping table, after a file's statement, and after the commit
+// of each of two files.
+it.each([3, 4, 5, 8])('applies each new file once, even if it loses power after message %i', async (n) => {
   await simulate(1, async (world) => {
     const state = 'select * from notes';
     await world.start('db', postgres({ schema: './testing/migrations/1_notes.sql', state }));
     await world.start('job', migration('./testing/migrations', { env }));
-    // A fault can wait only for a kind of message that has been seen.
+    // A fault can only be triggered by a kind of message that has already been seen.
     await world.start('web', program('./testing/old-counter.ts'));
     await world.fetch('http://web:8080');
     await world.inject({
@@ -27,7 +28,7 @@ it.each([3, 4, 5, 8])('carries out each new file once, though it loses power aft
   });
 });
 
-it('says what the database has against a statement', async () => {
+it("reports the database's error for a rejected statement", async () => {
   await simulate(1, async (world) => {
     await world.start('db', postgres());
     await world.start('job', migration('./testing/migrations/2_first.sql', { env }));
@@ -37,6 +38,6 @@ it('says what the database has against a statement', async () => {
   });
 });
 
-it('needs to be told where the database is', () => {
+it('requires the URL of the database', () => {
   expect(() => migration('./testing/migrations')).toThrow('SQL needs its database');
 });

@@ -44,7 +44,7 @@ export function migration(path: string, options: MigrationOptions = {}): Program
   return { ...process, properties: () => [...(process.properties?.() ?? []), migrationSucceeds] };
 }
 
-/** The files of SQL at a path, without those that the earlier release has had. */
+/** Returns the SQL files at a path, except those that the earlier release already had. */
 async function newFiles(path: string, earlier?: EarlierRelease): Promise<readonly SchemaFile[]> {
   const files = schemaFiles([path]);
   const released = await Promise.all(files.map(async ({ file }) => (await earlier?.files(file)) ?? null));
@@ -62,7 +62,7 @@ const IDLE: Code = {
   },
 };
 
-/** The code, which is not started any more after it has succeeded. */
+/** Wraps a migration's code so that it is not run again once it has succeeded. */
 function runUntilSuccess(code: Code): Code {
   return {
     ...code,
@@ -71,7 +71,7 @@ function runUntilSuccess(code: Code): Code {
       const { termination, kernel } = program;
       const { version } = kernel.out;
       if (version?.isChanging !== true) return IDLE.start();
-      // It ends when its work is done, whatever its module exports.
+      // A migration exits when its work is done, even if its module exports functions.
       program.canBeCalled = false;
       termination.atEnd.add(() => {
         if (termination.hasSucceeded) version.isChanging = false;

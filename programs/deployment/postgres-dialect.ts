@@ -2,10 +2,13 @@ import { MessageReader, encodeMessage, encodeStartupMessage } from '../databases
 import { errorField } from '../databases/postgres/statements.ts';
 import type { Dialect } from './dialect.ts';
 
-/** The files that have been carried out, as migration tools keep them. */
+/** The table that records which files have been applied, as migration tools keep one. */
 const TABLE = 'public.lockstep_migrations';
 
-/** Each file is one transaction, together with the row that records it. */
+/**
+ * The migration dialect for PostgreSQL. Each file runs in one transaction, together with the row that records
+ * it.
+ */
 export const postgresDialect: Dialect = {
   port: 5432,
   user: 'postgres',
@@ -23,10 +26,10 @@ export const postgresDialect: Dialect = {
     write(encodeStartupMessage({ user, database }));
     return {
       sendQuery: (query) => write(encodeMessage({ kind: 'Q', body: Buffer.from(`${query}\0`) })),
-      take(data) {
+      receive(data) {
         for (const { kind, body } of reader.take(data)) {
           if (kind === 'E') return { kind: 'error', message: errorField(body, 'M') };
-          // A row has the number of its columns and the length of the first before its text.
+          // A DataRow starts with the column count (2 bytes) and the first column's length (4 bytes).
           if (kind === 'D') column.push(body.toString('utf8', 6));
           if (kind === 'Z') return { kind: 'done', column: column.splice(0) };
         }

@@ -11,8 +11,8 @@ import type { Dialect } from './dialect.ts';
 import { mariadbDialect } from './mariadb-dialect.ts';
 import { postgresDialect } from './postgres-dialect.ts';
 
-/** Where a migration finds its database. */
-export interface Database {
+/** The connection parameters of the database that a migration changes. */
+export interface DatabaseTarget {
   readonly dialect: Dialect;
   readonly host: string;
   readonly port: number;
@@ -27,11 +27,17 @@ const DIALECTS: Readonly<Record<string, Dialect>> = {
   'mariadb:': mariadbDialect,
 };
 
-/** After so long without an answer it connects again: the machine of the database may have lost power. */
+/**
+ * The time without a response, in milliseconds, after which the migration reconnects: the database's machine
+ * may have lost power.
+ */
 const TIMEOUT_MS = 5000;
 
-/** @throws {TypeError} if the URL names no database */
-export function parseDatabaseUrl(url = ''): Database {
+/**
+ * Parses a `DATABASE_URL` into connection parameters. @throws {TypeError} if it is not a PostgreSQL, MySQL or
+ * MariaDB URL
+ */
+export function parseDatabaseUrl(url = ''): DatabaseTarget {
   const dialect = URL.canParse(url) ? DIALECTS[new URL(url).protocol] : undefined;
   if (dialect === undefined)
     throw new TypeError(
@@ -49,9 +55,10 @@ export function parseDatabaseUrl(url = ''): Database {
 }
 
 /**
- * A program that carries out the files which the database has not had, neither in its schema nor from an earlier attempt.
+ * Creates the code of a program that applies SQL files to a database. It skips files that are part of the
+ * database's schema or were applied by an earlier attempt.
  */
-export function sqlMigrator(files: readonly SchemaFile[], database: Database): Code {
+export function sqlMigrator(files: readonly SchemaFile[], database: DatabaseTarget): Code {
   const hash = createHash('sha256');
   for (const { up } of files) hash.update(up);
   return {
@@ -76,13 +83,16 @@ export function sqlMigrator(files: readonly SchemaFile[], database: Database): C
   };
 }
 
-/** What is asked of the database, one after the other. Each is given the first column of the answer to the one before. */
+/**
+ * A generator of the queries to send, one at a time. Each `yield` evaluates to the first column of that
+ * query's result.
+ */
 type Queries = Generator<string, void, readonly string[]>;
 
 function* queries(
   files: readonly SchemaFile[],
   node: string,
-  { dialect, name: database }: Database,
+  { dialect, name: database }: DatabaseTarget,
 ): Queries {
   if (files.length === 0) return;
   let done: readonly string[] = [];
@@ -95,7 +105,7 @@ function* queries(
   }
 }
 
-function attemptMigration(program: RunningProgram, database: Database, begin: () => Queries): void {
+function attemptMigration(program: RunningProgram, database: DatabaseTarget, begin: () => Queries): void {
   const { dialect, host, port, user, name } = database;
   const pendingQueries = begin();
   const socket = connect({ host, port, timeout: TIMEOUT_MS });
@@ -106,7 +116,7 @@ function attemptMigration(program: RunningProgram, database: Database, begin: ()
   };
   const session = dialect.session(user, name, (bytes) => socket.write(bytes));
   socket.on('data', (data: Buffer) => {
-    const reply = session.take(data);
+    const reply = session.receive(data);
     if (reply === null) return;
     if (reply.kind === 'error') return end(reply.message);
     const query = pendingQueries.next(reply.column);

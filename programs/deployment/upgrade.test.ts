@@ -13,7 +13,7 @@ const counter = (options: ProgramOptions = {}): ReturnType<typeof program> =>
   program('./testing/old-counter.ts', { next: './testing/next-counter.ts', ...options });
 
 describe('a program with a next version', () => {
-  it('ends gracefully, and goes on with the other code on the same disk', async () => {
+  it('shuts down gracefully, and continues with the other version on the same disk', async () => {
     await simulate(1, async (world) => {
       await world.start('server', counter({ restart: false }));
       const ask = async (): Promise<string> => (await world.fetch('http://server:8080')).text();
@@ -51,7 +51,7 @@ describe('a program with a next version', () => {
       ],
     });
 
-  it('is found out by seeds if it forgets the old data, and only then', async () => {
+  it("fails for some seeds if, and only if, it forgets the old version's data", async () => {
     const [forgetful, right] = [counting({ FORGETS: 'yes' }), counting({})];
     expect((await runSystem(forgetful, 1)).violation?.versions).toEqual({ server: 'next' });
     for (const seed of [1, 2, 3]) expect((await runSystem(right, seed)).violation).toBeNull();
@@ -59,7 +59,7 @@ describe('a program with a next version', () => {
 });
 
 describe('a program as a migration', () => {
-  it('runs when it is its turn, again after a crash, and not after it has succeeded', async () => {
+  it('runs in its turn, runs again after a crash, and does not run after it has succeeded', async () => {
     await simulate(1, async (world) => {
       await world.start('job', migration('./testing/make-folder.ts', { env: { AGAIN: 'yes' } }));
       await world.sleep('2s');
@@ -91,7 +91,7 @@ describe('a program as a migration', () => {
     return world.result();
   }
 
-  it('holds up the servers, and fails the run, if it cannot be repeated', async () => {
+  it("blocks the servers' deployment and fails the run if it is not idempotent", async () => {
     const { violation } = await interrupted('no');
     expect(violation).toMatchObject({
       property: 'migration-succeeds',

@@ -1,7 +1,7 @@
 import { streams } from '../../sim/index.ts';
 import type { HostOutbox, Input, Micros, NodeIndex, ProcessTypes, Stream } from '../../sim/index.ts';
 import type { ChildProcesses } from '../os/processes/child-processes.ts';
-import type { Host } from '../os/machines/host.ts';
+import type { SimulatedHost } from '../os/machines/host.ts';
 import { Ports } from '../os/tcp/ports.ts';
 import type { Segment } from '../os/tcp/segment.ts';
 import { START_OF_RUN } from '../../sim/format/text/run-times.ts';
@@ -36,7 +36,7 @@ export const RETRY_MICROS = 100_000;
 export class Kernel {
   readonly self: NodeIndex;
   readonly incarnation: number;
-  readonly host: Host;
+  readonly host: SimulatedHost;
   readonly random: Stream;
   readonly ports: Ports;
   /** The names of all nodes, by node index. */
@@ -90,7 +90,13 @@ export class Kernel {
    */
   childProcesses: ChildProcesses | null = null;
 
-  constructor(host: Host, self: NodeIndex, incarnation: number, now: Micros, out: HostOutbox<ProcessTypes>) {
+  constructor(
+    host: SimulatedHost,
+    self: NodeIndex,
+    incarnation: number,
+    now: Micros,
+    out: HostOutbox<ProcessTypes>,
+  ) {
     this.host = host;
     this.self = self;
     this.incarnation = incarnation;
@@ -168,7 +174,12 @@ export class Kernel {
   get isKeptAlive(): boolean {
     const { ports, timers } = this;
     // Try the cached results first, because they need no search.
-    return ports.hasKnown || timers.hasCachedKeepAlive || ports.areAwaited || timers.keepsProgramAlive;
+    return (
+      ports.hasCachedKeepAlive ||
+      timers.hasCachedKeepAlive ||
+      ports.keepsProgramAlive ||
+      timers.keepsProgramAlive
+    );
   }
 
   /** A random number in `[0, 1)`. */

@@ -201,7 +201,8 @@ export function createProgramProcess(
           sessionsOf(program)?.terminateOne();
         else if (handled.kind === 'timer') active.wake(handled.name);
         else if (handled.kind === 'request') handlePlanRequest(active, handled.id, handled.body);
-        else program.ranUserCode = active.kernel.ports.take(handled.from, handled.message as Segment);
+        else
+          program.ranUserCode = active.kernel.ports.handleSegment(handled.from, handled.message as Segment);
       });
       if (program.termination.isRestartDue) {
         // The machine kept running, so the disk is unchanged.

@@ -1,6 +1,6 @@
 import { inspect } from 'node:util';
 import { ChildProcesses } from '../os/processes/child-processes.ts';
-import type { Ending } from '../os/processes/ending.ts';
+import type { ExitStatus } from '../os/processes/ending.ts';
 import type { Files } from '../os/disk/files.ts';
 import type { Admin } from './admin.ts';
 import type { Kernel } from './kernel.ts';
@@ -114,7 +114,7 @@ export class RunningProgram {
     createProcess: (kernel: Kernel, invocation: Invocation, termination: Termination) => SimulatedProcess,
     parent: {
       readonly childProcesses: ChildProcesses;
-      readonly ended: (ending: Ending) => void;
+      readonly ended: (ending: ExitStatus) => void;
     } | null = null,
   ) {
     this.childProcesses = parent?.childProcesses ?? new ChildProcesses();

@@ -1,7 +1,7 @@
 import { format } from 'node:util';
 import type { ProgramRecord, Version } from '../../sim/index.ts';
 import { ExitError, currentProgramOrNull } from './current.ts';
-import type { Ending } from '../os/processes/ending.ts';
+import type { ExitStatus } from '../os/processes/ending.ts';
 import type { Files } from '../os/disk/files.ts';
 import { isFailedStart } from './failed-start.ts';
 import type { Kernel } from './kernel.ts';
@@ -80,14 +80,14 @@ export class Termination {
   private hasEmittedBeforeExit = false;
 
   /** Notifies the parent of a child's exit; null for a program that the machine started. */
-  private readonly ended: ((ending: Ending) => void) | null;
-  private thrown: Ending['thrown'] = null;
+  private readonly ended: ((ending: ExitStatus) => void) | null;
+  private thrown: ExitStatus['thrown'] = null;
 
   constructor(
     kernel: Kernel,
     files: Files,
     restart: Restart,
-    ended: ((ending: Ending) => void) | null = null,
+    ended: ((ending: ExitStatus) => void) | null = null,
   ) {
     this.ended = ended;
     this.kernel = kernel;

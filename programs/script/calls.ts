@@ -1,7 +1,7 @@
 import type { Monitor, NodeIndex, ProcessTypes } from '../../sim/index.ts';
 
-/** What a request to a node comes to. */
-export interface Outcome {
+/** The outcome of a script's request to a node: a result or an error message. */
+export interface CallOutcome {
   readonly result?: unknown;
   readonly error?: string;
 }
@@ -9,13 +9,13 @@ export interface Outcome {
 interface Call {
   readonly node: NodeIndex;
   readonly body: unknown;
-  readonly done: (outcome: Outcome) => void;
-  /** The number of the request, once the node has it. */
+  readonly done: (outcome: CallOutcome) => void;
+  /** The request's id, or null until the node has received it. */
   id: number | null;
 }
 
-/** Requests of a script to other nodes, until they are answered. */
-export class Calls implements Monitor<ProcessTypes> {
+/** Tracks a script's requests to other nodes until each gets a response or its node goes down. */
+export class PendingCalls implements Monitor<ProcessTypes> {
   private open: Call[] = [];
 
   add(node: NodeIndex, body: unknown, done: Call['done']): void {
@@ -28,14 +28,14 @@ export class Calls implements Monitor<ProcessTypes> {
   }
 
   onRespond(_node: NodeIndex, id: number, body: unknown): void {
-    this.end((call) => call.id === id, body as Outcome);
+    this.end((call) => call.id === id, body as CallOutcome);
   }
 
   onStop(node: NodeIndex): void {
     this.end((call) => call.node === node, { error: 'the node went down before it had answered' });
   }
 
-  private end(matches: (call: Call) => boolean, outcome: Outcome): void {
+  private end(matches: (call: Call) => boolean, outcome: CallOutcome): void {
     const ended = this.open.filter(matches);
     if (ended.length === 0) return;
     this.open = this.open.filter((call) => !ended.includes(call));

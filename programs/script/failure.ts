@@ -6,16 +6,16 @@ import { lastEvents } from './last-events.ts';
 import type { RecordedEvents } from './recorded-events.ts';
 import { printable } from '../../reports/terminal/printable.ts';
 
-/** How a script has ended: it has thrown something, or it waits for ever. */
-export type Failure = { readonly error: unknown } | 'unfinished';
+/** The way in which a script has failed: it threw an error, or it never finished. */
+export type ScriptFailure = { readonly error: unknown } | 'unfinished';
 
-/** What is known of a run that has failed. */
+/** The information about a failed run that its error message and trace file need. */
 export interface FailedRun {
   readonly seed: number | string;
   readonly result: RunResult;
   readonly trace: RecordedEvents;
-  readonly words: SystemWords;
-  /** An error that was made where the run was asked for. */
+  readonly labels: SystemWords;
+  /** An error whose stack shows where `simulate` was called. */
   readonly calledAt: Error;
 }
 
@@ -23,15 +23,21 @@ const UNFINISHED =
   'the script did not finish. It may be waiting for a response that never comes, or for something outside the simulation, such as a ' +
   'real timer';
 
-/** The error that tells of a failure: with the seed, the last events, and the file that has all of them, which is written. */
-export function errorOf(failure: Failure, { seed, result, trace, words, calledAt }: FailedRun): Error {
+/**
+ * Writes a failed run's trace file, and builds its error. The message includes the seed, the last events and
+ * the path of that file.
+ */
+export function buildFailureError(
+  failure: ScriptFailure,
+  { seed, result, trace, labels, calledAt }: FailedRun,
+): Error {
   const place = callSiteOf(calledAt);
   const name = place.replace(/^.*\//, '').replace(/(\.[cm]?[jt]sx?)?:(\d+)$/, '-$2');
   const file = join('reports', 'out', 'simulate', `${name}-seed-${seed}`, 'trace.jsonl');
   trace.write(file, { name, place, seed, result });
   const details = [
     `seed ${seed}, after ${duration(result.virtualMicros / 1000)} of virtual time. The last events:`,
-    ...lastEvents(trace.events, words).map(printable),
+    ...lastEvents(trace.events, labels).map(printable),
     `All events: ${file}`,
   ].join('\n');
   const { violation } = result;
@@ -50,7 +56,7 @@ export function errorOf(failure: Failure, { seed, result, trace, words, calledAt
     : errorAtCallSite(calledAt, String(failure.error), details);
 }
 
-/** An error at the place where the run was asked for. */
+/** Builds an error whose stack points to the call of `simulate`. */
 function errorAtCallSite(calledAt: Error, message: string, details: string): Error {
   const [, ...frames] = (calledAt.stack ?? '').split('\n');
   calledAt.message = message;
@@ -58,19 +64,25 @@ function errorAtCallSite(calledAt: Error, message: string, details: string): Err
   return appendToMessage(calledAt, details);
 }
 
-/** The error as it was thrown, for test runners show what they know of it. Its message tells of the run, too. */
+/**
+ * Appends the run's details to an error's message and stack. The same error object is returned, because test
+ * runners display its other fields.
+ */
 function appendToMessage(error: Error, details: string): Error {
   const { message, stack = '' } = error;
   const whole = `${message}\n\n${details}`;
   const change = (value: string): PropertyDescriptor => ({ value, writable: true, configurable: true });
-  // Those of the web's kind have a message that cannot be assigned.
+  // A DOMException's message is read-only, so it cannot simply be assigned.
   return Object.defineProperties(error, {
     message: change(whole),
     stack: change(stack.replace(message, () => whole)),
   });
 }
 
-/** The line that asked for the run, as seen from here: `tests/lock.test.ts:12`. */
+/**
+ * Returns the location of the `simulate` call relative to the working directory, such as
+ * `tests/lock.test.ts:12`.
+ */
 function callSiteOf({ stack = '' }: Error): string {
   const [, caller = ''] = stack.split('\n');
   const [, path = 'script', line = '0'] = /((?:file:\/\/)?\/[^()]+):(\d+):\d+\)?$/.exec(caller) ?? [];

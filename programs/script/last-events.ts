@@ -9,9 +9,9 @@ import { SCRIPT } from './script-run.ts';
 
 const MAX_LINES = 12;
 
-/** The last events of a run that tell something, as lines for people. */
-export function lastEvents(events: readonly TraceEvent[], words: SystemWords): readonly string[] {
-  const vocabulary = vocabularyOf(words);
+/** Formats the last relevant events of a run as readable lines, skipping routine ones. */
+export function lastEvents(events: readonly TraceEvent[], labels: SystemWords): readonly string[] {
+  const vocabulary = vocabularyOf(labels);
   const chosen: TraceEvent[] = [];
   for (let at = events.length - 1; at >= 0 && chosen.length < MAX_LINES; at -= 1) {
     const event = events[at];
@@ -27,7 +27,7 @@ function isRelevant(event: TraceEvent, { isRoutine = () => false }: Vocabulary):
     case 'deliver':
       return !isRoutine(event['message']);
     case 'request':
-      // That is how the script goes on.
+      // Requests to the script's own node only resume the script.
       return event['node'] !== SCRIPT;
     case 'timer':
       return effects.some((effect) => 'send' in effect && !isRoutine(effect['message']));

@@ -1,8 +1,8 @@
 import type { Monitor, NodeIndex, ProcessTypes } from '../../sim/index.ts';
 import type { LogNote } from '../runtime/labels/log-lines.ts';
 
-/** What the programs of a run have logged. */
-export class Logs implements Monitor<ProcessTypes> {
+/** Collects the log lines of a run's programs, by node. */
+export class LogCollector implements Monitor<ProcessTypes> {
   private readonly byNode = new Map<NodeIndex, string[]>();
 
   of(node: NodeIndex): readonly string[] {

@@ -3,10 +3,10 @@ import { dirname } from 'node:path';
 import { TRACE_SCHEMA, TraceWriter } from '../../sim/index.ts';
 import type { RunResult, TraceEvent, TraceSink } from '../../sim/index.ts';
 
-/** So many events are kept, the latest ones: what a run is about does not take more. */
+/** The number of most recent events that are kept, which is enough to explain a run. */
 const MAX_EVENTS = 100_000;
 
-/** A run that a script has made. */
+/** The identity and result of a scripted run, for the header and footer of its trace. */
 interface ScriptedRun {
   readonly name: string;
   readonly place: string;
@@ -14,7 +14,7 @@ interface ScriptedRun {
   readonly result: RunResult;
 }
 
-/** The events of a run, for the case that it fails. */
+/** Buffers a run's events in memory, so that a trace can be written if the run fails. */
 export class RecordedEvents implements TraceSink {
   events: TraceEvent[] = [];
 
@@ -24,7 +24,7 @@ export class RecordedEvents implements TraceSink {
     return true;
   }
 
-  /** Writes them into a file, as the trace of a run. `place`: the line that asked for it. */
+  /** Writes the events to a trace file. `place` is the source location of the `simulate` call. */
   write(file: string, { name, place, seed, result }: ScriptedRun): void {
     const lines: string[] = [];
     const header = {

@@ -10,24 +10,26 @@ import type { Signal } from '../runtime/signals.ts';
 import type { ScriptRun } from './script-run.ts';
 import type { FetchOptions, Group, HttpAnswer, ScriptWorld } from './script-world.ts';
 
-/** How often a condition is looked at that a script waits for. */
+/** The interval at which a condition that a script waits for is polled. */
 const POLL_MICROS = 10 * MILLISECOND;
 const DEFAULT_TIMEOUT = '30s';
 
-/** {@link ScriptWorld}, for a script that runs as a program on a node of its own. */
+/** Implements {@link ScriptWorld} for a script that runs as a program on its own node. */
 export class RunningScript implements ScriptWorld {
   private readonly run: ScriptRun;
   private readonly program: RunningProgram;
 
-  /** To be made in the first step of the script. */
+  /** Must be called in the script's first step, to capture its program. */
   constructor(run: ScriptRun) {
     this.run = run;
     this.program = program();
   }
 
   /**
-   * @param what is reached just now: `world.sleep`
-   * @throws {Error} if the script has waited for something real before: when that comes does not follow from the seed
+   * Checks that the script is still running within the simulation.
+   *
+   * @param what the point that the script has reached, such as `world.sleep`
+   * @throws {Error} if the script has awaited something real, whose timing does not follow from the seed
    */
   checkStep(what: string): void {
     if (isStepOf(this.program)) return;
@@ -48,13 +50,14 @@ export class RunningScript implements ScriptWorld {
       this.run.add(name, node, resolve);
     });
     if (failure !== null) throw failure;
-    await this.loaded(name);
+    await this.waitUntilLoaded(name);
   }
 
   async fetch(url: string, options: FetchOptions = {}): Promise<HttpAnswer> {
     this.checkStep('world.fetch');
     const { timeout = DEFAULT_TIMEOUT, ...request } = options;
-    // A connection of its own, so that none that a fault has broken gets in the way of the next request.
+    // Each request uses its own connection, so that one that a fault has broken cannot affect the next
+    // request.
     const headers = { ...request.headers, connection: 'close' };
     return fetch(url, { ...request, headers, signal: timeoutSignal(microsFrom(timeout) / MILLISECOND) });
   }
@@ -100,7 +103,7 @@ export class RunningScript implements ScriptWorld {
   }
 
   async heal(): Promise<void> {
-    // `all` would also start nodes that are down.
+    // The target `all` would also start nodes that are down.
     for (const target of this.names()) await this.inject({ kind: 'heal', target });
   }
 
@@ -111,7 +114,7 @@ export class RunningScript implements ScriptWorld {
   async restart(node: string): Promise<void> {
     if (this.run.world.view.isUp(this.run.indexOf(node))) await this.crash(node);
     await this.inject({ kind: 'restart', node });
-    await this.loaded(node);
+    await this.waitUntilLoaded(node);
   }
 
   kill(node: string, signal: Signal = 'SIGKILL'): Promise<void> {
@@ -119,11 +122,11 @@ export class RunningScript implements ScriptWorld {
   }
 
   upgrade(node: string): Promise<void> {
-    return this.change(node, 'next');
+    return this.switchVersion(node, 'next');
   }
 
   downgrade(node: string): Promise<void> {
-    return this.change(node, 'old');
+    return this.switchVersion(node, 'old');
   }
 
   pause(node: string, time: Duration): Promise<void> {
@@ -151,7 +154,7 @@ export class RunningScript implements ScriptWorld {
     return Array.from({ length: view.nodeCount }, (_, index) => view.name(index));
   }
 
-  private async change(node: string, version: Version): Promise<void> {
+  private async switchVersion(node: string, version: Version): Promise<void> {
     const now = (): VersionState | undefined => this.run.world.view.version?.(this.run.indexOf(node));
     const before = now();
     if (before === undefined)
@@ -161,10 +164,10 @@ export class RunningScript implements ScriptWorld {
       throw new Error(`${node} is a migration, which cannot be rolled back`);
     await this.inject({ kind: 'restart', node, version });
     while (now() !== (isMigration ? 'migrated' : version)) await this.wait(POLL_MICROS);
-    await this.loaded(node);
+    await this.waitUntilLoaded(node);
   }
 
-  private async loaded(node: string): Promise<void> {
+  private async waitUntilLoaded(node: string): Promise<void> {
     do await this.wait(MILLISECOND);
     while (!this.run.hasLoaded(node));
   }

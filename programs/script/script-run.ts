@@ -15,18 +15,18 @@ import type { ProgramProcess } from '../runtime/loadable-process.ts';
 import { ProgramError } from '../runtime/program-error.ts';
 import { createProgramProcess } from '../runtime/program-process.ts';
 import type { UnsettledRun } from '../runtime/settle.ts';
-import { Calls } from './calls.ts';
-import type { Outcome } from './calls.ts';
-import { Logs } from './logs.ts';
+import { PendingCalls } from './calls.ts';
+import type { CallOutcome } from './calls.ts';
+import { LogCollector } from './logs.ts';
 
-/** The node that the script runs on. */
+/** The name of the node on which the script runs. */
 export const SCRIPT = 'test';
 const SCRIPT_INDEX: NodeIndex = 0;
 
-/** What a {@link ScriptRun} is made from. */
+/** The options for creating a {@link ScriptRun}. */
 export interface ScriptRunOptions {
   readonly seed: number | string;
-  /** How long it may take on the virtual clock. */
+  /** The maximum virtual duration of the run. */
   readonly limit: Micros;
   readonly properties: readonly PropertyFamily<ProcessTypes>[];
   readonly trace: TraceSink;
@@ -37,22 +37,25 @@ const scriptMachineIsUp = always(
   (world) => world.state(SCRIPT) !== undefined,
 );
 
-/** A run in which a script is a program on a node of its own, so that all that it does happens on the virtual clock. */
+/**
+ * A run in which a script is a program on its own node, so that everything it does happens on the virtual
+ * clock.
+ */
 export class ScriptRun implements UnsettledRun {
   readonly world: World<ProcessTypes>;
   readonly system: DefinedSystem;
-  readonly logs = new Logs();
+  readonly logs = new LogCollector();
   /** Whether the script has ended. */
   isOver = false;
-  private readonly calls = new Calls();
+  private readonly calls = new PendingCalls();
   private readonly programs = new Map<string, ProgramProcess>();
-  /** Programs that are still to be loaded, and what the script does then. */
+  /** The programs that are waiting to be loaded, each with the callback that resumes the script. */
   private waiting: { readonly name: string; readonly done: (failure: Error | null) => void }[] = [];
-  /** How the script goes on once something has happened elsewhere, by number. */
+  /** The callbacks that resume the script after an event on another node. A callback's index is its id. */
   private readonly continuations: (() => void)[] = [];
   private due: number[] = [];
 
-  /** `script`: what runs on the node of its own. */
+  /** @param script the function to run on the script's node */
   constructor(script: () => void, { seed, limit, properties, trace }: ScriptRunOptions) {
     const start = (): unknown => {
       script();
@@ -82,7 +85,10 @@ export class ScriptRun implements UnsettledRun {
     if (this.world.unsettled) this.world.settle();
   }
 
-  /** Stops when the script has ended, and for programs that are to be loaded: the world stands still meanwhile. */
+  /**
+   * Handles one event. Returns false when the script has ended, and also when programs have to be loaded, for
+   * which the world is paused.
+   */
   step(): boolean {
     if (this.isOver || this.waiting.length > 0) return false;
     const { due } = this;
@@ -95,7 +101,10 @@ export class ScriptRun implements UnsettledRun {
     return this.world.result();
   }
 
-  /** Loads what is to run next. Returns false if that is nothing: the run is over. */
+  /**
+   * Loads the programs that the script has added, and starts them as nodes. Returns false if there were none,
+   * which means that the run is over.
+   */
   async load(): Promise<boolean> {
     await loadCode(this.system);
     const { waiting } = this;
@@ -117,27 +126,27 @@ export class ScriptRun implements UnsettledRun {
     return waiting.length > 0;
   }
 
-  /** Adds a program as a node, once it is loaded. */
+  /** Queues a program to be loaded and then added as a node. */
   add(name: string, process: ProgramProcess, done: (failure: Error | null) => void): void {
     this.programs.set(name, process);
     this.waiting.push({ name, done });
   }
 
-  /** Asks a node for something. */
-  call(node: NodeIndex, body: unknown, done: (outcome: Outcome) => void): void {
+  /** Sends a request to a node, and resumes the script with its outcome. */
+  call(node: NodeIndex, body: unknown, done: (outcome: CallOutcome) => void): void {
     this.calls.add(node, body, (outcome) => {
       this.resume(() => done(outcome));
     });
     this.world.additions.request(node, body);
   }
 
-  /** Whether the program of a node has run its module to the end, or has ended. */
+  /** Returns whether a node's program has finished evaluating its module, or has exited. */
   hasLoaded(node: string): boolean {
     const state = this.world.view.state(this.indexOf(node));
     return state !== undefined && this.programs.get(node)?.hasLoaded(state) === true;
   }
 
-  /** @throws {Error} if there is no node of that name */
+  /** Returns the index of the node with this name. @throws {Error} if there is none */
   indexOf(node: string): NodeIndex {
     const { view } = this.world;
     const names = Array.from({ length: view.nodeCount }, (_, index) => view.name(index));
@@ -151,7 +160,7 @@ export class ScriptRun implements UnsettledRun {
   }
 }
 
-/** The mistake in a program that cannot be loaded, with its place. */
+/** Converts an error from loading a program into one whose message starts with the source location. */
 function toLoadError(error: unknown): Error {
   if (!(error instanceof ProgramError)) return error instanceof Error ? error : new Error(String(error));
   if (error.position === null) return error;

@@ -18,7 +18,7 @@ export interface FetchOptions {
   readonly method?: string;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string;
-  /** Timeout on the virtual clock. Default: `'30s'`. */
+  /** The request's timeout on the virtual clock. Default: `'30s'`. */
   readonly timeout?: Duration;
 }
 
@@ -63,7 +63,7 @@ export interface ScriptWorld {
   pause(node: string, time: Duration): Promise<void>;
   /** Injects any other fault: `{ kind: 'slow', target: 'server', latency: [SECOND, 2 * SECOND] }`. */
   inject(fault: Fault): Promise<void>;
-  /** The result of the node's `state` option; undefined while the node is down. */
+  /** Returns the state that the node's `state` option computes, or undefined while the node is down. */
   state(node: string): unknown;
   /** The lines that a node's program has logged so far. */
   logs(node: string): readonly string[];

@@ -10,7 +10,7 @@ import { simulate } from './simulate.ts';
 const echo = (): ProgramProcess => program('../testing/echo-server.ts');
 const ADDRESS = 'http://server:8080/a';
 
-/** What a script fails with. */
+/** Runs a script and returns the error that it fails with. */
 async function failure(script: (world: ScriptWorld) => Promise<unknown>): Promise<string> {
   const error = await simulate(1, script).then(
     () => new Error('it has passed'),
@@ -28,7 +28,7 @@ afterAll(() => {
 });
 
 describe('a script', () => {
-  it('starts programs, and asks them over HTTP', async () => {
+  it('starts programs, and sends them HTTP requests', async () => {
     const seen: unknown[] = [];
     await simulate(1, async (world) => {
       await world.start('server', echo());
@@ -39,7 +39,7 @@ describe('a script', () => {
     expect(seen).toEqual([200, body, ['listening on 8080']]);
   });
 
-  it('makes the same run with the same seed, and another one with another', async () => {
+  it('produces the same run with the same seed, and a different run with another', async () => {
     const hashOf = async (seed: number): Promise<string> => {
       const { hash } = await simulate(seed, async (world) => {
         await world.start('server', echo());
@@ -52,7 +52,7 @@ describe('a script', () => {
     expect(other).not.toBe(first);
   });
 
-  it('disturbs nodes and network', async () => {
+  it('injects node and network faults', async () => {
     const seen: string[] = [];
     await simulate(3, async (world) => {
       const ask = async (): Promise<void> => {
@@ -76,7 +76,7 @@ describe('a script', () => {
     expect(seen).toEqual([timeout, '200', 'undefined', '200', 'TypeError: fetch failed']);
   });
 
-  it('calls what programs export', async () => {
+  it('calls the functions that programs export', async () => {
     await simulate(1, async (world) => {
       await world.start('ledger', program('../../examples/lock-service/ledger.ts'));
       await world.start('server', program('../../examples/lock-service/server.ts'));
@@ -88,7 +88,7 @@ describe('a script', () => {
     });
   });
 
-  it('cuts a node off from those that start later, too', async () => {
+  it('isolates a node from nodes that start later too', async () => {
     await simulate(1, async (world) => {
       await world.start('ledger', program('../../examples/lock-service/ledger.ts'));
       await world.start('server', program('../../examples/lock-service/server.ts'));
@@ -102,7 +102,7 @@ describe('a script', () => {
 });
 
 describe('a script fails', () => {
-  it('by an assertion of its own, with the seed, the last events and a trace', async () => {
+  it('on its own assertion, with the seed, the last events and a trace', async () => {
     const message = await failure(async (world) => {
       await world.start('server', echo());
       expect((await world.fetch(ADDRESS)).status).toBe(201);
@@ -113,7 +113,7 @@ describe('a script fails', () => {
     expect(readFileSync(file, 'utf8')).toContain('"e":"start"');
   });
 
-  it('and says which files were synced', async () => {
+  it('and reports which files were synced', async () => {
     const message = await failure(async (world) => {
       await world.start('server', program('../testing/journal-server.ts'));
       await world.fetch('http://server/hello');
@@ -124,7 +124,7 @@ describe('a script fails', () => {
     expect(message).toMatch(/ server .*finishes syncing journal\n/);
   });
 
-  it('by an assertion in a program, and by an invariant', async () => {
+  it('on an assertion in a program, and on an invariant', async () => {
     const message = await failure(async (world) => {
       await world.start('a', program('../testing/asserting.ts', { env: { LIES: 'assertion' } }));
       await world.sleep('10s');
@@ -144,7 +144,7 @@ describe('a script fails', () => {
 
   it('if it waits for something outside the simulation', async () => {
     const awaitsReal = async (world: ScriptWorld): Promise<void> => {
-      // Something has to go on meanwhile: otherwise its time is over at once.
+      // Something must keep the simulation busy meanwhile, or its time limit would be reached at once.
       await world.start('a', program('../testing/asserting.ts'));
       await new Promise((resolve) => setImmediate(resolve));
     };
@@ -161,7 +161,7 @@ describe('a script fails', () => {
     );
   });
 
-  it('if it names what is not there', async () => {
+  it('if it names something that does not exist', async () => {
     const missing = program('./nowhere.ts');
     expect(await failure((world) => world.start('a', missing))).toMatch(
       /nowhere\.ts: there is no such program\n/,

@@ -4,8 +4,8 @@ import { parseDurationMicros } from '../runtime/duration.ts';
 import type { Duration } from '../runtime/duration.ts';
 import { withNeutralLocale } from '../node/globals/neutral-locale.ts';
 import { RunDriver } from '../runtime/settle.ts';
-import { errorOf } from './failure.ts';
-import type { Failure } from './failure.ts';
+import { buildFailureError } from './failure.ts';
+import type { ScriptFailure } from './failure.ts';
 import { RecordedEvents } from './recorded-events.ts';
 import { RunningScript } from './running-script.ts';
 import { ScriptRun } from './script-run.ts';
@@ -15,11 +15,11 @@ import type { ScriptWorld } from './script-world.ts';
 export interface SimulateOptions {
   /** Invariants from `always`, checked after every event. Default: none. */
   readonly properties?: readonly PropertyFamily<ProcessTypes>[];
-  /** Max virtual duration of the script. Default: `'10min'`. */
+  /** The maximum virtual duration of the script. Default: `'10min'`. */
   readonly timeout?: Duration;
 }
 
-/** Runs that programs take part in are made one after the other. */
+/** The most recently queued run. Runs with programs cannot overlap, so each waits for the previous one. */
 let last: Promise<unknown> = Promise.resolve();
 
 /**
@@ -57,7 +57,7 @@ async function runScript(
   const limit = parseDurationMicros(timeout);
   if (limit === null) throw new TypeError(`timeout: '${timeout}' is not a duration such as '10min'`);
   const trace = new RecordedEvents();
-  const outcome: { failure: Failure | null } = { failure: 'unfinished' };
+  const outcome: { failure: ScriptFailure | null } = { failure: 'unfinished' };
   const execute = async (): Promise<void> => {
     const world = new RunningScript(run);
     try {
@@ -81,5 +81,11 @@ async function runScript(
   const result = run.result();
   const { failure } = outcome;
   if (failure === null && result.violation === null) return result;
-  throw errorOf(failure ?? 'unfinished', { seed, result, trace, words: run.system.words ?? {}, calledAt });
+  throw buildFailureError(failure ?? 'unfinished', {
+    seed,
+    result,
+    trace,
+    labels: run.system.words ?? {},
+    calledAt,
+  });
 }

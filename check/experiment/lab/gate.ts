@@ -1,4 +1,4 @@
-import type { Bytes, FailureCode, Transport, User } from '../../../programs/os/tcp/connection.ts';
+import type { Bytes, FailureCode, Transport, ConnectionUser } from '../../../programs/os/tcp/connection.ts';
 import type { Operation, Protocol, Unit } from '../protocols/protocol.ts';
 import type { Actor, Call } from './actor.ts';
 import type { Cause, Causes } from './causes.ts';
@@ -24,13 +24,13 @@ interface Queued {
 }
 
 /** Sits between a server and one of its connections: holds back the calls of a paused request, and breaks the connection. */
-export class Gate implements Transport, User {
+export class Gate implements Transport, ConnectionUser {
   /** The request whose transaction is open on this connection. */
   transactionOf: Actor | null = null;
   private readonly transport: Transport;
   private readonly protocol: Protocol;
   private readonly owner: GateOwner;
-  private user: User | null = null;
+  private user: ConnectionUser | null = null;
   private readonly queue: Queued[] = [];
   /** Units that the server has yet to reply to. */
   private readonly pending: { readonly cause: Cause | null; readonly call: Call | null }[] = [];
@@ -90,7 +90,7 @@ export class Gate implements Transport, User {
 
   // Towards the server.
 
-  use(user: User): void {
+  use(user: ConnectionUser): void {
     this.user = user;
     this.transport.use(this);
   }

@@ -1,7 +1,10 @@
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 
-/** Counts its requests in a file, under the name `field`. `FORGETS`: it does not know the name that the other version has. */
+/**
+ * Starts a server that counts its requests in a file, under the key `field`. With `FORGETS=yes`, it ignores
+ * the key that the other version uses.
+ */
 export function serve(version: string, field: string): void {
   const saved = JSON.parse(existsSync('state') ? readFileSync('state', 'utf8') : '{}') as Record<
     string,

@@ -1,6 +1,6 @@
 import { mkdirSync } from 'node:fs';
 
-/** A migration that takes a second. With `AGAIN`, it can be repeated. */
+/** A migration that takes one second. It is idempotent only with `AGAIN=yes`. */
 export const run = async (): Promise<void> => {
   console.log('begins');
   mkdirSync('orders', { recursive: process.env['AGAIN'] === 'yes' });

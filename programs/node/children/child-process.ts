@@ -3,7 +3,7 @@ import { EventEmitter } from 'node:events';
 import { Duplex } from 'node:stream';
 import type { Readable, Writable } from 'node:stream';
 import { inspect, promisify } from 'node:util';
-import type { Ending } from '../../os/processes/ending.ts';
+import type { ExitStatus } from '../../os/processes/ending.ts';
 import { startChild } from './start-child.ts';
 import { notify } from '../../os/processes/notify.ts';
 import type { ChildSource } from './start-child.ts';
@@ -322,7 +322,7 @@ export class ChildProcess extends EventEmitter {
     this.emit('disconnect');
   }
 
-  private ended({ exitCode, signal, thrown }: Ending): void {
+  private ended({ exitCode, signal, thrown }: ExitStatus): void {
     this.emitSpawnOnce();
     if (thrown !== null) this.output(2, `${inspect(thrown.error)}\n`);
     this.exitCode = signal === null ? exitCode : null;

@@ -2,7 +2,7 @@ import { registerStarted, program } from '../../runtime/current.ts';
 import { Timeline } from '../../os/disk/timeline.ts';
 import type { Invocation } from '../../runtime/simulated-process.ts';
 import { RunningProgram } from '../../runtime/running-program.ts';
-import type { Ending } from '../../os/processes/ending.ts';
+import type { ExitStatus } from '../../os/processes/ending.ts';
 import { notify } from '../../os/processes/notify.ts';
 import { processOf } from '../process/process.ts';
 
@@ -22,7 +22,7 @@ export interface ChildStart {
   readonly startMicros: number;
   /** Called with the new program just before its code runs. */
   readonly prepare: (started: RunningProgram) => void;
-  readonly onExit: (ending: Ending) => void;
+  readonly onExit: (ending: ExitStatus) => void;
   /** Called when the node's main program has exited. */
   readonly onMainExit: (started: RunningProgram) => void;
 }
@@ -34,7 +34,7 @@ export function startChild(start: ChildStart): RunningProgram {
   const own = files.fork();
   files.disk.timeline ??= new Timeline();
   own.directory = files.directory;
-  const ended = (ending: Ending): void => notify(parent, () => start.onExit(ending));
+  const ended = (ending: ExitStatus): void => notify(parent, () => start.onExit(ending));
   const started = new RunningProgram(
     kernel.createChildKernel(kernel.random.int(1, 2 ** 52)),
     own,

@@ -141,7 +141,7 @@ export function accessModeOf(given: unknown): number {
 
 /** The mode of a new file or directory, with the umask applied. */
 export function modeOf(given: unknown, defaultMode: number): number {
-  return parseFileMode(given ?? defaultMode) & ~program().files.withheld;
+  return parseFileMode(given ?? defaultMode) & ~program().files.umask;
 }
 
 const { O_APPEND, O_CREAT, O_EXCL, O_RDONLY, O_RDWR, O_SYNC, O_TRUNC, O_WRONLY } = constants;

@@ -1,9 +1,13 @@
-import type { User } from '../../os/tcp/connection.ts';
+import type { ConnectionUser } from '../../os/tcp/connection.ts';
 import { program } from '../../runtime/current.ts';
 import { captureContext } from '../timers/timers.ts';
 
 /** Runs a socket's connection callbacks in the current async context, or in the `given` one, as Node does. */
-export function inSocketContext(user: User, type: string, given?: (action: () => void) => void): User {
+export function inSocketContext(
+  user: ConnectionUser,
+  type: string,
+  given?: (action: () => void) => void,
+): ConnectionUser {
   if (!program().keepsContext) return user;
   const runInContext = given ?? captureContext(type);
   return {

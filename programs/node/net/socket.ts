@@ -1,7 +1,7 @@
 import { addAbortSignal } from 'node:stream';
 import type { NodeIndex } from '../../../sim/index.ts';
 import { program } from '../../runtime/current.ts';
-import type { Connection, FailureCode, Transport, User } from '../../os/tcp/connection.ts';
+import type { Connection, FailureCode, Transport, ConnectionUser } from '../../os/tcp/connection.ts';
 import type { Reader } from '../../os/tcp/receiver.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { systemFailure } from '../../os/tcp/failures.ts';
@@ -36,7 +36,7 @@ import { watchPools } from './database-pools.ts';
 type Done = (error?: Error | null) => void;
 
 /** Simulates `net.Socket` on the simulated network. */
-export class Socket extends SocketDetails implements User {
+export class Socket extends SocketDetails implements ConnectionUser {
   bytesRead = 0;
   /** The number of the simulation event in which data last arrived. */
   #lastReadEvent = 0;

@@ -50,10 +50,10 @@ export function createSocketFile(
   if (path.startsWith('\0')) return null;
   const { files } = program();
   const { readableAll = false, writableAll = false } = access;
-  const { withheld } = files;
+  const { umask } = files;
   try {
     // Node applies these permissions afterwards, regardless of the umask.
-    files.withheld &= ~((readableAll ? READABLE : 0) | (writableAll ? WRITABLE : 0));
+    files.umask &= ~((readableAll ? READABLE : 0) | (writableAll ? WRITABLE : 0));
     files.close(files.openFile(path, O_CREAT | O_EXCL | O_WRONLY, PERMISSIONS | S_IFSOCK));
     return null;
   } catch (error) {
@@ -62,7 +62,7 @@ export function createSocketFile(
       ? listenError('EADDRINUSE', -98, 'address already in use', path)
       : listenError('EACCES', -13, 'permission denied', path);
   } finally {
-    files.withheld = withheld;
+    files.umask = umask;
   }
 }
 

@@ -102,8 +102,8 @@ const ALL_PERMISSIONS = 0o777;
 
 function umask(mask?: unknown): number {
   const { files } = program();
-  const before = files.withheld;
-  if (mask !== undefined) files.withheld = parseFileMode(mask, 'mask') & ALL_PERMISSIONS;
+  const before = files.umask;
+  if (mask !== undefined) files.umask = parseFileMode(mask, 'mask') & ALL_PERMISSIONS;
   return before;
 }
 

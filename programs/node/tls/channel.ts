@@ -1,6 +1,6 @@
 import type { Duplex } from 'node:stream';
 import { Socket } from '../net/socket.ts';
-import type { Bytes, Transport, User } from '../../os/tcp/connection.ts';
+import type { Bytes, Transport, ConnectionUser } from '../../os/tcp/connection.ts';
 import { decodeHandshake, encodeHandshake, isHandshake } from './handshake.ts';
 import type { Handshake } from './handshake.ts';
 import type { KeepAliveSettings } from '../../os/tcp/keep-alive.ts';
@@ -19,7 +19,7 @@ export class TlsChannel implements Transport {
   private readonly stream: Duplex;
   /** This end's side of the handshake, or null until the handshake starts. */
   private negotiator: Negotiator | null = null;
-  private user: User | null = null;
+  private user: ConnectionUser | null = null;
   /** A partially received handshake message. */
   private partialMessage: Buffer = EMPTY_BUFFER;
   /** Whether incoming bytes are application data rather than handshake messages. */
@@ -73,7 +73,7 @@ export class TlsChannel implements Transport {
     (this.stream as { _keepAlive?(settings: KeepAliveSettings | null): void })._keepAlive?.(settings);
   }
 
-  use(user: User): void {
+  use(user: ConnectionUser): void {
     this.user = user;
   }
 

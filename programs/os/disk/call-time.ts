@@ -3,16 +3,24 @@ import type { Micros, MicrosRange, Stream } from '../../../sim/index.ts';
 /** A system call's disk access: none, read-only (`look`), or modifying. */
 export type DiskUse = 'none' | 'look' | 'change';
 
-/** Latency of a system call without disk access. */
+/** The range of latencies, in microseconds, of a system call without disk access. */
 export const CALL_MICROS = [20, 200] as const;
 
-/** A call's latency as a fraction of a sync's: the page cache absorbs most of the work. */
+/**
+ * The latency of each kind of call as a fraction of a sync's latency. The page cache absorbs most of the
+ * work.
+ */
 const SHARES: Readonly<Record<DiskUse, number>> = { none: 0, look: 1 / 64, change: 1 / 8 };
 
-/** Transfers are counted in whole blocks. Each has a copy time, and 512 of them add the time of a sync. */
+/**
+ * The cost model for data transfers, which are counted in whole blocks. Each block takes a fixed copy time,
+ * and 512 blocks add the latency of one sync.
+ */
 const BLOCK = { bytes: 16_384, micros: 16, share: 1 / 512 };
 
-/** The delay until a call takes effect. `latency`: that of a sync. */
+/**
+ * Draws the delay until a system call takes effect. `latency` is the latency range of a sync on this disk.
+ */
 export function callMicros(use: DiskUse, latency: MicrosRange, random: Stream): Micros {
   const own = random.int(...CALL_MICROS);
   return use === 'none' ? own : own + Math.round(random.int(...latency) * SHARES[use]);

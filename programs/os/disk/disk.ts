@@ -1,7 +1,7 @@
 import { streams } from '../../../sim/index.ts';
 import type { Disk as StoredDisk, Micros, MicrosRange, ProcessTypes, Stream } from '../../../sim/index.ts';
 import type { Kernel } from '../../runtime/kernel.ts';
-import type { Host } from '../machines/host.ts';
+import type { SimulatedHost } from '../machines/host.ts';
 import { CALLBACK_CALL_OWNER } from '../../runtime/timer-queue.ts';
 import { FileStore } from './file-store.ts';
 import type { InitialFiles } from './initial-files.ts';
@@ -13,12 +13,16 @@ import type { ProjectFiles } from '../../runtime/modules/project-files.ts';
 import { Volume } from './volume.ts';
 import type { Change, FolderInode, Inode } from './volume.ts';
 
-/** Delay after which the system writes back dirty data, even without a sync. */
+/**
+ * The range of delays, in microseconds, after which the system writes back dirty data even without a sync.
+ */
 const WRITE_BACK_MICROS = [5_000_000, 30_000_000] as const;
-/** Min duration of a sync. */
+/** The minimum duration of a sync, in microseconds. */
 const SYNC_MICROS = 20;
 
-/** The disk of a running machine. What is written is visible at once, and durable once it has been synced. */
+/**
+ * The disk of a running machine. Written data is visible immediately, and durable once it has been synced.
+ */
 export class Disk extends FileStore {
   readonly volume: Volume;
   /** The program's project files, which are added to the disk on first access. */
@@ -27,14 +31,17 @@ export class Disk extends FileStore {
   readonly isNew: boolean;
   private readonly random: Stream;
   protected kernel: Kernel;
-  /** What the world keeps as the node's durable image. */
-  private kept: DiskImage;
+  /**
+   * The disk image that the world currently stores for the node, from which the state after a power loss is
+   * derived.
+   */
+  private image: DiskImage;
   private last: JournalEntry | null = null;
   private position = 0;
   /** When the next write-back is due, and the program whose timer triggers it; null if everything is durable. */
   private writeBack: { readonly due: Micros; readonly kernel: Kernel } | null = null;
 
-  /** `machine`: its name, if several nodes can be on it. */
+  /** @param machine the machine's name if several nodes can share it, and otherwise null */
   constructor(found: StoredDisk<ProcessTypes>, kernel: Kernel, machine: string | null) {
     super(machine);
     this.kernel = kernel;
@@ -46,8 +53,8 @@ export class Disk extends FileStore {
     const lost = image === null ? null : lostNote(image, this.volume);
     if (lost !== null) out.note(lost);
     if (found.kind === 'corrupt') damage(this.volume, this.random);
-    this.kept = { durable: this.volume.copy(), last: null };
-    out.keep(this.kept);
+    this.image = { durable: this.volume.copy(), last: null };
+    out.keep(this.image);
   }
 
   get isFull(): boolean {
@@ -66,12 +73,12 @@ export class Disk extends FileStore {
     return this.kernel.milliseconds;
   }
 
-  /** Its machine. */
-  get host(): Host {
+  /** The machine that this disk belongs to. */
+  get host(): SimulatedHost {
     return this.kernel.host;
   }
 
-  /** Begins a step of this kernel. */
+  /** Makes `kernel` the disk's current user, at the start of a step. */
   begin(kernel: Kernel): void {
     this.kernel = kernel;
   }
@@ -79,28 +86,29 @@ export class Disk extends FileStore {
   /** Installs a program's initial files. */
   install(folders: readonly string[], files: InitialFiles): void {
     install(this.volume, folders, files, this.now);
-    this.keepAll();
+    this.makeAllDurable();
   }
 
   /**
-   * Adds a project file or folder on first access, as if it had always been there. `path` returns its absolute path.
-   * Undefined if there is none, or the program has removed it.
+   * Copies a project file or folder to the disk on first access, as if it had always been there. `path`
+   * returns its absolute path. Returns undefined if the project has no such entry, or the program has removed
+   * it.
    */
   fromProject(folder: FolderInode, name: string, path: () => string): Inode | undefined {
     if (this.project === null) return undefined;
     const { volume } = this;
     const whole = path();
-    if (volume.sought.has(whole)) return undefined;
+    if (volume.copiedProjectPaths.has(whole)) return undefined;
     const found = this.project.at(whole);
     if (found === null) return undefined;
-    volume.sought.add(whole);
+    volume.copiedProjectPaths.add(whole);
     const node = volume.nextInodeNumber();
-    for (const each of [volume, this.kept.durable]) {
+    for (const each of [volume, this.image.durable]) {
       if (!each.nodes.has(folder.id)) continue;
       const { created } = each.root;
       const kind = found === 'folder' ? found : 'file';
       const creates = { kind, mode: kind === 'folder' ? 0o755 : 0o644 } as const;
-      each.sought.add(whole);
+      each.copiedProjectPaths.add(whole);
       each.apply({ kind: 'link', folder: folder.id, name, node, creates }, created);
       if (found === 'folder') continue;
       each.apply({ kind: 'write', node, position: 0, data: found }, created);
@@ -119,10 +127,10 @@ export class Disk extends FileStore {
   sync(inode: number, done: () => void): void {
     this.kernel.hasSynced = true;
     const upTo = this.position;
-    this.keep('save');
+    this.publishImage('save');
     const finish = (): void => {
       this.record({ kind: 'synced', node: inode, upTo });
-      this.keep('saved');
+      this.publishImage('saved');
       done();
     };
     this.kernel.after(this.syncMicros(), finish, CALLBACK_CALL_OWNER);
@@ -136,22 +144,22 @@ export class Disk extends FileStore {
   syncNow(inode: number): void {
     const { kernel } = this;
     kernel.hasSynced = true;
-    this.keep(kernel.sharesFiles ? 'save' : undefined);
+    this.publishImage(kernel.sharesFiles ? 'save' : undefined);
     this.record({ kind: 'synced', node: inode, upTo: this.position });
-    // The world holds back the state of a node while it saves. Other programs would see its files earlier, and appear
-    // to contradict it.
+    // The world holds back a node's state while it saves. Other programs would see its files earlier, and
+    // appear to contradict that state.
     if (kernel.sharesFiles) {
       kernel.spend(this.syncMicros());
-      this.keep('saved');
+      this.publishImage('saved');
       return;
     }
-    this.kept = { ...this.kept, last: this.last };
-    kernel.out.save(this.kept);
+    this.image = { ...this.image, last: this.last };
+    kernel.out.save(this.image);
   }
 
   /** Ends the step: passes new journal entries to the world. */
   settle(): void {
-    if (this.last !== this.kept.last) this.keep();
+    if (this.last !== this.image.last) this.publishImage();
   }
 
   /** Moves the write-back timer from a program that has exited to `next`. */
@@ -164,15 +172,15 @@ export class Disk extends FileStore {
     this.last = { before: this.last, position: this.position, at: this.now, change };
   }
 
-  private keep(moment?: 'save' | 'saved'): void {
-    this.kept = { ...this.kept, last: this.last };
-    this.kernel.out.keep(this.kept, moment);
+  private publishImage(moment?: 'save' | 'saved'): void {
+    this.image = { ...this.image, last: this.last };
+    this.kernel.out.keep(this.image, moment);
   }
 
-  private keepAll(): void {
+  private makeAllDurable(): void {
     this.last = null;
-    this.kept = { durable: this.volume.copy(), last: null };
-    this.kernel.out.keep(this.kept);
+    this.image = { durable: this.volume.copy(), last: null };
+    this.kernel.out.keep(this.image);
   }
 
   private writeBackAt(due: Micros, kernel: Kernel): void {
@@ -181,7 +189,7 @@ export class Disk extends FileStore {
     kernel.after(due - kernel.now, () => {
       if (this.writeBack !== writeBack) return;
       this.writeBack = null;
-      this.keepAll();
+      this.makeAllDurable();
     });
   }
 }

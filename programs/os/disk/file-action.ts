@@ -21,9 +21,9 @@ export interface FileAction {
   readonly file: string;
   /** The second path of a rename or link. */
   readonly to?: string;
-  /** The beginning of the data read or written. */
+  /** The first characters of the data that was read or written. */
   readonly text?: string;
-  /** The size of that data, in bytes. */
+  /** The size of the data that was read or written, in bytes. */
   readonly size?: number;
   /** Time since the file's last modification, in milliseconds. */
   readonly age?: number;
@@ -33,17 +33,22 @@ export interface FileAction {
   readonly code?: string;
 }
 
-/** Bytes of content kept: more than a report shows, even of shortened JSON. */
+/**
+ * The number of content bytes that an action keeps. It exceeds what a report shows, even for shortened JSON.
+ */
 const KEPT_BYTES = 2000;
 
 const READ_KINDS: ReadonlySet<FileAction['kind']> = new Set(['read', 'look', 'fail']);
 
-/** Whether an action changes something. */
+/** Returns whether this kind of file action modifies the file system. */
 export function isChange(kind: FileAction['kind']): boolean {
   return !READ_KINDS.has(kind);
 }
 
-/** An action for the trace, with the paths that it reads and changes. `mount`: the mount point of its disk. */
+/**
+ * Builds the trace record of a file action, with the paths that it reads and changes. `mount` is the mount
+ * point of its disk.
+ */
 export function tracedFileAction(did: FileAction, mount = ''): ToldAction {
   const { kind } = did;
   const file = did.file.slice(mount.length);
@@ -82,7 +87,7 @@ const FAILURES: Readonly<Record<string, string>> = {
   ENOENT: 'finds no',
 };
 
-/** Describes a file operation, to follow the name of its node. */
+/** Describes a file operation as a verb phrase, which follows the node's name in a report. */
 export function formatFileAction(action: FileAction): string {
   const { before } = action;
   return before === undefined

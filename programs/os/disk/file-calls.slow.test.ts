@@ -13,7 +13,7 @@ import { runProgram } from '../../testing/run-program.ts';
 const nothing = always('there are nodes', ({ nodes }) => nodes.length > 0);
 const FILES = { 'config.json': '{}', 'data/words.txt': 'words' };
 
-/** What the program sees on this machine, in a folder of its own. */
+/** Runs the program on the real machine, in its own folder, and returns what it observes. */
 async function seenForReal(): Promise<unknown> {
   const folder = await mkdtemp(join(tmpdir(), 'lockstep-files-'));
   try {
@@ -30,7 +30,7 @@ async function seenForReal(): Promise<unknown> {
 }
 
 describe('node:fs on a simulated disk', () => {
-  it('does what it does on a real machine', { timeout: 60_000 }, async () => {
+  it('behaves as on a real machine', { timeout: 60_000 }, async () => {
     const system = defineSystem({
       nodes: {
         user: program('../../testing/use-files.ts', {
@@ -47,8 +47,8 @@ describe('node:fs on a simulated disk', () => {
   });
 });
 
-describe('a loss of power', () => {
-  /** How many lines a server has confirmed and does not have after a crash, by seed. */
+describe('a power loss', () => {
+  /** Returns, for each seed, how many lines the server acknowledged but no longer has after a crash. */
   async function lostBy(response: 'first' | 'last', fault: Fault): Promise<number[]> {
     const system = defineSystem({
       nodes: {
@@ -76,19 +76,19 @@ describe('a loss of power', () => {
     expect(count).toBeGreaterThan(100);
     return lost;
   }
-  it('takes what was confirmed before it was synced, with some seeds', async () => {
+  it('loses data that was acknowledged before it was synced, with some seeds', async () => {
     const fault = { kind: 'crash', node: 'server', when: { on: 'save', n: 2 }, for: SECOND / 2 } as const;
     const lost = await lostBy('first', fault);
     expect(Math.max(...lost)).toBeGreaterThan(0);
   });
 
-  it('never takes what was synced', async () => {
+  it('never loses synced data', async () => {
     const fault = { kind: 'crash', node: 'server', when: { on: 'saved', n: 2 }, for: SECOND / 2 } as const;
     expect(await lostBy('last', fault)).toEqual(Array.from({ length: 12 }, () => 0));
   });
 });
 
-describe('faults of disks', () => {
+describe('disk faults', () => {
   const seenAfter = async (fault: Fault, file = '../../testing/disk-user.ts'): Promise<unknown> => {
     const state = ({ seen }: { seen: object }): object => seen;
     const user = program(file, { files: { config: 'x' }, state });
@@ -98,12 +98,12 @@ describe('faults of disks', () => {
     return view.state(0);
   };
 
-  it('fail writes while there is no room', async () => {
+  it('fail writes while the disk is full', async () => {
     const seen = await seenAfter({ kind: 'diskFull', node: 'user', for: SECOND });
     expect(seen).toEqual({ found: 'x', ENOSPC: 'seen', last: 'written' });
   });
 
-  it('cut a large write short when the room ends, which only fs.write does not report as an error', async () => {
+  it('cut a large write short when the disk fills up, which only fs.write does not report as an error', async () => {
     const seen = await seenAfter(
       { kind: 'diskFull', node: 'user', for: SECOND },
       '../../testing/large-writer.ts',
@@ -115,7 +115,7 @@ describe('faults of disks', () => {
     });
   });
 
-  it('bring back the first files, or damage what is there', async () => {
+  it('restore the initial files, or corrupt existing ones', async () => {
     const wiped = await seenAfter({ kind: 'diskWipe', node: 'user', for: SECOND });
     expect(wiped).toEqual({ found: 'x', last: 'written' });
     const kept = await seenAfter({ kind: 'crash', node: 'user', for: SECOND });

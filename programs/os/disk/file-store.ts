@@ -7,12 +7,12 @@ import type { Change, Volume } from './volume.ts';
 /** A listener for file operations; `to` is the second path, if any. */
 export type Watcher = (kind: FileAction['kind'], path: string, to?: string) => void;
 
-/** Files and folders that programs use: those of their machine's disk, or those of a server. */
+/** The base class of the storage that programs use: either their machine's own disk or a file server's. */
 export abstract class FileStore {
   abstract readonly volume: Volume;
   /** The name of the machine or server, if programs of several nodes can use the files; otherwise null. */
   readonly name: string | null;
-  /** Orders the calls of all its users; null while only one program uses it. */
+  /** Orders the calls of all programs that use the store; null while only one program uses it. */
   timeline: Timeline | null;
 
   constructor(name: string | null) {
@@ -26,9 +26,9 @@ export abstract class FileStore {
   abstract get isFull(): boolean;
   /** The current latency of a sync. */
   abstract get latency(): MicrosRange;
-  /** The local time of its machine. */
+  /** The local time of the machine that holds the store, in microseconds. */
   abstract get clock(): Micros;
-  /** That time in milliseconds since 1970. */
+  /** The local time of the machine that holds the store, in milliseconds since the Unix epoch. */
   abstract get now(): number;
 
   /** Syncs an inode asynchronously. */

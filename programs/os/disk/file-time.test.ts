@@ -27,8 +27,10 @@ describe.each(['sync', 'async'])('a write (%s)', (how) => {
   });
 });
 
-describe('a crash that waits for a change', () => {
-  /** What is left when a program has been struck while it locks, empties, writes twice and unlocks. */
+describe('a crash that is triggered by a file change', () => {
+  /**
+   * Returns what remains on disk after a program crashes while it locks, truncates, writes twice and unlocks.
+   */
   async function leftBy(crash: Partial<Fault & { kind: 'crash' }>, seed = 1): Promise<unknown> {
     let left: unknown;
     await simulate(seed, async (world) => {
@@ -44,25 +46,28 @@ describe('a crash that waits for a change', () => {
     return left;
   }
 
-  it.each(['SIGKILL', 'SIGTERM'] as const)('ends a program between synchronous calls: %s', async (signal) => {
-    const left = [];
-    for (const n of [1, 2, 3, 4, 5])
-      left.push(await leftBy({ signal, when: { on: 'save', of: 'change', n } }));
-    expect(left).toEqual([
-      { size: 3, isLocked: true },
-      { size: 0, isLocked: true },
-      { size: PIECE, isLocked: true },
-      { size: PIECE + 1, isLocked: true },
-      { size: PIECE + 1, isLocked: false },
-    ]);
-  });
+  it.each(['SIGKILL', 'SIGTERM'] as const)(
+    'kills a program between synchronous calls: %s',
+    async (signal) => {
+      const left = [];
+      for (const n of [1, 2, 3, 4, 5])
+        left.push(await leftBy({ signal, when: { on: 'save', of: 'change', n } }));
+      expect(left).toEqual([
+        { size: 3, isLocked: true },
+        { size: 0, isLocked: true },
+        { size: PIECE, isLocked: true },
+        { size: PIECE + 1, isLocked: true },
+        { size: PIECE + 1, isLocked: false },
+      ]);
+    },
+  );
 
-  it('ends it in a synchronous sync, too', async () => {
+  it('also kills a program during a synchronous sync', async () => {
     const left = await leftBy({ signal: 'SIGKILL', when: { on: 'saved', n: 1 } });
     expect(left).toEqual({ size: PIECE + 1, isLocked: true });
   });
 
-  it('takes the power before anything later is written', async () => {
+  it('cuts the power before any later write happens', async () => {
     const sizes = new Set();
     for (let seed = 1; seed <= 8; seed += 1)
       sizes.add(
@@ -71,7 +76,7 @@ describe('a crash that waits for a change', () => {
     expect(sizes).toEqual(new Set([0, 3]));
   });
 
-  it('is drawn for the programs that change files', async () => {
+  it('is generated for the programs that change files', async () => {
     const system = defineSystem({
       nodes: { writer: user, reader: user },
       requests: {

@@ -14,7 +14,7 @@ const { O_APPEND, O_CREAT, O_DIRECTORY, O_EXCL, O_NOFOLLOW, O_RDONLY, O_RDWR, O_
   constants;
 const ACCESS = O_RDONLY | O_WRONLY | O_RDWR;
 
-/** Descriptors 0 to 2 are the standard streams. */
+/** The lowest descriptor for an opened file. Descriptors 0 to 2 are the standard streams. */
 const FIRST_DESCRIPTOR = 3;
 
 /** A resolved path: a directory entry and its inode, which is null if the entry does not exist. */
@@ -28,7 +28,7 @@ interface ResolvedPath {
 }
 
 /** Whether a symlink in the last path component is returned itself (`link`) or followed (`target`). */
-type Last = 'link' | 'target';
+type LastLinkMode = 'link' | 'target';
 
 /** Max symlinks followed in one path. */
 const MAX_LINKS = 40;
@@ -41,7 +41,7 @@ type ErrorPaths = readonly [path: string, dest?: string];
 
 /** A file or folder that a program has open. */
 interface OpenFile {
-  /** The path that the program opened it with. */
+  /** The path with which the program opened the file. */
   readonly path: string;
   readonly store: FileStore;
   readonly node: Inode;
@@ -68,14 +68,14 @@ export class Files {
   /** The working directory. */
   directory = '/';
   /** The umask. */
-  withheld = 0o022;
+  umask = 0o022;
   private readonly open = new Map<number, OpenFile>();
   private readonly isTraced: boolean;
   /** Whether a system call of the program is in progress: a crash can then follow each change. */
   private isInCall = false;
   private transferred = 0;
 
-  /** `isTraced`: whether operations are recorded in the trace. */
+  /** If `isTraced` is false, operations are not recorded in the trace. */
   constructor(disk: Disk, mounts: ReadonlyMap<string, FileStore>, { isTraced = true } = {}) {
     this.disk = disk;
     this.mounts = mounts;
@@ -116,7 +116,7 @@ export class Files {
     }
   }
 
-  /** Returns and resets the number of bytes that its calls have read or written. */
+  /** Returns and resets the number of bytes that the program's calls have read or written. */
   takeTransferred(): number {
     const { transferred } = this;
     this.transferred = 0;
@@ -186,7 +186,7 @@ export class Files {
     return this.write(descriptor, data.subarray(0, room - at), position, { fits: true });
   }
 
-  /** Writes all or nothing. `fits`: whether even a full disk has room for it. */
+  /** Writes all of the data or none of it. `fits` is true if even a full disk has room for it. */
   write(descriptor: number, data: Uint8Array, position: number | null, { fits = false } = {}): number {
     const file = this.getOpenFile('write', descriptor);
     if ((file.flags & ACCESS) === O_RDONLY) throw systemError('EBADF', 'write');
@@ -244,7 +244,7 @@ export class Files {
   }
 
   /** The inode at a path. */
-  find(call: string, path: string, last: Last = 'target'): Inode {
+  find(call: string, path: string, last: LastLinkMode = 'target'): Inode {
     const { store, node } = this.lookUp(call, path, { last });
     if (node === null) throw this.failure('ENOENT', call, path);
     this.report('look', path, () => {
@@ -345,12 +345,15 @@ export class Files {
     this.report('link', path, () => ({ to: this.absolutePath(dest) }));
   }
 
-  /** The absolute path. */
+  /** Resolves a path against the program's working directory, without following symlinks. */
   absolutePath(path: string): string {
     return posix.resolve(this.directory, path);
   }
 
-  /** Reports an operation to the watchers and the trace. After a change, a pending crash may strike. */
+  /**
+   * Reports an operation to the file watchers and the trace. After a change, a pending crash fault may be
+   * injected.
+   */
   private report(kind: FileAction['kind'], path: string, more: () => Partial<FileAction> = () => ({})): void {
     const { watchers } = this.disk.host;
     if (watchers.size > 0) for (const each of watchers) each(kind, this.absolutePath(path), more().to);
@@ -390,11 +393,18 @@ export class Files {
     return volume.nodes.get(node) as Inode;
   }
 
-  /** Resolves a path. `ofProject`: whether a project file can be its last component. */
+  /**
+   * Resolves a path to its directory entry and inode. `ofProject` is false if the last component must not be
+   * taken from the project's files.
+   */
   private lookUp(
     call: string,
     path: string,
-    how: { readonly errorPaths?: ErrorPaths; readonly ofProject?: boolean; readonly last?: Last } = {},
+    how: {
+      readonly errorPaths?: ErrorPaths;
+      readonly ofProject?: boolean;
+      readonly last?: LastLinkMode;
+    } = {},
   ): ResolvedPath {
     const { disk } = this;
     const { root } = disk.volume;

@@ -3,13 +3,16 @@ import type { Change, Volume } from './volume.ts';
 /** A journal entry: a change that may not be durable yet, or a sync that made earlier ones durable. */
 export interface JournalEntry {
   readonly before: JournalEntry | null;
-  /** Sequence number from 1; not reset when older changes become durable. */
+  /** The entry's sequence number, starting at 1. It is not reset when older changes become durable. */
   readonly position: number;
   readonly at: number;
   readonly change: Change | SyncRecord;
 }
 
-/** All changes of an inode up to a position are durable: a file's content, or a folder's entries. */
+/**
+ * Records that all changes to an inode up to a journal position are durable: a file's content, or a folder's
+ * entries.
+ */
 interface SyncRecord {
   readonly kind: 'synced';
   readonly node: number;
@@ -25,7 +28,7 @@ export interface DiskImage {
   readonly last: JournalEntry | null;
 }
 
-/** The changes, the oldest first. */
+/** Returns the journal entries of a disk image, oldest first. */
 export function entriesOf({ last }: DiskImage): readonly JournalEntry[] {
   const entries: JournalEntry[] = [];
   for (let entry = last; entry !== null; entry = entry.before) entries.push(entry);

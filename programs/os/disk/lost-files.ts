@@ -5,9 +5,9 @@ import type { FileInode, FolderInode, Volume } from './volume.ts';
 /** A trace note: the files whose changes were lost in a power loss. */
 export interface LostNote {
   readonly kind: 'lost';
-  /** The first few paths. */
+  /** The paths of the first few affected files. */
   readonly files: readonly string[];
-  /** The number of further files. */
+  /** The number of affected files beyond those that are listed. */
   readonly more: number;
 }
 
@@ -21,7 +21,9 @@ export function lostNote(before: DiskImage, after: Volume): LostNote | null {
   return files.length === 0 ? null : { kind: 'lost', files: files.slice(0, MAX_NAMED_FILES), more };
 }
 
-/** The files and empty folders that are not as they were before a loss of power, by path, in alphabetical order. */
+/**
+ * Returns the sorted paths of the files and empty folders that differ from their state before a power loss.
+ */
 function lostFiles(before: DiskImage, after: Volume): readonly string[] {
   const entries = entriesOf(before);
   if (entries.length === 0) return [];

@@ -10,7 +10,7 @@ import type { DiskImage } from './journal.ts';
 
 const { O_APPEND, O_CREAT, O_RDONLY, O_TRUNC, O_WRONLY } = constants;
 
-/** An outbox that does nothing but keep what is durable. */
+/** An outbox that only stores the durable disk image. */
 function outbox(keep: (durable: unknown) => void): HostOutbox<ProcessTypes> {
   const nothing = (): void => {};
   return {
@@ -27,7 +27,7 @@ function outbox(keep: (durable: unknown) => void): HostOutbox<ProcessTypes> {
   };
 }
 
-/** The files of a machine that starts with this disk. */
+/** Returns the files of a machine that boots from this disk. */
 function started(
   found: StoredDisk<ProcessTypes>,
   incarnation: number,
@@ -37,7 +37,7 @@ function started(
   return { files: new Files(new Disk(found, kernel, null), new Map()), kernel };
 }
 
-/** A machine with an empty disk, and what the world keeps of that. */
+/** Creates a machine with an empty disk, with access to the image that the world stores for it. */
 function machine(): { files: Files; kept: () => DiskImage; wait: () => void } {
   let image: unknown = null;
   const out = outbox((durable) => {
@@ -63,7 +63,7 @@ function write(files: Files, path: string, text: string, flags = O_TRUNC): numbe
   return descriptor;
 }
 
-/** What can be left after a loss of power: every outcome of 200 seeds once, in alphabetical order. */
+/** Returns the distinct states after a power loss over 200 seeds, in alphabetical order. */
 function outcomes(image: DiskImage, path: string): readonly string[] {
   const found = new Set<string>();
   for (let seed = 1; seed <= 200; seed += 1) {
@@ -88,15 +88,15 @@ function syncFolder(files: Files): void {
   files.disk.syncNow(files.find('open', '/').id);
 }
 
-describe('after a loss of power', () => {
-  it('a new file is there or not, with a part of what was written', () => {
+describe('after a power loss', () => {
+  it('a new file may be missing, or may hold only part of what was written', () => {
     const { files, kept } = machine();
     write(files, 'log', 'one');
     write(files, 'log', 'two', O_APPEND);
     expect(outcomes(kept(), 'log')).toEqual(['', 'ENOENT', 'one', 'onetwo']);
   });
 
-  it('what was synced is there, without its name only if the folder was not synced', () => {
+  it('synced data survives, and its file name is lost only if the folder was not synced', () => {
     const { files, kept } = machine();
     const descriptor = write(files, 'log', 'one');
     files.disk.syncNow(files.inodeOf('fsync', descriptor).id);
@@ -105,7 +105,7 @@ describe('after a loss of power', () => {
     expect(outcomes(kept(), 'log')).toEqual(['one']);
   });
 
-  it('a sync that goes on counts for what was written before it, and only when it is done', () => {
+  it('a sync in progress covers only earlier writes, and only once it completes', () => {
     const { files, kept, wait } = machine();
     const descriptor = write(files, 'log', 'one');
     syncFolder(files);
@@ -121,7 +121,7 @@ describe('after a loss of power', () => {
     expect(outcomes(kept(), 'log')).toEqual(['one', 'onetwo']);
   });
 
-  it('a file that was replaced is the old or the new one, and empty if only its name was durable', () => {
+  it('a replaced file has the old or the new content, or is empty if only its name was durable', () => {
     const { files, kept } = machine();
     files.disk.syncNow(files.inodeOf('fsync', write(files, 'state', 'old')).id);
     syncFolder(files);
@@ -141,7 +141,7 @@ describe('after a loss of power', () => {
     expect(outcomes(kept(), 'log')).toEqual(['a…', 'a…b…', 'b…', 'b…a…']);
   });
 
-  it('a note names the files that are not as they were', () => {
+  it('a trace note names the files that changed', () => {
     const { files, kept } = machine();
     files.disk.syncNow(files.inodeOf('fsync', write(files, 'safe', 'one')).id);
     syncFolder(files);
@@ -154,7 +154,7 @@ describe('after a loss of power', () => {
     expect([...notes]).toEqual(['{"kind":"lost","files":["/log"],"more":0}']);
   });
 
-  it('a file that is created later does not take the place of what survived', () => {
+  it('a file that is created later does not overwrite one that survived', () => {
     const { files, kept } = machine();
     files.makeFolder('data', 0o755);
     syncFolder(files);

@@ -18,7 +18,7 @@ export function afterPowerLoss(image: DiskImage, random: Stream): Volume {
   const last = first + entries.length;
   const synced = syncedIn(entries, volume);
   const names = random.int(Math.max(first, synced.names), last);
-  const contents = new Contents([first, last], synced.files, random);
+  const contents = new SurvivingContent([first, last], synced.files, random);
   for (const { change, position, at } of entries) {
     switch (change.kind) {
       case 'synced':
@@ -42,7 +42,7 @@ export function afterPowerLoss(image: DiskImage, random: Stream): Volume {
   return volume.copy();
 }
 
-/** Damages some bytes of one of the files. */
+/** Corrupts a disk: overwrites up to one sector of a randomly chosen file with random bytes. */
 export function damage(volume: Volume, random: Stream): void {
   const files = [...volume.nodes.values()]
     .filter((inode) => inode.kind === 'file')
@@ -75,7 +75,7 @@ function syncedIn(entries: readonly JournalEntry[], durable: Volume): SyncedPosi
 }
 
 /** Decides up to which change each file's content has reached the disk. */
-class Contents {
+class SurvivingContent {
   private readonly positions: readonly [first: number, last: number];
   private readonly synced: ReadonlyMap<number, number>;
   private readonly random: Stream;
@@ -91,7 +91,10 @@ class Contents {
     this.random = random;
   }
 
-  /** The position of the last change that survives, in the whole file or in a sector of it. */
+  /**
+   * Returns the journal position of the last change that survives, for a whole file or for one of its
+   * sectors.
+   */
   until(file: number, sector?: number): number {
     const key = `${file}/${sector ?? ''}`;
     const known = this.drawn.get(key);
@@ -106,7 +109,7 @@ class Contents {
 
 type Write = Change & { readonly kind: 'write' };
 
-/** A write, cut at the boundaries of sectors. */
+/** Splits a write at sector boundaries. */
 function* sectorsOf(write: Write): Generator<Write> {
   const { position, data } = write;
   for (let at = 0; at < data.length;) {

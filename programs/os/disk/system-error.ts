@@ -17,10 +17,10 @@ const ERRORS = {
   ESTALE: [-116, 'stale file handle'],
 } as const;
 
-/** The name of such an error. */
+/** The code of a simulated system error, such as `ENOENT`. */
 export type ErrorCode = keyof typeof ERRORS;
 
-/** An error as Node throws it for a system call. */
+/** Creates the error that Node throws for a failed system call. */
 export function systemError(code: ErrorCode, syscall: string, path?: string, dest?: string): Error {
   const [errno, description] = ERRORS[code];
   const paths = path === undefined ? '' : ` '${path}'${dest === undefined ? '' : ` -> '${dest}'`}`;

@@ -1,21 +1,23 @@
 import type { Micros } from '../../../sim/index.ts';
 import type { Change, Volume } from './volume.ts';
 
-/** A change, and when it is made. */
+/** A change to a volume, with its time and author. */
 export interface TimedChange {
   readonly change: Change;
-  /** The time on the disk's machine, and (`now`) as Unix time in milliseconds. */
+  /** The time of the change on the disk's machine. `now` is the same moment as Unix time in milliseconds. */
   readonly at: Micros;
   readonly now: number;
-  /** The node that makes it. */
+  /** The name of the node that makes the change. */
   readonly by: string;
 }
 
 /**
- * Interleaves the synchronous calls of several programs, although each runs its whole step at once and is then ahead
- * of the others by the duration of its calls. Another program that reads meanwhile sees the files as of its own time.
- * One that writes waits until the first has finished, since that one has not seen the change. So both can read before
- * either writes.
+ * Interleaves the synchronous file calls of several programs on one disk.
+ *
+ * Each program runs its whole step at once, and is then ahead of the others by the duration of its calls.
+ * Another program that reads in the meantime sees the files as of its own time. One that writes must wait
+ * until the first has finished, because the first has not seen that change. Both can thus read before either
+ * writes.
  */
 export class Timeline {
   /** The time of the latest call. */
@@ -35,7 +37,10 @@ export class Timeline {
     return Math.max(0, this.horizon - time);
   }
 
-  /** Runs a call on the volume as of `time`. `present`: no program is at an earlier time. */
+  /**
+   * Runs a call on the volume's state as of `time`. `present` is a time that all programs have reached, so
+   * earlier changes never need to be undone.
+   */
   callAt<R>(volume: Volume, time: Micros, present: Micros, call: () => R): R {
     this.horizon = Math.max(this.horizon, time);
     if ((this.ahead[0]?.at ?? Infinity) <= present) this.ahead = this.ahead.filter(({ at }) => at > present);

@@ -12,7 +12,7 @@ function create(volume: Volume, name: string): number {
 }
 
 describe('the link count of a file', () => {
-  it('follows links, renames and removals, also in a copy', () => {
+  it('follows links, renames and removals, including in a copy of the volume', () => {
     const volume = new Volume(0);
     const folder = volume.root.id;
     const [a, b] = [create(volume, 'a'), create(volume, 'b')];
@@ -26,7 +26,7 @@ describe('the link count of a file', () => {
     expect(counts(copy)).toEqual([2, 1]);
   });
 
-  it('leaves out a link that another program makes later', () => {
+  it('excludes a link that another program creates at a later time', () => {
     const [volume, timeline] = [new Volume(0), new Timeline()];
     const node = create(volume, 'a');
     const change = { kind: 'link', folder: volume.root.id, name: 'b', node } as const;

@@ -17,14 +17,16 @@ export interface FileInode extends Attributes {
   /** The buffer, which may be larger than `size`. */
   data: Buffer;
   size: number;
-  /** The path of the project's file that it is a copy of; absent once it has been written to. */
+  /** The path of the project file that this file is a copy of. It is cleared once the file is written to. */
   projectPath?: string | undefined;
 }
 
 /** A folder, with inode numbers by name. */
 export interface FolderInode extends Attributes {
   readonly kind: 'folder';
-  /** Changed only by `Volume.setEntry`, which keeps the link counts. */
+  /**
+   * The inode numbers by name. Only `Volume.setEntry` may change them, because it maintains the link counts.
+   */
   readonly entries: Map<string, number>;
 }
 
@@ -46,7 +48,7 @@ export type Change =
       readonly accessed?: number;
       readonly modified?: number;
     }
-  /** Adds a directory entry for an inode. `creates`: the inode is new. */
+  /** Adds a directory entry for an inode. If `creates` is given, the inode is new. */
   | {
       readonly kind: 'link';
       readonly folder: number;
@@ -68,8 +70,11 @@ const ROOT = 1;
 /** A file system: its inodes by number. */
 export class Volume {
   readonly nodes = new Map<number, Inode>();
-  /** The paths of project files already copied to the volume: one that is missing has been removed by a program. */
-  readonly sought = new Set<string>();
+  /**
+   * The paths of the project files that have already been copied to the volume. If one of them is missing, a
+   * program has removed it.
+   */
+  readonly copiedProjectPaths = new Set<string>();
   /** How many directory entries name each inode. */
   private readonly linkCounts = new Map<number, number>();
   private created = ROOT;
@@ -150,7 +155,7 @@ export class Volume {
   copy(): Volume {
     const copy = new Volume(0);
     copy.created = this.created;
-    for (const path of this.sought) copy.sought.add(path);
+    for (const path of this.copiedProjectPaths) copy.copiedProjectPaths.add(path);
     for (const id of this.reachable()) {
       const node = this.nodes.get(id);
       if (node === undefined) continue;
@@ -175,7 +180,7 @@ export class Volume {
     return this.linkCounts.get(id) ?? 0;
   }
 
-  /** Makes a name in a folder refer to an inode, or with undefined to none. */
+  /** Points a name in a folder at an inode, or removes the name if `node` is undefined. */
   setEntry({ entries }: FolderInode, name: string, node: number | undefined): void {
     const replaced = entries.get(name);
     if (replaced !== undefined) this.countLinks(replaced, -1);

@@ -25,7 +25,7 @@ function resolveDateArguments(values: readonly unknown[], activeLocale: Locale):
   return [activeLocale.zone.timeOf(RealDate.UTC(year, month, ...rest))];
 }
 
-/** `Date` with the clock `now` and the current locale's time zone. */
+/** Creates a `Date` class that reads the clock `now` and uses the current locale's time zone. */
 export function createDateClass(now: () => number): DateConstructor {
   const parse = (text: unknown): number => {
     const activeLocale = locale();

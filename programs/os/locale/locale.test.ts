@@ -7,7 +7,7 @@ import { runProgram } from '../../testing/run-program.ts';
 
 const PROBE = join(import.meta.dirname, '../../testing/use-region.mjs');
 
-/** What the probe finds on a simulated machine with these variables. */
+/** Returns what the probe observes on a simulated machine with these environment variables. */
 async function simulated(env: Record<string, string>): Promise<unknown> {
   const node = program(PROBE, { env, state: ({ found }: { found: object }) => found });
   const properties = [always('there are nodes', ({ nodes }) => nodes.length > 0)];
@@ -15,7 +15,7 @@ async function simulated(env: Record<string, string>): Promise<unknown> {
   return view.state(0);
 }
 
-/** What it finds when Node starts with them. */
+/** Returns what the probe observes in real Node with the same variables. */
 function real(env: Record<string, string>): unknown {
   return JSON.parse(String(execFileSync(process.execPath, [PROBE, '--print'], { env }))) as unknown;
 }
@@ -25,6 +25,6 @@ it.each([
   [{ TZ: 'Europe/Berlin', LANG: 'de_DE.UTF-8' }],
   [{ TZ: 'America/St_Johns', LANG: 'C.UTF-8', LC_ALL: 'tr_TR' }],
   [{ TZ: ':Australia/Lord_Howe', LANG: 'en_GB', LC_MESSAGES: 'sv_SE.UTF-8' }],
-])('is what Node finds with %j', async (env) => {
+])('gives the same language and time zone as real Node with %j', async (env) => {
   expect(await simulated(env)).toEqual(real(env));
 });

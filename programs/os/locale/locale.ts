@@ -2,7 +2,7 @@ import { TimeZone } from './time-zone.ts';
 
 /** A machine's language and time zone. */
 export interface Locale {
-  /** Such as `de-DE`. */
+  /** The language as a BCP 47 tag, such as `de-DE`. */
   readonly language: string;
   readonly zone: TimeZone;
 }
@@ -18,14 +18,17 @@ export const DEFAULT_LOCALE: Locale = { language: DEFAULT_LANGUAGE, zone: new Ti
 /** The real constructor, from before `Intl` is patched. */
 const { Collator } = Intl;
 
-/** The locale from a program's environment variables. As in Node, it can change its time zone while it runs. */
+/**
+ * The locale that a program's environment variables specify. As in Node, a program can change its time zone
+ * while it runs.
+ */
 export class ProgramLocale implements Locale {
   readonly language: string;
   private readonly variables: () => Variables;
   private known = DEFAULT_LOCALE.zone;
   private setting = '';
 
-  /** `variables` returns the current environment. */
+  /** @param variables returns the program's current environment */
   constructor(variables: () => Variables) {
     this.variables = variables;
     this.language = languageOf(variables());
@@ -41,14 +44,14 @@ export class ProgramLocale implements Locale {
   }
 }
 
-/** `de-DE` for `de_DE.UTF-8`. */
+/** Derives a language tag from the locale variables, such as `de-DE` from `de_DE.UTF-8`. */
 function languageOf({ LC_ALL, LC_MESSAGES, LANG }: Variables): string {
   const [name = ''] = (LC_ALL || LC_MESSAGES || LANG || '').split(/[.@]/);
   if (name === '') return DEFAULT_LANGUAGE;
   try {
     return Collator.supportedLocalesOf(name.replaceAll('_', '-'))[0] ?? DEFAULT_LANGUAGE;
   } catch {
-    // Such as C and POSIX.
+    // Names such as C and POSIX are not language tags.
     return DEFAULT_LANGUAGE;
   }
 }

@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 const ROOT = join(import.meta.dirname, '../../..');
 const SYSTEM = './programs/testing/regional-system.ts';
 
-/** What the command says on a machine with these variables. */
+/** Returns the command's output on a real machine with these environment variables. */
 async function said(locale: Record<string, string>, ...options: string[]): Promise<unknown> {
   const argv = ['cli/launch.mjs', 'sim', '--system', SYSTEM, '--no-shrink', '--json', ...options];
   const env = { ...process.env, ...locale };
@@ -19,7 +19,7 @@ async function said(locale: Record<string, string>, ...options: string[]): Promi
 }
 
 it.each([[['--seed', '1']], [['--seeds', '1..4', '--jobs', '2']]])(
-  'a system is the same wherever the machine is: %j',
+  'runs a system identically in any real locale and time zone: %j',
   async (options) => {
     const here = await said({ LC_ALL: 'C', TZ: 'UTC' }, ...options);
     expect(JSON.stringify(here)).toContain('0.5 Sun Mar 29 2026 02:30:00 GMT+0000');

@@ -3,22 +3,28 @@ const { DateTimeFormat } = Intl;
 
 const MINUTE_MS = 60_000;
 const DAY_MS = 24 * 60 * MINUTE_MS;
-/** UTC offsets change only on a quarter of an hour. */
+/** The granularity of the offset cache, in milliseconds. UTC offsets change only on a quarter of an hour. */
 const STEP_MS = 15 * MINUTE_MS;
 /** The max time value of a `Date`. */
 const MAX_TIME_MS = 8.64e15;
 /** Max cached offsets. */
 const MAX_OFFSETS = 10_000;
 
-/** A time zone. Times are in milliseconds since 1970, and local ones are what a clock in the zone shows, counted in the same way. */
+/**
+ * A time zone. All times are in milliseconds since the Unix epoch; a local time is the zone's wall-clock
+ * reading, counted as if it were UTC.
+ */
 export class TimeZone {
   readonly name: string;
   readonly isUtc: boolean;
-  /** Null for UTC, which needs none: creating the first formatter is slow. */
+  /**
+   * The formatter that yields the zone's offsets. It is null for UTC, which needs none, because creating the
+   * first formatter is slow.
+   */
   private readonly format: Intl.DateTimeFormat | null;
   private readonly offsets = new Map<number, number>();
 
-  /** `name`: the value of `TZ`. An unknown zone is UTC, as on Linux. */
+  /** @param name the value of `TZ`. An unknown zone is treated as UTC, as on Linux. */
   constructor(name: string) {
     this.format = name === 'UTC' ? null : createFormatter(name.replace(/^:/, ''));
     this.name = this.format?.resolvedOptions().timeZone ?? 'UTC';

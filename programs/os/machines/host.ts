@@ -8,27 +8,34 @@ import type { RunningProgram } from '../../runtime/running-program.ts';
 const FIRST_PID = 100;
 const DEFAULT_FOLDERS = ['/tmp', '/home/node'];
 
-/** By the list of a world's nodes, the machine of each that has started. */
-const worlds = new WeakMap<readonly string[], Map<NodeIndex, Host>>();
+/** The machine of each node that has started, keyed by the node list of its world. */
+const worlds = new WeakMap<readonly string[], Map<NodeIndex, SimulatedHost>>();
 
-/** The machine of a starting node. `name`: that of a shared machine; null if it has its own. */
-export function hostFor(node: NodeIndex, name: string | null, { nodes }: HostOutbox<ProcessTypes>): Host {
-  const hosts = worlds.get(nodes) ?? new Map<NodeIndex, Host>();
+/**
+ * Returns the machine of a starting node, creating it if necessary. `name` is the name of a shared machine,
+ * or null if the node has its own.
+ */
+export function hostFor(
+  node: NodeIndex,
+  name: string | null,
+  { nodes }: HostOutbox<ProcessTypes>,
+): SimulatedHost {
+  const hosts = worlds.get(nodes) ?? new Map<NodeIndex, SimulatedHost>();
   worlds.set(nodes, hosts);
   const shared = name === null ? undefined : [...hosts.values()].find((host) => host.sharedAs === name);
-  const host = hosts.get(node) ?? shared ?? new Host(name, node, hosts);
+  const host = hosts.get(node) ?? shared ?? new SimulatedHost(name, node, hosts);
   hosts.set(node, host);
   return host;
 }
 
-/** A machine for the length of a run: the state that its nodes share. */
-export class Host {
-  /** Its name, if several nodes can be on it. */
+/** A simulated machine, which lasts for a whole run and holds the state that its nodes share. */
+export class SimulatedHost {
+  /** The machine's name if several nodes can share it, and otherwise null. */
   readonly sharedAs: string | null;
-  /** The node that was started on it first. */
+  /** The first node that was started on this machine. */
   readonly first: NodeIndex;
   /** The machines of all nodes of the run. */
-  readonly all: ReadonlyMap<NodeIndex, Host>;
+  readonly all: ReadonlyMap<NodeIndex, SimulatedHost>;
   /** The latest start of each node's program since the last boot. */
   readonly programs = new Map<NodeIndex, RunningProgram>();
   /** The nodes whose programs have listened on a port in any start. */
@@ -42,7 +49,7 @@ export class Host {
   private readonly installed = new Set<NodeIndex>();
   private lastPid = 0;
 
-  constructor(sharedAs: string | null, first: NodeIndex, all: ReadonlyMap<NodeIndex, Host>) {
+  constructor(sharedAs: string | null, first: NodeIndex, all: ReadonlyMap<NodeIndex, SimulatedHost>) {
     this.sharedAs = sharedAs;
     this.first = first;
     this.all = all;
@@ -76,7 +83,7 @@ export class Host {
     return this.lastPid;
   }
 
-  /** The process with this id, if it runs. */
+  /** Returns the running process with this id, or undefined. */
   processWith(pid: number): RunningProgram | undefined {
     return [...this.programs.values()]
       .flatMap((main) => [main, ...main.childProcesses.all.map(({ program }) => program)])
@@ -88,7 +95,10 @@ export class Host {
     return this.all.get(node) === this;
   }
 
-  /** The node of this machine whose programs listen on a port; undefined: none does, or it has one node only. */
+  /**
+   * Returns the node on this machine that listens on a port. Undefined if none does, or if the machine is not
+   * shared.
+   */
   listenerOn(port: number | string, protocol: 'tcp' | 'udp'): NodeIndex | undefined {
     if (this.sharedAs === null) return undefined;
     for (const [node, { kernel }] of this.programs) if (kernel.ports.listensOn(port, protocol)) return node;

@@ -45,7 +45,7 @@ const identityOf = (world: ScriptWorld, node: string): Promise<Identity> =>
   world.call(node, 'identity') as Promise<Identity>;
 
 describe('programs on one machine', () => {
-  it('share its files, and see each other change them', () =>
+  it("share its files, and see each other's changes", () =>
     onMachine(async (world) => {
       await world.call('bob', 'watch', '/tmp');
       await world.call('ann', 'call', 'writeFile', '/tmp/note', 'hello');
@@ -56,7 +56,7 @@ describe('programs on one machine', () => {
       expect(await world.call('bob', 'call', 'writeFile', 'more', 'x')).toBe('ENOSPC');
     }));
 
-  it('share its ports, whatever the network does', () =>
+  it('share its ports, regardless of network faults', () =>
     onMachine(async (world) => {
       const { pid } = await identityOf(world, 'bob');
       for (const where of [80, '/tmp/socket']) {
@@ -74,7 +74,7 @@ describe('programs on one machine', () => {
       expect(world.state('bob')).toEqual({ heard: ['a datagram'] });
     }));
 
-  it('share its name and its process ids, and a kill hits one of them', () =>
+  it('share its host name and process ids, and a kill affects only one of them', () =>
     onMachine(async (world) => {
       const [ann, bob] = [await identityOf(world, 'ann'), await identityOf(world, 'bob')];
       expect([ann.host, bob.host]).toEqual(['host', 'host']);
@@ -91,7 +91,7 @@ describe('programs on one machine', () => {
       expect(world.state('ann')).toEqual({ exitCode: 137 });
     }));
 
-  it('find all that a process has written once it is gone', () =>
+  it('see everything that a process wrote once it has exited', () =>
     onMachine(async (world) => {
       const { pid } = await identityOf(world, 'ann');
       await world.inject({ kind: 'diskSlow', node: 'ann', latency: [SECOND, SECOND] });
@@ -99,7 +99,7 @@ describe('programs on one machine', () => {
       expect(await world.call('bob', 'leftBy', pid, 'count')).toBe('last words');
     }));
 
-  it('stand still together when it is suspended, and one by one when they are paused', () =>
+  it('stop together when the machine is suspended, and individually when they are paused', () =>
     onMachine(async (world) => {
       const before = await identityOf(world, 'bob');
       await world.pause('ann', '2s');
@@ -128,7 +128,7 @@ describe('programs on one machine', () => {
     expect(left).toEqual(new Set(['synced', 'synced and more']));
   });
 
-  it('are all seen to stop, and the same seed gives the same run', async () => {
+  it('are all reported as stopped, and the same seed gives the same run', async () => {
     const stopped: NodeIndex[] = [];
     const holds = always('there are nodes', ({ nodes }) => nodes.length > 0);
     const system = defineSystem({
@@ -170,19 +170,19 @@ describe.each([
     return found;
   }
 
-  it('come between each other', async () => {
+  it('interleave', async () => {
     const { counts, heard } = await counted();
     expect(Math.min(...counts)).toBeLessThan(40);
     expect([...heard]).toEqual(['an empty file']);
   });
 
-  it('do not under a lock', async () => {
+  it('do not interleave under a lock', async () => {
     expect(await counted(`${folder}lock`)).toEqual({ counts: [40, 40, 40], heard: new Set() });
   });
 });
 
 describe('a shared disk', () => {
-  it('has one file system for all, beside their own', () =>
+  it('gives all programs one common file system besides their own', () =>
     overNetwork(async (world) => {
       const create = (node: string): Promise<unknown> =>
         world.call(node, 'call', 'writeFile', '/shared/lock', node, { flag: 'wx' });
@@ -196,7 +196,7 @@ describe('a shared disk', () => {
       expect(world.state('bob')).toEqual({ heard: [] });
     }));
 
-  it('keeps what it was sent when a client or the server loses power, until it is wiped', () =>
+  it('keeps written data when a client or the server loses power, until it is wiped', () =>
     overNetwork(async (world) => {
       await world.call('ann', 'call', 'writeFile', '/shared/count', '1');
       await world.crash('ann');
@@ -206,7 +206,7 @@ describe('a shared disk', () => {
       expect(await world.call('bob', 'read', '/shared/count')).toBe('0');
     }));
 
-  it.each(['sync', 'async'])('takes the time of the network, and waits while that is cut (%s)', (how) =>
+  it.each(['sync', 'async'])('adds network latency, and blocks while the network is cut (%s)', (how) =>
     overNetwork(async (world) => {
       await world.inject({ kind: 'slow', target: 'nas', latency: [SECOND, SECOND] });
       expect(await world.call('ann', 'timeOfWrite', '/shared/file', 1, how)).toBeGreaterThan(3900);
@@ -219,7 +219,7 @@ describe('a shared disk', () => {
     }),
   );
 
-  it('gives files the times of its own clock', () =>
+  it('timestamps files with its own clock', () =>
     overNetwork(async (world) => {
       await world.inject({ kind: 'pause', node: 'nas', for: 60 * SECOND, clock: 'stopped' });
       await world.call('ann', 'timeOfWrite', '/shared/file', 1, 'async');
@@ -235,7 +235,7 @@ describe('a shared disk', () => {
   });
 });
 
-describe('a database of SQLite that two programs use', () => {
+describe('an SQLite database that two programs use', () => {
   async function started(world: ScriptWorld, mode: string, options: ProgramOptions): Promise<void> {
     const path = options.mounts === undefined ? '/items.db' : '/shared/items.db';
     const user = program('./testing/database-user.mjs', { args: [path, mode], ...options });
@@ -247,7 +247,7 @@ describe('a database of SQLite that two programs use', () => {
     ['delete', { machine: 'host' }],
     ['wal', { machine: 'host' }],
     ['delete', { mounts: { '/shared': 'nas' } }],
-  ])('has one writer, whose locks end with it: %s, %j', async (mode, options) => {
+  ])('has one writer, whose locks are released when it exits: %s, %j', async (mode, options) => {
     await simulate(1, async (world) => {
       await started(world, mode, options);
       const insert = (node: string): Promise<unknown> =>
@@ -267,7 +267,7 @@ describe('a database of SQLite that two programs use', () => {
     });
   });
 
-  it('has no write-ahead log across machines', async () => {
+  it('does not support a write-ahead log across machines', async () => {
     const run = simulate(1, (world) => started(world, 'wal', { mounts: { '/shared': 'nas' } }));
     await expect(run).rejects.toThrow(/write-ahead log of SQLite together with another machine/);
   });

@@ -13,10 +13,10 @@ import { CALLBACK_CALL_OWNER } from '../../runtime/timer-queue.ts';
 /** Retransmission delay after a lost packet. */
 const RETRANSMIT_MICROS = 200 * MILLISECOND;
 
-/** By the list of a world's nodes, the disks of its servers. */
+/** The disk of each file server, keyed by the node list of its world. */
 const worlds = new WeakMap<readonly string[], Map<NodeIndex, NetworkDisk>>();
 
-/** The disk of a server in this program's world. `files`: its initial files. */
+/** Returns the disk of a file server in this world, creating it with the initial `files` if necessary. */
 export function networkDiskOf(nodes: readonly string[], server: NodeIndex, files: InitialFiles): NetworkDisk {
   const disks = worlds.get(nodes) ?? new Map<NodeIndex, NetworkDisk>();
   worlds.set(nodes, disks);
@@ -25,10 +25,13 @@ export function networkDiskOf(nodes: readonly string[], server: NodeIndex, files
   return disk;
 }
 
-/** The files of a server, as other machines use them. Nothing is cached, and the server makes each change durable at once. */
+/**
+ * A file server's disk, as other machines access it over the network. Nothing is cached, and the server makes
+ * each change durable immediately.
+ */
 export class NetworkDisk extends FileStore {
   volume: Volume;
-  /** Whether its server has run. */
+  /** Whether the disk's server has been started before. */
   wasServed = false;
   private readonly server: NodeIndex;
   private readonly files: InitialFiles;
@@ -97,7 +100,7 @@ export class NetworkDisk extends FileStore {
 
   private seenBy({ out }: Kernel): PeerCondition<ProcessTypes> {
     const peer = out.peer?.(this.server);
-    if (peer === undefined) throw new Error(`this world tells nothing of ${this.name}`);
+    if (peer === undefined) throw new Error(`this world provides no information about ${this.name}`);
     return peer;
   }
 }

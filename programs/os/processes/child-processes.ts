@@ -13,13 +13,16 @@ export interface Child {
 /** The threads and child processes of a node's main program. */
 export class ChildProcesses {
   readonly all: Child[] = [];
-  /** Numbers of threads and (`processes`) of processes started so far. */
+  /** The number of threads started so far. `processes` counts the child processes. */
   threads = 0;
   processes = 0;
   /** The data that the threads share through `setEnvironmentData`. */
   readonly shared = new Map<unknown, unknown>();
 
-  /** The program that handles an input. Each has its own timers, ports and connections. */
+  /**
+   * Returns the program, main or child, that must handle an input. Each has its own timers, ports and
+   * connections.
+   */
   programFor(main: RunningProgram, input: ProgramInput): RunningProgram {
     if (this.all.length === 0) return main;
     const programs = [main, ...this.all.map(({ program }) => program)];
@@ -36,7 +39,7 @@ export class ChildProcesses {
     return next;
   }
 
-  /** Ends the step for all children. `hasEnded`: whether the main program has exited. */
+  /** Ends the step for all children. `hasEnded` is true if the main program has exited. */
   settle(hasEnded: boolean): void {
     if (this.all.length === 0) return;
     if (hasEnded) for (const { onMainExit } of [...this.all]) onMainExit();
@@ -48,7 +51,7 @@ export class ChildProcesses {
     this.all.splice(0, this.all.length, ...kept);
   }
 
-  /** When the next child has work; null if none has. */
+  /** The earliest time at which a child has work to do, or null if none has. */
   get nextWake(): number | null {
     if (this.all.length === 0) return null;
     const due = this.all.flatMap(({ program }) => program.kernel.ownWake ?? []);

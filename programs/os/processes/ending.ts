@@ -1,7 +1,7 @@
 /** The exit status of a thread or child process. */
-export interface Ending {
+export interface ExitStatus {
   readonly exitCode: number;
   readonly signal: string | null;
-  /** The uncaught error; null for none. */
+  /** The uncaught error that ended the child, or null. */
   readonly thrown: { readonly error: unknown } | null;
 }

@@ -5,10 +5,13 @@ import { serviceAt } from './service-hosts.ts';
 const LOOPBACK: ReadonlySet<string> = new Set(['localhost', '127.0.0.1', '0.0.0.0', '::1', '::']);
 const LOOPBACK_NETWORK = /^(?:::ffff:)?127(?:\.\d+){3}$/;
 
-/** By the node list of a run: the nodes whose name and address another has taken over. */
+/**
+ * The nodes whose name and address another node has taken over, mapped to that node. Keyed by the node list
+ * of the run.
+ */
 const moved = new WeakMap<readonly string[], ReadonlyMap<NodeIndex, NodeIndex>>();
 
-/** From now on, new connections to another node's name or address reach this machine, as after a failover. */
+/** Redirects new connections to the name or address of node `from` to this machine, as after a failover. */
 export function moveAddress({ nodes, self }: Kernel, from: NodeIndex): void {
   moved.set(nodes, new Map([...(moved.get(nodes) ?? []), [from, self]]));
 }
@@ -23,7 +26,7 @@ export function nodeOf({ self, nodes, host: own, out }: Kernel, host: string): N
   return [...own.all.values()].find(({ sharedAs }) => sharedAs === host)?.first ?? serviceAt(out, host);
 }
 
-/** The address of a node, as a machine sees it. */
+/** Returns a node's IP address as seen from this machine: the loopback address if the node runs on it. */
 export function addressOf({ host }: Kernel, node: NodeIndex): string {
   return host.has(node) ? '127.0.0.1' : `10.0.0.${node + 1}`;
 }

@@ -4,15 +4,15 @@ import { SECOND, streams } from '../../../sim/index.ts';
 import type { Micros, Stream } from '../../../sim/index.ts';
 import { TimerQueue } from '../../runtime/timer-queue.ts';
 import { Connection } from './connection.ts';
-import type { FailureCode, Link, User } from './connection.ts';
+import type { FailureCode, ConnectionHost, ConnectionUser } from './connection.ts';
 import type { Segment, Side } from './segment.ts';
 
-/** Two ends of a connection, with a network between them that loses, repeats and reorders. */
+/** The two ends of a connection, joined by a network that loses, duplicates and reorders segments. */
 class Wire {
   now: Micros = 0;
   readonly timers = new TimerQueue();
   readonly ends: Record<Side, Connection>;
-  /** How many segments of all are lost, in percent. */
+  /** The percentage of segments that are lost. */
   loss = 0;
   private readonly random: Stream;
 
@@ -32,7 +32,7 @@ class Wire {
   }
 
   private end(side: Side): Connection {
-    const link: Link = {
+    const link: ConnectionHost = {
       now: 0,
       after: (delay, callback) => this.timers.add(this.now + delay, callback),
       send: (_to, segment) => this.carry(side, segment),
@@ -51,14 +51,14 @@ class Wire {
       this.timers.add(this.now + this.random.int(1, 50_000), () => {
         if (segment.kind === 'syn') this.carry('server', { kind: 'syn-ack', connection: 'c', to: 'client' });
         else if (segment.kind !== 'datagram')
-          this.ends[from === 'client' ? 'server' : 'client'].take(segment);
+          this.ends[from === 'client' ? 'server' : 'client'].handleSegment(segment);
       });
     }
   }
 }
 
-/** Reads all that comes, or stops after each chunk until it is told to go on. */
-class Listener implements User {
+/** Reads all incoming data, or pauses after each chunk until it is resumed. */
+class Listener implements ConnectionUser {
   text = '';
   hasEnded = false;
   failure: FailureCode | null = null;
@@ -81,7 +81,7 @@ class Listener implements User {
 }
 
 describe('a connection', () => {
-  it('delivers whole and in order what was written, however bad the network is', () => {
+  it('delivers written data completely and in order, however bad the network is', () => {
     const writes = fc.array(fc.string({ unit: fc.constantFrom('a', 'b', '\xff', '\n'), maxLength: 40_000 }), {
       maxLength: 6,
     });
@@ -113,7 +113,7 @@ describe('a connection', () => {
     wire.ends.client.use(client);
     wire.ends.server.awaitHandshake();
     wire.loss = 100;
-    wire.ends.client.take({ kind: 'syn-ack', connection: 'c', to: 'client' });
+    wire.ends.client.handleSegment({ kind: 'syn-ack', connection: 'c', to: 'client' });
     wire.ends.client.settle();
     wire.loss = 0;
     wire.ends.server.write('220 ready');
@@ -123,7 +123,7 @@ describe('a connection', () => {
     expect(client.text).toBe('220 ready');
   });
 
-  it('tells a user that has closed it nothing more, not even that the other end has, too', () => {
+  it("sends no more events to a user that has closed it, not even the peer's close", () => {
     const wire = new Wire(1);
     const client = new Listener();
     wire.ends.client.use(client);
@@ -158,7 +158,7 @@ describe('a connection', () => {
     expect(server.text.length).toBe(10_000 * (written + 1));
   });
 
-  it('waits for as long as the other end does not read, and then goes on at once', () => {
+  it('waits as long as the peer does not read, and then continues immediately', () => {
     const wire = new Wire(1);
     const [client, server] = [new Listener(), new Listener()];
     server.isSlow = true;
@@ -175,14 +175,14 @@ describe('a connection', () => {
     expect([client.failure, server.text.length]).toEqual([null, 5e6]);
   });
 
-  it('is as quick as before once a cut network works again', () => {
+  it('regains its former speed once a cut network is restored', () => {
     const wire = new Wire(1);
     const server = new Listener();
     wire.ends.server.use(server);
     wire.ends.client.use(new Listener());
     wire.ends.client.open();
     wire.run(SECOND);
-    /** Writes a line while nothing gets through, and says how long it takes from then on. */
+    /** Writes a line while the network is cut, and returns how long delivery then takes. */
     const delay = (cut: Micros): Micros => {
       const expected = server.text.length + 2;
       const since = wire.now + cut;
@@ -200,7 +200,7 @@ describe('a connection', () => {
     }
   });
 
-  it('asks soon for an answer if several segments are under way', () => {
+  it('sends an early tail loss probe if several segments are in flight', () => {
     const wire = new Wire(1);
     const server = new Listener();
     wire.ends.server.use(server);
@@ -217,7 +217,7 @@ describe('a connection', () => {
     expect(wire.now - before).toBeLessThan(200_000);
   });
 
-  it('gives up after minutes if nothing answers', () => {
+  it('times out after minutes without a response', () => {
     const wire = new Wire(1);
     const client = new Listener();
     wire.ends.client.use(client);
@@ -229,7 +229,7 @@ describe('a connection', () => {
     expect(client.failure).toBe('ETIMEDOUT');
   });
 
-  it('tells a client that is refused from one whose connection breaks', () => {
+  it('distinguishes a refused connection from a broken one', () => {
     for (const [opened, code] of [
       [false, 'ECONNREFUSED'],
       [true, 'ECONNRESET'],
@@ -241,7 +241,7 @@ describe('a connection', () => {
         wire.ends.client.open();
         wire.run(SECOND);
       }
-      wire.ends.client.take({ kind: 'rst', connection: 'c', to: 'client' });
+      wire.ends.client.handleSegment({ kind: 'rst', connection: 'c', to: 'client' });
       expect(client.failure).toBe(code);
     }
   });

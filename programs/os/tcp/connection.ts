@@ -7,7 +7,7 @@ import { Receiver } from './receiver.ts';
 import type { Reader } from './receiver.ts';
 import type { Segment, Side } from './segment.ts';
 import { Sender } from './sender.ts';
-import type { Path } from './sender.ts';
+import type { SenderConnection } from './sender.ts';
 import { KeepAlive } from './keep-alive.ts';
 import type { KeepAliveSettings } from './keep-alive.ts';
 
@@ -16,14 +16,14 @@ export interface ConnectionEnd {
   readonly id: string;
   readonly side: Side;
   readonly peer: NodeIndex;
-  /** Where the server listens. */
+  /** The server's port, or the path of its Unix domain socket. */
   readonly port: number | string;
   /** The port of the client. */
   readonly sender: number;
 }
 
 /** The machine's services that a connection uses. */
-export interface Link {
+export interface ConnectionHost {
   readonly now: Micros;
   after(delay: Micros, callback: () => void): Timer;
   send(to: NodeIndex, segment: Segment): void;
@@ -31,7 +31,9 @@ export interface Link {
   random(max: number): number;
   /** Whether a node is this one, so that the connection is over loopback. */
   isOwn(node: NodeIndex): boolean;
-  /** Whether the machine of a node has no power, and so does not answer ARP. Absent: that is not known. */
+  /**
+   * Returns whether a node's machine has no power, and so does not respond to ARP. Absent if that is unknown.
+   */
   isPoweredOff?(node: NodeIndex): boolean;
   /** Schedules {@link Connection.settle} for the end of the step. */
   settleLater(connection: Connection): void;
@@ -40,9 +42,9 @@ export interface Link {
 }
 
 /** The callbacks of a connection's owner, such as a socket. */
-export interface User extends Reader {
+export interface ConnectionUser extends Reader {
   connected(): void;
-  /** There is room to send again. */
+  /** Called when there is room to send again. */
   drained(): void;
   failed(code: FailureCode): void;
   /** Whether the connection keeps the program alive. */
@@ -56,7 +58,7 @@ export type Bytes = Buffer | string;
 export interface Transport {
   /** Bytes written but not yet acknowledged. Absent if unknown. */
   readonly queued?: number;
-  use(user: User): void;
+  use(user: ConnectionUser): void;
   /** Sends bytes. Returns whether there is room for more; otherwise `drained` is called later. */
   write(data: Bytes): boolean;
   /** Half-closes: sends a FIN after the written data. */
@@ -65,7 +67,7 @@ export interface Transport {
   resume(): void;
   /** Pauses reading until `resume`. If absent, incoming data is buffered in the socket. */
   hold?(): void;
-  /** Sets the keep-alive options; null turns probes off. Absent: it has none of its own. */
+  /** Sets the keep-alive options; null turns probes off. Absent if the transport has no keep-alive. */
   keepAlive?(settings: KeepAliveSettings | null): void;
   /** Closes the connection. Written data still arrives. */
   close(): void;
@@ -77,11 +79,12 @@ export interface Transport {
 export type FailureCode = 'ECONNREFUSED' | 'ECONNRESET' | 'ETIMEDOUT' | 'EHOSTUNREACH';
 
 /**
- * The initial SYN timeout, which doubles with each attempt, and (`MAX_SYN_ATTEMPTS`) the number of attempts, as on Linux.
+ * The initial SYN timeout, which doubles with each attempt. It and `MAX_SYN_ATTEMPTS` have the values of
+ * Linux.
  */
 const INITIAL_SYN_TIMEOUT = SECOND;
 const MAX_SYN_ATTEMPTS = 7;
-/** Linux's `tcp_synack_retries`. */
+/** The number of SYN-ACK retransmissions, as in Linux's `tcp_synack_retries`. */
 const SYN_ACK_RETRIES = 5;
 
 /**
@@ -89,20 +92,20 @@ const SYN_ACK_RETRIES = 5;
  * in order, or the connection fails. A dead peer is detected only by a timeout, or by its machine's RST after a
  * restart.
  */
-export class Connection implements Transport, Path {
+export class Connection implements Transport, SenderConnection {
   readonly id: string;
   readonly side: Side;
   readonly peer: NodeIndex;
   readonly port: number | string;
   readonly sender: number;
-  private link: Link;
+  private link: ConnectionHost;
   private readonly sending = new Sender(this);
   private readonly receiving = new Receiver();
   private readonly pendingRequests = new PendingRequests();
-  private user: User | null = null;
-  /** `done`: both FINs are sent and acknowledged. */
+  private user: ConnectionUser | null = null;
+  /** The connection's state. `done` means that both FINs have been sent and acknowledged. */
   private phase: 'opening' | 'open' | 'done' | 'broken' = 'opening';
-  /** The program has closed its end. */
+  /** Whether the program has closed its end. */
   private isClosed = false;
   private handshakeTimer: Timer | null = null;
   /** When the SYN or SYN-ACK was sent, for the first RTT sample; null after a retransmission. */
@@ -111,12 +114,15 @@ export class Connection implements Transport, Path {
   private hasDrained = false;
   private keepAliveSettings: KeepAliveSettings | null = null;
   private prober: KeepAlive | null = null;
-  /** What is still sent before a reset: a part of the next write, or nothing. Null: everything. */
+  /**
+   * How much is still sent before an injected reset: part of the next write, or nothing. Null if no reset is
+   * pending.
+   */
   private remaining: 'part' | 'nothing' | null = null;
   /** Whether this end has written since it last received data. */
   awaitsResponse = false;
 
-  constructor(link: Link, end: ConnectionEnd) {
+  constructor(link: ConnectionHost, end: ConnectionEnd) {
     this.link = link;
     this.id = end.id;
     this.side = end.side;
@@ -126,7 +132,7 @@ export class Connection implements Transport, Path {
     this.synSentAt = link.now;
   }
 
-  /** Programs print sockets, which refer to this object. */
+  /** Keeps this object out of logs: programs print sockets, which refer to it. */
   [inspect.custom](): string {
     return 'Connection {}';
   }
@@ -143,18 +149,18 @@ export class Connection implements Transport, Path {
     return this.link.now;
   }
 
-  use(user: User): void {
+  use(user: ConnectionUser): void {
     this.user = user;
     this.receiving.reader = user;
   }
 
-  /** Whether all has arrived that either end has written. */
+  /** Whether both ends have closed and all their data has arrived. */
   get isDone(): boolean {
     return this.phase === 'done';
   }
 
-  /** Whether it keeps the program running. */
-  get isAwaited(): boolean {
+  /** Whether the connection keeps the program alive. */
+  get keepsProgramAlive(): boolean {
     return this.user?.hasRef() === true && !this.isOver;
   }
 
@@ -207,7 +213,7 @@ export class Connection implements Transport, Path {
     return hasRoom;
   }
 
-  /** For a reset that follows: the end of the next write is lost, and so is all after it. */
+  /** Prepares an injected reset: the end of the next write is lost, and so are all later writes. */
   truncate(): void {
     this.remaining ??= 'part';
   }
@@ -261,7 +267,7 @@ export class Connection implements Transport, Path {
    * After the program has exited and lost its timers, closes the connection and finishes sending through `link`, as
    * the kernel does.
    */
-  orphan(link: Link): void {
+  orphan(link: ConnectionHost): void {
     this.link = link;
     this.close();
     if (this.isOver) return;
@@ -276,19 +282,21 @@ export class Connection implements Transport, Path {
     this.break();
   }
 
-  /** Resets it for both ends, as a firewall or a load balancer does. */
+  /** Resets the connection at both ends, as a firewall or load balancer does. */
   abort(code: FailureCode = 'ECONNRESET'): void {
     const { user } = this;
     this.reset();
     user?.failed(code);
   }
 
-  /** See {@link Sender.isBackingOff}. */
+  /**
+   * Whether the connection is waiting to retransmit after several losses. See {@link Sender.isBackingOff}.
+   */
   get isBackingOff(): boolean {
     return this.sending.isBackingOff;
   }
 
-  /** Whether it is established, and its program has not closed it. */
+  /** Whether the connection is established and its program has not closed it. */
   get isOpen(): boolean {
     return this.phase === 'open' && !this.isClosed;
   }
@@ -308,7 +316,7 @@ export class Connection implements Transport, Path {
   }
 
   /** Handles a segment from the peer. Returns whether the user's callbacks may have run. */
-  take(segment: Exclude<Segment, { kind: 'syn' | 'datagram' }>): boolean {
+  handleSegment(segment: Exclude<Segment, { kind: 'syn' | 'datagram' }>): boolean {
     if (this.isOver) {
       // The other end has missed the last acknowledgement.
       if (this.phase === 'done' && (segment.kind === 'data' || segment.kind === 'fin')) this.sendAck();
@@ -329,7 +337,7 @@ export class Connection implements Transport, Path {
     if (this.phase === 'opening') this.establish();
     if (segment.kind === 'syn-ack') return true;
     this.sending.acknowledge(segment.received, segment.room);
-    if (segment.kind !== 'ack') this.takeContent(segment);
+    if (segment.kind !== 'ack') this.handleDataOrFin(segment);
     this.finishIfOver();
     return segment.kind !== 'ack' || !wasOpen || this.hasDrained;
   }
@@ -407,7 +415,7 @@ export class Connection implements Transport, Path {
     this.sending.transmit();
   }
 
-  private takeContent(segment: Segment & { kind: 'data' | 'fin' }): void {
+  private handleDataOrFin(segment: Segment & { kind: 'data' | 'fin' }): void {
     const { receiving } = this;
     const before = receiving.nextSequence;
     const wasClosed = this.isClosed;
@@ -419,7 +427,7 @@ export class Connection implements Transport, Path {
     }
     const isNew = receiving.nextSequence > before;
     if (wasClosed && isNew) {
-      // Data after close is answered with a RST.
+      // Data that arrives after the program has closed its end gets a RST.
       this.reset();
       return;
     }

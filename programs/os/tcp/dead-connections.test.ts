@@ -13,7 +13,7 @@ const CLIENT = `
       connect({ host: 'server', port: 80, ...options }).on('connect', () => log('connect')).on('error', ({ code }) => log(code));
   }`;
 
-/** What the client logs, each with its time in seconds. */
+/** Returns the client's log lines, each with its time in seconds. */
 async function logsAfter(script: (world: World) => Promise<unknown>): Promise<readonly string[]> {
   const server = programWith(
     `(await import('node:net')).createServer((socket) => socket.on('error', () => {})).listen({ port: 80, backlog: 2 });`,
@@ -42,7 +42,7 @@ describe('keep-alive', () => {
     expect(await logsAfter((world) => opened(world, keepAlive))).toEqual(['connect 0']);
   });
 
-  it('ends a connection after ten unanswered probes, one second apart', async () => {
+  it('closes a connection after ten unacknowledged probes, one second apart', async () => {
     const logs = await logsAfter((world) =>
       opened(world, keepAlive).then(() => world.partition('client', 'server')),
     );
@@ -52,7 +52,7 @@ describe('keep-alive', () => {
   it.each([
     [keepAlive, ['connect 0', 'ECONNRESET 5']],
     [{}, ['connect 0']],
-  ])('finds out that the peer has rebooted with %j: %j', async (options, expected) => {
+  ])('detects that the peer has rebooted, with %j: %j', async (options, expected) => {
     const logs = await logsAfter(async (world) => {
       await opened(world, options);
       await world.crash('server');
@@ -62,13 +62,13 @@ describe('keep-alive', () => {
   });
 });
 
-it('a machine without power is unreachable after 3 s', async () => {
+it('reports a machine without power as unreachable after 3 s', async () => {
   expect(await logsAfter((world) => world.crash('server').then(() => opened(world, {})))).toEqual([
     'EHOSTUNREACH 3',
   ]);
 });
 
-it('connection requests beyond the backlog of a stalled server are dropped, and sent again', async () => {
+it('drops and retransmits connection requests beyond the backlog of a stalled server', async () => {
   const logs = await logsAfter(async (world) => {
     await world.inject({ kind: 'pause', node: 'server', for: 200_000 });
     await world.call('client', 'open', {}, 4);
@@ -76,7 +76,7 @@ it('connection requests beyond the backlog of a stalled server are dropped, and 
   expect(logs).toEqual(['connect 0', 'connect 0', 'connect 0', 'connect 1']);
 });
 
-it('names do not resolve during a DNS outage, and addresses need not', async () => {
+it('fails to resolve names during a DNS outage, while IP addresses still work', async () => {
   const logs = await logsAfter(async (world) => {
     await world.inject({ kind: 'isolate', node: 'client', only: 'dns', for: 1_000_000 });
     await opened(world, {});
@@ -87,7 +87,7 @@ it('names do not resolve during a DNS outage, and addresses need not', async () 
   expect(logs).toEqual(['EAI_AGAIN 0', 'connect 0', 'connect 0']);
 });
 
-it('a lookup fails only after promises have run, which may add the error listener', async () => {
+it('fails a lookup only after pending promises have run, since they may add the error listener', async () => {
   const client = programWith(`
     import { connect } from 'node:net';
     export async function open(host) {
@@ -102,7 +102,7 @@ it('a lookup fails only after promises have run, which may add the error listene
   });
 });
 
-it('a reset ends one connection', async () => {
+it('resets only one connection', async () => {
   const logs = await logsAfter(async (world) => {
     await opened(world, {});
     await opened(world, {});

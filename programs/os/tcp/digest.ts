@@ -26,7 +26,10 @@ function withText(before: number, text: string): number {
   return continuedDigest(digestWith(before, SPACE), text);
 }
 
-/** Like `withText`, for the digits of a non-negative integer. */
+/**
+ * Continues a digest with a space and the decimal digits of a non-negative integer, without building a
+ * string.
+ */
 function withNumber(before: number, value: number): number {
   let unit = 1;
   while (unit * 10 <= value) unit *= 10;

@@ -3,8 +3,8 @@ import { SECOND, always, defineSystem } from '../../../sim/index.ts';
 import { httpClient, program } from '../../runtime/program.ts';
 import { runSystem } from '../../runtime/run-system.ts';
 
-/** A client is killed after it has sent its whole request, and the end of the connection overtakes the request. */
-it('a request that has come whole is read whole, although its connection ends with it', async () => {
+/** A client is killed after it has sent its whole request, and its FIN overtakes the request. */
+it('reads a request completely even if the connection closes together with it', async () => {
   const system = defineSystem({
     nodes: { server: program('../../testing/reads-body.ts'), ann: httpClient() },
     requests: { ann: [{ url: 'http://server/', method: 'POST', body: 'all of it' }] },

@@ -15,7 +15,7 @@ const ERRNO: Readonly<Record<FailureCode, number>> = {
 /** A trace note: a connection attempt has failed. */
 export interface UnreachedNote {
   readonly kind: 'unreached';
-  /** The code of the error. */
+  /** The error code, such as `ECONNREFUSED`. */
   readonly reason: string;
   readonly message: string;
 }
@@ -45,7 +45,10 @@ export function hostNotFound(host: string, port: number): Error {
   );
 }
 
-/** The error with which `getaddrinfo` fails while DNS is down; null if it is not, or the host needs no DNS. */
+/**
+ * Returns the error with which `getaddrinfo` fails during a DNS outage. Returns null if there is no outage,
+ * or the host needs no DNS.
+ */
 export function dnsFailure(kernel: Kernel, host: string): Error | null {
   if (kernel.out.isDnsDown?.() !== true || isIP(host) !== 0 || nodeOf(kernel, host) === kernel.self)
     return null;
@@ -53,7 +56,10 @@ export function dnsFailure(kernel: Kernel, host: string): Error | null {
   return noteUnreached(Object.assign(new Error(`getaddrinfo EAI_AGAIN ${host}`), details));
 }
 
-/** Notes it even if the program ignores the error. */
+/**
+ * Records a failed connection attempt in the trace, even if the program ignores the error, and returns the
+ * error.
+ */
 function noteUnreached<E extends Error & { readonly code: string }>(error: E): E {
   const { code: reason, message } = error;
   const program = currentProgramOrNull();

@@ -8,13 +8,16 @@ export interface KeepAliveSettings {
   readonly idle: Micros;
   /** `TCP_KEEPINTVL`: time between probes. */
   readonly interval: Micros;
-  /** `TCP_KEEPCNT`: unanswered probes after which the connection fails. */
+  /** `TCP_KEEPCNT`: the number of unacknowledged probes after which the connection fails. */
   readonly count: number;
-  /** `TCP_USER_TIMEOUT`: max time for which data or probes stay unacknowledged. 0: not set. */
+  /**
+   * `TCP_USER_TIMEOUT`: the maximum time for which data or probes may stay unacknowledged, or 0 if it is not
+   * set.
+   */
   readonly userTimeout: Micros;
 }
 
-/** The defaults of Linux. */
+/** The default keep-alive settings of Linux. */
 export const SYSTEM_KEEP_ALIVE: KeepAliveSettings = {
   idle: 7200 * SECOND,
   interval: 75 * SECOND,
@@ -22,7 +25,10 @@ export const SYSTEM_KEEP_ALIVE: KeepAliveSettings = {
   userTimeout: 0,
 };
 
-/** What `socket.setKeepAlive(true, delay)` sets. A delay below one second leaves the defaults. */
+/**
+ * Returns the settings that `socket.setKeepAlive(true, delay)` applies. A delay below one second leaves the
+ * system's defaults.
+ */
 export function nodeKeepAlive(seconds: number): KeepAliveSettings {
   return seconds >= 1
     ? { idle: seconds * SECOND, interval: SECOND, count: 10, userTimeout: 0 }
@@ -57,13 +63,13 @@ export class KeepAlive {
     this.checkAfter(Math.min(settings.idle, settings.userTimeout || Infinity));
   }
 
-  /** A segment has arrived. */
+  /** Resets the idle time and the probe count, because a segment has arrived. */
   onSegment(): void {
     this.lastReceivedAt = this.connection.now;
     this.probes = 0;
   }
 
-  /** Data is about to be written. */
+  /** Starts the user timeout if data is about to be written while none is outstanding. */
   beforeWrite(): void {
     const { now, queued } = this.connection;
     if (queued > 0) return;

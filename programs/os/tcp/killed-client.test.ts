@@ -3,7 +3,7 @@ import { SECOND, always, defineSystem } from '../../../sim/index.ts';
 import { program } from '../../runtime/program.ts';
 import { runProgram } from '../../testing/run-program.ts';
 
-/** What a server hears of a client that is killed while nothing reaches the server. */
+/** Returns the events that a server sees from a client that is killed while the server is unreachable. */
 async function heard(restart: '500ms' | false): Promise<unknown> {
   const system = defineSystem({
     nodes: {
@@ -21,7 +21,7 @@ async function heard(restart: '500ms' | false): Promise<unknown> {
   return view.state(0);
 }
 
-it('a server learns that its client was killed once the network lets it, also if the client starts again before', async () => {
+it('tells a server that its client was killed once the network recovers, even if the client has restarted by then', async () => {
   expect(await heard(false)).toEqual(['hello', 'end']);
   expect(await heard('500ms')).toEqual(['hello', 'end', 'hello']);
 });

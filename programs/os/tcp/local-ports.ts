@@ -1,11 +1,17 @@
 import type { HostOutbox, NodeIndex, ProcessTypes } from '../../../sim/index.ts';
 
-/** A server that every machine also reaches on a port of its own loopback, as with a port that Docker publishes. */
+/**
+ * The process fields of a server that every machine can also reach on one of its own loopback ports, like a
+ * port that Docker publishes.
+ */
 export interface OnLocalhost {
   readonly localhost?: { readonly from: number; readonly to: number };
 }
 
-/** The node's fields for its option `localhost`. `to`: its own port. @throws {TypeError} if the option is not a port */
+/**
+ * Converts a node's option `localhost` to its process fields. `to` is the server's own port. @throws
+ * {TypeError} if the option is not a port
+ */
 export function onLocalhost(caller: string, from: number | undefined, to: number): OnLocalhost {
   if (from === undefined) return {};
   if (!Number.isInteger(from) || from < 1 || from > 65_535)

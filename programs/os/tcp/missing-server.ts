@@ -18,7 +18,7 @@ const SERVERS: Readonly<Record<number, string>> = {
   27_017: 'MongoDB',
 };
 
-/** Servers that can run as real nodes. */
+/** For each well-known port whose server Lockstep provides, the call that creates such a node. */
 const REAL: Readonly<Record<number, string>> = {
   3306: "mariadb({ database: '…' })",
   5432: 'postgres()',

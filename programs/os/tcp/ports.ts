@@ -2,7 +2,7 @@ import type { Micros, NodeIndex } from '../../../sim/index.ts';
 import type { Kernel } from '../../runtime/kernel.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
 import { Connection } from './connection.ts';
-import type { Link, User } from './connection.ts';
+import type { ConnectionHost, ConnectionUser } from './connection.ts';
 import { forwardedFrom } from './local-ports.ts';
 import type { Datagram, Segment, Side } from './segment.ts';
 
@@ -14,8 +14,8 @@ const DEFAULT_BACKLOG = 511;
 const MIN_EPHEMERAL_PORT = 32_768;
 const MAX_EPHEMERAL_PORT = 60_999;
 
-/** The ports and connections of a machine. */
-export class Ports implements Link {
+/** The network ports and TCP connections of one program. */
+export class Ports implements ConnectionHost {
   private readonly kernel: Kernel;
   private readonly listeners = new Map<number | string, (connection: Connection) => void>();
   private readonly connections = new Set<Connection>();
@@ -23,23 +23,26 @@ export class Ports implements Link {
   private readonly byId = { client: new Map<string, Connection>(), server: new Map<string, Connection>() };
   /** Ids of broken server-side connections: a delayed SYN must not reopen them. */
   private readonly brokenIds = new Set<string>();
-  /** Connections with something to send at the end of the step. */
+  /** The connections that have something to send at the end of the step. */
   private readonly unsettled: Connection[] = [];
-  /** Ports shared with other programs of the node, which get connections in turn. */
+  /** The ports that are shared with other programs of the node, which receive connections round-robin. */
   private readonly shared = new Set<number | string>();
   private turn = 0;
   /** Listening ports that do not keep the program alive (`unref`). */
   private readonly unrefPorts = new Set<number | string>();
   /** A cached connection that keeps the program alive: searching for another is slow. */
-  private awaited: Connection | undefined;
+  private cachedKeepAlive: Connection | undefined;
   /** The UDP receivers, by port. */
   private readonly datagrams = new Map<number, (from: NodeIndex, message: Datagram) => void>();
   private opened = 0;
   /** Whether the program has ever listened, and has ever accepted a connection. */
   private readonly history = { hasListened: false, hasAccepted: false };
-  /** By port, the length of its accept queue, if it is not the default. */
+  /** The accept queue length of each port that does not use the default. */
   private readonly backlogs = new Map<number | string, number>();
-  /** The connection requests that have arrived before the program could accept any of them. */
+  /**
+   * For each port, the number of connection requests that arrived at the instant `at`, before the program
+   * could accept any of them.
+   */
   private queue = { at: -1, lengths: new Map<number | string, number>() };
   /** The `Ports` of all programs of the node. */
   private family: Ports[] = [this];
@@ -114,10 +117,13 @@ export class Ports implements Link {
       return;
     }
     const target = family.length === 1 ? this : (this.receiverOf(segment) ?? this);
-    target.kernel.after(LOOPBACK_MICROS, () => target.take(to, segment));
+    target.kernel.after(LOOPBACK_MICROS, () => target.handleSegment(to, segment));
   }
 
-  /** Adds this instance to those of the node's other programs. */
+  /**
+   * Registers this instance with the `Ports` of the node's other programs, so that they share the node's port
+   * space.
+   */
   join(others: Ports): void {
     this.family = others.family;
     this.family.push(this);
@@ -161,8 +167,9 @@ export class Ports implements Link {
   }
 
   /**
-   * Listens on a port: 0 picks a free one, and a string is the path of a Unix domain socket. Returns the port; null
-   * if it is taken. `isShared`: other programs that also set it may listen on the same port.
+   * Listens on a port: 0 picks a free one, and a string is the path of a Unix domain socket. Returns the
+   * port, or null if it is in use. If `isShared` is set, other programs that also set it may listen on the
+   * same port.
    */
   listen(
     port: number | string,
@@ -183,7 +190,7 @@ export class Ports implements Link {
     return chosen;
   }
 
-  /** The port that has been listened on for longest; null if there is none. */
+  /** The TCP port on which the program has been listening longest, or null if there is none. */
   get first(): number | null {
     for (const port of this.listeners.keys()) if (typeof port === 'number') return port;
     return null;
@@ -204,12 +211,12 @@ export class Ports implements Link {
     this.datagrams.delete(port);
   }
 
-  /** Whether a port is listened on. */
+  /** Returns whether any program on this machine listens on a port. */
   isTaken(port: number | string, protocol: 'tcp' | 'udp' = 'tcp'): boolean {
     return this.listensOn(port, protocol) || this.kernel.host.listenerOn(port, protocol) !== undefined;
   }
 
-  /** Whether a program of this node listens on it. */
+  /** Returns whether a program of this node listens on a port. */
   listensOn(port: number | string, protocol: 'tcp' | 'udp'): boolean {
     return this.family.some(({ listeners, datagrams }) =>
       protocol === 'tcp' ? listeners.has(port) : datagrams.has(Number(port)),
@@ -228,20 +235,21 @@ export class Ports implements Link {
 
   /** Number of connections that keep the program alive. */
   get openConnections(): number {
-    return [...this.connections].filter(({ isAwaited }) => isAwaited).length;
+    return [...this.connections].filter(({ keepsProgramAlive: isReferenced }) => isReferenced).length;
   }
 
-  /** Whether a port or a connection keeps the program running. */
-  get areAwaited(): boolean {
-    if (this.hasKnown) return true;
-    this.awaited = undefined;
-    for (const connection of this.connections) if (connection.isAwaited) this.awaited = connection;
-    return this.awaited !== undefined;
+  /** Whether a listening port or a connection keeps the program alive. */
+  get keepsProgramAlive(): boolean {
+    if (this.hasCachedKeepAlive) return true;
+    this.cachedKeepAlive = undefined;
+    for (const connection of this.connections)
+      if (connection.keepsProgramAlive) this.cachedKeepAlive = connection;
+    return this.cachedKeepAlive !== undefined;
   }
 
   /** Whether a port or the cached connection keeps the program alive, without a search. */
-  get hasKnown(): boolean {
-    return this.openPorts > 0 || this.awaited?.isAwaited === true;
+  get hasCachedKeepAlive(): boolean {
+    return this.openPorts > 0 || this.cachedKeepAlive?.keepsProgramAlive === true;
   }
 
   stopListening(port: number | string): void {
@@ -251,12 +259,14 @@ export class Ports implements Link {
   }
 
   /** Sets whether a listening port keeps the program alive. */
-  setPortRef(port: number | string, isAwaited: boolean): void {
-    if (isAwaited) this.unrefPorts.delete(port);
+  setPortRef(port: number | string, isReferenced: boolean): void {
+    if (isReferenced) this.unrefPorts.delete(port);
     else this.unrefPorts.add(port);
   }
 
-  /** Opens a connection. `own`: the client's local port; by default the next ephemeral one. */
+  /**
+   * Opens a connection to a node. `own` is the client's local port; by default it is the next ephemeral one.
+   */
   connect(target: NodeIndex, named: number | string, own?: number): Connection {
     const isUnused = this.kernel.host.has(target) && !this.isTaken(named);
     const [node, port] = (isUnused ? forwardedFrom(this.kernel.out, named) : null) ?? [target, named];
@@ -274,7 +284,7 @@ export class Ports implements Link {
   }
 
   /** Handles a segment. Returns whether the program's code may have run: most ACKs concern only the kernel. */
-  take(from: NodeIndex, segment: Segment): boolean {
+  handleSegment(from: NodeIndex, segment: Segment): boolean {
     this.kernel.tap?.received(segment);
     if (segment.kind === 'datagram') {
       const receiver = this.datagrams.get(segment.port);
@@ -287,7 +297,7 @@ export class Ports implements Link {
     }
     const { connection: id, to } = segment;
     const connection = this.endsOn(to).get(id);
-    if (connection !== undefined) return connection.take(segment);
+    if (connection !== undefined) return connection.handleSegment(segment);
     if (segment.kind !== 'rst') this.sendReset(from, id, to === 'client' ? 'server' : 'client');
     return false;
   }
@@ -299,7 +309,7 @@ export class Ports implements Link {
     this.unsettled.length = 0;
   }
 
-  /** After the program has exited: closes all its ports and connections. */
+  /** Closes all of a program's ports and connections after it has exited. */
   closeAll(): void {
     this.listeners.clear();
     this.datagrams.clear();
@@ -310,7 +320,7 @@ export class Ports implements Link {
   /** Releases everything after the run. */
   dispose(): void {
     for (const each of [this.connections, this.byId.client, this.byId.server, this.listeners]) each.clear();
-    this.awaited = undefined;
+    this.cachedKeepAlive = undefined;
   }
 
   /** Takes over the closing connections of the previous start of the program. */
@@ -362,7 +372,7 @@ export class Ports implements Link {
 }
 
 /** The placeholder user of a connection until the handshake completes and the listener takes over. */
-const PLACEHOLDER_USER: User = {
+const PLACEHOLDER_USER: ConnectionUser = {
   connected() {},
   received: () => false,
   ended() {},

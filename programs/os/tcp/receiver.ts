@@ -27,7 +27,7 @@ export class Receiver {
   private unread: string[] = [];
   private unreadBytes = 0;
   private isFlowing = true;
-  /** Reading is paused, so EOF is not delivered either. */
+  /** Whether reading is paused, in which case EOF is not delivered either. */
   private isPaused = false;
 
   /** The free receive window, in bytes. */

@@ -1,7 +1,7 @@
 import { MILLISECOND, SECOND } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 
-/** The initial retransmission timeout (RTO), and (`MAX_RTO`) the max. */
+/** The initial retransmission timeout (RTO). `MAX_RTO` is its upper bound. */
 const INITIAL_RTO = SECOND;
 const MAX_RTO = 120 * SECOND;
 /** Min margin of the RTO above the smoothed round-trip time. */
@@ -24,8 +24,8 @@ export class RetransmissionTimeout {
   }
 
   /**
-   * The timeout after `tries` consecutive timeouts. The first precedes a tail loss probe (RFC 8985), and is shorter
-   * if several segments are in flight. From the third on, each doubles.
+   * Returns the timeout after `tries` consecutive timeouts. The first one precedes a tail loss probe (RFC
+   * 8985), and is shorter if several segments are in flight. From the third on, each doubles.
    */
   timeoutAfter(tries: number, hasSeveralInFlight: boolean): Micros {
     const { roundTrip } = this;

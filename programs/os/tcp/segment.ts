@@ -3,7 +3,7 @@
  * HTTP as it is.
  */
 export type Segment =
-  /** `sender`: the port of the client. */
+  /** A connection request. `sender` is the client's port. */
   | {
       readonly kind: 'syn';
       readonly connection: string;
@@ -14,7 +14,10 @@ export type Segment =
   | (End & { readonly kind: 'rst' })
   | (End & { readonly kind: 'keep-alive' })
   | (End & AckFields & { readonly kind: 'ack' })
-  /** `at`: the sequence number, in bytes. `request`: the request of an HTTP response, for reports. */
+  /**
+   * A data segment. `at` is its sequence number, in bytes. If it starts an HTTP response, `request` is the
+   * request line, for reports.
+   */
   | (End &
       AckFields & {
         readonly kind: 'data';
@@ -25,7 +28,10 @@ export type Segment =
   | (End & AckFields & { readonly kind: 'fin'; readonly at: number })
   | Datagram;
 
-/** A UDP datagram. `port`: the destination port; `sender`: the source port; `group`: the multicast group. */
+/**
+ * A UDP datagram from the port `sender` to the port `port`, addressed to the multicast `group` if there is
+ * one.
+ */
 export interface Datagram {
   readonly kind: 'datagram';
   readonly connection: 'udp';
@@ -35,13 +41,16 @@ export interface Datagram {
   readonly data: string;
 }
 
-/** The destination connection and side: a program can be connected to itself. */
+/**
+ * The fields that address a segment to a connection and one of its sides. The side is needed because a
+ * program can connect to itself.
+ */
 interface End {
   readonly connection: string;
   readonly to: Side;
 }
 
-/** The end that has opened a connection, or the one that was listening. */
+/** One side of a connection: the client opened it, and the server accepted it. */
 export type Side = 'client' | 'server';
 
 /** The acknowledgement fields of a segment. */

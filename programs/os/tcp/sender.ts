@@ -4,7 +4,7 @@ import { RetransmissionTimeout } from './retransmission-timeout.ts';
 import { WINDOW_BYTES } from './receiver.ts';
 
 /** The part of a connection that the sender uses. */
-export interface Path {
+export interface SenderConnection {
   readonly now: Micros;
   /** Whether the connection is over loopback, where writes are not split at random. */
   readonly isLocal: boolean;
@@ -13,14 +13,14 @@ export interface Path {
   random(max: number): number;
   sendData(at: number, data: string): void;
   sendFin(at: number): void;
-  /** There is room to write again. */
+  /** Called when there is room to write again. */
   drained(): void;
   /** Called when the retransmissions are exhausted. */
   onRetriesExhausted(): void;
 }
 
-/** A segment of outgoing data. `at`: its sequence number. */
-interface Part {
+/** A segment of outgoing data, which starts at the sequence number `at`. */
+interface OutgoingSegment {
   readonly at: number;
   data: string;
   sentAt: Micros | null;
@@ -28,14 +28,14 @@ interface Part {
 }
 
 /** The sequence number after a part. */
-const endOf = (part: Part | undefined): number =>
+const endOf = (part: OutgoingSegment | undefined): number =>
   part === undefined ? Infinity : part.at + part.data.length;
 
 /** Max segment size between machines. On loopback, a program reads all available data at once. */
 const MAX_SEGMENT_BYTES = 16_384;
-/** One write in this many is split in two. */
+/** On average, one write in this many is split into two segments. */
 const SPLIT_ONE_IN = 16;
-/** Retransmission timeouts after which a connection fails, as on Linux. */
+/** The number of retransmission timeouts after which a connection fails, as on Linux. */
 const MAX_TRIES = 15;
 /** Cap of the backoff for zero-window probes. */
 const MAX_PROBE_TRIES = 8;
@@ -44,10 +44,10 @@ const MAX_PROBE_TRIES = 8;
 export class Sender {
   /** Whether the peer has acknowledged the FIN. */
   isOver = false;
-  private readonly path: Path;
+  private readonly path: SenderConnection;
   private readonly rto = new RetransmissionTimeout();
   /** The unacknowledged parts, sent or not, in order. */
-  private readonly parts: Part[] = [];
+  private readonly parts: OutgoingSegment[] = [];
   private written = 0;
   private sent = 0;
   private acknowledged = 0;
@@ -62,14 +62,17 @@ export class Sender {
    * The recovery point after a timeout: until it is acknowledged, each partial ACK triggers a retransmission at once.
    */
   private recoveryPoint = 0;
-  /** The peer has a zero window, and has not accepted the last data sent. */
+  /** Whether the peer has a zero window, and has not accepted the last data that was sent. */
   private isBlocked = false;
 
-  constructor(path: Path) {
+  constructor(path: SenderConnection) {
     this.path = path;
   }
 
-  /** Returns whether there is room for more; otherwise {@link Path.drained} is called later. */
+  /**
+   * Queues data for sending. Returns whether there is room for more; if not, {@link SenderConnection.drained}
+   * is called later.
+   */
   write(data: Buffer | string): boolean {
     let text = typeof data === 'string' ? data : data.toString('latin1');
     const last = this.parts.at(-1);
@@ -97,8 +100,8 @@ export class Sender {
   }
 
   /**
-   * Sends as much as the peer's window allows. After an unanswered probe, no new data is sent until the peer
-   * responds, as on Linux.
+   * Sends as much as the peer's window allows. After an unacknowledged probe, no new data is sent until the
+   * peer responds, as on Linux.
    */
   transmit(): void {
     if (this.tries > 1 && this.hasUnacknowledged) return;
@@ -145,7 +148,7 @@ export class Sender {
     return this.written - this.acknowledged;
   }
 
-  /** Whether it waits for a retransmission, after several that were lost. */
+  /** Whether the sender is waiting to retransmit after several consecutive timeouts. */
   get isBackingOff(): boolean {
     return this.tries > 1 && this.timer !== null && !this.isBlocked;
   }
@@ -197,7 +200,7 @@ export class Sender {
 
   private progress(bytes: number): void {
     const hadRoom = this.hasRoom;
-    let last: Part | undefined;
+    let last: OutgoingSegment | undefined;
     while (endOf(this.parts[0]) <= bytes) last = this.parts.shift();
     // Retransmitted data gives no RTT sample (Karn's algorithm).
     if (last !== undefined && last.sentAt !== null && !last.resent) this.measure(this.path.now - last.sentAt);

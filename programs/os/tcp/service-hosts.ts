@@ -1,11 +1,11 @@
 import type { HostOutbox, NodeIndex, ProcessTypes } from '../../../sim/index.ts';
 
-/** A process that programs also find by other names than that of its node. */
+/** A process that programs can also reach under host names other than its node's name. */
 export interface Hosted {
   isAt(host: string): boolean;
 }
 
-/** The first node that stands in for a host; null: none does. */
+/** Returns the first node that mocks a host name, or null if none does. */
 export function serviceAt(out: HostOutbox<ProcessTypes>, host: string): NodeIndex | null {
   const node = out.nodes.findIndex((_, at) =>
     (out.peer?.(at).process as Partial<Hosted> | undefined)?.isAt?.(host),
@@ -13,13 +13,16 @@ export function serviceAt(out: HostOutbox<ProcessTypes>, host: string): NodeInde
   return node < 0 ? null : node;
 }
 
-/** Where a service is reached. */
+/** The host name patterns and ports under which a mock service is reached. */
 export class Hosts {
-  /** On each of them, clients may encrypt their connections or not. */
+  /** The service's ports. Each accepts both plain and TLS connections. */
   readonly ports: Set<number>;
   private readonly names: RegExp[] = [];
 
-  /** `hosts`: names such as `api.example.com`, `*.example.com` or `minio:9000`. @throws {TypeError} if one is none */
+  /**
+   * @param hosts names such as `api.example.com`, `*.example.com` or `minio:9000`
+   * @throws {TypeError} if one is not a valid host name
+   */
   constructor(hosts: readonly string[], defaultPorts: readonly number[] = [80, 443]) {
     this.ports = new Set(defaultPorts);
     for (const host of hosts) {

@@ -23,7 +23,7 @@ export interface ModuleContext extends Partial<Linkage> {
   /** Rewrites the code that is passed to a direct `eval`. */
   readonly evalCode: (code: unknown) => unknown;
   /** Announces that a property of a built-in global is about to be written, and returns that global. */
-  readonly beforeBuiltinWrite: (value: unknown) => unknown;
+  readonly written: (value: unknown) => unknown;
   readonly nameDefault: (declared: object) => void;
 }
 
@@ -31,7 +31,7 @@ const self = (value: unknown): unknown => (value === globalThis ? program().glob
 
 const evalCode = (code: unknown): unknown => (typeof code === 'string' ? rewriteGeneratedCode(code) : code);
 
-function beforeBuiltinWrite(value: unknown): unknown {
+function written(value: unknown): unknown {
   expectBuiltinChanges();
   return value;
 }
@@ -44,5 +44,5 @@ function nameDefault(declared: object): void {
 export function moduleContext(
   own: Pick<ModuleContext, 'import' | 'meta' | 'require' | keyof Linkage>,
 ): ModuleContext {
-  return { self, eval: simulatedEval, evalCode, beforeBuiltinWrite, nameDefault, ...own };
+  return { self, eval: simulatedEval, evalCode, written, nameDefault, ...own };
 }

@@ -1,5 +1,5 @@
 import { HTTPParser } from 'http-parser-js';
-import type { Bytes, FailureCode, Transport, User } from '../../../os/tcp/connection.ts';
+import type { Bytes, FailureCode, Transport, ConnectionUser } from '../../../os/tcp/connection.ts';
 import { headerOf } from './header-of.ts';
 import { ResponseBody } from './response-body.ts';
 import type { BodySource } from './response-body.ts';
@@ -50,7 +50,7 @@ function isBetweenResponses(parser: Parser): boolean {
 HTTPParser.encoding = 'latin1';
 
 /** An HTTP/1.1 client connection, for one request at a time. */
-export class ClientConnection implements User, BodySource {
+export class ClientConnection implements ConnectionUser, BodySource {
   private readonly owner: ConnectionOwner;
   private readonly connection: Transport;
   /** The parser of the current response, or null between responses. */

@@ -1,5 +1,5 @@
 import type { TLSSocket } from '../../tls/tls-socket.ts';
-import type { Bytes, Transport, User } from '../../../os/tcp/connection.ts';
+import type { Bytes, Transport, ConnectionUser } from '../../../os/tcp/connection.ts';
 
 /** Adapts a TLS socket to `Transport`. Its owner handles its errors. */
 export class StreamTransport implements Transport {
@@ -9,7 +9,7 @@ export class StreamTransport implements Transport {
     this.socket = socket;
   }
 
-  use(user: User): void {
+  use(user: ConnectionUser): void {
     const { socket } = this;
     socket.once('secureConnect', () => user.connected());
     socket.on('data', (data: Buffer) => {

@@ -2,7 +2,7 @@ import * as fs from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { hostname } from 'node:os';
 
-/** How many milliseconds it takes to write so many bytes. */
+/** Writes a file of the given size, and returns how many milliseconds that took. */
 export async function timeOfWrite(path: string, bytes: number, how: 'sync' | 'async'): Promise<number> {
   const from = performance.now();
   if (how === 'sync') fs.writeFileSync(path, Buffer.alloc(bytes));
@@ -10,7 +10,7 @@ export async function timeOfWrite(path: string, bytes: number, how: 'sync' | 'as
   return performance.now() - from;
 }
 
-/** Writes a file under a lock, which it gives back whatever happens. */
+/** Writes a file while holding a lock, which is released in a `finally` block. */
 export function writeLocked(path: string, bytes: number): void {
   fs.mkdirSync(`${path}.lock`);
   try {
@@ -20,12 +20,12 @@ export function writeLocked(path: string, bytes: number): void {
   }
 }
 
-/** What is left of that. */
+/** Returns the size of a file that `writeLocked` wrote, and whether its lock is still held. */
 export function look(path: string): { size: number; isLocked: boolean } {
   return { size: fs.statSync(path).size, isLocked: fs.existsSync(`${path}.lock`) };
 }
 
-/** Calls a synchronous function of `fs`. Returns the code of its error, if it fails. */
+/** Calls a synchronous `fs` function by name. Returns its result, or its error code if it fails. */
 export function call(name: string, ...given: unknown[]): unknown {
   try {
     return (Reflect.get(fs, `${name}Sync`) as (...values: unknown[]) => unknown)(...given) ?? null;
@@ -39,7 +39,7 @@ export function read(path: string): Promise<string> {
   return readFile(path, 'utf8');
 }
 
-/** Who this program is. */
+/** Returns this program's host name, process id and current time. */
 export function identity(): { host: string; pid: number; now: number } {
   return { host: hostname(), pid: process.pid, now: Date.now() };
 }

@@ -5,7 +5,7 @@ const database = new DatabaseSync(path);
 database.exec(`pragma journal_mode = ${mode}; create table if not exists items (id integer primary key)`);
 
 /**
- * The rows of a statement, or the message of its error.
+ * Runs a statement, and returns its rows or its error message.
  *
  * @param {string} statement
  */

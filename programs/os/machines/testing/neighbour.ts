@@ -6,11 +6,14 @@ import { text } from 'node:stream/consumers';
 
 export * from '../../disk/testing/file-user.ts';
 
-/** What has happened to the program. */
+/** The signals, datagrams and file events that the program has observed. */
 export const heard: string[] = [];
 process.on('SIGUSR2', () => heard.push('SIGUSR2'));
 
-/** Answers each connection with its process id and the client's address. Returns the code of the error, if it cannot. */
+/**
+ * Starts a server that responds to each connection with its process id and the client's address. Returns the
+ * error code if it cannot listen.
+ */
 export async function serve(where: number | string): Promise<unknown> {
   const server = createServer((socket) => socket.end(`${process.pid} ${socket.remoteAddress ?? ''}`.trim()));
   return once(server.listen(where), 'listening').then(
@@ -19,22 +22,22 @@ export async function serve(where: number | string): Promise<unknown> {
   );
 }
 
-/** What a server answers. */
+/** Connects to a server and returns its response. */
 export function ask(where: number | string, host = 'localhost'): Promise<string> {
   return text(typeof where === 'string' ? connect(where) : connect(where, host));
 }
 
-/** Hears the datagrams to a port. */
+/** Records the datagrams that arrive on a port. */
 export function receive(port: number): void {
   createSocket('udp4', (message) => heard.push(String(message))).bind(port);
 }
 
-/** Sends a datagram to its own machine. */
+/** Sends a datagram to a port of the program's own machine. */
 export function send(port: number, message: string): void {
   createSocket('udp4').send(message, port, '127.0.0.1');
 }
 
-/** Sends a signal. Returns the code of the error, if it cannot. */
+/** Sends a signal to a process. Returns the error code if that fails. */
 export function signal(pid: number, name: string | 0): unknown {
   try {
     return process.kill(pid, name);
@@ -43,12 +46,15 @@ export function signal(pid: number, name: string | 0): unknown {
   }
 }
 
-/** Hears what is done in a folder. */
+/** Records the file events in a folder. */
 export function watch(folder: string): void {
   fs.watch(folder, (event, name) => heard.push(`${event} ${name}`));
 }
 
-/** Counts up in a file, so many times, with synchronous calls. `lock`: the folder that says who may. */
+/**
+ * Increments a counter in a file `times` times, with synchronous calls. If `lock` is given, creating that
+ * folder serves as a mutex.
+ */
 export async function count(path: string, times: number, lock?: string): Promise<void> {
   for (let done = 0; done < times;) {
     await new Promise((resolve) => setTimeout(resolve, 1));
@@ -65,23 +71,23 @@ export async function count(path: string, times: number, lock?: string): Promise
   }
 }
 
-/** Writes a file, and ends. */
+/** Writes a file, and exits. */
 export function leave(path: string): void {
   fs.writeFileSync(path, 'last words');
   process.exit();
 }
 
-/** What is in a file once a process has ended. */
+/** Returns a file's content if the process has exited, and `it runs` otherwise. */
 export function leftBy(pid: number, path: string): string {
   return signal(pid, 0) === true ? 'it runs' : fs.readFileSync(path, 'utf8');
 }
 
-/** When a file was changed, in milliseconds before the time of this machine. */
+/** Returns how long ago a file was modified, in milliseconds by this machine's clock. */
 export function ageOf(path: string): number {
   return Date.now() - fs.statSync(path).mtimeMs;
 }
 
-/** Waits for a lock without letting anything else happen. */
+/** Busy-waits for a lock to be released, without yielding to the event loop. */
 export function spin(lock: string): void {
   while (fs.existsSync(lock));
 }
