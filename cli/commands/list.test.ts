@@ -20,7 +20,7 @@ const document = (): unknown => JSON.parse(sandbox.stdout);
 describe('list', () => {
   it('shows everything there is', async () => {
     expect(await run('list')).toBe(0);
-    await expect(sandbox.stdout).toMatchFileSnapshot('golden/list.txt');
+    await expect(sandbox.stdout).toMatchFileSnapshot('../golden/list.txt');
   });
 
   it('shows names only, if asked to be quiet', async () => {

@@ -21,7 +21,7 @@ async function causeIn(
   requests: readonly object[],
   faults: readonly object[],
 ): Promise<unknown> {
-  const system = fileURLToPath(new URL(`../../examples/${example}/system.ts`, import.meta.url));
+  const system = fileURLToPath(new URL(`../../../examples/${example}/system.ts`, import.meta.url));
   const asked = Array.from({ length: 40 }, (_, n) => ({
     at: `${n * 500}ms`,
     ...requests[n % requests.length],
