@@ -3,8 +3,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { setUpService } from '../setup/set-up-service.ts';
 import type { LoadedSystem } from '../../runner/backend/loaded-system.ts';
+import { NO_PROGRESS } from '../../runner/host/progress.ts';
+import { setUpService } from '../setup/set-up-service.ts';
 import { recordTests } from './record-tests.ts';
 
 /* Requests that reach an application without a socket, under each way of loading modules. */
@@ -35,8 +36,7 @@ const FILES = {
 };
 
 const directory = mkdtempSync(join(tmpdir(), 'lockstep-frameworks-'));
-const show = { notes: () => {} };
-const host = { directory, onInterrupt: () => () => {} };
+const host = { directory, progress: NO_PROGRESS, onInterrupt: () => () => {} };
 let loaded: LoadedSystem;
 
 beforeAll(async () => {
@@ -44,7 +44,7 @@ beforeAll(async () => {
   execFileSync('npm', ['install', '--no-audit', '--no-fund', '--ignore-scripts', ...PACKAGES], {
     cwd: directory,
   });
-  ({ loaded } = await setUpService(show, host));
+  ({ loaded } = await setUpService(host));
 }, 600_000);
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
@@ -52,7 +52,7 @@ it.each(['jest', 'node --test app.mjs'])(
   'records Fastify, hapi and Hono under %s',
   { timeout: 300_000 },
   async (command) => {
-    const { requests, notes } = await recordTests([command], loaded, show, host);
+    const { requests, notes } = await recordTests([command], loaded, host);
     expect(notes).toEqual([]);
     expect(
       requests.map(({ method, path, body, response }) => [

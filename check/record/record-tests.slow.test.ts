@@ -1,20 +1,20 @@
-import { once } from 'node:events';
 import { createSocket } from 'node:dgram';
+import { once } from 'node:events';
 import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { setUpService } from '../setup/set-up-service.ts';
 import type { LoadedSystem } from '../../runner/backend/loaded-system.ts';
+import { NO_PROGRESS } from '../../runner/host/progress.ts';
+import { setUpService } from '../setup/set-up-service.ts';
 import { recordTests } from './record-tests.ts';
 import { readTestRecording } from './recording-file.ts';
 import { changedTables } from './test-recording.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'lockstep-project-'));
-const show = { notes: () => {} };
-const host = { directory, onInterrupt: () => () => {} };
+const host = { directory, progress: NO_PROGRESS, onInterrupt: () => () => {} };
 let loaded: LoadedSystem;
 
 /* The developer's database, another server of theirs, and a receiver of metrics. */
@@ -43,7 +43,7 @@ beforeAll(async () => {
   writeFileSync(join(directory, 'package.json'), JSON.stringify(manifest));
   const env = `PORT=${port}\nDATABASE_URL=postgres://ann:secret@127.0.0.1:${portOf(database)}/notes\n`;
   writeFileSync(join(directory, '.env.example'), env);
-  ({ loaded } = await setUpService(show, host));
+  ({ loaded } = await setUpService(host));
 }, 120_000);
 
 afterAll(() => {
@@ -53,7 +53,7 @@ afterAll(() => {
 
 it('records requests with the state around each, and reaches none of the decoys', async () => {
   const line = `DATABASE_URL=postgres://bob@127.0.0.1:${portOf(database)}/notes_test NODE_OPTIONS= node own-server.mjs ${portOf(other)} ${portOf(metrics)}`;
-  const recording = await recordTests([line], loaded, show, host);
+  const recording = await recordTests([line], loaded, host);
   const { requests, notes, exitCode, startedService } = recording;
   expect(reached).toBe(0);
   expect({ exitCode, startedService }).toEqual({ exitCode: 0, startedService: false });
@@ -88,7 +88,7 @@ it('starts the service for tests that expect it to be running', async () => {
     '-e',
     'fetch(`http://localhost:${process.env.PORT}/notes`, { method: "POST", body: "a" })',
   ];
-  const { requests, notes, startedService } = await recordTests(command, loaded, show, host);
+  const { requests, notes, startedService } = await recordTests(command, loaded, host);
   expect({ notes, startedService }).toEqual({ notes: [], startedService: true });
   expect(
     requests.map(({ before, after }) => [before, after].map((state) => state?.['db']?.tables['notes'])),
@@ -99,7 +99,7 @@ it('shows the output of a command that makes no request, and keeps the last reco
   const read = (): string => readFileSync(join(directory, 'lockstep/recorded/requests.jsonl'), 'utf8');
   const before = read();
   const line = 'echo no tests; echo "  at main"; exit 3';
-  await expect(recordTests([line], loaded, show, host)).rejects.toMatchObject({
+  await expect(recordTests([line], loaded, host)).rejects.toMatchObject({
     message: `no HTTP request was recorded from '${line}' (exit code 3)`,
     notes: ['  no tests', 'The whole output is in lockstep/recorded/output.log.'],
   });
