@@ -24,7 +24,7 @@ Calling something that is not simulated ends the run, with its name, the source 
 
 const listed = (names: readonly string[]): string => names.map((name) => `\`${name}\``).join(', ');
 
-/** The last section is written by hand. */
+/** The page's last section is written by hand. */
 const TAIL = `
 ## Node's modules
 
@@ -45,19 +45,23 @@ beforeAll(() => {
   execFileSync(process.execPath, ['programs/compatibility/install.mjs', INSTALLED], { stdio: 'pipe' });
 }, 900_000);
 
-it('the programs in TypeScript have the right types', () => {
+it('type-checks the library programs that are written in TypeScript', () => {
   execFileSync('npx', ['tsc', '--project', INSTALLED], { stdio: 'inherit' });
 });
 
-it('the table of packages is as programs find them', { timeout: 1_800_000 }, async () => {
-  const rows = [];
-  for (const file of libraryFiles())
-    rows.push(`| ${(await rowOf(file, join(INSTALLED, 'libraries'))).join(' | ')} |`);
-  const text = await formatted(DOCUMENT, `${HEAD}${rows.join('\n')}\n${TAIL}`);
-  await expect(text).toMatchFileSnapshot(DOCUMENT);
-});
+it(
+  "documents each package's compatibility as its test program finds it",
+  { timeout: 1_800_000 },
+  async () => {
+    const rows = [];
+    for (const file of libraryFiles())
+      rows.push(`| ${(await rowOf(file, join(INSTALLED, 'libraries'))).join(' | ')} |`);
+    const text = await formatted(DOCUMENT, `${HEAD}${rows.join('\n')}\n${TAIL}`);
+    await expect(text).toMatchFileSnapshot(DOCUMENT);
+  },
+);
 
-it('stripe charges once although answers are lost', async () => {
+it('charges once through stripe even if responses are lost', async () => {
   await simulate(1, async (world) => {
     await world.start('payments', paymentService({ mishaps: [] }));
     await world.start('shop', program(join(INSTALLED, 'libraries/stripe-payment.mjs')));

@@ -4,8 +4,8 @@ import { createRequire } from 'node:module';
 import { join, resolve } from 'node:path';
 
 /*
- * `node programs/compatibility/install.mjs` puts the programs into build/compatibility, or another folder that is named, with the
- * packages that they are written with: the project needs none of them.
+ * The installation folder: the first argument, or build/compatibility. This script copies the library
+ * programs there and installs their packages, which the project itself does not need.
  */
 const folder = resolve(process.argv[2] ?? 'build/compatibility');
 mkdirSync(folder, { recursive: true });

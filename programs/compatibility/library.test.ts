@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { LIBRARIES, rowOf } from './testing/compatibility-table.ts';
 
-/** The cells of each row, without the spaces that line them up. */
+/** Splits each table row into cells, without the padding that aligns them. */
 const rows = readFileSync('docs/compatibility.md', 'utf8')
   .split('\n')
   .filter((line) => line.startsWith('|'))
@@ -15,12 +15,13 @@ const rows = readFileSync('docs/compatibility.md', 'utf8')
   );
 
 describe('docs/compatibility.md', () => {
-  // Away from their tsconfig.json, whose decorator metadata needs the TypeScript 6 of their own package.json.
+  // The programs are copied away from their tsconfig.json, whose decorator metadata needs the TypeScript 6 of
+  // their own package.json.
   const folder = resolve('build/libraries');
   beforeAll(() => cpSync(LIBRARIES, folder, { recursive: true }));
 
-  // The project has these itself; the whole table takes minutes.
-  it.each(['ajv.mjs', 'zod.mjs'])('%s does what the page says', async (file) => {
+  // Only libraries that the project itself depends on are tested here; the whole table takes minutes.
+  it.each(['ajv.mjs', 'zod.mjs'])('%s behaves as the page states', async (file) => {
     expect(rows).toContainEqual(await rowOf(file, folder));
   });
 });

@@ -1,4 +1,6 @@
-/** The virtual milliseconds that a loop of fixed length takes which reads the clock in each iteration. */
+/**
+ * Runs a fixed-length loop that reads the clock in each iteration, and returns its virtual duration in ms.
+ */
 export function loop(iterations: number): number {
   const start = Date.now();
   let elapsed = 0;
@@ -6,7 +8,7 @@ export function loop(iterations: number): number {
   return elapsed;
 }
 
-/** By how many virtual milliseconds a busy wait overshoots. */
+/** Busy-waits on the clock, and returns by how many virtual milliseconds the wait overshoots. */
 export function busyWait(milliseconds: number): number {
   const end = Date.now() + milliseconds;
   while (Date.now() < end);

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 
-/** What it finds when it starts, and what becomes of its writes. */
+/** The file content that the program found at its start, and the outcomes of its writes. */
 export const seen: Record<string, string> = { found: readFileSync('config', 'utf8') };
 
 writeFileSync('config', 'y'.repeat(100), { flush: true });

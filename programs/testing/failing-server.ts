@@ -1,6 +1,6 @@
 import { createServer } from 'node:http';
 
-/** Answers with the status that the path names; `/never`: not at all. Logs why it cannot answer with 502. */
+/** Responds with the status that the path names, and never to `/never`. Logs an error before each 502. */
 createServer(({ url = '' }, response) => {
   if (url === '/never') return;
   if (url === '/502') console.error(new Error('the store is gone'));

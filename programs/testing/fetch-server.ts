@@ -2,7 +2,7 @@ import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { gzipSync } from 'node:zlib';
 
-/** So many connections have been opened. */
+/** The number of connections that clients have opened. */
 export let connections = 0;
 
 const LONG = 'x'.repeat(200_000);

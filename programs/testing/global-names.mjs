@@ -1,2 +1,2 @@
-/** The names of all globals, as a process has them that runs this module and nothing else. */
+/** Prints the names of all globals of a process that runs only this module. */
 process.stdout.write(JSON.stringify(Object.getOwnPropertyNames(globalThis)));

@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 
-/** What the server has confirmed, for the test. */
+/** The lines that the server has acknowledged, for the test. */
 export const confirmed: string[] = [];
 
 for (let line = 1; line < 500; line += 1) {
@@ -8,7 +8,7 @@ for (let line = 1; line < 500; line += 1) {
     const { ok } = await fetch(`http://server/${line}`, { signal: AbortSignal.timeout(500) });
     if (ok) confirmed.push(String(line));
   } catch {
-    // Nobody knows whether the server has it.
+    // It is unknown whether the server has stored the line.
   }
   await wait(20);
 }

@@ -2,7 +2,7 @@ import { openSync, statSync, writeFileSync, writeSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { setTimeout } from 'node:timers/promises';
 
-/** What becomes of writes of several blocks a while after the start, and how large their files are then. */
+/** The outcome and resulting file size of each multi-block write, made 1.5 s after the start. */
 export const seen: Record<string, unknown> = {};
 
 const data = Buffer.alloc(10_000);

@@ -1,4 +1,4 @@
-// What a program does about errors that nothing catches: one way for each argument.
+// Handles uncaught errors in one of several ways, which the first argument selects.
 export const seen = [];
 const [, , way] = process.argv;
 if (way === 'rejected')

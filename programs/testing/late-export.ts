@@ -1,3 +1,3 @@
-/** Exports something after a second. */
+/** Delays the module's export by one second. */
 await new Promise((resolve) => setTimeout(resolve, 1000));
 export const answer = { is: 42 };

@@ -1,7 +1,7 @@
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 
-/** What has happened to it, in all its starts: nothing of it is ever synced. */
+/** The events of all the program's starts, kept in a file that is never synced. */
 export const history = existsSync('history') ? readFileSync('history', 'utf8').trim().split('\n') : [];
 
 function note(event: string): void {

@@ -9,12 +9,15 @@ import type { ProgramOptions } from '../runtime/program-options.ts';
 import { runToEnd } from '../runtime/settle.ts';
 import { temporaryProject } from './temporary-project.ts';
 
-/** A program with this text as its ES module, for the current test. */
+/** Creates a program with this text as its ES module, in a folder that lasts for the current test. */
 export function programWith(text: string, options: ProgramOptions = {}): ProgramProcess {
   return program(join(temporaryProject({ 'app.mjs': text }), 'app.mjs'), options);
 }
 
-/** A run of seed 1 as the command observes it. `changes` replace parts of the generated input. */
+/**
+ * Runs a system with the observers that the command line uses. The options replace parts of the generated
+ * input; the seed defaults to 1.
+ */
 export async function observedRun(
   system: DefinedSystem,
   { seed = 1, span, ...plan }: Partial<FaultPlan> & { readonly seed?: number; readonly span?: RunSpan } = {},

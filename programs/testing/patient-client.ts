@@ -1,6 +1,6 @@
 import { Agent, get } from 'node:http';
 
-/** Each request has a connection of its own, which is kept for the next one. */
+/** Opens twelve keep-alive connections, each with its own agent, and sends periodic requests on them. */
 for (let at = 0; at < 12; at += 1) {
   const agent = new Agent({ keepAlive: true });
   setInterval(

@@ -1,6 +1,6 @@
 import { createServer } from 'node:net';
 
-/** Holds a connection until its client has gone. */
+/** The events on the server's connections, which stay open until their clients are gone. */
 export const seen: string[] = [];
 
 createServer((socket) => {

@@ -10,7 +10,7 @@ import { gunzip, gzip } from 'node:zlib';
 const evaluate = eval;
 
 /**
- * Ways around the names that a module is given.
+ * Ways to reach the global object that bypass a module's own bindings.
  *
  * @type {Record<string, () => any>}
  */
@@ -32,7 +32,7 @@ const WAYS = {
 
 /** The ways that do not lead to the simulated `process`. @type {string[]} */
 export const leaks = [];
-/** What the program has found on its network, and what its machine has calculated. @type {unknown[]} */
+/** The results of the program's network, file and crypto calls. @type {unknown[]} */
 export const found = [];
 
 for (const [name, way] of Object.entries(WAYS)) {

@@ -4,7 +4,7 @@ const price = new Intl.NumberFormat();
 const opening = new Date(2026, 2, 29, 2, 30);
 const drawn: string[] = [];
 
-/** Everything in it would read the language and the time zone of the real machine. */
+/** A system in which every part would read the real machine's language and time zone, if it could. */
 export default defineSystem({
   nodes: {
     shop: program('./use-region.mjs', {

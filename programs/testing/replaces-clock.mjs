@@ -1,4 +1,4 @@
-/** Replaces the clock and the random numbers, as libraries for tests do. */
+/** Returns whether `Date.now` and `Math.random` are replaced, as test libraries replace them. */
 const areReplaced = () => [Date.now() === 7, Math.random() === 0.5];
 
 const before = areReplaced();

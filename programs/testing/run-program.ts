@@ -3,7 +3,7 @@ import type { DefinedSystem, ProcessTypes, RunResult, TimedFault, WorldView } fr
 import { loadPrograms } from '../runtime/load-programs.ts';
 import { runToEnd } from '../runtime/settle.ts';
 
-/** Runs a system with these faults alone. */
+/** Runs a system with only the given faults, and returns the result and a view of the final world. */
 export async function runProgram(
   system: DefinedSystem,
   seed: number,

@@ -7,10 +7,10 @@ import WebSocket from 'ws';
 
 const pem = (name: string): Buffer => readFileSync(`certificates/${name}.pem`);
 
-/** What the program has seen, for its test. */
+/** The program's observations, for its test. */
 export const seen: Record<string, unknown> = {};
 
-async function asked(options: https.RequestOptions): Promise<{ now: number; client: string }> {
+async function requestJson(options: https.RequestOptions): Promise<{ now: number; client: string }> {
   const [response] = (await once(https.get('https://server/path', options), 'response')) as [
     NodeJS.ReadableStream,
   ];
@@ -18,10 +18,10 @@ async function asked(options: https.RequestOptions): Promise<{ now: number; clie
 }
 
 await wait(1000);
-// The authority is in NODE_EXTRA_CA_CERTS.
+// The CA certificate comes from NODE_EXTRA_CA_CERTS.
 seen['fetched'] = ((await (await fetch('https://server/fetched')).json()) as { url: string }).url;
 const agent = new https.Agent({ key: pem('client'), cert: pem('client'), keepAlive: true });
-seen['client'] = (await asked({ agent })).client;
+seen['client'] = (await requestJson({ agent })).client;
 agent.destroy();
 
 const socket = new WebSocket('wss://server', { ca: pem('authority') });
@@ -33,7 +33,7 @@ socket.close();
 
 for (;;) {
   try {
-    seen['accepted'] = (await asked({ agent: false })).now;
+    seen['accepted'] = (await requestJson({ agent: false })).now;
   } catch (error) {
     seen['code'] = (error as NodeJS.ErrnoException).code;
   }

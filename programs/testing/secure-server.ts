@@ -14,7 +14,7 @@ const options = {
   rejectUnauthorized: false,
 };
 
-/** Says what time it is, and who has asked. */
+/** A server that responds with its current time and the name in the client's certificate. */
 const server = createServer(options, (request, response) => {
   const socket = request.socket as TLSSocket;
   const { subject } = socket.getPeerCertificate() as { subject?: { CN: string } };

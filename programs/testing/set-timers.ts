@@ -1,4 +1,4 @@
-/** Three timers that are due in the same millisecond. */
+/** The order in which three timers fire that are due in the same millisecond. */
 export const fired: string[] = [];
 
 setTimeout(() => fired.push('first'), 100);

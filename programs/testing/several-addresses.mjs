@@ -1,6 +1,6 @@
 import net from 'node:net';
 
-/** Connects to a name with these addresses, and logs how that goes. */
+/** Connects to a host name that resolves to these addresses, and logs the outcome of each attempt. */
 function attempt(port, ...addresses) {
   const lookup = (_name, _options, done) =>
     done(

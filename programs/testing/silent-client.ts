@@ -1,6 +1,6 @@
 import { connect } from 'node:net';
 
-/** Says one thing, and then waits for an answer that does not come. */
+/** A connection that sends one message, and then waits for a response that never comes. */
 const socket = connect(80, 'server');
 socket.on('error', () => {});
 socket.write('hello');

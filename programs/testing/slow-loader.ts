@@ -8,7 +8,7 @@ async function load(): Promise<string> {
 
 await wait(10);
 
-/** There only after a while. */
+/** An export that is initialized only after a delay. */
 export const loaded = ['module'];
 
 await load();

@@ -6,7 +6,7 @@ import { program } from '../runtime/program.ts';
 import type { ProgramOptions } from '../runtime/program-options.ts';
 import { simulate } from '../script/simulate.ts';
 
-/** By path: a file's text, a JSON object, or a symbolic link as `-> target`. */
+/** A project's contents by path: a file's text, a JSON object, or a symbolic link written as `-> target`. */
 export type ProjectTree = Readonly<Record<string, string | object>>;
 
 export function writeTree(folder: string, tree: ProjectTree): void {
@@ -19,7 +19,7 @@ export function writeTree(folder: string, tree: ProjectTree): void {
   }
 }
 
-/** A folder with these files, for the current test. */
+/** Creates a folder with these files, which is removed when the current test finishes. */
 export function temporaryProject(tree: ProjectTree): string {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'lockstep-project-')));
   onTestFinished(() => rmSync(folder, { recursive: true }));
@@ -27,7 +27,7 @@ export function temporaryProject(tree: ProjectTree): string {
   return folder;
 }
 
-/** The lines that a program logs in its first second. */
+/** Runs a program for one second, and returns the lines that it logs. */
 export async function logsOf(file: string, options: ProgramOptions = {}): Promise<readonly string[]> {
   let logs: readonly string[] = [];
   await simulate(1, async (world) => {

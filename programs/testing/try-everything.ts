@@ -1,13 +1,13 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as wait } from 'node:timers/promises';
 
-/** What the program has seen, for its test. */
+/** The program's observations, for its test. */
 export const seen: Record<string, unknown> = {};
 
 async function codeOf(url: string, options?: RequestInit): Promise<string> {
   try {
-    const answer = await fetch(url, options);
-    return `${answer.status} ${await answer.text()}`;
+    const response = await fetch(url, options);
+    return `${response.status} ${await response.text()}`;
   } catch (error) {
     const { name, cause } = error as Error;
     return (cause as { code?: string } | undefined)?.code ?? name;
@@ -19,9 +19,9 @@ async function main(): Promise<void> {
   const start = Date.now();
   await wait(1000);
   seen['waited'] = Date.now() - start;
-  const answer = await fetch('http://server:8080/path?a=1', { method: 'POST', body: `${greeting} ö` });
-  seen['answer'] = await answer.json();
-  seen['date'] = answer.headers.get('date')?.slice(0, 16);
+  const response = await fetch('http://server:8080/path?a=1', { method: 'POST', body: `${greeting} ö` });
+  seen['answer'] = await response.json();
+  seen['date'] = response.headers.get('date')?.slice(0, 16);
   seen['refused'] = await codeOf('http://server:81/');
   seen['unknown'] = await codeOf('http://nowhere/');
   seen['aborted'] = await codeOf('http://stopped/', { signal: AbortSignal.timeout(500) });
@@ -38,7 +38,7 @@ async function main(): Promise<void> {
   seen['done'] = true;
 }
 
-/** Promises before ticks of the loop, and those before timers. */
+/** Returns the order in which a timer, an immediate, a tick and a microtask run. */
 async function order(): Promise<string> {
   const calls: string[] = [];
   setTimeout(() => calls.push('timeout'), 2);

@@ -5,10 +5,10 @@ import { appendFile, mkdir, open, readFile, readdir, rename, rm, stat, writeFile
 import { pipeline } from 'node:stream/promises';
 import { promisify } from 'node:util';
 
-/** What the program has seen, for its test. */
+/** The program's observations, for its test. */
 export const seen: Record<string, unknown> = {};
 
-/** What is wrong with a call, as programs look at it. */
+/** Runs a call, and returns the fields of its error that programs commonly check. */
 async function problem(call: () => unknown): Promise<unknown> {
   try {
     await call();

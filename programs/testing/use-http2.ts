@@ -8,21 +8,21 @@ import { setTimeout as wait } from 'node:timers/promises';
 
 const pem = (name: string): Buffer => readFileSync(`certificates/${name}.pem`);
 
-/** What the client has seen, for its test. */
+/** The client's observations, for its test. */
 export const seen: Record<string, unknown> = {};
 
-/** Serves clients of both versions of HTTP; one that asks for time is answered later. */
+/** Starts a server for HTTP/1.1 and HTTP/2 clients. It responds to `/slow` only after 5 s. */
 function serve(): void {
   const options = { key: pem('server'), cert: pem('server'), allowHTTP1: true };
   const server = http2.createSecureServer(options, (request, response) => {
     const { alpnProtocol } = request.socket as TLSSocket;
-    const answer = `${request.httpVersion} ${String(alpnProtocol)}`;
-    setTimeout(() => response.end(answer), request.url === '/slow' ? 5000 : 0);
+    const body = `${request.httpVersion} ${String(alpnProtocol)}`;
+    setTimeout(() => response.end(body), request.url === '/slow' ? 5000 : 0);
   });
   server.listen(443);
 }
 
-async function ask(): Promise<void> {
+async function runClient(): Promise<void> {
   await wait(1000);
   const ca = pem('authority');
   const session = http2.connect('https://server', { ca });
@@ -37,10 +37,10 @@ async function ask(): Promise<void> {
   const slow = session.request({ ':path': '/slow' });
   slow.on('error', ({ code }: NodeJS.ErrnoException) => (seen['slow'] = code));
   slow.on('response', () => (seen['slow'] = 'answered'));
-  // Nothing else would tell the client of a server that is gone.
+  // Without pings, the client would not notice that the server is gone.
   const pings = setInterval(() => session.ping(() => {}), 500);
   session.on('close', () => clearInterval(pings));
 }
 
 if (process.argv[2] === 'server') serve();
-else await ask();
+else await runClient();

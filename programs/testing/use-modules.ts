@@ -26,7 +26,7 @@ import {
 const encoder = new TextEncoder();
 const context = new AsyncLocalStorage<string>();
 
-/** The value of the context in callbacks of timers, after an await, and outside. */
+/** Returns the async context's value in timer callbacks, after an await, and outside the context. */
 async function contexts(): Promise<unknown[]> {
   const seen: unknown[] = [];
   context.run('inside', () => {
@@ -38,8 +38,8 @@ async function contexts(): Promise<unknown[]> {
   return [...seen, context.getStore()];
 }
 
-/** Goes through streams that compress in pieces. */
-async function compressed(): Promise<boolean> {
+/** Returns whether data survives a round trip through streaming gzip and Brotli. */
+async function roundTripCompression(): Promise<boolean> {
   const data = Array.from({ length: 3000 }, (_value, at) => `line ${at}\n`);
   const packed: Buffer[] = [];
   const gzip = createGzip();
@@ -51,12 +51,12 @@ async function compressed(): Promise<boolean> {
   return (await text(brotli.pipe(createBrotliDecompress()))) === data.join('');
 }
 
-async function broken(): Promise<unknown> {
+async function decompressInvalidData(): Promise<unknown> {
   const stream = Readable.from([Buffer.from('this is not compressed')]).pipe(createGunzip());
   return text(stream).catch(({ code }: { code: string }) => code);
 }
 
-/** Each abort wins once: that of the timeout, and that of the program. */
+/** Returns the reasons of two combined signals: one that times out, and one that the program aborts. */
 async function aborts(): Promise<unknown[]> {
   const stopped = new AbortController();
   const timeout = AbortSignal.any([stopped.signal, AbortSignal.timeout(10)]);
@@ -76,7 +76,7 @@ async function events(): Promise<unknown[]> {
   return seen;
 }
 
-async function signed(): Promise<boolean> {
+async function checkSignature(): Promise<boolean> {
   const algorithm = { name: 'HMAC', hash: 'SHA-256' };
   const key = await webcrypto.subtle.importKey('raw', encoder.encode('secret'), algorithm, false, ['sign']);
   const signature = Buffer.from(await webcrypto.subtle.sign('HMAC', key, encoder.encode('data')));
@@ -88,7 +88,7 @@ function marks(): number {
   return measured.measure('all', 'begin').duration;
 }
 
-/** What keeps the program running: a server, and one of two timers. */
+/** Returns the resources that keep the program alive: a server, and one of two timers. */
 function resources(): string[] {
   const server = createServer().listen(80);
   const timers = [setTimeout(() => {}, 10), setTimeout(() => {}, 10).unref()];
@@ -98,7 +98,7 @@ function resources(): string[] {
   return found;
 }
 
-/** Servers are of their class, also if it is called without `new`. */
+/** Checks that HTTP servers are instances of their class, even if it is called without `new`. */
 function servers(): boolean[] {
   const called = Reflect.apply(http.Server, undefined, []) as http.Server;
   return [called, http.createServer(), new http.Server()].map((server) => server instanceof http.Server);
@@ -106,15 +106,15 @@ function servers(): boolean[] {
 
 const copied = structuredClone({ at: new Date(0), list: new Set([1]), bytes: encoder.encode('ö') });
 
-/** What the program has seen, for its test. */
+/** The program's observations, for its test. */
 export const seen = {
   contexts: await contexts(),
-  compressed: await compressed(),
-  broken: await broken(),
+  compressed: await roundTripCompression(),
+  broken: await decompressInvalidData(),
   inflated: String(inflateSync(Buffer.from('eJwrSS0uAQAEXQHB', 'base64'))),
   aborts: await aborts(),
   events: await events(),
-  signed: await signed(),
+  signed: await checkSignature(),
   derived: (await promisify(hkdf)('sha256', 'key', 'salt', 'info', 8)).byteLength,
   marks: marks(),
   copied: [copied.at instanceof Date, copied.list.has(1), new TextDecoder().decode(copied.bytes)],
@@ -131,7 +131,7 @@ export const seen = {
   secure: https.createServer() instanceof https.Server,
   today: new Intl.DateTimeFormat('en-US', { timeZone: 'UTC' }).format(),
   stack: new Error('here').stack?.replace(/:\d+:\d+/g, ''),
-  // By these, packages tell Node from a browser.
+  // Packages use these tags to distinguish Node from a browser.
   kinds: [process, globalThis].map((value) => Object.prototype.toString.call(value)),
   kept: new WeakRef(copied).deref() === copied,
 };

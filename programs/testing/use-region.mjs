@@ -1,4 +1,4 @@
-// What a program finds of its machine's language and time zone. Node itself and the simulation must say the same.
+// Collects what a program sees of its language and time zone. Real Node and the simulation must agree.
 const zoneless = [
   '2026-01-01T12:00',
   '2026-03-29T02:30:15.250',
@@ -22,7 +22,7 @@ const zoned = [
   'Sun Oct 25 2026 02:30:00 GMT+0100 (CET)',
   'never',
 ];
-// Near the changes of clocks, and long ago.
+// Times near daylight saving changes, and in the distant past and future.
 const starts = [
   -8.63e15,
   -4e12,
@@ -131,7 +131,7 @@ export const found = {
     'i'.toLocaleUpperCase([]),
   ],
   later: [
-    // Programs have it in each version of Node.
+    // Simulated programs have `navigator` on every version of Node.
     process.version.startsWith('v20.') || navigator.language,
     globalThis.Temporal?.Instant.fromEpochMilliseconds(noon.getTime()).toLocaleString(),
     globalThis.Temporal?.PlainDate.from('2026-07-04').toLocaleString(),

@@ -19,7 +19,7 @@ const ca = pem('authority');
 const server = identity('server');
 const mutual = { ...server, ca, requestCert: true };
 
-/** Both ends of connections, each with what it is given. */
+/** The test cases: the options of the server and of the client. */
 const CASES: Readonly<Record<string, readonly [TlsOptions, ConnectionOptions]>> = {
   trusted: [server, { ca }],
   'an authority that nobody knows': [server, {}],
@@ -90,10 +90,10 @@ const CASES: Readonly<Record<string, readonly [TlsOptions, ConnectionOptions]>> 
 
 type Events = unknown[];
 
-/** What a socket says of its connection. */
-function described(socket: TLSSocket): object {
+/** Returns the properties of a TLS socket that describe its connection. */
+function describeSocket(socket: TLSSocket): object {
   const { authorized, authorizationError, alpnProtocol, encrypted } = socket;
-  // Node's declarations leave it out.
+  // Node's type declarations omit this property.
   const servername: unknown = Reflect.get(socket, 'servername');
   const subject = socket.getPeerCertificate().subject as { CN?: string } | undefined;
   return {
@@ -107,34 +107,36 @@ function described(socket: TLSSocket): object {
   };
 }
 
-/** The words of OpenSSL begin with the number of a thread. */
+/** Summarizes an error. OpenSSL's messages are left out, because they begin with a thread id. */
 const codeOf = ({ code = '', message }: Error & { code?: string }): string =>
   /^(ERR_SSL|EPROTO)/.test(code) ? code : `${code} ${message.split(/[:;]/)[0]}`;
 
-async function listening(listener: Server): Promise<number> {
+async function listen(listener: Server): Promise<number> {
   listener.listen(0, '127.0.0.1');
   await once(listener, 'listening');
   return (listener.address() as AddressInfo).port;
 }
 
 /** Waits until the server has seen the end of each connection. */
-async function closed(listener: Server): Promise<void> {
+async function closeServer(listener: Server): Promise<void> {
   listener.close();
   await once(listener, 'close');
   await wait(5);
 }
 
-/** Exchanges a character over a connection. What either end has seen. */
-async function exchanged(given: TlsOptions, asked: ConnectionOptions): Promise<object> {
+/** Exchanges one character over a TLS connection, and returns the events at both ends. */
+async function exchange(given: TlsOptions, clientOptions: ConnectionOptions): Promise<object> {
   const [client, server]: [Events, Events] = [[], []];
   const listener = createServer(given, (socket) => {
-    server.push(described(socket));
+    server.push(describeSocket(socket));
     socket.on('error', (error: Error) => server.push(codeOf(error)));
     socket.on('data', (data: Buffer) => socket.end(data));
   });
   listener.on('tlsClientError', (error: Error) => server.push('tlsClientError', codeOf(error)));
-  const port = await listening(listener);
-  const socket = connect({ port, host: 'localhost', ...asked }, () => client.push(described(socket)));
+  const port = await listen(listener);
+  const socket = connect({ port, host: 'localhost', ...clientOptions }, () =>
+    client.push(describeSocket(socket)),
+  );
   socket.on('error', (error: Error) => {
     client.push(codeOf(error));
     // Whether the end comes after an error depends on the version of Node.
@@ -145,40 +147,40 @@ async function exchanged(given: TlsOptions, asked: ConnectionOptions): Promise<o
   socket.on('close', () => client.push('close'));
   socket.write('x');
   await once(socket, 'close').catch(() => {});
-  await closed(listener);
+  await closeServer(listener);
   return { client, server };
 }
 
-/** A client that does not encrypt, and a server that does. */
+/** Connects a plain HTTP client to a TLS server, and returns the errors at both ends. */
 async function plainClient(): Promise<object> {
   const server: Events = [];
   const listener = createServer(identity('server'));
   listener.on('tlsClientError', (error: Error) => server.push(codeOf(error)));
-  const port = await listening(listener);
+  const port = await listen(listener);
   const request = plainRequest({ port, host: 'localhost' });
   request.end();
   const client = await once(request, 'response').catch((error: Error) => codeOf(error));
-  await closed(listener);
+  await closeServer(listener);
   return { client, server };
 }
 
-/** A client that encrypts, and a server that does not. */
-async function plainServer(answer: string): Promise<unknown> {
+/** Connects a TLS client to a plain server, and returns the client's error. */
+async function plainServer(response: string): Promise<unknown> {
   const listener = createPlainServer((socket) => {
     socket.on('error', () => {});
-    socket.once('data', () => socket.end(answer));
+    socket.once('data', () => socket.end(response));
   });
-  const port = await listening(listener);
+  const port = await listen(listener);
   const socket = connect({ port, host: 'localhost', ca });
   const error = await once(socket, 'secureConnect').catch((error: Error) => codeOf(error));
   listener.close();
   return error;
 }
 
-/** Encrypts a connection that there already is, as databases do. */
-async function upgraded(): Promise<unknown> {
+/** Upgrades an existing plain connection to TLS, as database clients do. */
+async function upgradeToTls(): Promise<unknown> {
   const listener = createServer(identity('server'), (socket) => socket.end('x'));
-  const port = await listening(listener);
+  const port = await listen(listener);
   const plain = plainConnect(port, 'localhost');
   await once(plain, 'connect');
   const socket = connect({ socket: plain, servername: 'server', ca });
@@ -196,14 +198,15 @@ const contextProblem = (options: TlsOptions): unknown => {
   }
 };
 
-/** What the program has seen, for its test, which also runs it outside the simulation. */
+/** The program's observations, for its test, which also runs it outside the simulation. */
 export const seen: Record<string, unknown> = {};
 
-for (const [name, [given, asked]] of Object.entries(CASES)) seen[name] = await exchanged(given, asked);
+for (const [name, [given, clientOptions]] of Object.entries(CASES))
+  seen[name] = await exchange(given, clientOptions);
 seen['a client that does not encrypt'] = await plainClient();
 seen['a server that does not encrypt'] = await plainServer('HTTP/1.1 400 Bad Request\r\n\r\n');
 seen['a server that only closes'] = await plainServer('');
-seen['a connection that there already is'] = await upgraded();
+seen['a connection that there already is'] = await upgradeToTls();
 seen['contexts'] = [
   contextProblem({ key: pem('client'), cert: pem('server') }),
   contextProblem({ cert: 'nothing' }),

@@ -20,8 +20,10 @@ declare const sessionStorage: { setItem(key: string, value: string): unknown };
 const bindingOf = Reflect.get(process, 'binding') as (
   name: string,
 ) => Readonly<Record<string, () => unknown>>;
-/** Each API by the name that the message is to have. Whatever the program makes of the error, the run ends. */
-/** Only some versions of Node have these. */
+/**
+ * Calls of unsupported APIs, by the name in their error message. Catching the error does not save the run.
+ */
+/** These calls use APIs that only some versions of Node have. */
 const NEWER: Readonly<Record<string, () => unknown>> = {
   EventSource: () => new EventSource('http://server'),
   WebSocket: () => new WebSocket('ws://server'),
@@ -64,7 +66,7 @@ const USES: Readonly<Record<string, () => unknown>> = {
   'WebAssembly.compileStreaming': () => WebAssembly.compileStreaming(fetch('http://server')),
 };
 
-/** What the test goes through. */
+/** The names of the APIs that the test iterates over. */
 export const names = Object.keys(USES);
 
 try {

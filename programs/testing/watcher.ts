@@ -1,9 +1,9 @@
 import { setTimeout as wait } from 'node:timers/promises';
 
-/** How the server has answered, without repetitions. */
+/** The outcomes of the requests to the server, without consecutive repetitions. */
 export const answers: string[] = [];
 
-async function answer(): Promise<string> {
+async function probeServer(): Promise<string> {
   try {
     const { status } = await fetch('http://server/', { signal: AbortSignal.timeout(2000) });
     return String(status);
@@ -14,7 +14,7 @@ async function answer(): Promise<string> {
 }
 
 for (;;) {
-  const next = await answer();
+  const next = await probeServer();
   if (answers.at(-1) !== next) answers.push(next);
   await wait(50);
 }

@@ -2,18 +2,21 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { tryLibrary } from './try-library.ts';
 
-/** The programs, each written with a library. */
+/** The folder of the test programs, each of which uses one library. */
 export const LIBRARIES = join(import.meta.dirname, '../libraries');
 
 const { dependencies } = JSON.parse(readFileSync(join(LIBRARIES, '../package.json'), 'utf8')) as {
   dependencies: Readonly<Record<string, string>>;
 };
 
-/** The row of a library: its packages, whether it works, and what to do if not. `folder`: where its program finds them. */
+/**
+ * Tests a library and returns its table row: its packages, whether it works, and what to do if not. `folder`
+ * is where its program and packages are installed.
+ */
 export async function rowOf(file: string, folder: string): Promise<readonly string[]> {
   const text = readFileSync(join(LIBRARIES, file), 'utf8');
   const imported = Object.entries(dependencies).filter(
-    // Of some, only a part is imported.
+    // Some packages are imported only through a subpath.
     ([name]) => text.includes(` from '${name}'`) || text.includes(` from '${name}/`),
   );
   const packages = imported.map(([name, version]) => `${name} ${version}`).join(', ');
@@ -21,26 +24,29 @@ export async function rowOf(file: string, folder: string): Promise<readonly stri
   if (failure === null) return [packages, 'yes', noteOf(text)];
   const [, server] = /no node has this name: (.*)$/.exec(failure) ?? [];
   return server === undefined
-    ? [packages, 'no', inWords(failure)]
-    : [packages, 'with its server', inWords(server)];
+    ? [packages, 'no', formatFailure(failure)]
+    : [packages, 'with its server', formatFailure(server)];
 }
 
-/** What the program says of a part that stands in for a real server, or of the ways that it goes. */
+/**
+ * Extracts the table's note from a program: its comment about a mock that replaces a real server, or about
+ * the transports that it uses.
+ */
 function noteOf(text: string): string {
   return /\/\*\* ((?:A stand-in|Over) .*)\. \*\//.exec(text)?.[1] ?? '';
 }
 
-function inWords(failure: string): string {
+function formatFailure(failure: string): string {
   const text = asCode(failure.replace(/^(server|client) /, ''));
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-/** Marks what is code in a sentence. */
+/** Wraps the code fragments of a sentence in Markdown backticks. */
 export function asCode(text: string): string {
   return text.replace(/nodes: \{.*\}|program\('.*?'\)|--[\w-]+/g, '`$&`');
 }
 
-/** The files of all libraries that are tried: besides, there is what these have in common. */
+/** Returns the file names of all library test programs, excluding the helpers that they share. */
 export function libraryFiles(): readonly string[] {
   return readdirSync(LIBRARIES).filter(
     (file) =>

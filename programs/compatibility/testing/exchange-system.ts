@@ -12,8 +12,11 @@ import {
 import type { DefinedSystem, ProcessTypes, PropertyFamily } from 'lockstep';
 import { certificateFiles as files } from '../../testing/certificates.ts';
 
-/** The databases and services that a program can name in its source, by the variable that it finds them by: as in production. */
-const NEIGHBOURS = {
+/**
+ * The databases and services that a program can use, keyed by the environment variable through which it finds
+ * them, as in production. One is added to the system if the program's source mentions its variable.
+ */
+const DEPENDENCIES = {
   DATABASE_URL: {
     value: 'postgres://shop:secret@db/shop?sslmode=require',
     nodes: { db: postgres({ schema: './items.sql' }) },
@@ -30,46 +33,51 @@ const NEIGHBOURS = {
   AWS_REGION: { value: 'eu-central-1', nodes: { s3: storageService({ mishaps: [] }) } },
 };
 
-const ANSWERED = 'the-client-is-answered';
-/** Servers begin within 3 s, and then the client asks. */
-const LATEST = 18 * SECOND;
+const PROPERTY_ID = 'the-client-is-answered';
+/**
+ * The deadline for the client's response. Servers start within 3 s, after which the client sends its request.
+ */
+const DEADLINE = 18 * SECOND;
 
-/** The client has got all that it has asked for, and that was right. */
-const answered: PropertyFamily<ProcessTypes> = {
-  name: ANSWERED,
+/** The property that the client has received a correct response to every request. */
+const clientGetsResponse: PropertyFamily<ProcessTypes> = {
+  name: PROPERTY_ID,
   properties: [
-    { id: ANSWERED, sentence: 'The client is answered rightly.', requirements: [], kind: 'eventually' },
+    { id: PROPERTY_ID, sentence: 'The client is answered rightly.', requirements: [], kind: 'eventually' },
   ],
   monitor(view, report) {
-    report.wakeAt(LATEST);
+    report.wakeAt(DEADLINE);
     return {
       onWake() {
-        report.exercise(ANSWERED);
+        report.exercise(PROPERTY_ID);
         const { done } = (view.state(1) ?? {}) as { readonly done?: boolean };
         if (done === true) return;
         const message = 'there is no answer';
-        report.violate(ANSWERED, { node: 1, others: [], message, expected: 'an answer', seen: 'none' });
+        report.violate(PROPERTY_ID, { node: 1, others: [], message, expected: 'an answer', seen: 'none' });
       },
     };
   },
 };
 
-/** A server and a client that are written with a library, as `libraries/exchange.mjs` says. `file`: the program. */
+/**
+ * Builds a system of a server and a client from the library program `file`, which follows the conventions of
+ * `libraries/exchange.mjs`.
+ */
 export function exchangeSystem(file: string): DefinedSystem {
   const text = readFileSync(file, 'utf8');
-  const neighbours = Object.entries(NEIGHBOURS).filter(([name]) => text.includes(name));
-  const env = Object.fromEntries(neighbours.map(([name, { value }]) => [name, value]));
+  const dependencies = Object.entries(DEPENDENCIES).filter(([name]) => text.includes(name));
+  const env = Object.fromEntries(dependencies.map(([name, { value }]) => [name, value]));
   const state = ({ outcome }: { outcome: object }): object => outcome;
   return defineSystem({
     nodes: {
       server: program(file, { args: ['server'], files, env }),
       client: program(file, { files, env, state }),
-      ...Object.fromEntries(neighbours.flatMap(([, { nodes }]) => Object.entries(nodes))),
+      ...Object.fromEntries(dependencies.flatMap(([, { nodes }]) => Object.entries(nodes))),
     },
     faults: [],
-    // The library is judged, not its patience: the first message that is lost costs a second.
+    // This tests the library rather than its timeouts, and the first lost packet would cost a second.
     generate: (_random, { network }) => ({ network: { ...network, loss: 0 } }),
     chaos: 10 * SECOND,
-    properties: [answered],
+    properties: [clientGetsResponse],
   });
 }

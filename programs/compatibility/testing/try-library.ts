@@ -2,8 +2,8 @@ import { runSystem } from 'lockstep';
 import { exchangeSystem } from './exchange-system.ts';
 
 /**
- * Runs a server and a client twice that are written with a library. Returns why that does not work; null if it does. `file`: see
- * `libraries/exchange.mjs`.
+ * Runs a library's server and client twice with the same seed. Returns the reason why the library does not
+ * work, or null if it does. `file` follows the conventions of `libraries/exchange.mjs`.
  */
 export async function tryLibrary(file: string): Promise<string | null> {
   const system = exchangeSystem(file);

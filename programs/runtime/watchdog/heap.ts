@@ -1,16 +1,20 @@
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 
-/** The share of the heap beyond which V8 would soon abort. */
+/** The fraction of the heap's capacity beyond which V8 would soon abort. */
 const MAX_SHARE = 0.75;
 
-/** After a collection, the heap may grow by this share before the next: one that stays just below the limit is not collected all the time. */
+/**
+ * The fraction of its capacity by which the heap may grow between two forced collections. Without it, a heap
+ * that stays just below the limit would be collected constantly.
+ */
 const SLACK = 1 / 32;
 
 /**
- * The bytes that long-lived objects can fill. V8's own limit includes the young generation, which is a large part of a small heap.
+ * Returns the number of bytes that long-lived objects can fill. V8's own limit includes the young generation,
+ * which is a large part of a small heap.
  *
- * @param options Node's options, of which the last one counts
+ * @param options Node's command-line options; the last `--max-old-space-size` applies
  */
 export function heapCapacity(options: readonly string[], v8Limit: number): number {
   const configured = [...options.join(' ').matchAll(/--max[-_]old[-_]space[-_]size=([1-9]\d*)/g)].at(-1)?.[1];
@@ -33,13 +37,13 @@ export function isHeapFull(): boolean {
   return isFull;
 }
 
-/** With buffers, which are outside the heap. */
+/** Returns the bytes in use on the heap plus external memory, such as buffers. */
 export function usedBytes(): number {
   const { used_heap_size: used, external_memory: external } = getHeapStatistics();
   return used + external;
 }
 
-/** Makes a full collection now. */
+/** Runs a full garbage collection now. */
 export function collectGarbage(): void {
   setFlagsFromString('--expose-gc');
   (runInNewContext('gc') as () => void)();

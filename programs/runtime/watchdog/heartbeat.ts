@@ -1,16 +1,22 @@
 /** Memory shared between the watchdog thread and the watched thread. */
 export const shared = new Int32Array(new SharedArrayBuffer(4 * Int32Array.BYTES_PER_ELEMENT));
 
-/** Index of a number that is 0 between steps, and changes with each step and each compiled module. */
+/**
+ * The index in `shared` of the heartbeat: a number that is 0 between steps, and changes with each step and
+ * each compiled module.
+ */
 export const HEARTBEAT = 0;
 
-/** Index of a flag that is set while an inspection is pending. */
+/** The index in `shared` of a flag that is set while an inspection is pending. */
 export const PENDING = 1;
 
-/** Index of a flag that is set while steps may be stopped. */
+/** The index in `shared` of a flag that is set while the watchdog may stop steps. */
 export const WATCHING = 2;
 
-/** Index of the process's uptime, in tenths of a second, from which no inspection may start; 0 if there is none. */
+/**
+ * The index in `shared` of the process uptime, in tenths of a second, from which no inspection may start. The
+ * value 0 means no limit.
+ */
 export const PAUSE_AT = 3;
 
 let beats = 0;

@@ -1,6 +1,9 @@
 import { PAUSE_AT, shared } from './heartbeat.ts';
 
-/** An inspection is assumed to end within this time. It takes milliseconds, unless it collects garbage. */
+/**
+ * The time, in milliseconds, within which an inspection is assumed to end. It normally takes a few
+ * milliseconds, unless it collects garbage.
+ */
 const MAX_INSPECTION_MS = 2000;
 
 /**

@@ -3,14 +3,20 @@ import { HEARTBEAT, PAUSE_AT, PENDING, WATCHING, shared } from './heartbeat.ts';
 
 const TICK_MS = 100;
 
-/** Ticks without a heartbeat, and growth of the process in bytes, after which the watched thread is inspected. */
+/**
+ * The number of ticks without a heartbeat after which the watched thread is inspected. Growth of the process
+ * by `MAX_GROWTH_BYTES` also triggers an inspection.
+ */
 const MAX_STALLED_TICKS = 3;
 const MAX_GROWTH_BYTES = 128 * 2 ** 20;
 
-/** Ticks after which an inspection is given up, and tried again. */
+/** The number of ticks after which a pending inspection is abandoned and retried. */
 const MAX_WAIT_TICKS = 100;
 
-/** The inspector can run code on a thread that is in an endless loop. It reaches other threads only through the main one. */
+/**
+ * The source code of the watchdog thread. It uses the inspector, which can run code even on a thread that is
+ * in an endless loop, but reaches worker threads only through the main thread.
+ */
 const SOURCE = `
 const { workerData: { shared, expression, isMainThread } } = require('node:worker_threads');
 let [last, stuck, size, session, waited] = [0, 0, Infinity, null, 0];
@@ -47,7 +53,10 @@ setInterval(() => {
   session.post('NodeWorker.enable', { waitForDebuggerOnStart: false });
 }, ${TICK_MS});`;
 
-/** Starts a thread that interrupts this one with `inspect` during long steps, and when the process grows. That may return a function that stops the step. */
+/**
+ * Starts a thread that interrupts this one to call `inspect` during long steps and when the process grows.
+ * `inspect` may return a function that stops the step.
+ */
 export function startWatchdogThread(inspect: () => (() => void) | null): void {
   const key = `lockstep.watchdog.${threadId}`;
   Object.defineProperty(globalThis, Symbol.for(key), {
@@ -56,7 +65,7 @@ export function startWatchdogThread(inspect: () => (() => void) | null): void {
       const done = (): void => void Atomics.store(shared, PENDING, 0);
       const stop = inspect();
       if (stop === null) return done();
-      // Another message of the inspector would be terminated in the place of the program.
+      // Delay the next inspection, or its message would be terminated instead of the program.
       setTimeout(done);
       stop();
     },

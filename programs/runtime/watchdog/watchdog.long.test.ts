@@ -16,7 +16,7 @@ const SYSTEM = `
     chaos: 5_000_000,
   });`;
 
-/** A project with a server whose handler, on line 2, runs this. */
+/** Creates a project with a server whose request handler, on line 2, runs the given code. */
 function projectWith(handler: string, system = SYSTEM): string {
   return temporaryProject({
     'system.mjs': system,
@@ -55,11 +55,11 @@ function campaign(handler: string, jobs: number, stepLimit = '1', heapMb = 512, 
 it.each([
   ['a loop that catches everything', 'for (;;) try { for (;;); } catch {}', 1],
   ['a loop in a thread of the campaign', 'for (;;);', 2],
-])('%s fails its run with its line', { timeout: 130_000 }, (_, handler, jobs) => {
+])('fails the run of %s, and reports its source line', { timeout: 130_000 }, (_, handler, jobs) => {
   expect(campaign(handler, jobs)).toMatch(/blocks its event loop[^]*running +at app\.mjs:2:/);
 });
 
-it('endless promises fail their run', { timeout: 130_000 }, () => {
+it('fails the run of an endless promise chain', { timeout: 130_000 }, () => {
   expect(campaign('for (;;) await null', 1)).toContain('blocks its event loop');
 });
 
@@ -76,12 +76,12 @@ const SLOW_INSPECTIONS = `
   };
   syncBuiltinESMExports();`;
 
-it('a script times out while the watchdog inspects its step', { timeout: 130_000 }, () => {
+it('lets a script time out while the watchdog inspects its step', { timeout: 130_000 }, () => {
   const report = campaign(ENDLESS_SCRIPT, 1, '60', 512, SYSTEM + SLOW_INSPECTIONS);
   expect(report).toContain('Script execution timed out after 50ms');
 });
 
-it('a loop around scripts that time out fails its run', { timeout: 130_000 }, () => {
+it('fails the run of a loop around scripts that time out', { timeout: 130_000 }, () => {
   expect(campaign(`for (;;) try { ${ENDLESS_SCRIPT} } catch {}`, 1, '7')).toContain('blocks its event loop');
 });
 
@@ -92,7 +92,7 @@ it.each([
   ['over many steps', LEAK, 1, 512],
   ['over many steps in a small heap', LEAK, 1, 256],
   ['over many steps in threads of the campaign', LEAK, 2, 256],
-])('memory that is exhausted %s fails its run', { timeout: 130_000 }, (_, handler, jobs, heapMb) => {
+])('fails a run that exhausts memory %s', { timeout: 130_000 }, (_, handler, jobs, heapMb) => {
   expect(campaign(handler, jobs, '60', heapMb)).toContain('exhausts the memory');
 });
 
@@ -103,7 +103,7 @@ function cpuSeconds(pid: number | undefined): number {
 }
 
 it.runIf(process.platform === 'linux')(
-  'Ctrl-C during an endless loop ends the campaign',
+  'ends the campaign on Ctrl-C during an endless loop',
   { timeout: 130_000 },
   async () => {
     const options = ['--system', './system.mjs', '--seeds', '1..100000', '--no-shrink', '--jobs', '1'];

@@ -9,22 +9,27 @@ import { collectGarbage, isHeapFull, usedBytes } from './heap.ts';
 import { HEARTBEAT, PAUSE_AT, WATCHING, shared } from './heartbeat.ts';
 import { startWatchdogThread } from './watchdog-thread.ts';
 
-/** CPU time of one step, in seconds, unless `LOCKSTEP_STEP_LIMIT` states another. */
+/** The default limit on the CPU time of one step, in seconds. `LOCKSTEP_STEP_LIMIT` overrides it. */
 const DEFAULT_LIMIT = 10;
 
 /** Max bytes that one step may allocate and keep. */
 const MAX_STEP_BYTES = 2 ** 30;
 
-/** The heap is checked after this many steps, since a check takes almost a microsecond. */
+/** The number of steps between heap checks, each of which takes almost a microsecond. */
 const STEPS_PER_CHECK = 8;
 
-/** The limit that a function has exceeded before is divided by this: reports and shrinking repeat its run many times. */
+/**
+ * The divisors that lower a limit for a function that has exceeded it before. Reports and shrinking repeat
+ * such a run many times.
+ */
 const REPEAT_DIVISOR = { seconds: 20, bytes: 8 };
 
-/** Node's bookkeeping of callbacks, which must not be left half done. */
+/** Matches Node's internal modules that keep track of callbacks. Code in them must not be interrupted. */
 const CRITICAL = /^node:internal\/(?:async_hooks|timers|fixed_queue|process\/execution)/;
 
-/** The only file that the watchdog reads, during a long step. */
+/**
+ * The path from which the watchdog reads this thread's CPU time during a long step. It reads no other file.
+ */
 export const THREAD_STATUS = '/proc/thread-self/stat';
 
 const MAX_REPORTED_FRAMES = 3;
@@ -35,14 +40,15 @@ let uncheckedSteps = 0;
 
 /** The step that was inspected last, with the CPU time and the memory at its first inspection. */
 let step = { beat: 0, seconds: 0, bytes: 0 };
-/** The cause for which each function was stopped. */
+/** For each function that the watchdog has stopped, the cause: an endless loop or exhausted memory. */
 const runawayFunctions = new Map<string, string>();
 
 /**
- * Turns the watchdog on or off. It stops a step that never ends or exhausts the memory, and fails its program. While it is on,
- * programs must run only in ticks and microtasks of their own: their whole stack is discarded.
+ * Turns the watchdog on or off. It stops a step that never ends or exhausts the memory, and fails that step's
+ * program. While it is on, programs must run only in their own ticks and microtasks, because their whole
+ * stack is discarded.
  *
- * @throws {TypeError} if `LOCKSTEP_STEP_LIMIT` is no number
+ * @throws {TypeError} if `LOCKSTEP_STEP_LIMIT` is not a number
  */
 export function setWatchdog(isOn: boolean): void {
   if (limitSeconds === null) {
@@ -54,22 +60,28 @@ export function setWatchdog(isOn: boolean): void {
     limitSeconds = configured === '' ? DEFAULT_LIMIT : Number(configured);
     if (limitSeconds > 0) startWatchdogThread(inspect);
   }
-  // A debugger has the inspector to itself.
+  // The watchdog stays off while a debugger uses the inspector.
   shared[WATCHING] = Number(isOn && debuggerUrl() === undefined);
 }
 
-/** Called at the end of each step. Short steps can fill the heap between two inspections of the watchdog's thread. */
+/**
+ * Fails the run if the heap is almost full. It is called at the end of each step, because short steps can
+ * fill the heap between two inspections by the watchdog thread.
+ */
 export function checkHeap(program: RunningProgram): void {
   if (program.sourceLocations === null || (uncheckedSteps += 1) < STEPS_PER_CHECK) return;
   uncheckedSteps = 0;
   if (limitSeconds === 0 || shared[WATCHING] === 0) return;
-  // A collection takes as long as a step that hangs.
+  // Pause the watchdog, which would mistake a long collection for a step that hangs.
   shared[WATCHING] = 0;
   if (isHeapFull()) program.termination.failRun(outOfMemory([]));
   shared[WATCHING] = 1;
 }
 
-/** Runs on top of the interrupted stack. */
+/**
+ * Inspects the interrupted step, on top of its stack. Returns a function that stops the step if it has
+ * exceeded a limit, and null otherwise.
+ */
 function inspect(): (() => void) | null {
   const program = currentProgramOrNull();
   if (shared[WATCHING] === 0 || program === null || program.kernel.isObserved || hasPendingRealWork())
@@ -82,7 +94,7 @@ function inspect(): (() => void) | null {
   const own = frames.filter((frame) =>
     program.sourceLocations?.machineLocation(frame.getFileName() ?? '', frame.getLineNumber() ?? 0, 1),
   );
-  // This is the simulator's part of a short step, which must not be left half done.
+  // The simulator's own part of a short step must not be interrupted.
   if (isFirstInspection && own.length === 0) return null;
   const name = `${own[0]?.getFileName()} ${own[0]?.getFunctionName()}`;
   const error = runawayError(runawayFunctions.get(name), formatFrames(program, own));
@@ -136,7 +148,10 @@ function cpuSeconds(): number {
   }
 }
 
-/** The frames below the code that the inspector evaluates, which has no file. */
+/**
+ * Returns the stack frames of the interrupted code. They lie below the inspector's evaluated code, which has
+ * no file name.
+ */
 function interruptedFrames(): readonly NodeJS.CallSite[] {
   const format = Reflect.get(Error, 'prepareStackTrace');
   const limit = Error.stackTraceLimit;
@@ -167,10 +182,10 @@ function formatFrames(
     .filter((line) => line !== '');
 }
 
-/** Ends the interrupted code, without running its `catch` or `finally`. */
+/** Terminates the interrupted code, without running its `catch` or `finally` blocks. */
 function discardStack(): void {
   shared[PAUSE_AT] = 0;
-  // As after any uncaught error, Node forgets the callbacks that were running: otherwise it would abort.
+  // Make Node forget the callbacks that were running, as after any uncaught error; otherwise it would abort.
   (Reflect.get(process, '_fatalException') as (error: Error) => void)(new ExitError());
   const session = new Session();
   session.connect();
