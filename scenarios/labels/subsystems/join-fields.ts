@@ -46,7 +46,9 @@ export function joinDetails(
   const { leading, target, asked, wakeAt } = membership.joining;
   const { reservation, serial, incarnation } = target.slice;
   const deadlines = (name: string, waiting: readonly { readonly deadline: number }[]): StateFields =>
-    waiting.length === 0 ? {} : { [name]: formatList(waiting.map(({ deadline }) => time(deadline))) };
+    waiting.length === 0
+      ? {}
+      : { [name]: formatList(waiting.map(({ deadline }) => formatTime(deadline, time))) };
   return {
     leader: names.of(raft.leader),
     term: String(raft.durable.term),
