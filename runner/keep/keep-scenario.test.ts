@@ -62,7 +62,7 @@ describe('--keep', () => {
 });
 
 describe('the test of a kept scenario', () => {
-  const failure = { scenario: 'out/scenario.yaml', text: 'name: chaos-shrunk\n', property: 'one-leader' };
+  const failure = { scenario: 'out/scenario.yaml', text: 'system: controllers\n', property: 'one-leader' };
   const manifest = (test: string): Record<string, string> => ({
     'package.json': JSON.stringify({ scripts: { test } }),
   });

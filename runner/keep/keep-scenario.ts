@@ -91,7 +91,8 @@ export function keepFixed(
 /** The module that a scenario names, as a path from the current directory, and where its text names it. Null for a built-in system. */
 function systemOf(text: string, file: string): { path: string; start: number; end: number } | null {
   const node = parseDocument(text).get('system', true);
-  if (!isScalar(node) || typeof node.value !== 'string' || node.value.startsWith(SHIPPED)) return null;
+  if (!isScalar(node) || typeof node.value !== 'string') return null;
+  if (!isSystemPath(node.value) || node.value.startsWith(SHIPPED)) return null;
   const [start = 0, end = 0] = node.range ?? [];
   return { path: pathFromScenario(file, node.value), start, end };
 }
