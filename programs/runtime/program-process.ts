@@ -50,7 +50,7 @@ export interface Placement {
 export function createProgramProcess(
   load: (folderOf?: FolderOf, earlier?: EarlierRelease) => Promise<Code>,
   invocation: Invocation & Placement,
-  seen: ((program: RunningProgram) => unknown) | null,
+  exposeState: ((program: RunningProgram) => unknown) | null,
   stateAfterExit: (exitCode: number) => unknown = (exitCode) => ({ exitCode }),
 ): ProgramProcess {
   let code: Code | null = null;
@@ -62,8 +62,9 @@ export function createProgramProcess(
    */
   const stateOf = (program: RunningProgram, before: unknown): unknown => {
     const { exitCode, hasFinished } = program.termination;
-    const visible = exitCode === null ? (seen === null ? {} : seen(program)) : stateAfterExit(exitCode);
-    const text = hasFinished && seen === null ? FINISHED : JSON.stringify(visible ?? null);
+    const visible =
+      exitCode === null ? (exposeState === null ? {} : exposeState(program)) : stateAfterExit(exitCode);
+    const text = hasFinished && exposeState === null ? FINISHED : JSON.stringify(visible ?? null);
     if (text === program.exposedStateJson) return before;
     program.exposedStateJson = text;
     // `exitCode` is not enumerable: properties still see an empty state, but a script can see the exit.
@@ -71,7 +72,7 @@ export function createProgramProcess(
     if (text === 'null') return stateFor(program, new UnseenState());
     const state = JSON.parse(text) as unknown;
     if (!isObject(state))
-      throw new TypeError(`what 'state' returns for ${invocation.file} must be an object, and is ${text}`);
+      throw new TypeError(`the option 'state' of ${invocation.file} must return an object, not ${text}`);
     return stateFor(program, state);
   };
   const stateFor = (program: RunningProgram, state: object): object => {
@@ -178,7 +179,7 @@ export function createProgramProcess(
         Object.keys(mounts),
         initialFiles(runningCode(kernel), invocation.files),
       );
-      return stateFor(launch(kernel, disk), seen === null ? new HiddenState() : {});
+      return stateFor(launch(kernel, disk), exposeState === null ? new HiddenState() : {});
     },
     step(state, input, now, out) {
       const program = runningOf(state);
@@ -225,7 +226,7 @@ export function createProgramProcess(
         program.childProcesses.settle(exitCode !== null || hasFinished);
         checkHeap(program);
         program.settle();
-        if (seen === null && hasInitialState(program)) return state;
+        if (exposeState === null && hasInitialState(program)) return state;
         // Computing the state may read the program's files, database or clock.
         return program.kernel.losesPower ? state : runAsObserver(program, () => stateOf(program, state));
       } finally {

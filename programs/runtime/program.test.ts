@@ -173,9 +173,13 @@ describe('a misconfigured program', () => {
     [
       'whose timeout is not a number',
       { timeout: '15s' },
-      'timeout is a number of milliseconds, and not "15s"',
+      'timeout must be a number of milliseconds, not "15s"',
     ],
-    ['with an unknown part', { methd: 'PUT' }, "a request has no 'methd'; there are url, method, headers"],
+    [
+      'with an unknown part',
+      { methd: 'PUT' },
+      "a request has no field 'methd'; available: url, method, headers",
+    ],
   ])('rejects a request %s', async (_, part, sentence) => {
     const system = defineSystem({
       nodes: { server: program('../testing/echo-server.ts'), ann: httpClient() },
@@ -192,7 +196,11 @@ describe('a misconfigured program', () => {
       { call: 'tern' },
       "the program exports no function 'tern'; it exports: ",
     ],
-    ['with an unknown part', { call: 'tern', args: [1] }, "a request has no 'args'; there are call, with"],
+    [
+      'with an unknown part',
+      { call: 'tern', args: [1] },
+      "a request has no field 'args'; available: call, with",
+    ],
   ])('rejects a call %s', async (_, request, sentence) => {
     const system = defineSystem({
       nodes: { server: program('../testing/echo-server.ts') },

@@ -32,7 +32,7 @@ export class PendingCalls implements Monitor<ProcessTypes> {
   }
 
   onStop(node: NodeIndex): void {
-    this.end((call) => call.node === node, { error: 'the node went down before it had answered' });
+    this.end((call) => call.node === node, { error: 'the node went down before it responded' });
   }
 
   private end(matches: (call: Call) => boolean, outcome: CallOutcome): void {

@@ -34,8 +34,8 @@ export class RunningScript implements ScriptWorld {
   checkStep(what: string): void {
     if (isStepOf(this.program)) return;
     throw new Error(
-      `${what} is reached after something outside the simulation, so the run could not be repeated. A script only awaits what ` +
-        'the world gives it: world.sleep instead of a timer, world.fetch instead of fetch',
+      `${what} is reached after something outside the simulation, so the run could not be repeated. A script may await ` +
+        'only simulated operations: world.sleep instead of a timer, world.fetch instead of fetch',
     );
   }
 
@@ -45,7 +45,7 @@ export class RunningScript implements ScriptWorld {
 
   async start(name: string, node: ProgramProcess): Promise<void> {
     this.checkStep('world.start');
-    if (this.names().includes(name)) throw new Error(`there is a node '${name}' already`);
+    if (this.names().includes(name)) throw new Error(`a node named '${name}' already exists`);
     const failure = await new Promise<Error | null>((resolve) => {
       this.run.add(name, node, resolve);
     });

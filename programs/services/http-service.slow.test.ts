@@ -116,7 +116,7 @@ describe('a service', () => {
 
   it.each([
     [{ routes: { '/messages': () => ({}) } }, "a route is named as 'POST /orders/{id}', and not '/messages'"],
-    [{ host: 'https://api.example' }, "host is a name such as 'api.example.com'"],
+    [{ host: 'https://api.example' }, "host must be a name such as 'api.example.com'"],
     [{ mishaps: ['lost'] }, "there is no fault 'lost'; available: rateLimit,"],
     [{ faults: ['lost'] }, "there is no fault 'lost'; available: rateLimit,"],
     [{ faults: [], mishaps: [] }, 'mishaps is another name for faults'],

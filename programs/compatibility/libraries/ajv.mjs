@@ -18,7 +18,7 @@ await exchange({
       response.end(JSON.stringify({ success: isOrder(await json(request)) }));
     }).listen(80);
   },
-  async ask() {
+  async runClient() {
     const post = async (order) =>
       (await fetch('http://server', { method: 'POST', body: JSON.stringify(order) })).json();
     const order = { id: crypto.randomUUID(), count: 2, at: new Date().toISOString() };

@@ -12,7 +12,7 @@ await exchange({
       response.end(String(await argon2.verify(hash, headers.authorization)));
     }).listen(80);
   },
-  async ask() {
+  async runClient() {
     const headers = { authorization: 'secret' };
     equal(await (await fetch('http://server', { headers })).text(), 'true');
   },

@@ -17,15 +17,15 @@ await exchange({
       });
     }).listen(80);
   },
-  async ask() {
+  async runClient() {
     const mutex = new Mutex();
     const urls = [];
-    const ask = (path) =>
+    const callServer = (path) =>
       mutex.runExclusive(async () => {
         urls.push(path);
         urls.push((await (await fetch(`http://server${path}`)).json()).url);
       });
-    await Promise.all([ask('/1'), ask('/2')]);
+    await Promise.all([callServer('/1'), callServer('/2')]);
     deepEqual(urls, ['/1', '/1', '/2', '/2']);
   },
 });

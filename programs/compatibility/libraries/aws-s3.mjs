@@ -43,7 +43,7 @@ async function parts() {
 /** Over https to `storageService()`. */
 await exchange({
   serve() {},
-  async ask() {
+  async runClient() {
     await Promise.all([conditions(), streams(), parts()]);
     const page = await s3.listObjectsV2({ Bucket, Delimiter: '/', MaxKeys: 2 });
     assert.deepEqual(

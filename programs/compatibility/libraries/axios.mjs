@@ -27,7 +27,7 @@ await exchange({
     createServer(answer).listen(80);
     createSecureServer({ key: pem('server'), cert: pem('server') }, answer).listen(443);
   },
-  async ask() {
+  async runClient() {
     const httpsAgent = new Agent({ ca: pem('authority') });
     for (const url of URLS) {
       const { data } = await axios.post(url, { count: 2 }, { httpsAgent, timeout: 1000 });

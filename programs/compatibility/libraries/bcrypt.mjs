@@ -12,10 +12,10 @@ await exchange({
       response.end(String(await bcrypt.compare(headers.authorization, hash)));
     }).listen(80);
   },
-  async ask() {
-    const ask = async (authorization) =>
+  async runClient() {
+    const callServer = async (authorization) =>
       (await fetch('http://server', { headers: { authorization } })).text();
-    equal(await ask('secret'), 'true');
-    equal(await ask('other'), 'false');
+    equal(await callServer('secret'), 'true');
+    equal(await callServer('other'), 'false');
   },
 });

@@ -21,7 +21,7 @@ await exchange({
       response.end(JSON.stringify(rows));
     }).listen(80);
   },
-  async ask() {
+  async runClient() {
     deepEqual(await (await fetch('http://server')).json(), [
       { name: 'chair', twice: 4 },
       { name: 'lamp', twice: 2 },

@@ -27,7 +27,7 @@ await exchange({
       response.end(write({ item, count: count + 1 }));
     }).listen(80);
   },
-  async ask() {
+  async runClient() {
     for (const [name, { read, write }] of Object.entries(formats)) {
       const body = write({ item: 'lamp', count: 1 });
       const answer = await fetch(`http://server/${name}`, { method: 'POST', body });

@@ -23,7 +23,7 @@ await exchange({
       response.end(String(known ?? made));
     }).listen(80);
   },
-  async ask() {
+  async runClient() {
     const get = async (name) => Number(await (await fetch(`http://server/${name}`)).text());
     const both = async () => [await get('keyv'), await get('node-cache')];
     deepEqual(

@@ -32,14 +32,14 @@ await exchange({
       );
     }).listen(80);
   },
-  async ask() {
-    const ask = async () =>
+  async runClient() {
+    const callServer = async () =>
       (await fetch('http://server', { method: 'POST', body: '{"secret":"blue"}' })).json();
-    const { hashes, encrypted, signature, key } = await ask();
+    const { hashes, encrypted, signature, key } = await callServer();
     const hash = Buffer.from(await crypto.subtle.digest('SHA-256', utf8ToBytes(text))).toString('hex');
     deepEqual(hashes, [hash, hash, hash]);
     deepEqual(CryptoJS.AES.decrypt(encrypted, 'blue').toString(CryptoJS.enc.Utf8), text);
-    notEqual((await ask()).encrypted, encrypted);
+    notEqual((await callServer()).encrypted, encrypted);
     const [signed, by] = [signature, key].map((each) => new Uint8Array(Buffer.from(each, 'base64')));
     deepEqual(nacl.sign.detached.verify(utf8ToBytes(text), signed, by), true);
   },

@@ -26,7 +26,7 @@ await exchange({
       response.end(request.url);
     }).listen(80);
   },
-  async ask() {
+  async runClient() {
     const get = async (path) => (await fetch(`http://server${path}`)).text();
     const paths = ['/1', '/2', '/3', '/4', '/5', '/6'];
     const limit = pLimit(2);

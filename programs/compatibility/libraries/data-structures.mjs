@@ -21,7 +21,7 @@ await exchange({
       response.end(JSON.stringify({ most, isFrozen: Object.isFrozen(byImmer.items), same: byImmutable }));
     }).listen(80);
   },
-  async ask() {
+  async runClient() {
     const answers = [];
     for (const item of ['desk', 'lamp', 'lamp'])
       answers.push(await (await fetch(`http://server/${item}`)).json());

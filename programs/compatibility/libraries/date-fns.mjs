@@ -17,7 +17,7 @@ await exchange({
       });
     }).listen(80);
   },
-  async ask() {
+  async runClient() {
     const tomorrow = addDays(new Date(), 1);
     const day = formatISO(tomorrow, { representation: 'date' });
     deepEqual((await (await fetch(`http://server/${day}`)).json()).url, '/2026-01-02');

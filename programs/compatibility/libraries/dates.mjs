@@ -15,7 +15,7 @@ dayjs.extend(timezone);
 await exchange({
   serve() {
     createServer((_request, response) => {
-      // Each service begins on 1 January 2026.
+      // Every simulated run begins on 1 January 2026.
       const due = {
         dayjs: dayjs().add(1, 'month').tz('Europe/Berlin').format('YYYY-MM-DD Z'),
         luxon: DateTime.now().plus({ months: 1 }).setZone('Europe/Berlin').toFormat('yyyy-MM-dd ZZ'),
@@ -26,7 +26,7 @@ await exchange({
       response.end(JSON.stringify(due));
     }).listen(80);
   },
-  async ask() {
+  async runClient() {
     deepEqual(await (await fetch('http://server')).json(), {
       dayjs: '2026-02-01 +01:00',
       luxon: '2026-02-01 +01:00',

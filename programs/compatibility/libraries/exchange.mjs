@@ -1,19 +1,19 @@
 import { setTimeout as wait } from 'node:timers/promises';
 
-/** What the client has come to: the test reads it. */
+/** The client's result, which the test reads. */
 export const outcome = { done: false };
 
 /**
- * Each library is tried by a server and a client, which are the same program with another argument.
+ * Tests a library with a server and a client, which are the same program with different arguments.
  *
- * @param {{ serve: () => unknown, ask: () => unknown }} roles `ask` throws if an answer is not what it should be
+ * @param {{ serve: () => unknown, runClient: () => unknown }} roles `runClient` throws if a response is wrong
  */
-export async function exchange({ serve, ask }) {
+export async function exchange({ serve, runClient }) {
   if (process.argv[2] === 'server') {
     await serve();
     return;
   }
   await wait(3000); // The server listens by then, or has failed.
-  await ask();
+  await runClient();
   outcome.done = true;
 }

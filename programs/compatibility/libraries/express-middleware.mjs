@@ -29,7 +29,7 @@ await exchange({
     app.get('/rare', rateLimit({ windowMs: 60_000, limit: 2 }), (_request, response) => response.end());
     app.listen(80);
   },
-  async ask() {
+  async runClient() {
     const first = await fetch('http://server/visits');
     deepEqual(await first.json(), { visits: 1 });
     equal(first.headers.get('access-control-allow-origin'), 'http://shop');

@@ -13,7 +13,7 @@ await exchange({
     });
     app.listen(80);
   },
-  async ask() {
+  async runClient() {
     const headers = { 'content-type': 'application/json' };
     const answer = await fetch('http://server/orders/7', { method: 'POST', headers, body: '{"count":2}' });
     deepEqual([answer.status, await answer.json()], [201, { id: '7', count: 2 }]);

@@ -17,7 +17,7 @@ await exchange({
     }));
     await app.listen({ port: 80, host: '0.0.0.0' });
   },
-  async ask() {
+  async runClient() {
     const post = async (body) => {
       const headers = { 'content-type': 'application/json' };
       const answer = await fetch('http://server/orders/7', {

@@ -36,7 +36,7 @@ await exchange({
       response.end(JSON.stringify({ found: found.sort(), names: names.sort(), isFull: size > 200 }));
     }).listen(80);
   },
-  async ask() {
+  async runClient() {
     const get = async (path) => (await fetch(`http://server${path}`)).json();
     deepEqual(await get('/'), {
       found: ['/orders/new/1.json', '/orders/new/2.json'],

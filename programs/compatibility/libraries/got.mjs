@@ -17,8 +17,8 @@ await exchange({
       });
     }).listen(80);
   },
-  async ask() {
-    // Otherwise it asks for each encoding that its version of Node knows.
+  async runClient() {
+    // Otherwise it would accept every encoding that this version of Node supports.
     const headers = { 'accept-encoding': 'gzip' };
     const answer = await got
       .post('http://server/a', { headers, json: { count: 2 }, timeout: { request: 1000 } })

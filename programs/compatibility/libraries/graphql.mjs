@@ -19,14 +19,14 @@ await exchange({
     const schema = createSchema({ typeDefs, resolvers: { Query: { item }, Mutation: { buy } } });
     createServer(createYoga({ schema })).listen(80);
   },
-  async ask() {
-    const ask = async (query) => {
+  async runClient() {
+    const callServer = async (query) => {
       const headers = { 'content-type': 'application/json' };
       const options = { method: 'POST', headers, body: JSON.stringify({ query }) };
       return (await fetch('http://server/graphql', options)).json();
     };
-    deepEqual(await ask('mutation { buy(name: "lamp") { left } }'), { data: { buy: { left: 1 } } });
-    deepEqual(await ask('{ item(name: "lamp") { name left } }'), {
+    deepEqual(await callServer('mutation { buy(name: "lamp") { left } }'), { data: { buy: { left: 1 } } });
+    deepEqual(await callServer('{ item(name: "lamp") { name left } }'), {
       data: { item: { name: 'lamp', left: 1 } },
     });
     const source = '{ item(name: "desk") { left } }';
@@ -35,6 +35,6 @@ await exchange({
       source,
       rootValue: { item: () => null },
     });
-    deepEqual([data.item, (await ask(source)).data.item], [null, null]);
+    deepEqual([data.item, (await callServer(source)).data.item], [null, null]);
   },
 });

@@ -84,7 +84,7 @@ await exchange({
     server.bindAsync('0.0.0.0:80', grpc.ServerCredentials.createInsecure(), () => {});
     server.bindAsync('0.0.0.0:443', grpc.ServerCredentials.createSsl(null, [pair]), () => {});
   },
-  async ask() {
+  async runClient() {
     const Client = grpc.makeGenericClientConstructor(service, 'Numbers');
     await Promise.all([
       askOver(new Client('server:80', grpc.credentials.createInsecure())),

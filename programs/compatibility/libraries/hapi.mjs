@@ -17,7 +17,7 @@ await exchange({
     });
     await server.start();
   },
-  async ask() {
+  async runClient() {
     const post = async (order) => {
       const headers = { 'content-type': 'application/json' };
       const body = JSON.stringify(order);

@@ -13,7 +13,7 @@ await exchange({
     );
     serve({ fetch: app.fetch, port: 80 });
   },
-  async ask() {
+  async runClient() {
     const answer = await fetch('http://server/orders/7', { method: 'POST', body: '{"count":2}' });
     deepEqual(await answer.json(), { id: '7', count: 2 });
   },

@@ -14,7 +14,7 @@ await exchange({
       response.end(payload.name);
     }).listen(80);
   },
-  async ask() {
+  async runClient() {
     const token = new SignJWT({ name: 'ann' }).setProtectedHeader({ alg: 'HS256' }).setExpirationTime('2s');
     const headers = { authorization: await token.sign(secret) };
     equal(await (await fetch('http://server', { headers })).text(), 'ann');

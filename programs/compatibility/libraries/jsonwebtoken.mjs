@@ -13,11 +13,11 @@ await exchange({
       jwt.verify(headers.authorization, SECRET, (error, claims) => response.end(error?.name ?? claims.name));
     }).listen(80);
   },
-  async ask() {
+  async runClient() {
     const authorization = jwt.sign({ name: 'ann' }, SECRET, { expiresIn: '2s' });
-    const ask = async () => (await fetch('http://server', { headers: { authorization } })).text();
-    const fresh = await ask();
+    const callServer = async () => (await fetch('http://server', { headers: { authorization } })).text();
+    const fresh = await callServer();
     await new Promise((resolve) => setTimeout(resolve, 3000));
-    deepEqual([fresh, await ask()], ['ann', 'TokenExpiredError']);
+    deepEqual([fresh, await callServer()], ['ann', 'TokenExpiredError']);
   },
 });

@@ -16,7 +16,7 @@ await exchange({
     });
     app.listen(80);
   },
-  async ask() {
+  async runClient() {
     const answer = await fetch('http://server/orders?id=7');
     deepEqual(
       [answer.headers.get('x-served-by'), await answer.json()],

@@ -17,7 +17,7 @@ await exchange({
       });
     }).listen(80);
   },
-  async ask() {
+  async runClient() {
     const answer = await ky.post('http://server/a', { json: { count: 2 } }).json();
     deepEqual(answer, { method: 'POST', url: '/a', body: '{"count":2}' });
   },

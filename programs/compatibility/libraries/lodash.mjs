@@ -17,9 +17,9 @@ await exchange({
       });
     }).listen(80);
   },
-  async ask() {
-    const ask = _.throttle(async (path) => (await fetch(`http://server${path}`)).json(), 100);
+  async runClient() {
+    const callServer = _.throttle(async (path) => (await fetch(`http://server${path}`)).json(), 100);
     const write = _.template('/<%= id %>');
-    deepEqual(_.pick(await ask(write({ id: 7 })), ['url']), { url: '/7' });
+    deepEqual(_.pick(await callServer(write({ id: 7 })), ['url']), { url: '/7' });
   },
 });

@@ -23,7 +23,7 @@ await exchange({
       response.end(what === 'log' ? '' : readFileSync(`/${name}.log`));
     }).listen(80);
   },
-  async ask() {
+  async runClient() {
     const get = async (path) => (await fetch(`http://server/${path}`)).text();
     for (const name of ['debug', 'pino']) equal(await get(`${name}/log`), '');
     await wait(1000);

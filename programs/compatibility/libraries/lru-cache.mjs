@@ -17,7 +17,7 @@ await exchange({
       });
     }).listen(80);
   },
-  async ask() {
+  async runClient() {
     let asked = 0;
     const cache = new LRUCache({
       max: 2,

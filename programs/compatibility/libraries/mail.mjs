@@ -19,7 +19,7 @@ await exchange({
       },
     }).listen(25);
   },
-  async ask() {
+  async runClient() {
     const transport = nodemailer.createTransport({ host: 'server', port: 25 });
     const mail = {
       from: 'shop@example.org',

@@ -12,7 +12,7 @@ await exchange({
       response.end(String(await client.db('app').collection('orders').countDocuments()));
     }).listen(80);
   },
-  async ask() {
+  async runClient() {
     equal(await (await fetch('http://server')).text(), '0');
   },
 });

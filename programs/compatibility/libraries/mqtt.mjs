@@ -11,7 +11,7 @@ await exchange({
     const broker = await Aedes.createBroker();
     createServer(broker.handle).listen(1883);
   },
-  async ask() {
+  async runClient() {
     const sensor = await mqtt.connectAsync('mqtt://server', { clientId: 'sensor' });
     const display = await mqtt.connectAsync('mqtt://server', { clientId: 'display' });
     const seen = [];

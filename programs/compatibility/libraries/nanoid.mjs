@@ -17,7 +17,7 @@ await exchange({
       });
     }).listen(80);
   },
-  async ask() {
+  async runClient() {
     const id = nanoid();
     deepEqual((await (await fetch(`http://server/${id}`)).json()).url, `/${id}`);
   },

@@ -60,7 +60,7 @@ class OrdersController {
 @Module({ controllers: [OrdersController], providers: [Orders] })
 class Shop {}
 
-async function ask(path: string, order?: object): Promise<readonly [number, Record<string, unknown>]> {
+async function callServer(path: string, order?: object): Promise<readonly [number, Record<string, unknown>]> {
   const headers = { 'content-type': 'application/json' };
   const post = order && { method: 'POST', headers, body: JSON.stringify(order) };
   const answer = await fetch(`http://server/orders${path}`, post);
@@ -74,15 +74,15 @@ await exchange({
     app.enableShutdownHooks();
     await app.listen(80);
   },
-  async ask() {
-    deepEqual(await ask('', { item: 'lamp', count: 2, price: 0 }), [201, { id: 1 }]);
-    deepEqual(await ask('/1'), [200, { item: 'lamp', count: 2 }]);
+  async runClient() {
+    deepEqual(await callServer('', { item: 'lamp', count: 2, price: 0 }), [201, { id: 1 }]);
+    deepEqual(await callServer('/1'), [200, { item: 'lamp', count: 2 }]);
     const message = ['count must not be less than 1'];
-    deepEqual(await ask('', { item: 'lamp', count: 0 }), [
+    deepEqual(await callServer('', { item: 'lamp', count: 0 }), [
       400,
       { message, error: 'Bad Request', statusCode: 400 },
     ]);
-    deepEqual((await ask('/2'))[0], 404);
-    deepEqual((await ask('/one'))[0], 400);
+    deepEqual((await callServer('/2'))[0], 404);
+    deepEqual((await callServer('/one'))[0], 400);
   },
 });

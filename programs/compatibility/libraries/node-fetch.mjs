@@ -17,7 +17,7 @@ await exchange({
       });
     }).listen(80);
   },
-  async ask() {
+  async runClient() {
     const answer = await fetch('http://server/a', { method: 'POST', body: 'hello' });
     deepEqual(await answer.json(), { method: 'POST', url: '/a', body: 'hello' });
   },

@@ -17,7 +17,7 @@ await exchange({
       });
     }).listen(80);
   },
-  async ask() {
+  async runClient() {
     const breaker = new CircuitBreaker((port) => fetch(`http://server:${port}`), {
       timeout: 3000,
       resetTimeout: 1000,

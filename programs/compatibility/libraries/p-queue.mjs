@@ -17,7 +17,7 @@ await exchange({
       });
     }).listen(80);
   },
-  async ask() {
+  async runClient() {
     const queue = new PQueue({ concurrency: 2, interval: 100, intervalCap: 2 });
     const urls = ['/1', '/2', '/3', '/4'];
     const answers = urls.map((path) => queue.add(async () => (await fetch(`http://server${path}`)).json()));

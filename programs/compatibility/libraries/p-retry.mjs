@@ -17,7 +17,7 @@ await exchange({
       });
     }).listen(80);
   },
-  async ask() {
+  async runClient() {
     const answer = await pRetry(
       async (attempt) => (await fetch(attempt < 3 ? 'http://server:81' : 'http://server')).json(),
       {

@@ -42,7 +42,7 @@ await exchange({
       response.end(JSON.stringify(await parsers[request.url.slice(1)](String(data), data)));
     }).listen(80);
   },
-  async ask() {
+  async runClient() {
     const parsed = async (name, body) =>
       (await fetch(`http://server/${name}`, { method: 'POST', body })).json();
     const rows = [{ item: 'lamp, red', count: 2 }];

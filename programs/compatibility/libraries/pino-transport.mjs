@@ -37,7 +37,7 @@ function serve() {
 
 await exchange({
   serve,
-  async ask() {
+  async runClient() {
     const answers = await Promise.all(['/1', '/2', '/3'].map((path) => fetch(`http://server${path}`)));
     deepEqual(await Promise.all(answers.map((answer) => answer.text())), ['20', '40', '60']);
     await wait(1000); // The log is written by then.

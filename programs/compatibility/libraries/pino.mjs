@@ -14,7 +14,7 @@ await exchange({
       response.end('answered');
     }).listen(80);
   },
-  async ask() {
+  async runClient() {
     const answer = await (await fetch('http://server')).text();
     log.child({ answer }).warn('done');
     equal(answer, 'answered');

@@ -8,7 +8,7 @@ export { outcome };
 /** Over a connection to a real PostgreSQL, which is a node. */
 await exchangeSales(() => {
   const adapter = new PrismaPg({ connectionString: process.env.DATABASE_URL });
-  // A connection request that is lost is repeated after one second, and then after two.
+  // A lost SYN is retransmitted after one second, and then after two.
   const database = new PrismaClient({ adapter, transactionOptions: { maxWait: 10_000, timeout: 10_000 } });
   return () =>
     database.$transaction(async (transaction) => {

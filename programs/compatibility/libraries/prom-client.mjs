@@ -14,12 +14,12 @@ await exchange({
       setTimeout(async () => {
         end();
         await client.register.metrics();
-        // The others name the version of Node.
+        // The other metrics include the version of Node.
         response.end(await client.register.getSingleMetricAsString('answer_seconds'));
       }, 100);
     }).listen(80);
   },
-  async ask() {
+  async runClient() {
     match(await (await fetch('http://server')).text(), /answer_seconds_sum 0\.1\d*\n/);
   },
 });

@@ -41,7 +41,7 @@ await exchange({
       if (error) throw error;
     });
   },
-  async ask() {
+  async runClient() {
     const shop = new Shop('server:50051', grpc.credentials.createInsecure());
     const metadata = new grpc.Metadata();
     metadata.set('customer', 'ann');

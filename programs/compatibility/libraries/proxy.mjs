@@ -17,7 +17,7 @@ await exchange({
       proxy.web(request, response, target);
     }).listen(80);
   },
-  async ask() {
+  async runClient() {
     deepEqual(await (await fetch('http://server/lamp?size=1')).json(), ['/lamp?size=1', true]);
     equal((await fetch('http://server/gone')).status, 502);
   },

@@ -17,7 +17,7 @@ await exchange({
       });
     }).listen(80);
   },
-  async ask() {
+  async runClient() {
     const answers = interval(50).pipe(
       take(3),
       concatMap((count) => from(fetch(`http://server/${count}`).then((answer) => answer.json()))),

@@ -3,9 +3,9 @@ import { createServer } from 'node:http';
 import { exchange } from './exchange.mjs';
 
 /**
- * A shop that has two lamps in its database, and two customers who come at the same time.
+ * Runs a shop with two lamps in its database, and two customers who order concurrently.
  *
- * @param {() => unknown} open connects to the database, and returns what sells a lamp in a transaction and says how many are left
+ * @param {() => unknown} open connects to the database, and returns a function that sells a lamp in a transaction and returns the remaining stock
  */
 export async function exchangeSales(open) {
   await exchange({
@@ -16,7 +16,7 @@ export async function exchangeSales(open) {
         response.end(String(await sell()));
       }).listen(80);
     },
-    async ask() {
+    async runClient() {
       const sales = [fetch('http://server'), fetch('http://server')];
       const left = sales.map(async (sale) => (await sale).text());
       deepEqual((await Promise.all(left)).sort(), ['0', '1']);

@@ -17,7 +17,7 @@ await exchange({
     schedule.scheduleJob(everyTwoSeconds, () => (counts.schedule += 1));
     createServer((_request, response) => response.end(JSON.stringify(counts))).listen(80);
   },
-  async ask() {
+  async runClient() {
     const counts = async () => Object.values(await (await fetch('http://server')).json());
     const before = await counts();
     await wait(6000);

@@ -23,7 +23,7 @@ await exchange({
     const seen = { items, port, yargs: [parsed.items, parsed.port], CURRENCY, RATE };
     createServer((_request, response) => response.end(JSON.stringify(seen))).listen(port);
   },
-  async ask() {
+  async runClient() {
     const items = ['lamp', 'desk'];
     const seen = await (await fetch('http://server')).json();
     deepEqual(seen, { items, port: 80, yargs: [items, 80], CURRENCY: 'EUR', RATE: '1.5' });

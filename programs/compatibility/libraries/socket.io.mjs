@@ -14,7 +14,7 @@ await exchange({
     });
     server.listen(80);
   },
-  async ask() {
+  async runClient() {
     const socket = io('http://server');
     equal(await socket.emitWithAck('add', 2, 3), 5);
     socket.disconnect();

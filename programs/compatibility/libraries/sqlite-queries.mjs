@@ -13,7 +13,7 @@ export { outcome };
 
 const TABLE = 'create table items (id integer primary key, name text, stock integer)';
 
-/** Each adds an item, sells it in the same transaction, and returns all rows. */
+/** Each query builder adds an item, sells it in the same transaction, and returns all rows. */
 const QUERIES = {
   async drizzle() {
     const items = sqliteTable('items', { id: integer().primaryKey(), name: text(), stock: integer() });
@@ -70,7 +70,7 @@ await exchange({
       response.end(JSON.stringify(await QUERIES[request.url.slice(1)]()));
     }).listen(80);
   },
-  async ask() {
+  async runClient() {
     for (const name of Object.keys(QUERIES))
       deepEqual(await (await fetch(`http://server/${name}`)).json(), [{ id: 1, name: 'lamp', stock: 0 }]);
   },

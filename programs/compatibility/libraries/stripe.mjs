@@ -22,7 +22,7 @@ await exchange({
       response.end(JSON.stringify(events));
     }).listen(8080);
   },
-  async ask() {
+  async runClient() {
     const pay = (card, options) => stripe.paymentIntents.create({ ...lamp, payment_method: card }, options);
     const paid = await pay('pm_card_visa', { idempotencyKey: 'order-7' });
     assert.deepEqual([paid.status, paid.amount_received, paid.metadata], ['succeeded', 1900, { order: '7' }]);

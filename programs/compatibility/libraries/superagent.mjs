@@ -17,7 +17,7 @@ await exchange({
       });
     }).listen(80);
   },
-  async ask() {
+  async runClient() {
     const { body } = await superagent.post('http://server/a').send({ count: 2 });
     deepEqual(body, { method: 'POST', url: '/a', body: '{"count":2}' });
   },

@@ -22,7 +22,7 @@ await exchange({
     });
     app.listen(80);
   },
-  async ask() {
+  async runClient() {
     const ways = ['ejs', 'handlebars', 'mustache'];
     const get = async (way) => (await fetch(`http://server/${way}?item=lamp&item=a%26b`)).text();
     const list = '<li>lamp</li><li>a&amp;b</li>';

@@ -12,7 +12,7 @@ await exchange({
   serve() {
     createServer((_request, response) => response.end('20')).listen(80);
   },
-  async ask() {
+  async runClient() {
     const app = express();
     app.get('/prices/:item', async ({ params }, response) => {
       const answer = await fetch(`http://server/${params.item}`);

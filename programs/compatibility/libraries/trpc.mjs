@@ -21,7 +21,7 @@ await exchange({
     });
     createHTTPServer({ router: shop }).listen(80);
   },
-  async ask() {
+  async runClient() {
     const shop = createTRPCClient({ links: [httpBatchLink({ url: 'http://server' })] });
     deepEqual(await Promise.all([shop.left.query('lamp'), shop.left.query('desk')]), [1, 0]);
     deepEqual(await shop.buy.mutate({ item: 'lamp' }), { item: 'lamp' });

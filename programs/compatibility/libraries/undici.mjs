@@ -17,7 +17,7 @@ await exchange({
       });
     }).listen(80);
   },
-  async ask() {
+  async runClient() {
     const { body } = await request('http://server/a', { method: 'POST', body: 'hello' });
     deepEqual(await body.json(), { method: 'POST', url: '/a', body: 'hello' });
     deepEqual(await (await fetch('http://server/b')).json(), { method: 'GET', url: '/b', body: '' });

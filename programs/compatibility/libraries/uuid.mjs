@@ -17,7 +17,7 @@ await exchange({
       });
     }).listen(80);
   },
-  async ask() {
+  async runClient() {
     const answer = await (await fetch(`http://server/${v4()}`)).json();
     deepEqual([validate(answer.url.slice(1)), validate(v7())], [true, true]);
   },

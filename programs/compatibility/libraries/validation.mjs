@@ -16,7 +16,7 @@ const byValibot = v.object({
   count: v.pipe(v.number(), v.integer(), v.minValue(1)),
 });
 
-/** Whether each package finds an order right. */
+/** Validates an order with each package, and returns their verdicts. */
 async function judged(order) {
   return {
     joi: byJoi.validate(order).error?.details[0].path[0] ?? null,
@@ -35,7 +35,7 @@ await exchange({
       response.end(JSON.stringify(await judged(await json(request))));
     }).listen(80);
   },
-  async ask() {
+  async runClient() {
     const post = async (order) =>
       (await fetch('http://server', { method: 'POST', body: JSON.stringify(order) })).json();
     const right = { joi: null, yup: null, valibot: null, validator: null };

@@ -11,7 +11,7 @@ await exchange({
       socket.on('message', (data) => socket.send(`${data}!`));
     });
   },
-  async ask() {
+  async runClient() {
     const socket = new WebSocket('ws://server');
     await once(socket, 'open');
     for (const word of ['hello', 'x'.repeat(70_000)]) {

@@ -43,7 +43,7 @@ const DEADLINE = 18 * SECOND;
 const clientGetsResponse: PropertyFamily<ProcessTypes> = {
   name: PROPERTY_ID,
   properties: [
-    { id: PROPERTY_ID, sentence: 'The client is answered rightly.', requirements: [], kind: 'eventually' },
+    { id: PROPERTY_ID, sentence: 'The client gets correct responses.', requirements: [], kind: 'eventually' },
   ],
   monitor(view, report) {
     report.wakeAt(DEADLINE);
@@ -52,8 +52,8 @@ const clientGetsResponse: PropertyFamily<ProcessTypes> = {
         report.exercise(PROPERTY_ID);
         const { done } = (view.state(1) ?? {}) as { readonly done?: boolean };
         if (done === true) return;
-        const message = 'there is no answer';
-        report.violate(PROPERTY_ID, { node: 1, others: [], message, expected: 'an answer', seen: 'none' });
+        const message = 'the client got no response';
+        report.violate(PROPERTY_ID, { node: 1, others: [], message, expected: 'a response', seen: 'none' });
       },
     };
   },

@@ -15,7 +15,7 @@ const WITHOUT_DISK = new Set(['close', 'fsync']);
 function useOf(name: string, [, flags]: readonly unknown[]): DiskUse {
   if (WITHOUT_DISK.has(name)) return 'none';
   const creates = name === 'open' && (flagsOf(flags) & (constants.O_CREAT | constants.O_TRUNC)) !== 0;
-  return creates || MODIFYING_CALLS.has(name) ? 'change' : 'look';
+  return creates || MODIFYING_CALLS.has(name) ? 'change' : 'read';
 }
 
 function targetOf(name: string, given: readonly unknown[]): unknown {

@@ -77,7 +77,7 @@ export function callLater<R>(
 }
 
 const isLogged = ({ target }: SystemCall<unknown>): boolean => target === 1 || target === 2;
-const useOf = (call: SystemCall<unknown>): DiskUse => (isLogged(call) ? 'none' : (call.use ?? 'look'));
+const useOf = (call: SystemCall<unknown>): DiskUse => (isLogged(call) ? 'none' : (call.use ?? 'read'));
 
 function storeFor({ target }: SystemCall<unknown>): FileStore {
   const { files } = program();

@@ -17,7 +17,7 @@ const PRE_TLS13_CIPHERS = [
 ];
 
 /** OpenSSL's cipher group keywords that are not substrings of the cipher names. */
-const GROUPS: readonly (readonly [word: RegExp, names: RegExp])[] = [
+const GROUPS: readonly (readonly [keyword: RegExp, names: RegExp])[] = [
   [/^(?:ALL|DEFAULT|HIGH)$/, /./],
   [/^k?(?:ECDHE?|EECDH)$/, /^ECDHE-/],
   [/^k?(?:DHE?|EDH)$/, /^DHE-/],

@@ -27,7 +27,7 @@ const UNSUPPORTED: Readonly<Record<string, UnsupportedModule>> = {
 };
 
 /** The hint for each unsupported module. */
-export function unsupportedModuleHints(): readonly (readonly [module: string, remedy: string])[] {
+export function unsupportedModuleHints(): readonly (readonly [module: string, hint: string])[] {
   return Object.entries(UNSUPPORTED).map(([name, { hint }]) => [name, hint]);
 }
 

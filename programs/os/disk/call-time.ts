@@ -1,7 +1,7 @@
 import type { Micros, MicrosRange, Stream } from '../../../sim/index.ts';
 
-/** A system call's disk access: none, read-only (`look`), or modifying. */
-export type DiskUse = 'none' | 'look' | 'change';
+/** A system call's disk access: none, read-only, or modifying. */
+export type DiskUse = 'none' | 'read' | 'change';
 
 /** The range of latencies, in microseconds, of a system call without disk access. */
 export const CALL_MICROS = [20, 200] as const;
@@ -10,7 +10,7 @@ export const CALL_MICROS = [20, 200] as const;
  * The latency of each kind of call as a fraction of a sync's latency. The page cache absorbs most of the
  * work.
  */
-const SHARES: Readonly<Record<DiskUse, number>> = { none: 0, look: 1 / 64, change: 1 / 8 };
+const SHARES: Readonly<Record<DiskUse, number>> = { none: 0, read: 1 / 64, change: 1 / 8 };
 
 /**
  * The cost model for data transfers, which are counted in whole blocks. Each block takes a fixed copy time,

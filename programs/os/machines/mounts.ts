@@ -17,7 +17,7 @@ export function validateMounts(mounts: Mounts): Mounts {
   const entries = Object.entries(mounts).map(([path, node]) => [posix.resolve('/', path), node] as const);
   for (const [path, node] of entries) {
     if (path === '/' || typeof node !== 'string')
-      throw new TypeError("program: mounts has a node's name for each folder, such as { '/shared': 'nas' }");
+      throw new TypeError("program: mounts must map folders to node names, such as { '/shared': 'nas' }");
     const outer = entries.find(([other]) => path.startsWith(`${other}/`));
     if (outer !== undefined) throw new TypeError(`program: ${path} cannot be mounted inside ${outer[0]}`);
   }

@@ -28,7 +28,7 @@ export class Hosts {
     for (const host of hosts) {
       const [, name, port] = /^([\w*-]+(?:\.[\w*-]+)*)(?::(\d{1,5}))?$/.exec(host) ?? [];
       if (name === undefined || Number(port ?? 1) < 1 || Number(port) > 65_535)
-        throw new TypeError(`host is a name such as 'api.example.com' or 'minio:9000', and not '${host}'`);
+        throw new TypeError(`host must be a name such as 'api.example.com' or 'minio:9000', not '${host}'`);
       if (port !== undefined) this.ports.add(Number(port));
       this.names.push(new RegExp(`^${name.replaceAll('.', '\\.').replaceAll('*', '.+')}\\.?$`, 'i'));
     }

@@ -82,9 +82,9 @@ function validateRequest(request: unknown): void {
   const parts = isCall(request) ? CALL_KEYS : HTTP_REQUEST_KEYS;
   const unknown = Object.keys(request).find((part) => !Object.hasOwn(parts, part));
   if (unknown !== undefined)
-    throw new TypeError(`a request has no '${unknown}'; there are ${Object.keys(parts).join(', ')}`);
+    throw new TypeError(`a request has no field '${unknown}'; available: ${Object.keys(parts).join(', ')}`);
   if (isFetch(request) && request.timeout !== undefined && typeof request.timeout !== 'number')
-    throw new TypeError(`timeout is a number of milliseconds, and not ${JSON.stringify(request.timeout)}`);
+    throw new TypeError(`timeout must be a number of milliseconds, not ${JSON.stringify(request.timeout)}`);
   // A module that is still loading may not have defined its exports. Calls with `whenLoaded` come from built-in
   // properties, which find the exporting nodes in a first run.
   if (isCall(request) && request.whenLoaded !== true && program().hasLoaded)
@@ -165,9 +165,9 @@ export function formatTarget(request: unknown): string | undefined {
  * Formats an HTTP response, as in `200 (GET http://shop:8080/orders/o1) {"id":"o1"}`. Returns undefined for
  * any other value.
  */
-export function formatResponse(answer: unknown): string | undefined {
-  if (!isFetch(answer) || !('status' in answer || 'error' in answer)) return undefined;
-  const { status, body, error, method = '', url } = answer as HttpResponse & { readonly url: string };
+export function formatResponse(response: unknown): string | undefined {
+  if (!isFetch(response) || !('status' in response || 'error' in response)) return undefined;
+  const { status, body, error, method = '', url } = response as HttpResponse & { readonly url: string };
   const content = typeof body === 'string' ? body : JSON.stringify(body ?? error);
   return `${status ?? 'error'} (${method} ${url}) ${content}`.trim();
 }

@@ -1,4 +1,4 @@
-// After an error in a timer or an immediate, the next one comes before what the failed one has left for later.
+// After a timer or immediate throws, the next one runs before the ticks that the failed one has queued.
 import { setInterval as intervals, setTimeout as wait, scheduler } from 'node:timers/promises';
 import { outcomeOf } from './outcomes.lib.mjs';
 

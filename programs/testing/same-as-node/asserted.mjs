@@ -1,4 +1,4 @@
-// A failed assertion says what was asserted, as it stands in the program.
+// The message of a failed assertion quotes the asserted expression from the program's source.
 import assert, { ok, strict } from 'node:assert';
 import other from 'node:assert/strict';
 

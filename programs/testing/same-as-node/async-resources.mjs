@@ -1,4 +1,4 @@
-// Hooks for asynchronous resources, and the values that connections keep.
+// Async hooks, and the async context that connections keep.
 import {
   AsyncLocalStorage,
   AsyncResource,
@@ -37,7 +37,7 @@ setTimeout(() => {
   });
 }, 5);
 
-/** What a socket is told has the values with which it was opened; what a server does, those with which it listens. */
+/** A socket's events run in the context in which it was opened, and a server's in that of its `listen` call. */
 function values() {
   const storage = new AsyncLocalStorage();
   const server = net.createServer((socket) => {

@@ -1,4 +1,4 @@
-// What Node publishes of sockets, servers, child processes and threads; and whether a name is asked for all its addresses.
+// Diagnostics channels of sockets, servers, child processes and threads, and whether a lookup requests all addresses.
 import { fork } from 'node:child_process';
 import dgram from 'node:dgram';
 import { subscribe } from 'node:diagnostics_channel';

@@ -1,4 +1,4 @@
-// A child process reads what its parent writes, knows how it was started, and is ended when it says too much.
+// A child process reads its parent's input, sees its start arguments, and is killed when it exceeds maxBuffer.
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { promisify } from 'node:util';

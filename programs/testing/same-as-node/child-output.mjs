@@ -1,4 +1,4 @@
-// What a child writes is read to its end, even by nobody, and what a child is started with is looked at before.
+// A child's output is drained even without a reader, and its spawn arguments are validated first.
 import { fork, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import timers from 'node:timers/promises';

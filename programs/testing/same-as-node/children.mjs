@@ -1,4 +1,4 @@
-// Programs of Node that another one starts: they have a process of their own, and answer on the same machine.
+// Child processes that run Node: each has its own `process`, and serves on the same machine.
 import { execFile, fork, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';

@@ -1,9 +1,9 @@
-// Streams of node:zlib: their chunks, what they do while nobody reads, and how they end.
+// Streams of node:zlib: their chunks, their behaviour without a reader, and how they end.
 import { once } from 'node:events';
 import { inherits } from 'node:util';
 import zlib from 'node:zlib';
 
-/** The events of a stream that is given this, with the sizes of its chunks. */
+/** Returns the events of a stream for this input, with the sizes of its chunks. */
 function eventsOf(stream, data) {
   const seen = [];
   stream.on('data', (chunk) => seen.push(chunk.length));

@@ -1,4 +1,4 @@
-// Options of connections, and what the other end sees when one is closed.
+// Connection options, and what the peer sees when a connection is closed.
 import http from 'node:http';
 import net from 'node:net';
 

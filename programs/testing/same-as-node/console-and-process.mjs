@@ -1,4 +1,4 @@
-// What programs do with their console, and with process.
+// Common uses of `console` and `process`.
 import { Console } from 'node:console';
 import { createServer, connect } from 'node:net';
 import { Writable } from 'node:stream';

@@ -1,4 +1,4 @@
-// Code that runs in a context of its own.
+// Code that runs in a separate `node:vm` context.
 import vm from 'node:vm';
 
 const context = vm.createContext({ items: [1, 2], log: (...values) => console.log(...values) });

@@ -51,7 +51,7 @@ for (const [form, copy] of Object.entries(forms))
     fs.writeFileSync('folder/in', 'inside');
     fs.writeFileSync('folder/other', 'other');
     fs.symlinkSync('file', 'link');
-    // Versions of Node differ in the words of the synchronous form.
+    // The error messages of the synchronous form differ between versions of Node.
     const outcome = await copy(...given).catch(({ code, message }) => [code, form === 'cpSync' || message]);
     const left = fs.readdirSync('.', { recursive }).sort().map(described).join(', ');
     console.log(form, at, outcome, left.replaceAll(folder, ''));

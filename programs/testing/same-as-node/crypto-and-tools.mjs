@@ -1,4 +1,4 @@
-// Classes and checks of WebCrypto, and what v8, tty, vm and resolvers say of wrong values.
+// WebCrypto's classes and validation, and the errors of v8, tty, vm and DNS resolvers for invalid values.
 import crypto, { webcrypto } from 'node:crypto';
 import { Resolver } from 'node:dns';
 import tty from 'node:tty';

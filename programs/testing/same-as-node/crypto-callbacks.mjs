@@ -1,4 +1,4 @@
-// What functions of `node:crypto` and `node:zlib` that call back say of wrong arguments, and in which order.
+// The errors, and their order, for invalid arguments to the callback functions of `node:crypto` and `node:zlib`.
 import crypto from 'node:crypto';
 import zlib from 'node:zlib';
 import { printOutcomes } from './outcomes.lib.mjs';

@@ -1,4 +1,4 @@
-// What sockets for datagrams say of wrong arguments, before they are bound, and after they were closed.
+// The errors of UDP sockets for invalid arguments, before they are bound, and after they are closed.
 import dgram from 'node:dgram';
 import { once } from 'node:events';
 import { printOutcomes } from './outcomes.lib.mjs';

@@ -1,4 +1,4 @@
-// Messages that travel alone, between two sockets of one machine.
+// UDP datagrams between two sockets of one machine.
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 

@@ -1,4 +1,4 @@
-// Domains take the errors of what is started in them.
+// Domains handle the errors of operations that are started in them.
 import domain from 'node:domain';
 import { EventEmitter } from 'node:events';
 

@@ -1,4 +1,4 @@
-// A program ends when nothing is left that it waits for. Its handlers can find more to do, and change the exit code.
+// A program exits when its event loop is empty. Its handlers can add more work, and change the exit code.
 import { createServer } from 'node:net';
 
 let more = 2;

@@ -1,4 +1,4 @@
-// What ends child processes, what they can be told, and how they leave their parent.
+// How child processes are killed, which messages they accept, and how they disconnect from their parent.
 import { execFile, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';

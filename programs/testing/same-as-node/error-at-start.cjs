@@ -1,4 +1,4 @@
-// An error while the program is loaded is uncaught, whoever listens for rejected promises.
+// An error during loading is an uncaught exception, even if there is an `unhandledRejection` listener.
 process.on('unhandledRejection', () => console.log('a rejection'));
 process.on('uncaughtException', ({ message }, origin) => console.log(message, origin));
 process.nextTick(() => console.log('tick'));

@@ -1,4 +1,4 @@
-// Who handles an error that nothing has caught finds the context in which it was thrown.
+// The handler of an uncaught error runs in the async context in which the error was thrown.
 import { AsyncLocalStorage, createHook, executionAsyncId } from 'node:async_hooks';
 import { randomBytes } from 'node:crypto';
 import { readFile } from 'node:fs';

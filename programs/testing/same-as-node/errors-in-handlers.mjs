@@ -1,4 +1,4 @@
-// What happens to errors that nothing catches, and to those in the handlers for them.
+// The handling of uncaught errors, and of errors that their handlers throw.
 process.on('exit', (code) => console.log('exit', code));
 process.on('uncaughtExceptionMonitor', ({ message }, origin) => console.log('monitor', message, origin));
 process.on('uncaughtException', (error, origin) => {

@@ -1,4 +1,4 @@
-// What all forms of the functions of fs make of arguments that are wrong, unusual or missing.
+// How each form of the `fs` functions treats invalid, unusual or missing arguments.
 import fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -16,7 +16,7 @@ const told = (error) => {
 };
 const shown = (value) => (value instanceof Error ? told(value) : typeof value);
 
-/** Calls a function in its three forms. */
+/** Calls an `fs` function in its synchronous, callback and promise forms. */
 async function say(name, ...given) {
   const call = (work) => {
     try {
@@ -36,7 +36,7 @@ async function say(name, ...given) {
   console.log(name, given.length, said);
 }
 
-// Wrong arguments: which of them Node complains of first, and how.
+// Invalid arguments: which one Node reports first, and with what error.
 const wrong = [undefined, null, 1.5, 'a\0b', {}, true];
 const paths = {
   access: [0],
@@ -66,7 +66,7 @@ for (const value of wrong) {
   await say('writev', open, value);
 }
 
-// What cannot be done, with both paths where there are two.
+// Operations that fail; the error names both paths where there are two.
 for (const name of ['copyFile', 'link', 'rename'])
   for (const [from, to] of [
     ['none', 'two'],
@@ -80,7 +80,7 @@ await say('link', 'folder', 'other');
 await say('symlink', 'one', 'third', 'nonsense');
 await say('realpath', 'none/inner');
 
-// Callbacks that are missing.
+// Missing callbacks.
 for (const name of ['chmod', 'chown', 'link', 'mkdir', 'readFile', 'stat', 'unlink', 'writeFile'])
   for (const given of [[], ['one'], ['one', {}], ['one', 7]]) {
     let said = 'nothing';
@@ -92,7 +92,7 @@ for (const name of ['chmod', 'chown', 'link', 'mkdir', 'readFile', 'stat', 'unli
     console.log(name, given.length, said);
   }
 
-// An open file is closed when all that goes on is done.
+// A file handle closes only after its pending operations have completed.
 const handle = await fs.promises.open('one', 'r');
 const order = [];
 const reading = handle.read(Buffer.alloc(4), 0, 4, 0).then(({ bytesRead }) => order.push(bytesRead));

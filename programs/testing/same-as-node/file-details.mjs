@@ -1,4 +1,4 @@
-// What the functions of fs do with unusual paths, options and files.
+// How the `fs` functions treat unusual paths, options and files.
 import fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,30 +11,30 @@ const open = (flags = 'r+') => fs.openSync('one', flags);
 const called = (call) => new Promise((resolve) => call((...given) => resolve(given)));
 
 const cases = {
-  // Folders that are made with those above them.
+  // Recursive creation of folders.
   new: () => fs.mkdirSync('folder/new/inner/', { recursive: true }),
   whole: () => fs.mkdirSync(join(process.cwd(), 'new/inner'), { recursive: true }),
   there: () => fs.mkdirSync('folder/inner', { recursive: true }),
   file: () => fs.mkdirSync('one', { recursive: true }),
   belowFile: () => later.mkdir('one/new/inner', { recursive: true }),
   belowNothing: () => fs.mkdirSync('nowhere/inner', { recursive: true }),
-  // What is removed, or not.
+  // Removal of files and folders.
   removeFolder: () => fs.rmSync('folder'),
   removeAgain: () => fs.rmdirSync('none', { recursive: true }),
   removeBelowFile: () => fs.rmSync('one/two', { force: true }),
   removeLink: () => fs.rmSync('to-folder', { recursive: true }),
-  // Paths with dots and slashes at their ends.
+  // Paths with trailing dots and slashes.
   parentOfFile: () => fs.statSync('one/..'),
   parentOfNothing: () => fs.statSync('none/../one'),
   parentOfLink: () => fs.readFileSync('to-inner/../in', 'utf8'),
   linkWithSlash: () => fs.lstatSync('to-folder/').isDirectory(),
   fileToFolder: () => fs.renameSync('one', 'new/'),
   newLikeFolder: () => fs.openSync('new/', 'w'),
-  // Links that lead nowhere.
+  // Dangling symlinks.
   newAtLink: () => fs.openSync('nowhere', 'wx'),
   throughLink: () => [fs.writeFileSync('nowhere', 'found'), fs.readFileSync('target', 'utf8')],
   notThroughLink: () => fs.openSync('to-folder', fs.constants.O_NOFOLLOW),
-  // What is said of files.
+  // File metadata.
   times: () => [fs.utimesSync('one', 5, 7.5), fs.statSync('one').atimeMs, fs.statSync('one').mtimeMs],
   names: () => ['.', 'folder', 'folder/inner', 'one'].map((path) => fs.statSync(path).nlink),
   mode: () => [fs.chmodSync('one', 0o640), fs.copyFileSync('one', 'two'), fs.statSync('two').mode],

@@ -1,4 +1,4 @@
-// Forms of the functions of fs, links, watchers, and what is said of wrong arguments.
+// The forms of the `fs` functions, links, watchers, and the errors for invalid arguments.
 import fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-// Libraries that wrap functions, or make promises of them, look at their names and at how many arguments they take.
+// Libraries that wrap or promisify functions read their `name` and `length`.
 import child_process from 'node:child_process';
 import crypto from 'node:crypto';
 import dgram from 'node:dgram';
@@ -28,7 +28,7 @@ for (const method of ['connect', 'end', 'setTimeout', 'write'])
   console.log(net.Socket.prototype[method].length);
 console.log(dns.TIMEOUT, dns.promises.SERVFAIL, dns.CANCELLED, dns.EOF);
 
-// What is wrong is found in the same order, and said in the same words.
+// Invalid arguments are detected in the same order, and reported with the same messages.
 const attempts = [
   () => fs.access(),
   () => fs.copyFile(1, 2),

@@ -1,4 +1,4 @@
-// Globals can be set and removed, and the program sees that by their names alone. Console and process have the forms of Node's.
+// Assigned and deleted globals are visible as bare names. `console` and `process` have the same shape as Node's.
 import { Console } from 'node:console';
 import { createRequire } from 'node:module';
 import { outcomeOf } from './outcomes.lib.mjs';

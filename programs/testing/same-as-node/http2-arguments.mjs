@@ -1,4 +1,4 @@
-// What sessions, streams and servers of HTTP/2 are given that they do not take.
+// Invalid arguments to HTTP/2 sessions, streams and servers.
 import { once } from 'node:events';
 import http2 from 'node:http2';
 import { Socket } from 'node:net';
@@ -29,7 +29,7 @@ for (const options of [
   tried('createSecureServer', http2.createSecureServer, options);
 }
 
-/** These connect to nothing. */
+/** Creates and destroys a session on a socket that never connects. */
 const unconnected = (authority, options) => {
   const session = http2.connect(authority, { ...options, createConnection: () => new Socket() });
   session.on('error', () => {}).destroy();

@@ -1,4 +1,4 @@
-// Requests over HTTP/2 are answered in the context that they were made in.
+// HTTP/2 responses are delivered in the async context in which their requests were made.
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { once } from 'node:events';
 import http2 from 'node:http2';

@@ -1,4 +1,4 @@
-// What both ends see of a request over HTTP/2 that fails, and of a connection that does.
+// What both ends see when an HTTP/2 request or connection fails.
 import { once } from 'node:events';
 import http2 from 'node:http2';
 import { text } from 'node:stream/consumers';

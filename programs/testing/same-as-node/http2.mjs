@@ -1,4 +1,4 @@
-// Requests over HTTP/2: to servers that take streams, and to those that take requests.
+// HTTP/2 requests to servers that use the stream API, and to servers that use the compatibility API.
 import { once } from 'node:events';
 import http2 from 'node:http2';
 import { text } from 'node:stream/consumers';

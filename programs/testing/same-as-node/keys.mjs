@@ -1,4 +1,4 @@
-// Keys, signatures and encryption have random parts, and work all the same.
+// Keys, signatures and encryption work although their random parts come from the seed.
 import crypto from 'node:crypto';
 import { promisify } from 'node:util';
 

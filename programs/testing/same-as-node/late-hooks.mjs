@@ -1,4 +1,4 @@
-// Hooks for asynchronous resources that a promise enables hear of nothing but what the program does.
+// Async hooks that are enabled in a promise callback see only the program's own resources.
 import { createHook } from 'node:async_hooks';
 
 const told = [];

@@ -1,4 +1,4 @@
-// A line end in two pieces is one if the second comes within crlfDelay.
+// A CRLF that arrives in two chunks is one line end if the second chunk comes within crlfDelay.
 import { createInterface } from 'node:readline';
 import { PassThrough } from 'node:stream';
 import { setTimeout } from 'node:timers/promises';

@@ -1,4 +1,4 @@
-// What `performance` says of the process itself.
+// The metrics that `performance` reports about the process itself.
 import { createHistogram, monitorEventLoopDelay, performance } from 'node:perf_hooks';
 
 const { nodeTiming, eventLoopUtilization } = performance;

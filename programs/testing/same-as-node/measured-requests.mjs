@@ -1,4 +1,4 @@
-// Observers of performance hear of requests, connections and lookups; answers to fetch are remembered, as far as there is room.
+// Performance observers see requests, connections and lookups; fetch timings are buffered up to the limit.
 import { lookup } from 'node:dns';
 import { createServer, get } from 'node:http';
 import { PerformanceObserver, monitorEventLoopDelay, performance } from 'node:perf_hooks';

@@ -1,4 +1,4 @@
-// Ports are targets of events with the methods of an emitter, and check what they are given.
+// Message ports are event targets with the methods of an emitter, and validate their arguments.
 import { inspect } from 'node:util';
 import { BroadcastChannel, MessageChannel, MessagePort, receiveMessageOnPort } from 'node:worker_threads';
 import { outcomeOf } from './outcomes.lib.mjs';
@@ -50,7 +50,7 @@ await pause();
 console.log(one instanceof EventTarget, inspect(one), Object.prototype.toString.call(one));
 console.log(outcomeOf(() => BroadcastChannel.prototype.name));
 for (const each of [one, two]) each.close();
-// One that is closed keeps no program running.
+// A closed port does not keep the program alive.
 one.ref();
 
 const nothing = { *[Symbol.iterator]() {} };

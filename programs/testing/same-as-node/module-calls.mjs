@@ -1,4 +1,4 @@
-// What functions for modules refuse, and what Node's own code warns of.
+// The arguments that module functions reject, and the warnings that Node's own code emits.
 import { EventEmitter } from 'node:events';
 import { builtinModules, createRequire, isBuiltin } from 'node:module';
 import { performance } from 'node:perf_hooks';

@@ -1,4 +1,4 @@
-// Modules have a class whose functions can be replaced: they find, read and run what is asked for.
+// Programs can replace the functions with which the `Module` class finds, reads and runs modules.
 const { mkdirSync, rmSync, writeFileSync } = require('node:fs');
 const Module = require('node:module');
 

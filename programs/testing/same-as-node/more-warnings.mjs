@@ -1,4 +1,4 @@
-// Programs hear of delays that are too long, and of calls that have no effect; warnings are written where errors are.
+// Warnings about overlong delays and calls without effect, which are written to stderr.
 import net from 'node:net';
 import { performance, PerformanceEntry, PerformanceResourceTiming } from 'node:perf_hooks';
 import { setTimeout as wait } from 'node:timers/promises';

@@ -1,4 +1,4 @@
-// What `node:dns` says of wrong arguments, and finds for the machine itself.
+// The errors of `node:dns` for invalid arguments, and its results for the local machine.
 import dns from 'node:dns';
 import { once } from 'node:events';
 import { promisify } from 'node:util';

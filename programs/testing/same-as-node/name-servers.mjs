@@ -1,11 +1,11 @@
-// Resolvers that ask a DNS server of the program's own.
+// Resolvers that query a DNS server in the same program.
 import { createSocket } from 'node:dgram';
 import { Resolver } from 'node:dns/promises';
 import { once } from 'node:events';
 
 const words = (...values) => values.flatMap((value) => [value >> 8, value & 255]);
 const text = (label) => [label.length, ...Buffer.from(label)];
-/** The name that was asked for, by its place in the message. */
+/** A compression pointer to the queried name, by its offset in the message. */
 const ASKED = [0xc0, 12];
 const RECORDS = {
   1: [10, 1, 2, 3],

@@ -1,4 +1,4 @@
-// Node's own classes can be called without `new`, also with an object of a class of an older kind.
+// Node's classes can be called without `new`, including on an instance of a pre-ES6 subclass.
 const http = require('node:http');
 const net = require('node:net');
 const { inherits } = require('node:util');

@@ -1,4 +1,4 @@
-/** What a call returns or throws, in short. */
+/** Summarizes what a call returns or throws. */
 export function outcomeOf(call) {
   try {
     const result = call();
@@ -8,7 +8,7 @@ export function outcomeOf(call) {
   }
 }
 
-/** Prints what each call returns or throws. A call is listed by its name, or by what it is. */
+/** Prints what each call returns or throws, labelled with the call's key. */
 export function printOutcomes(calls) {
   for (const [name, call] of Object.entries(calls)) console.log(name, outcomeOf(call));
 }

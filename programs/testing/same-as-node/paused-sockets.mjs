@@ -1,4 +1,4 @@
-// Sockets that are not read: what comes waits, and keeps nothing running.
+// Paused sockets buffer incoming data, and do not keep the program alive.
 import net from 'node:net';
 
 const ports = [];
@@ -23,7 +23,7 @@ server.listen(0, '127.0.0.1', () => {
   client.resume();
 });
 
-/** The program gives the buffers itself, and stops after each. */
+/** The program supplies its own read buffers, and pauses after each one. */
 function intoOwnBuffer() {
   const buffers = [Buffer.alloc(2), Buffer.alloc(3)];
   const sender = net.createServer((socket) => socket.end('abcdefgh'));
@@ -40,7 +40,7 @@ function intoOwnBuffer() {
       console.log(text, asked > 3);
       sender.close();
       server.close();
-      // Nobody reads this one, and the program ends all the same.
+      // This socket is never read, and the program exits anyway.
       const quiet = net.createServer((other) => other.unref()).unref();
       quiet.listen(0, '127.0.0.1', () => net.connect(quiet.address().port, '127.0.0.1').pause());
     });

@@ -1,4 +1,4 @@
-// Node looks at what performance is told, and entries come in the order of their times.
+// `performance` validates its arguments, and returns entries in order of their start times.
 import { PerformanceMark, PerformanceObserver, performance } from 'node:perf_hooks';
 import { outcomeOf } from './outcomes.lib.mjs';
 

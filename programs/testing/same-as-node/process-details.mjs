@@ -1,4 +1,4 @@
-// What a program asks of its process and its user, and what it is told to end with.
+// The properties of a program's process and user, and the exit codes that it accepts.
 import { existsSync, readFileSync, unlinkSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { outcomeOf, printOutcomes } from './outcomes.lib.mjs';
@@ -39,7 +39,7 @@ const server = createServer().listen(0, '127.0.0.1', () => {
     process.getActiveResourcesInfo().includes('TCPServerWrap'),
   );
   server.close();
-  // Packages that clean up at the end do it there.
+  // Packages that clean up at exit hook in here.
   const { reallyExit } = process;
   process.reallyExit = (code) => {
     console.log('ends with', code);

@@ -1,4 +1,4 @@
-// What is random or dated in less usual ways.
+// Less common sources of randomness and of the current time.
 import crypto from 'node:crypto';
 import { printOutcomes } from './outcomes.lib.mjs';
 

@@ -1,4 +1,4 @@
-// What Node calls the things that call back later, what hooks see of them, and which values they keep.
+// The type names of async resources, what hooks see of them, and which context they keep.
 import { AsyncLocalStorage, AsyncResource, createHook, executionAsyncResource } from 'node:async_hooks';
 import { pbkdf2, randomBytes, scrypt } from 'node:crypto';
 import { lookup } from 'node:dns';
@@ -7,7 +7,7 @@ import { connect, createServer } from 'node:net';
 import { MessageChannel } from 'node:worker_threads';
 import { createGunzip, deflate } from 'node:zlib';
 
-/** Some come from how the simulator works. */
+/** Resource types to ignore, because some of them come from how the simulator works. */
 const OTHERS = ['PROMISE', 'TickObject', 'Timeout', 'Microtask'];
 
 async function typesOf(name, action) {

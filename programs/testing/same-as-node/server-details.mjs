@@ -1,4 +1,4 @@
-// What packages find in servers and their sockets, where servers cannot listen, and what is said to those that are turned away.
+// The internals of servers and sockets that packages read, listen errors, and rejected connections.
 import { once } from 'node:events';
 import http from 'node:http';
 import net from 'node:net';
@@ -36,7 +36,7 @@ console.log(first.timeout);
 first.destroy();
 server.close();
 
-// The other end has said all, and is gone: who writes hears of it.
+// The peer has sent its FIN and closed the connection, so a write fails.
 const leaving = net.createServer((socket) => socket.destroy()).listen(0, HOST);
 await once(leaving, 'listening');
 const client = net.connect({ port: leaving.address().port, host: HOST, allowHalfOpen: true }).resume();

@@ -1,4 +1,4 @@
-// Dates and functions are printed as what they are, also where nothing is asked how it wants to be printed.
+// Dates and functions are printed with their proper types, even without custom inspection.
 import assert from 'node:assert';
 import { inspect } from 'node:util';
 import { outcomeOf } from './outcomes.lib.mjs';

@@ -1,4 +1,4 @@
-// Which signals there are, and what they do to a program that does or does not listen.
+// The available signals, and their effect on a program with and without a listener.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import net from 'node:net';

@@ -1,4 +1,4 @@
-// A server ends requests that take too long to arrive, and answers others in the meantime.
+// A server times out requests that arrive too slowly, and serves others in the meantime.
 import http from 'node:http';
 import net from 'node:net';
 

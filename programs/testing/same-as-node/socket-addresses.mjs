@@ -1,4 +1,4 @@
-// How sockets find their servers.
+// How sockets resolve the addresses of their servers.
 import dns from 'node:dns';
 import { once } from 'node:events';
 import http from 'node:http';
@@ -10,7 +10,7 @@ const server = net.createServer().listen(0, host);
 await once(server, 'listening');
 const { port } = server.address();
 
-/** Both ends of a connection that `open` makes. */
+/** Returns both ends of the connection that `open` makes. */
 async function connected(open) {
   const client = open();
   const [[accepted]] = await Promise.all([once(server, 'connection'), once(client, 'connect')]);

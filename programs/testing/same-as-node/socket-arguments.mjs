@@ -1,4 +1,4 @@
-// What sockets and their servers are given that they do not take.
+// Invalid arguments to sockets and servers.
 import { once } from 'node:events';
 import http from 'node:http';
 import https from 'node:https';
@@ -18,7 +18,7 @@ const own = net.createServer((socket) => socket.destroy()).listen(0, '127.0.0.1'
 await once(own, 'listening');
 const { port } = own.address();
 
-/** Connects to the server above, or says what is wrong. */
+/** Connects to the server above, unless the options are invalid. */
 const connect = (options) => {
   const place = 'port' in options ? {} : { port, host: '127.0.0.1' };
   net.connect({ ...place, ...options }).on('error', () => {}).destroy(); // prettier-ignore

@@ -1,4 +1,4 @@
-// What sockets and servers emit from their beginning to their end, and what can be read of them meanwhile.
+// The events of sockets and servers over their lifetime, and their properties at each point.
 import { once } from 'node:events';
 import { Socket, connect, createServer } from 'node:net';
 import { setTimeout as wait } from 'node:timers/promises';
@@ -11,11 +11,11 @@ function told(value) {
   return typeof value === 'object' || value > 1000 ? typeof value : String(value);
 }
 
-/** Prints whatever it emits. */
+/** Prints every event of an emitter. */
 function heard(name, emitter) {
   const emit = emitter.emit.bind(emitter);
   emitter.emit = (event, ...values) => {
-    // Which end closes first is chance, and so is how much has come when a server first looks.
+    // It is nondeterministic which end closes first, and how much has arrived at a server's first read.
     if (name !== 'accepted' || !['close', 'readable'].includes(event))
       console.log(chapter, name, event, ...values.map(told));
     return emit(event, ...values);

@@ -1,4 +1,4 @@
-// What threads are started with is checked, and what is known of them changes with their lives.
+// Worker options are validated, and a worker's properties change over its lifetime.
 import { once } from 'node:events';
 import { SHARE_ENV, Worker } from 'node:worker_threads';
 import { outcomeOf } from './outcomes.lib.mjs';

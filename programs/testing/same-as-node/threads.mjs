@@ -1,4 +1,4 @@
-// Threads have modules and data of their own, and end by themselves, by an error, or when they are told.
+// Threads have their own modules and data, and exit by themselves, through an error, or when terminated.
 import { once } from 'node:events';
 import { MessageChannel, Worker, isMainThread, threadId } from 'node:worker_threads';
 

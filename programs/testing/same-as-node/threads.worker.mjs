@@ -1,7 +1,7 @@
 import { isMainThread, parentPort, threadId, workerData } from 'node:worker_threads';
 
 let count = workerData.from;
-// It writes nothing itself: when that appears among the lines of the main thread is a matter of chance.
+// The worker prints nothing itself, because its lines would interleave at random with the main thread's.
 const about = { isMainThread, threadId, count, given: process.argv[2] };
 workerData.port?.postMessage(['through a port of its own', new Map([[1, new Date(0)]]), about]);
 parentPort.on('message', (message) => {

@@ -1,4 +1,4 @@
-// What timers are while they wait, are called and have been called, and what cancels them.
+// The state of timers before, during and after their callback, and the ways to cancel them.
 import { inspect } from 'node:util';
 import { outcomeOf } from './outcomes.lib.mjs';
 
@@ -17,7 +17,7 @@ console.log(
   seen.filter((each) => each === 'once').length,
 );
 
-// An interval is set anew after its function, so what that has set comes first.
+// An interval is rescheduled after its callback, so a timer that the callback sets fires first.
 const order = [];
 const interval = setInterval(() => {
   order.push('interval');
@@ -33,7 +33,7 @@ const timer = setTimeout(() => {
 }, 1);
 await wait(10);
 
-// What cancels timeouts cancels no immediate.
+// `clearTimeout` does not cancel an immediate.
 clearTimeout(setImmediate(() => console.log('immediate')));
 await wait(5);
 console.log(outcomeOf(() => setTimeout(() => {}, 5n)));

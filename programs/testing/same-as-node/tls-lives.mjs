@@ -1,4 +1,4 @@
-// What both ends of secure connections emit from their beginning to their end, also where there will be none.
+// The events at both ends of TLS connections over their lifetime, including failed handshakes.
 import { readFileSync } from 'node:fs';
 import net from 'node:net';
 import tls from 'node:tls';
@@ -15,7 +15,7 @@ const told = (value) => {
     : String(value).replace(/\d{4,}/, 'N');
 };
 
-/** Whatever it emits, but what programs listen to. */
+/** Records the events of an emitter, except those about its listeners. */
 function heard(name, emitter, lines) {
   const emit = emitter.emit.bind(emitter);
   emitter.emit = (event, ...values) => {
@@ -30,7 +30,7 @@ const seen = (socket) =>
     .map((name) => `${name}=${socket[name]}`)
     .join(' ');
 
-/** Which end hears first of something is chance, so each has lines of its own. */
+/** Each end has its own log, because it is nondeterministic which one sees an event first. */
 async function meet(title, given, asked, connect = tls.connect) {
   const [onServer, onClient] = [[], []];
   const server = heard('server', tls.createServer({ ...own, ...given }), onServer);
@@ -41,7 +41,7 @@ async function meet(title, given, asked, connect = tls.connect) {
   });
   server.on('tlsClientError', (_error, socket) => {
     onServer.push(seen(socket));
-    // Node leaves a client that says nothing.
+    // Node does not disconnect a client that sends nothing.
     socket.destroy();
   });
   await new Promise((done) => server.listen(0, HOST, done));

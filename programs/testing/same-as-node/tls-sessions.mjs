@@ -1,4 +1,4 @@
-// What the ends of a secure connection know of each other, and how a client continues its session.
+// What the ends of a TLS connection know of each other, and how a client resumes its session.
 import { readFileSync } from 'node:fs';
 import tls from 'node:tls';
 

@@ -1,4 +1,4 @@
-// Connections that become secure later, sessions that a server keeps itself, and lists of ciphers.
+// Connections that are upgraded to TLS, session stores on the server, and cipher lists.
 import { constants } from 'node:crypto';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';

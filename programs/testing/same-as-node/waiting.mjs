@@ -1,4 +1,4 @@
-// A program that does nothing but look at the clock, or sleeps without letting anything else happen.
+// A program that busy-waits on the clock, or sleeps without yielding to the event loop.
 const start = Date.now();
 while (Date.now() < start + 20);
 const looked = performance.now();

@@ -1,4 +1,4 @@
-// Warnings of what is deprecated, and of what makes no sense.
+// Warnings about deprecated features and about meaningless arguments.
 import assert from 'node:assert';
 import crypto from 'node:crypto';
 import dgram from 'node:dgram';
@@ -23,7 +23,7 @@ console.time('twice');
 console.time('twice');
 rmdir('/nowhere-at-all', { recursive: true }, ({ code }) => console.log(code));
 
-// Node gives these once in a process, and so to each start of a program.
+// Node emits these once per process, and the simulator once per start of a program.
 const nothing = () => {};
 const gzip = zlib.createGzip();
 const socket = dgram.createSocket('udp4');
@@ -38,7 +38,7 @@ const uses = [
   () => socket._stopReceiving(),
   () => gzip.bytesRead,
 ];
-// Later versions no longer have them.
+// Later versions of Node have removed these functions.
 const removed = [
   () => assert.fail(1, 2),
   () => new assert.CallTracker(),
