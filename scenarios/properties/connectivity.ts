@@ -24,10 +24,10 @@ export class Connectivity implements ClusterMonitor {
   /** By node: when the save began that was under way as its disk ceased to be slow; it may take long yet. */
   private readonly stuckSince: number[] = [];
   /**
-   * Since when each ordered pair has worked both ways, or been steady; -1 while it does not. In the future where what was
-   * sent earlier still holds up what is sent now.
+   * One record per ordered pair: the true time since which the pair has met each standard, or -1 while it does not. The
+   * time is in the future while earlier, delayed messages still hold up a link that preserves order.
    */
-  private readonly since: Record<Standard, number[]> = { works: [], steady: [] };
+  private readonly since: Record<Standard, number>[] = [];
 
   private constructor(context: ClusterContext, view: View) {
     this.view = view;
@@ -36,8 +36,7 @@ export class Connectivity implements ClusterMonitor {
     this.count = view.nodeCount;
     for (let i = 0; i < this.count; i += 1) this.slowDisks.push(0);
     for (let i = 0; i < this.count * this.count; i += 1) {
-      this.since.works.push(-1);
-      this.since.steady.push(-1);
+      this.since.push({ works: -1, steady: -1 });
     }
   }
 
@@ -81,7 +80,7 @@ export class Connectivity implements ClusterMonitor {
   /** From when on every pair that works at present will have worked: later than now while some links are held up. */
   get clearFrom(): number {
     let latest = 0;
-    for (const since of this.since.works) if (since > latest) latest = since;
+    for (const { works } of this.since) if (works > latest) latest = works;
     return latest;
   }
 
@@ -111,7 +110,7 @@ export class Connectivity implements ClusterMonitor {
 
   /** Whether two nodes (or one with itself) have met the standard without a break since `from`. */
   heldSince(standard: Standard, a: number, b: number, from: number): boolean {
-    const since = this.since[standard][a * this.count + b] ?? -1;
+    const since = this.since[a * this.count + b]?.[standard] ?? -1;
     return since >= 0 && since <= from;
   }
 
@@ -143,11 +142,12 @@ export class Connectivity implements ClusterMonitor {
   }
 
   private set(a: number, b: number, works: boolean, steady: boolean): void {
-    const at = a * this.count + b;
-    if (!works) this.since.works[at] = -1;
-    else if ((this.since.works[at] ?? -1) < 0) this.since.works[at] = this.inTimeFrom(a, b);
-    if (!steady) this.since.steady[at] = -1;
-    else if ((this.since.steady[at] ?? -1) < 0) this.since.steady[at] = this.inTimeFrom(a, b);
+    const since = this.since[a * this.count + b];
+    if (since === undefined) return;
+    if (!works) since.works = -1;
+    else if (since.works < 0) since.works = this.inTimeFrom(a, b);
+    if (!steady) since.steady = -1;
+    else if (since.steady < 0) since.steady = this.inTimeFrom(a, b);
   }
 
   /** -1: there is none of that name. */

@@ -27,7 +27,7 @@ export class JoinProgress {
   /** The address in the request, if it is not the node's own; null if it is, or until an answer has arrived. */
   wrongAddress: string | null = null;
   /** Bit by bit of {@link STEPS}: the node's answer has arrived. */
-  heard = 0;
+  private readonly heard = new Set<Step>();
   /** The node has given its state, and at least once it was not initialised then. */
   blank = false;
   /** The member that the node's disk was of when it last gave its state while initialised; -1 before. */
@@ -42,19 +42,16 @@ export class JoinProgress {
 
   /** The node's answer to a step has arrived. */
   hear(step: Step): void {
-    this.heard |= 1 << STEPS.indexOf(step);
+    this.heard.add(step);
   }
 
   /** Whether the node's answer to a step has arrived. */
   hasHeard(step: Step): boolean {
-    return (this.heard & (1 << STEPS.indexOf(step))) !== 0;
+    return this.heard.has(step);
   }
 
   /** The first step that was passed without an answer; undefined if there is none. */
   get unheard(): Step | undefined {
-    for (let at = 0; at < Math.min(this.passed, BEFORE_ENTRY); at += 1) {
-      if ((this.heard & (1 << at)) === 0) return STEPS[at];
-    }
-    return undefined;
+    return STEPS.slice(0, Math.min(this.passed, BEFORE_ENTRY)).find((step) => !this.heard.has(step));
   }
 }

@@ -1,3 +1,42 @@
+/*
+ * Join validation.
+ *
+ * RULE
+ * A leader adds a node to its configuration only through a join that has passed these steps, in this order
+ * (join-order): the network check, the state check, the consistency check, and the reservation of the node.
+ * 1. join-rejects-initialised, the main property: an initialized node fails the state check, and that join does
+ *    not add it. A node is initialized if its disk is bound to a cluster, is marked as removed, or holds Raft log
+ *    entries or a configuration. The monitor reads the disk, and does not rely on the node's response.
+ * 2. join-rejects-unreachable: a step passes only if the node's response has arrived during the same join, and
+ *    the network check passes only if the node's API was up.
+ * 3. join-rejects-misfits: a node fails the consistency check if its id or address belongs to a member, if the
+ *    requested address is not its own, if its major version or deployment differs from the leader's, if it takes
+ *    part in an undecided bootstrap, or if it sees a different cluster.
+ *
+ * EXEMPTIONS
+ * These rules hold under every fault and all settings, except in the following cases:
+ * a. The join is a repetition: the node's incarnation is already a member of the leader's committed
+ *    configuration. It may pass the state check, because a retry after a timeout must be safe. The join must then
+ *    end without a change, and may succeed only if the requested address and suffrage are the member's own (a
+ *    staging member counts as a voter).
+ * b. The node's condition changed during the join. A leader can repeat a check and act on any of the responses,
+ *    so it is enough that the node was blank (1), had its API up (2), or was outside a bootstrap (3) when it sent
+ *    one of them. The reservation, which join-atomic checks, protects against later changes.
+ * c. The leader is asked to join itself. It sends no messages, so no response is required and rules 1 and 3 are
+ *    not applied to its checks. Its API must still be up.
+ *
+ * ALGORITHM
+ * join-checks.ts keeps one record (join-progress.ts) for the current join of each leader. When the node sends its
+ * response to the state check, the monitor records whether its disk is blank; when a response is delivered, it
+ * records the arrival. It compares the record with the leader's claim whenever the leader logs a step as passed,
+ * logs the end of the join, or adds a member to its configuration. api-outages.ts checks the API for rule 2, and
+ * consistency-check.ts checks rule 3. This file routes the simulator's events to them.
+ *
+ * SUPPORTING PROPERTIES
+ * join-atomicity.ts checks that a join takes effect completely or not at all, join-completion.ts that a join that
+ * has begun is finished or undone, and join-deadlines.ts that requests and steps keep their timeouts.
+ */
+
 import type { MembershipNote } from '../../../core/controller/index.ts';
 import type { Micros, PropertyInfo } from '../../../sim/index.ts';
 import { asController, diskOf } from '../../raft-cluster/types.ts';

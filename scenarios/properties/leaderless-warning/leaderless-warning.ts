@@ -1,3 +1,42 @@
+/*
+ * Leaderless warning.
+ *
+ * RULE
+ * An episode starts when a member of a cluster stops knowing a leader, or starts or joins without knowing one. It
+ * ends when the controller has known a leader without interruption for `settledAfter`; a leader that disappears
+ * sooner does not end it. There are two levels, each with a threshold that counts from the start of the episode,
+ * by the controller's own clock: warning (`warnAfter`) and critical (`criticalAfter`).
+ * 1. The controller reports each level before it has run for 1 s past that level's threshold without a leader.
+ *    A missing report violates flapping-does-not-silence if a leader came and went during the episode, otherwise
+ *    rearms if an earlier episode has ended, and otherwise warns-when-leaderless.
+ * 2. It reports no level until the threshold is exceeded (never-warns-early), and none while it knows a leader or
+ *    belongs to no cluster (never-warns-under-a-leader).
+ * 3. It reports each level at most once per episode, warning before critical (warns-once), with the age of the
+ *    episode correct to 1 ms (time-since-leader).
+ * 4. It reports each ended episode once, and keeps the last 16 in its history (episode-history).
+ *
+ * EXEMPTIONS
+ * The rule holds under all settings and network conditions. The 1 s of rule 1 does not include the time:
+ * a. in which the controller knows a leader, because it must not warn then;
+ * b. in which it is paused, has a slow disk, or waits for a save that has taken more than 100 ms, because it
+ *    cannot process its timers then;
+ * c. in which its clock is beyond the drift bound, because its timers then fire at the wrong time;
+ * d. by which a save delayed the step in which it lost the leader, because the timer for the next level starts
+ *    only after that save.
+ * No report is required:
+ * e. for an episode that a crash or restart interrupts. Episodes and their history are kept in memory only, so a
+ *    restarted controller begins a new episode;
+ * f. from a node that is blank or knows that it was removed, because it has no leader to miss. A removal discards
+ *    the current episode, but not the history.
+ *
+ * ALGORITHM
+ * episode.ts derives each controller's episodes from its Raft state alone, independently of the controller's own
+ * bookkeeping. overdue-timer.ts accumulates the time past each threshold, without a to d. warning-tracker.ts
+ * compares each report with the derived episode (rules 2 to 4), and schedules a wake-up for the moment at which
+ * the 1 s would be used up (rule 1). This file dates each step and report: the monitor sees a step only after its
+ * saves, but the controller read its clock before them, so the time at which the step began is used.
+ */
+
 import type { PropertyInfo, PropertyKind } from '../../../sim/index.ts';
 import { asController } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
@@ -87,6 +126,15 @@ export function leaderlessWarning(context: ClusterContext, controller: AboveRaft
   };
 }
 
+/** The monitor's record of one controller. */
+interface ControllerRecord {
+  readonly tracker: Watched;
+  /** The local time at which the step that is waiting for a save began, or -1 if no step is waiting. */
+  savingSince: number;
+  /** The last step that saved: the number of the event that released it, and the local time at which it began. */
+  lastSavingStep: { readonly releasedIn: number; readonly beganAt: number } | undefined;
+}
+
 /** Tells each controller's own checker when it came to know a leader or knew none, and what it said. */
 class LeaderlessWarning implements ClusterMonitor {
   /** The latter two, because a step that saves anything is dated to its beginning. */
@@ -96,12 +144,8 @@ class LeaderlessWarning implements ClusterMonitor {
   private readonly report: Reporter;
   readonly parts: readonly ClusterMonitor[];
   private readonly connectivity: Connectivity;
-  private readonly watched: Watched[] = [];
-  /** Own clock at which the step began that is not released yet, by node; -1 for none. */
-  private readonly steppedAt: number[] = [];
-  /** The event in which the last step that saved was released, and when it had begun, by its own clock; by node. */
-  private readonly releasedIn: number[] = [];
-  private readonly begunAt: number[] = [];
+  /** One record per controller, indexed by node. Controllers have the lowest node indices. */
+  private readonly controllers: ControllerRecord[] = [];
 
   constructor(context: ClusterContext, controller: AboveRaft, view: View, report: Reporter) {
     this.view = view;
@@ -109,65 +153,72 @@ class LeaderlessWarning implements ClusterMonitor {
     this.connectivity = Connectivity.of(context, view);
     this.parts = [this.connectivity];
     for (let node = 0; node < view.nodeCount; node += 1) {
-      this.steppedAt.push(-1);
-      this.releasedIn.push(-1);
-      this.begunAt.push(-1);
       if (!view.isMember(node)) continue;
-      this.watched.push(new Watched(view, report, this.connectivity, node, controller.leaderless));
+      const tracker = new Watched(view, report, this.connectivity, node, controller.leaderless);
+      this.controllers.push({ tracker, savingSince: -1, lastSavingStep: undefined });
     }
   }
 
   onSaving(node: number): void {
-    // Only the first save of a step begins with it.
-    if (this.steppedAt[node] === -1) this.steppedAt[node] = this.view.localClock(node);
+    const record = this.controllers[node];
+    // A step can save several times; only its first save marks its beginning.
+    if (record?.savingSince === -1) record.savingSince = this.view.localClock(node);
   }
 
   onStep(node: number, before: State | undefined, after: State): void {
-    const began = this.steppedAt[node] ?? -1;
-    if (began >= 0) {
-      this.steppedAt[node] = -1;
-      this.releasedIn[node] = this.view.events;
-      this.begunAt[node] = began;
+    const record = this.controllers[node];
+    if (record === undefined) return;
+    const { tracker, savingSince } = record;
+    const hasSaved = savingSince >= 0;
+    if (hasSaved) {
+      record.savingSince = -1;
+      record.lastSavingStep = { releasedIn: this.view.events, beganAt: savingSince };
     }
     const now = asController(after);
     if (now === undefined) return;
     const was = asController(before);
-    const watched = this.watched[node];
-    if (watched === undefined || (was !== undefined && was.raft === now.raft && !watched.waiting)) return;
-    const at = began < 0 ? this.view.localClock(node) : began;
-    // What was said before this step began belongs to the steps before it.
-    if (began < 0) watched.judge();
-    if (was === undefined) watched.started(now.raft, at);
-    else if (knowledgeChanged(was.raft, now.raft)) watched.changed(was.raft, now.raft, at);
-    watched.judge();
+    if (was !== undefined && was.raft === now.raft && !tracker.waiting) return;
+    const beganAt = hasSaved ? savingSince : this.view.localClock(node);
+    // If this step did not save, pending reports belong to earlier steps, and are checked against the earlier state.
+    if (!hasSaved) tracker.judge();
+    if (was === undefined) tracker.started(now.raft, beganAt);
+    else if (knowledgeChanged(was.raft, now.raft)) tracker.changed(was.raft, now.raft, beganAt);
+    tracker.judge();
   }
 
   onNote(node: number, note: ClusterTypes['Note']): void {
     if (note.kind !== 'leaderless' && note.kind !== 'leaderless-ended') return;
-    const began = this.steppedAt[node] ?? -1;
-    const held = began >= 0;
-    // What follows the last save of a step comes after its release, in the same event.
-    const since = this.releasedIn[node] === this.view.events ? this.begunAt[node] : undefined;
-    this.watched[node]?.said(note, held ? began : (since ?? this.view.localClock(node)), held);
-    // What makes no sense as yet may be part of a step that is released only now.
+    const record = this.controllers[node];
+    record?.tracker.said(note, this.stepStartOf(node, record), record.savingSince >= 0);
+    // The report may belong to a step that is released later in this event, so check it again after the event.
     this.report.wakeAt(this.view.now);
   }
 
   onStop(node: number): void {
-    if (this.steppedAt[node] === -1) this.watched[node]?.judge();
-    this.steppedAt[node] = -1;
-    this.watched[node]?.stopped();
+    const record = this.controllers[node];
+    if (record === undefined) return;
+    if (record.savingSince === -1) record.tracker.judge();
+    record.savingSince = -1;
+    record.tracker.stopped();
   }
 
   onConditions(): void {
-    for (const watched of this.watched) watched.conditionsChanged();
+    for (const { tracker } of this.controllers) tracker.conditionsChanged();
   }
 
   onWake(): void {
-    for (let node = 0; node < this.watched.length; node += 1) {
-      if (this.steppedAt[node] === -1) this.watched[node]?.judge();
-      this.watched[node]?.wake();
+    for (const { tracker, savingSince } of this.controllers) {
+      if (savingSince === -1) tracker.judge();
+      tracker.wake();
     }
+  }
+
+  /** Returns the local time at which the step began that is emitting a report now. */
+  private stepStartOf(node: number, { savingSince, lastSavingStep }: ControllerRecord): number {
+    if (savingSince >= 0) return savingSince;
+    // Effects that follow a step's last save are emitted after the step's release, in the same event.
+    if (lastSavingStep?.releasedIn === this.view.events) return lastSavingStep.beganAt;
+    return this.view.localClock(node);
   }
 }
 

@@ -1,3 +1,37 @@
+/*
+ * Single leader.
+ *
+ * RULE
+ * 1. one-leader-per-term: no two nodes ever lead the same term, however far apart in time, and across
+ *    restarts.
+ * 2. one-answer-200: at no instant do two nodes hold a valid lease, each by its own clock, and no node returns
+ *    200 on the leader endpoint while another one holds a valid lease. A paused node's lease counts too.
+ *
+ * Two nodes may both have the role of leader in different terms. That is normal in Raft until the old leader
+ * learns of the new term, and rule 2 ensures that only one of them acts on it.
+ *
+ * EXEMPTIONS
+ * Rule 1 has none: it holds under every fault and all settings.
+ * Rule 2 is not checked while the clocks cannot be trusted, because a lease is safe only if the leader's clock
+ * and the voters' clocks advance at nearly the same rate (see ../clock-trust.ts). That is the case:
+ * a. while the clock of any member runs faster or slower than `clockDriftBound` allows;
+ * b. while a node is suspended, that is, paused with its clock stopped. An ordinary pause is not exempt;
+ * c. for two heartbeat timeouts after a or b has ended, because a lease that was measured with the faulty clock
+ *    can last that long.
+ *
+ * ALGORITHM (leader-registry.ts)
+ * The monitor sees a step once its saves are durable, so a role that a crash erases before then never existed.
+ * For rule 1, it records the first leader of each term, and compares every later leader of that term with it.
+ * For rule 2, it keeps the set of nodes that lead or campaign. Whenever one of them gains or extends a lease, or
+ * a node returns 200, it checks that no other node of the set holds a valid lease.
+ *
+ * SUPPORTING PROPERTIES
+ * Each file starts with its own rule and exemptions.
+ * - Why leases cannot overlap: lease-coverage.ts and vote-guard.ts.
+ * - A leader that has lost contact is given up: check-quorum.ts and forgotten-leader.ts.
+ * - There is a leader, and it stays: leader-liveness.ts, steady-leadership.ts and transfer-deadline.ts.
+ */
+
 import type { Input, Micros, PropertyInfo, PropertyKind } from '../../../sim/index.ts';
 import { asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';

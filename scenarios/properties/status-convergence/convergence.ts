@@ -6,289 +6,300 @@ import { AgreedRecords, word } from './agreed-records.ts';
 import type { StatusTruth, Truth } from './truth.ts';
 import type { Micros } from '../../../sim/index.ts';
 
-/** The bound of requirement S1.6, in microseconds. */
+/** The time within which a list must show the true status (requirement S1.6), in microseconds. */
 const BOUND = 3_000_000;
 
-/** Of all observations, that may be wrong (S1.6). Fewer than these say nothing of one in a thousand. */
-const WRONG_AT_MOST = 0.001;
+/** The largest share of observations that may be wrong (requirement S1.6). */
+const MAX_WRONG_SHARE = 0.001;
+/** The number of observations below which a share of 0.1 % is not meaningful. */
 const MIN_OBSERVATIONS = 10_000;
 
+/** The monitor's record of one ordered pair: the status that an observer lists for a subject. */
+interface PairRecord {
+  readonly observer: number;
+  readonly subject: number;
+  /** The true status on which the other fields are based. Undefined if a node of the pair is not a member. */
+  truth: Truth | undefined;
+  /** The true status before the latest change, or the current one once the list has shown it. Undefined if exempt. */
+  previousStatus: boolean | undefined;
+  /** Whether the observer's list shows the true status. */
+  isCorrect: boolean;
+  /** Whether the list is wrong after the deadline, but exempt because an average delay is inflated. */
+  isExcused: boolean;
+  /** Whether the deadline for the current true status has passed and has been counted. */
+  isDeadlineCounted: boolean;
+  /** Whether the observer has lost the leader that was its reference, and its list has not been correct since. */
+  hasLostLeader: boolean;
+  /** The true time up to which the pair's observations are included in `statusAccuracy`. */
+  countedUntil: Micros;
+}
+
 /**
- * converges-in-3s, record-converges (see {@link AgreedRecords}) and the measures `statusConvergenceMs`, `checkedConvergenceMs` (those of its
- * observations that the bound applies to), `lostLeaderMs` (those that follow the loss of a leader),
- * `statusAccuracy` and `statusPromised`: what each controller lists, and what is agreed, against the truth, once that has
- * been constant for the bound. What a controller lists changes in its own steps alone, so it is looked at there, and
- * when a bound is over.
+ * Checks converges-in-3s and lists-are-right by comparing each controller's list with the true statuses. The top of
+ * status-convergence.ts states the rule and its exemptions. The class also drives the check of record-converges
+ * ({@link AgreedRecords}), and reports these measures:
+ *
+ * - `statusConvergenceMs`: the time from a change of the true status until a list shows it.
+ * - `checkedConvergenceMs`: the same time, for the changes to which the 3 s bound applies.
+ * - `lostLeaderMs`: the same time, for changes to offline after the observer has lost its leader.
+ * - `statusAccuracy`: the share of observations after the deadline in which the list was correct.
+ * - `statusPromised`: the share of deadlines that were not excused by an inflated average delay.
  */
 export class Convergence {
   private readonly view: View;
   private readonly report: Reporter;
   private readonly truth: StatusTruth;
-  /** Whether the bounds are promised here; where they are not, it is measured only. */
-  private readonly promised: boolean;
-  /** Whether nearly all of what is listed must be right here, although something may be lost. */
-  private readonly accurate: boolean;
-  private readonly accuracy: Accuracy;
-  /** The longest delay of the profile. */
-  private readonly slowest: number;
+  /** Whether the 3 s bound applies to this run. Otherwise, convergence is only measured. */
+  private readonly isBoundChecked: boolean;
+  /** Whether lists-are-right applies to this run, which it does even with some message loss. */
+  private readonly isAccuracyChecked: boolean;
+  private readonly accuracy: AccuracyCounter;
+  /** The maximum one-way latency of the network profile, in microseconds. */
+  private readonly maxLatency: Micros;
   private readonly records: AgreedRecords;
-  /** By pair: true time when the list last came to agree with the present truth, -1 while it does not. */
-  private readonly agreedAt: number[] = [];
-  /** By pair: the truth before the present one, where it was judged. */
-  private readonly before: (boolean | undefined)[] = [];
-  /** By pair: the present span's bounds have been looked at. */
-  private readonly listDue: boolean[] = [];
-  private readonly seen: (Truth | undefined)[] = [];
-  /** By pair: the leader whose word counted is out of reach, and the list has not followed that yet. */
-  private readonly lost: boolean[] = [];
-  /** Bounds that were over since the last report, and those of them that were excused: see {@link isInflated}. */
-  private due = 0;
-  private excused = 0;
-  /** By pair: its list is wrong at present for an accepted reason. */
-  private readonly isExcused: boolean[] = [];
-  /** The first violation alone is told. */
-  private listFailed = false;
+  /** One record per ordered pair, at the index `observer * nodeCount + subject`. */
+  private readonly pairs: PairRecord[] = [];
+  /** The number of deadlines that have passed since the measures were last reported. */
+  private deadlines = 0;
+  /** The number of passed deadlines that were excused by an inflated average delay. */
+  private excusedDeadlines = 0;
+  /** Whether converges-in-3s has been violated. Only the first violation is reported. */
+  private hasFailed = false;
 
   constructor(
     context: ClusterContext,
     view: View,
     report: Reporter,
     truth: StatusTruth,
-    promised: boolean,
-    accurate = false,
+    isBoundChecked: boolean,
+    isAccuracyChecked = false,
   ) {
-    this.accurate = accurate;
     this.view = view;
     this.report = report;
     this.truth = truth;
-    this.promised = promised;
-    this.accuracy = new Accuracy(report, view.nodeCount * view.nodeCount);
-    this.records = new AgreedRecords(context, view, report, truth, promised, BOUND);
-    this.slowest = context.profile.network.latency[1];
-    for (let i = 0; i < view.nodeCount * view.nodeCount; i += 1) {
-      this.agreedAt.push(-1);
-      this.before.push(undefined);
-      this.listDue.push(false);
-      this.seen.push(undefined);
-      this.lost.push(false);
-      this.isExcused.push(false);
+    this.isBoundChecked = isBoundChecked;
+    this.isAccuracyChecked = isAccuracyChecked;
+    this.accuracy = new AccuracyCounter(report);
+    this.records = new AgreedRecords(context, view, report, truth, isBoundChecked, BOUND);
+    this.maxLatency = context.profile.network.latency[1];
+    for (let observer = 0; observer < view.nodeCount; observer += 1) {
+      for (let subject = 0; subject < view.nodeCount; subject += 1) {
+        this.pairs.push({
+          observer,
+          subject,
+          truth: undefined,
+          previousStatus: undefined,
+          isCorrect: false,
+          isExcused: false,
+          isDeadlineCounted: false,
+          hasLostLeader: false,
+          countedUntil: 0,
+        });
+      }
     }
   }
 
+  /** Reports the measures `statusAccuracy` and `statusPromised` for the time since the last call. */
   tell(): void {
-    for (let pair = 0; pair < this.seen.length; pair += 1) this.account(pair);
-    this.accuracy.tell();
-    if (this.due > 0) this.report.share('statusPromised', this.due - this.excused, this.due);
-    this.due = 0;
-    this.excused = 0;
+    for (const pair of this.pairs) this.countObservations(pair);
+    this.accuracy.flush();
+    if (this.deadlines > 0)
+      this.report.share('statusPromised', this.deadlines - this.excusedDeadlines, this.deadlines);
+    this.deadlines = 0;
+    this.excusedDeadlines = 0;
   }
 
-  /** The run is over: whether enough of what was listed was right, where that is promised. */
+  /** Checks lists-are-right at the end of the run. */
   end(): void {
     this.tell();
-    const { right, n } = this.accuracy.whole;
-    if (!this.accurate || n < MIN_OBSERVATIONS) return;
+    const { correct, total } = this.accuracy.totals;
+    if (!this.isAccuracyChecked || total < MIN_OBSERVATIONS) return;
     this.report.exercise('lists-are-right');
-    if (n - right <= n * WRONG_AT_MOST) return;
+    if (total - correct <= total * MAX_WRONG_SHARE) return;
     this.report.violate('lists-are-right', {
       node: null,
-      message: `Too many statuses in the lists of controllers are wrong, 3 s and more after the last change.`,
-      expected: `at least 99.9 % of ${n} observations right`,
-      seen: `${right}`,
+      message: `Too many statuses in the controllers' lists are still wrong 3 s or more after the last change.`,
+      expected: `at least 99.9 % of ${total} observations correct`,
+      seen: `${correct}`,
     });
   }
 
-  /** The truth of some pairs is another: their bounds run anew. */
+  /** Restarts the 3 s deadline of each (observer, subject) pair whose true status, or one of its inputs, has changed. */
   changed(): void {
     const { view } = this;
-    // Where links keep order, what is held up may begin a span later.
-    let latest = view.now;
-    for (let a = 0; a < view.nodeCount; a += 1) {
-      for (let b = 0; b < view.nodeCount; b += 1) {
-        const truth = this.truth.of(a, b);
-        const at = a * view.nodeCount + b;
-        const earlier = this.seen[at];
-        if (truth === earlier) continue;
-        this.account(at);
-        this.seen[at] = truth;
-        this.isExcused[at] = false;
-        this.before[at] = earlier?.online;
-        this.listDue[at] = false;
-        const left =
-          earlier !== undefined && earlier.reference !== a && earlier.reference !== truth?.reference;
-        this.lost[at] = left || (this.lost[at] === true && (this.agreedAt[at] ?? -1) < 0);
-        this.agreedAt[at] = -1;
-        latest = Math.max(latest, truth?.since ?? 0);
-        if (b === this.truth.leader.node) this.records.reached(a, b);
-        this.look(a, b);
-      }
+    // On a link that preserves order, delayed messages can put the start of a deadline in the future.
+    let latestStart = view.now;
+    for (const pair of this.pairs) {
+      const { observer, subject, truth: previous } = pair;
+      const truth = this.truth.of(observer, subject);
+      if (truth === previous) continue;
+      this.countObservations(pair);
+      const hasLeftLeader =
+        previous !== undefined && previous.reference !== observer && previous.reference !== truth?.reference;
+      pair.hasLostLeader = hasLeftLeader || (pair.hasLostLeader && !pair.isCorrect);
+      pair.truth = truth;
+      pair.previousStatus = previous?.online;
+      pair.isCorrect = false;
+      pair.isExcused = false;
+      pair.isDeadlineCounted = false;
+      latestStart = Math.max(latestStart, truth?.since ?? 0);
+      if (subject === this.truth.leader.node) this.records.reached(observer, subject);
+      this.look(observer, subject);
     }
-    this.records.changed(latest);
+    this.records.changed(latestStart);
     this.report.wakeAt(view.now + BOUND);
-    if (latest > view.now) this.report.wakeAt(latest + BOUND);
+    if (latestStart > view.now) this.report.wakeAt(latestStart + BOUND);
   }
 
-  /** What A lists of B may have changed. */
-  look(a: number, b: number): void {
-    const truth = this.truth.of(a, b);
+  /** Compares the status that the observer lists for the subject with the true status, unless the pair is exempt. */
+  look(observer: number, subject: number): void {
+    const truth = this.truth.of(observer, subject);
     if (truth?.online === undefined) return;
-    const state = asController(this.view.state(a));
-    if (state === undefined) return;
-    const at = a * this.view.nodeCount + b;
-    if (isOnline(state.status, a, b) === truth.online) {
-      if ((this.agreedAt[at] ?? -1) >= 0) return;
-      this.account(at);
-      this.agreedAt[at] = this.view.now;
-      if (!truth.online && this.isSlow(a, b)) this.records.timedOutLate(a, b);
-      const isChecked = this.promised && this.isExcused[at] !== true;
-      this.isExcused[at] = false;
-      const turned = this.before[at] !== undefined && this.before[at] !== truth.online;
-      if (turned && !this.isInflated(a, b, truth)) {
-        const delay = Math.max(0, this.view.now - truth.since);
-        this.report.measure('statusConvergenceMs', Math.round(delay / 1000));
-        if (isChecked) this.report.measure('checkedConvergenceMs', Math.round(delay / 1000));
-        if (this.lost[at] === true && !truth.online) {
-          this.report.measure('lostLeaderMs', Math.round(delay / 1000));
-        }
-      }
-      this.lost[at] = false;
-      this.before[at] = truth.online;
-      return;
+    const state = asController(this.view.state(observer));
+    const pair = this.pairs[observer * this.view.nodeCount + subject];
+    if (state === undefined || pair === undefined) return;
+    const isCorrect = isOnline(state.status, observer, subject) === truth.online;
+    if (isCorrect !== pair.isCorrect) {
+      // The observations up to now belong to the previous state of the list.
+      this.countObservations(pair);
+      pair.isCorrect = isCorrect;
+      if (isCorrect) this.onConverged(pair, truth);
     }
-    if ((this.agreedAt[at] ?? -1) >= 0) this.account(at);
-    this.agreedAt[at] = -1;
-    if (this.view.now - truth.since >= BOUND) this.wrongList(a, b, truth, state);
+    if (!isCorrect && this.view.now - truth.since >= BOUND) this.onWrongAfterDeadline(pair, truth, state);
   }
 
-  /** Some bounds may be over. */
+  /** Checks each pair whose deadline has just passed. */
   wake(): void {
-    const { view } = this;
-    for (let a = 0; a < view.nodeCount; a += 1) {
-      for (let b = 0; b < view.nodeCount; b += 1) {
-        const truth = this.truth.of(a, b);
-        if (truth?.online === undefined) continue;
-        const at = a * view.nodeCount + b;
-        const age = view.now - truth.since;
-        if (age >= BOUND && this.listDue[at] !== true) {
-          this.listDue[at] = true;
-          if (this.promised) {
-            this.due += 1;
-            if (this.isInflated(a, b, truth)) this.excused += 1;
-            else this.report.exercise('converges-in-3s');
-          }
-          this.look(a, b);
-        }
+    for (const pair of this.pairs) {
+      const truth = this.truth.of(pair.observer, pair.subject);
+      if (truth?.online === undefined) continue;
+      if (pair.isDeadlineCounted || this.view.now - truth.since < BOUND) continue;
+      pair.isDeadlineCounted = true;
+      if (this.isBoundChecked) {
+        this.deadlines += 1;
+        if (this.isInflated(pair, truth)) this.excusedDeadlines += 1;
+        else this.report.exercise('converges-in-3s');
       }
+      this.look(pair.observer, pair.subject);
     }
     this.records.wake();
   }
 
-  /** A leader has begun to hand over, or is done with it. */
-  handingOver(node: number, handing: boolean): void {
-    this.records.handingOver(node, handing);
+  /** Records that a leader has started or ended a leadership transfer. */
+  handingOver(node: number, isTransferring: boolean): void {
+    this.records.handingOver(node, isTransferring);
   }
 
-  /** The records that A has applied may have changed. */
-  recorded(a: number): void {
-    this.records.recorded(a);
+  /** Checks record-converges for a node that has applied a change of the status records. */
+  recorded(node: number): void {
+    this.records.recorded(node);
   }
 
-  /** Counts the observations of a pair under the truth that was last looked at: a list stays as it is between two looks. */
-  private account(pair: number): void {
-    const truth = this.seen[pair];
-    const from = truth?.online === undefined ? Infinity : truth.since + BOUND;
-    const isRight = (this.agreedAt[pair] ?? -1) >= 0;
-    this.accuracy.count(pair, from, this.view.now, isRight, this.isExcused[pair] === true);
+  /** Measures the convergence time of a pair whose list has just become correct. */
+  private onConverged(pair: PairRecord, truth: Truth): void {
+    const { observer, subject, previousStatus } = pair;
+    if (!truth.online && this.isSlow(observer, subject)) this.records.timedOutLate(observer, subject);
+    // A change of the inputs that leaves the status as it was has no convergence time.
+    const hasFlipped = previousStatus !== undefined && previousStatus !== truth.online;
+    if (hasFlipped && !this.isInflated(pair, truth)) {
+      const delayMs = Math.round(Math.max(0, this.view.now - truth.since) / 1000);
+      this.report.measure('statusConvergenceMs', delayMs);
+      if (this.isBoundChecked && !pair.isExcused) this.report.measure('checkedConvergenceMs', delayMs);
+      if (pair.hasLostLeader && !truth.online) this.report.measure('lostLeaderMs', delayMs);
+    }
+    pair.isExcused = false;
+    pair.hasLostLeader = false;
+    pair.previousStatus = truth.online;
+  }
+
+  /** Adds a pair's observations up to now to the accuracy. It must be called before the pair's record changes. */
+  private countObservations(pair: PairRecord): void {
+    const deadline = pair.truth?.online === undefined ? Infinity : pair.truth.since + BOUND;
+    this.accuracy.count(Math.max(deadline, pair.countedUntil), this.view.now, pair);
+    pair.countedUntil = this.view.now;
   }
 
   /**
-   * Whether delays beyond the profile are still in an average that decides here: the timeout, which follows it exactly
-   * (dynamic-threshold), is longer than the bound allows for then.
+   * Returns whether an average delay on which the pair's status depends exceeds the profile's maximum latency. The
+   * timeout grows with that average (dynamic-threshold), so the list may then need more than 3 s.
    */
-  private isInflated(a: number, b: number, { reference }: Truth): boolean {
-    if (this.isSlow(a, b)) return true;
-    if (reference !== a && (this.isSlow(reference, b) || this.isSlow(a, reference))) return true;
-    const told = asController(this.view.state(a))?.status.told ?? null;
-    return told !== null && this.isSlow(a, told.from);
+  private isInflated({ observer, subject }: PairRecord, { reference }: Truth): boolean {
+    if (this.isSlow(observer, subject)) return true;
+    if (reference !== observer && (this.isSlow(reference, subject) || this.isSlow(observer, reference)))
+      return true;
+    const update = asController(this.view.state(observer))?.status.told ?? null;
+    return update !== null && this.isSlow(observer, update.from);
   }
 
   private isSlow(from: number, to: number): boolean {
     const peer = asController(this.view.state(from))?.status.peers[to];
-    return peer !== undefined && peer.delay > this.slowest;
+    return peer !== undefined && peer.delay > this.maxLatency;
   }
 
-  private wrongList(a: number, b: number, truth: Truth, state: ControllerState): void {
-    const at = a * this.view.nodeCount + b;
-    const excused = this.isInflated(a, b, truth);
-    if (excused !== this.isExcused[at]) this.account(at);
-    this.isExcused[at] = excused;
-    if (excused || this.listFailed || !this.promised) return;
-    this.listFailed = true;
+  /** Reports a list that is wrong after its deadline, unless an exemption applies. */
+  private onWrongAfterDeadline(pair: PairRecord, truth: Truth, state: ControllerState): void {
+    const { observer, subject } = pair;
+    const isExcused = this.isInflated(pair, truth);
+    if (isExcused !== pair.isExcused) this.countObservations(pair);
+    pair.isExcused = isExcused;
+    if (isExcused || this.hasFailed || !this.isBoundChecked) return;
+    this.hasFailed = true;
     this.tell();
     const { view } = this;
     const reference =
-      truth.reference === a ? 'by its own evidence' : `with ${view.name(truth.reference)} as leader in reach`;
+      truth.reference === observer
+        ? 'by its own evidence'
+        : `with ${view.name(truth.reference)} as leader in reach`;
     const source =
       state.status.told === null
         ? 'without a status'
         : `by the status from ${view.name(state.status.told.from)}`;
-    const peer = state.status.peers[b];
+    const peer = state.status.peers[subject];
     this.report.violate('converges-in-3s', {
-      node: a,
-      others: truth.reference === a || truth.reference === b ? [b] : [b, truth.reference],
-      message: `${view.name(a)} lists ${view.name(b)} wrongly, although nothing has changed for ${view.now - truth.since} µs.`,
+      node: observer,
+      others:
+        truth.reference === observer || truth.reference === subject ? [subject] : [subject, truth.reference],
+      message: `${view.name(observer)} lists ${view.name(subject)} wrongly, although nothing has changed for ${view.now - truth.since} µs.`,
       expected: `${word(truth.online === true)}, ${reference}`,
-      seen: `${word(isOnline(state.status, a, b))} ${source}; its own evidence says ${word(peer?.online === true)}`,
+      seen: `${word(isOnline(state.status, observer, subject))} ${source}; its own evidence says ${word(peer?.online === true)}`,
       since: truth.since,
     });
   }
 }
 
-/** An observation is made whenever true time is a multiple of this. */
-const EVERY: Micros = 100_000;
+/** The interval between observations: one is counted whenever true time is a multiple of it. */
+const OBSERVATION_INTERVAL: Micros = 100_000;
 
 /**
- * The measure `statusAccuracy`: of the observations of what A lists of B, how many are right. Between two looks at a list
- * it stays as it is, so that the observations are counted, not made: that costs nothing at all.
+ * Computes the measure `statusAccuracy`, the share of observations in which a listed status is correct. A list is
+ * constant between two checks, so the observations are calculated from the elapsed time instead of being sampled.
  */
-class Accuracy {
+class AccuracyCounter {
   private readonly report: Reporter;
-  /** By pair: the first instant that has not been counted yet. */
-  private readonly countedTo: Micros[] = [];
-  private right = 0;
-  private n = 0;
-  /** Those that were wrong, and excused. */
-  private excused = 0;
-  /** What has been reported already. */
-  private rightBefore = 0;
-  private before = 0;
+  /** The observations that have not been reported yet. */
+  private pending = { correct: 0, total: 0 };
+  /** The observations of the whole run, without those that were wrong but excused. */
+  readonly totals = { correct: 0, total: 0 };
 
-  constructor(report: Reporter, pairs: number) {
+  constructor(report: Reporter) {
     this.report = report;
-    for (let pair = 0; pair < pairs; pair += 1) this.countedTo.push(0);
   }
 
-  /** Until just before `now`, from where it was counted to or `from` if that is later, the pair's list was right, or was not. */
-  count(pair: number, from: Micros, now: Micros, right: boolean, excused = false): void {
-    const start = Math.max(from, this.countedTo[pair] ?? 0);
-    this.countedTo[pair] = now;
-    if (start >= now) return;
-    const n = Math.ceil(now / EVERY) - Math.ceil(start / EVERY);
-    this.n += n;
-    if (right) this.right += n;
-    else if (excused) this.excused += n;
+  /** Counts a pair's observations from `start` until just before `end`, a period in which its record was constant. */
+  count(start: Micros, end: Micros, { isCorrect, isExcused }: PairRecord): void {
+    if (start >= end) return;
+    const observations = Math.ceil(end / OBSERVATION_INTERVAL) - Math.ceil(start / OBSERVATION_INTERVAL);
+    this.pending.total += observations;
+    if (isCorrect || !isExcused) this.totals.total += observations;
+    if (!isCorrect) return;
+    this.pending.correct += observations;
+    this.totals.correct += observations;
   }
 
-  /** All observations so far that have been reported, but for those that were wrong and excused. */
-  get whole(): { readonly right: number; readonly n: number } {
-    return { right: this.rightBefore, n: this.before - this.excused };
-  }
-
-  tell(): void {
-    if (this.n > 0) this.report.share('statusAccuracy', this.right, this.n);
-    this.rightBefore += this.right;
-    this.before += this.n;
-    this.right = 0;
-    this.n = 0;
+  /** Reports the observations since the last call. */
+  flush(): void {
+    const { correct, total } = this.pending;
+    if (total > 0) this.report.share('statusAccuracy', correct, total);
+    this.pending = { correct: 0, total: 0 };
   }
 }

@@ -10,6 +10,16 @@ const RANKS: Readonly<Record<Reach, number>> = { broken: 0, unclear: 1, works: 2
 /** More than there are conditions of two nodes: 9 of one with itself, 81 of two. */
 export const CONDITIONS = 90;
 
+/** The connection from one node to another, as of the last refresh. */
+interface PairLink {
+  /** The condition of the link in this direction. */
+  oneWay: Reach;
+  /** The worst condition among both nodes and both directions. */
+  bothWays: Reach;
+  /** The true time at which `bothWays` last changed. */
+  changedAt: number;
+}
+
 /**
  * Which nodes run, and which pairs of them work both ways, as of the last refresh. Nothing is read from the world in
  * between: a node that is resumed steps before the change of conditions is announced, and a mixture of old and new would hide it.
@@ -24,11 +34,8 @@ export class LinkStates {
   private readonly stuck: boolean[] = [];
   /** By node. */
   private readonly nodes: Reach[] = [];
-  /** By ordered pair: the link from the first to the second. */
-  private readonly links: Reach[] = [];
-  private readonly pairs: Reach[] = [];
-  /** By pair: true time of the last change of that. */
-  private readonly changedAt: number[] = [];
+  /** One record per ordered pair, at the index `from * nodeCount + to`. */
+  private readonly pairs: PairLink[] = [];
 
   constructor(connectivity: Connectivity, view: View) {
     this.view = view;
@@ -38,9 +45,7 @@ export class LinkStates {
       this.nodes.push('broken');
     }
     for (let pair = 0; pair < this.count * this.count; pair += 1) {
-      this.links.push('broken');
-      this.pairs.push('broken');
-      this.changedAt.push(0);
+      this.pairs.push({ oneWay: 'broken', bothWays: 'broken', changedAt: 0 });
     }
   }
 
@@ -69,17 +74,19 @@ export class LinkStates {
     for (let a = 0; a < this.count; a += 1) {
       if (!this.view.isMember(a)) continue;
       for (let b = 0; b <= a; b += 1) {
-        if (!this.view.isMember(b)) continue;
+        const forward = this.pairs[a * this.count + b];
+        const backward = this.pairs[b * this.count + a];
+        if (!this.view.isMember(b) || forward === undefined || backward === undefined) continue;
         if (b < a) {
-          this.links[a * this.count + b] = this.linkNow(a, b);
-          this.links[b * this.count + a] = this.linkNow(b, a);
+          forward.oneWay = this.linkNow(a, b);
+          backward.oneWay = this.linkNow(b, a);
         }
         const reach = this.reachOf(a, b);
-        if (reach === this.between(a, b)) continue;
-        this.changedAt[a * this.count + b] = this.view.now;
-        this.changedAt[b * this.count + a] = this.view.now;
-        this.pairs[a * this.count + b] = reach;
-        this.pairs[b * this.count + a] = reach;
+        if (reach === forward.bothWays) continue;
+        for (const pair of [forward, backward]) {
+          pair.bothWays = reach;
+          pair.changedAt = this.view.now;
+        }
       }
     }
   }
@@ -89,12 +96,12 @@ export class LinkStates {
   }
 
   between(a: number, b: number): Reach {
-    return this.pairs[a * this.count + b] ?? 'broken';
+    return this.pairs[a * this.count + b]?.bothWays ?? 'broken';
   }
 
   /** Since when they reach each other as they do now. */
   since(a: number, b: number): number {
-    return this.changedAt[a * this.count + b] ?? 0;
+    return this.pairs[a * this.count + b]?.changedAt ?? 0;
   }
 
   /** The condition of two nodes and of the links between them, as one number below {@link CONDITIONS}. */
@@ -118,7 +125,7 @@ export class LinkStates {
   }
 
   private carries(from: number, to: number): Reach {
-    return this.links[from * this.count + to] ?? 'broken';
+    return this.pairs[from * this.count + to]?.oneWay ?? 'broken';
   }
 
   private linkNow(from: number, to: number): Reach {

@@ -1,3 +1,48 @@
+/*
+ * Status convergence.
+ *
+ * RULE (converges-in-3s)
+ * For every ordered pair of members, an observer A and a subject B: once the inputs of B's true status have been
+ * constant for 3 s, A's list of controllers shows that status, and keeps showing it until an input changes.
+ *
+ * The true status depends on A's reference node. That is the leader, if one holds a lease and A can exchange
+ * messages with it in both directions; otherwise it is A itself. B is online if it is up, is not paused, and can
+ * exchange messages with the reference in both directions. A node that has lost its disk is a different member,
+ * so the old member is offline.
+ *
+ * The 3 s restart whenever an input changes, even if the true status stays the same. The inputs are: which node
+ * is the reference; the condition of A, B and the reference, and of the reference's links to A and B; the link
+ * between A and a leader that it cannot reach; a restart of A; and the incarnations of A and B. On links that
+ * preserve order, the 3 s start only when no message that a fault has delayed holds up the link any more.
+ *
+ * EXEMPTIONS
+ * 1. The whole run is exempt unless it has the conditions for which the 3 s are documented: latency of at most
+ *    200 ms, no message loss, no bandwidth limit, saves of at most 10 ms, a base timeout of 2 s with dynamic
+ *    adjustment, and a state sync interval of 5 s. Otherwise, detecting a failure can take longer. With up to
+ *    5 % loss, lists-are-right requires instead that 99.9 % of the listed statuses are correct.
+ * A single pair is exempt while:
+ * 2. A is down or paused, because it cannot update its list.
+ * 3. A, B or the leader has a slow disk or a clock beyond the drift bound, or the link from A to the leader or
+ *    from the reference to B is degraded but not cut (clogged, more than 5 % loss, or slower than the profile).
+ *    Heartbeats may or may not arrive in time then, so both statuses are acceptable.
+ * 4. The membership of A or B is not settled: one of them is not in the configuration that A knows to be
+ *    committed, or knows that it was removed; A's log already has a new incarnation of B; or the leader that is
+ *    A's reference has removed B. A's list need not show such a member.
+ * 5. The node that A depends on (the leader if it is the reference, otherwise B) does not have A in its
+ *    configuration, because a controller sends no heartbeats to non-members.
+ * 6. Earlier slow messages have raised a relevant average delay above the profile's maximum latency: that of A
+ *    for B, of the reference for B, or of A for the reference or for the leader whose status update it uses. The
+ *    timeout grows with the average by design (dynamic-threshold), and can then exceed the bound. The measure
+ *    `statusPromised` is the share of deadlines to which this exemption did not apply.
+ *
+ * ALGORITHM
+ * truth.ts recomputes the true status of each pair from the simulator's state whenever the conditions, a lease
+ * or a configuration change, and applies exemptions 2 to 5. convergence.ts keeps one record per pair, and applies
+ * exemption 6. A list changes only in a step of its controller, so it is compared with the true status after each
+ * such step and at each deadline. A difference at or after the deadline is a violation. This file applies
+ * exemption 1, and routes the simulator's events to those two and to the checkers of the supporting properties.
+ */
+
 import { BEAT, isOnline } from '../../../core/controller/index.ts';
 import type { ControllerState, StatusState } from '../../../core/controller/index.ts';
 import type { Fault, Input, PropertyInfo } from '../../../sim/index.ts';

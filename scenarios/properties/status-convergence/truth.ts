@@ -45,8 +45,16 @@ interface Observer {
   readonly conditions: number;
 }
 
-/** Numbers kept of what the truth of each pair followed from. */
-const INPUTS = 5;
+/** The true status of one ordered pair, with the inputs from which it was derived. A new input restarts the deadline. */
+interface PairTruth {
+  readonly truth: Truth;
+  /** The conditions of the observer, the reference, the subject and their links, encoded as one number. */
+  readonly conditions: number;
+  /** Whether the pair is checked, that is, not exempt. */
+  readonly isChecked: boolean;
+  /** The identities of both members. Undefined while their membership is not settled. */
+  readonly membership: Membership | undefined;
+}
 
 /**
  * Who is online, for each ordered pair (A, B) of members, as the world knows it: the reference is the leader, if A works
@@ -63,9 +71,8 @@ export class StatusTruth {
   /** Set to the end of each lease, as of when it began or last seemed to end. */
   private readonly alarms: NodeAlarms;
   private readonly count: number;
-  private readonly truths: (Truth | undefined)[] = [];
-  /** What the truth of each pair followed from, as a few numbers each: other ones begin another span. */
-  private readonly inputs: number[] = [];
+  /** One record per ordered pair of members, at the index `observer * nodeCount + subject`. */
+  private readonly pairs: (PairTruth | undefined)[];
   /** True time at which the node's lease ends; 0 for none. */
   private readonly leaseEnds: number[] = [];
   private holder = { node: -1, since: 0 };
@@ -79,10 +86,7 @@ export class StatusTruth {
     this.alarms = new NodeAlarms(view, report);
     this.count = view.nodeCount;
     for (let node = 0; node < this.count; node += 1) this.leaseEnds.push(0);
-    for (let i = 0; i < this.count * this.count; i += 1) {
-      this.truths.push(undefined);
-      for (let k = 0; k < INPUTS; k += 1) this.inputs.push(-1);
-    }
+    this.pairs = Array.from({ length: this.count * this.count }, () => undefined);
   }
 
   /** A fault struck or ended. */
@@ -97,7 +101,7 @@ export class StatusTruth {
 
   /** The present truth about B for A; undefined where it is not judged at all. */
   of(a: number, b: number): Truth | undefined {
-    return this.truths[a * this.count + b];
+    return this.pairs[a * this.count + b]?.truth;
   }
 
   /** A node's lease as of its latest state. Returns whether it has begun or ended, and with it the truth may be another. */
@@ -205,23 +209,28 @@ export class StatusTruth {
     const reach = membership?.impostor === true ? 'broken' : this.links.between(reference, b);
     const clear = toLeader !== 'unclear' && reach !== 'unclear' && this.links.condition(a) === 'works';
     // A removed node that does not know of its removal gets no status from any node.
-    const judged = clear && membership !== undefined && this.knows(reference === a ? b : reference, a);
-    // Not only what follows, but everything that it follows from: who was reached a moment ago may still be thought online.
-    const flags = (judged ? 1 : 0) + (membership === undefined ? 0 : membership.impostor ? 4 : 2);
+    const isChecked = clear && membership !== undefined && this.knows(reference === a ? b : reference, a);
     const conditions = observer.conditions * CONDITIONS + this.links.conditions(reference, b);
-    // Whether there is a leader in reach depends on the link with it: its word is heeded while it may still be.
-    const unheard = leader >= 0 && reference !== leader ? this.links.since(a, leader) : 0;
-    const online = judged ? reach === 'works' : undefined;
-    if (!this.followsFromOther(at, reference, conditions * 8 + flags, membership)) {
-      if (unheard <= (this.truths[at]?.since ?? 0)) return false;
-      this.truths[at] = { online, reference, since: unheard };
+    const online = isChecked ? reach === 'works' : undefined;
+    // Compare all inputs, not only the result: a node that was reachable a moment ago may still be listed as online.
+    const known = this.pairs[at];
+    if (
+      known?.truth.reference === reference &&
+      known.conditions === conditions &&
+      known.isChecked === isChecked &&
+      isSameMembership(known.membership, membership)
+    ) {
+      // An observer keeps using a leader's status update for a while, so the link to an unreachable leader is an input too.
+      const leaderLostAt = leader >= 0 && reference !== leader ? this.links.since(a, leader) : 0;
+      if (leaderLostAt <= known.truth.since) return false;
+      this.pairs[at] = { ...known, truth: { online, reference, since: leaderLostAt } };
       return true;
     }
     const since = Math.max(
       this.connectivity.inTimeFrom(a, reference),
       this.connectivity.inTimeFrom(reference, b),
     );
-    this.truths[at] = { online, reference, since };
+    this.pairs[at] = { truth: { online, reference, since }, conditions, isChecked, membership };
     return true;
   }
 
@@ -253,33 +262,8 @@ export class StatusTruth {
     const impostor = peer !== undefined && peer.durable.incarnation !== other.incarnation;
     return { starts: this.view.starts(a), own: own.incarnation, other: other.incarnation, impostor };
   }
+}
 
-  /** Keeps what the truth of a pair follows from. Returns whether it was something else before. */
-  private followsFromOther(
-    pair: number,
-    reference: number,
-    conditions: number,
-    membership: Membership | undefined,
-  ): boolean {
-    const { inputs } = this;
-    const at = pair * INPUTS;
-    const starts = membership?.starts ?? -1;
-    const own = membership?.own ?? -1;
-    const other = membership?.other ?? -1;
-    if (
-      inputs[at] === reference &&
-      inputs[at + 1] === conditions &&
-      inputs[at + 2] === starts &&
-      inputs[at + 3] === own &&
-      inputs[at + 4] === other
-    ) {
-      return false;
-    }
-    inputs[at] = reference;
-    inputs[at + 1] = conditions;
-    inputs[at + 2] = starts;
-    inputs[at + 3] = own;
-    inputs[at + 4] = other;
-    return true;
-  }
+function isSameMembership(a: Membership | undefined, b: Membership | undefined): boolean {
+  return a?.starts === b?.starts && a?.own === b?.own && a?.other === b?.other && a?.impostor === b?.impostor;
 }
