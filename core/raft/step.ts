@@ -1,22 +1,23 @@
 import type { Micros, NodeId } from '../process/process.ts';
+import { onPropose } from './clients/propose.ts';
+import { onRead, serveReads } from './clients/read.ts';
+import { onElectionTimer } from './election/election.ts';
+import { onTimeoutNow, onTransfer, onTransferTimer } from './election/transfer.ts';
+import { onVote, onVoteResponse } from './election/vote.ts';
+import { onChange } from './membership/membership.ts';
 import { onAppendResponse } from './replication/append-response.ts';
 import { onAppend } from './replication/append.ts';
 import { applyBatch } from './replication/apply.ts';
-import { onElectionTimer } from './election/election.ts';
 import { onHeartbeatTimer } from './replication/heartbeat.ts';
 import { onSnapshot } from './replication/install.ts';
-import type { MachineTypes } from './types/machine.ts';
-import { onChange } from './membership/membership.ts';
-import type { RaftMessage } from './types/message.ts';
-import { onPropose } from './clients/propose.ts';
-import type { RaftInput, RaftOutbox } from './types/raft-process.ts';
-import { onRead, serveReads } from './clients/read.ts';
-import type { RaftRequest } from './types/request.ts';
-import type { RaftState } from './types/state.ts';
 import { refuse } from './state/step-down.ts';
+import type { MachineTypes } from './types/machine.ts';
+import type { RaftMessage } from './types/message.ts';
+import type { RaftInput, RaftOutbox } from './types/raft-process.ts';
+import type { RaftRequest } from './types/request.ts';
+import { NO_NODE } from './types/sentinels.ts';
+import type { RaftState } from './types/state.ts';
 import { APPLY, ELECTION, HEARTBEAT, TRANSFER } from './types/timers.ts';
-import { onTimeoutNow, onTransfer, onTransferTimer } from './election/transfer.ts';
-import { onVote, onVoteResponse } from './election/vote.ts';
 
 /** Handles one input event of a member, and returns the next state. */
 export function step<M extends MachineTypes>(
@@ -26,7 +27,7 @@ export function step<M extends MachineTypes>(
   out: RaftOutbox<M>,
 ): RaftState<M> {
   if (state.durable.removed) {
-    if (input.kind === 'request') refuse(out, input.id, input.body.tag, 'NOT_LEADER', -1);
+    if (input.kind === 'request') refuse(out, input.id, input.body.tag, 'NOT_LEADER', NO_NODE);
     return state;
   }
   switch (input.kind) {

@@ -1,20 +1,21 @@
 import type { Micros } from '../../process/process.ts';
 import { advanceCommit } from '../replication/commit.ts';
+import { sendNew } from '../replication/replicate.ts';
+import { saveLog, withLog } from '../replication/snapshot.ts';
 import { makeLeader, makeState, withProposals, withRole } from '../state/constructors.ts';
-import type { Configuration } from '../types/configuration.ts';
 import { appendEntry, entryAt, lastIndex } from '../state/log-view.ts';
-import { NO_SESSION } from '../types/log.ts';
-import type { Durable, Entry, Log, Term } from '../types/log.ts';
-import type { MachineTypes } from '../types/machine.ts';
 import { setBy } from '../state/members.ts';
 import { peersUnder } from '../state/peers.ts';
 import { quorumSentAt } from '../state/quorum.ts';
-import type { RaftOutbox } from '../types/raft-process.ts';
-import { sendNew } from '../replication/replicate.ts';
-import type { RaftRequest } from '../types/request.ts';
-import { saveLog, withLog } from '../replication/snapshot.ts';
-import type { Asker, Leader, Proposal, RaftState } from '../types/state.ts';
 import { refuse } from '../state/step-down.ts';
+import type { Configuration } from '../types/configuration.ts';
+import { NO_SESSION } from '../types/log.ts';
+import type { Durable, Entry, Log, Term } from '../types/log.ts';
+import type { MachineTypes } from '../types/machine.ts';
+import type { RaftOutbox } from '../types/raft-process.ts';
+import type { RaftRequest } from '../types/request.ts';
+import { NOT_FOUND, NO_CLIENT, NO_REQUEST, NO_TAG } from '../types/sentinels.ts';
+import type { Asker, Leader, Proposal, RaftState } from '../types/state.ts';
 
 type ClientProposal<M extends MachineTypes> = Extract<RaftRequest<M>, { kind: 'command' | 'open-session' }>;
 
@@ -42,7 +43,7 @@ export function onPropose<M extends MachineTypes>(
   const at = positionOfRepeated(role.proposals, request, state.durable.log);
   const pending = role.proposals[at];
   if (pending !== undefined) {
-    const { index, kind, client = NOBODY.client } = pending;
+    const { index, kind, client = NO_CLIENT } = pending;
     const waiting: Proposal = { index, request: id, tag: request.tag, client, kind };
     return withRole(state, withProposals(role, role.proposals.toSpliced(at + 1, 0, waiting)));
   }
@@ -51,7 +52,7 @@ export function onPropose<M extends MachineTypes>(
 }
 
 function clientOf<M extends MachineTypes>(request: ClientProposal<M>): number {
-  return request.kind === 'open-session' ? (request.client ?? NOBODY.client) : NOBODY.client;
+  return request.kind === 'open-session' ? (request.client ?? NO_CLIENT) : NO_CLIENT;
 }
 
 /** Position of the pending proposal that this request is a retry of; -1 for none. */
@@ -62,10 +63,10 @@ function positionOfRepeated<M extends MachineTypes>(
 ): number {
   if (request.kind === 'open-session') {
     const client = clientOf(request);
-    return client === NOBODY.client ? -1 : proposals.findLastIndex((each) => each.client === client);
+    return client === NO_CLIENT ? NOT_FOUND : proposals.findLastIndex((each) => each.client === client);
   }
   const { session, sequence } = request;
-  if (session === NO_SESSION) return -1;
+  if (session === NO_SESSION) return NOT_FOUND;
   return proposals.findLastIndex(({ kind, index }) => {
     if (kind !== 'command') return false;
     const entry = entryAt(log, index);
@@ -97,7 +98,7 @@ export function proposeOwn<M extends MachineTypes>(
 }
 
 /** The requester of an entry that the leader appends on its own: no response is sent. */
-export const NOBODY = { request: -1, tag: -1, client: -1 } as const satisfies Asker;
+export const NOBODY = { request: NO_REQUEST, tag: NO_TAG, client: NO_CLIENT } as const satisfies Asker;
 
 /** Appends an entry at the leader: sends it to the peers, saves it, and only then counts its own copy. */
 export function appendOwn<M extends MachineTypes>(
@@ -111,7 +112,7 @@ export function appendOwn<M extends MachineTypes>(
   const log = appendEntry(state.durable.log, entry);
   const index = lastIndex(log);
   const configuration = entry.kind === 'configuration' ? setBy(entry, index) : state.configuration;
-  const { request, tag, client = NOBODY.client } = asker;
+  const { request, tag, client = NO_CLIENT } = asker;
   const proposal: Proposal = { index, request, tag, client, kind: proposalKind(entry) };
   const proposals = asker === NOBODY ? role.proposals : [...role.proposals, proposal];
   return appended(state, role, log, configuration, proposals, now, out);
@@ -142,7 +143,7 @@ function appended<M extends MachineTypes>(
     commit: state.commit,
   };
   const progress = sendNew(dispatch, peers, out);
-  const durable = withLog(fixed, state.replica, before, before.term, before.vote, log, before.removed);
+  const durable = withLog(state, { term: before.term, vote: before.vote, log, removed: before.removed });
   saveLog(before, durable, out);
   if (reconfigured) out.note({ kind: 'configuration', configuration, committed: false });
   const leading = makeLeader({

@@ -1,14 +1,15 @@
 import type { Micros } from '../../process/process.ts';
+import { startRound } from '../replication/replicate.ts';
 import { withReads, withRole } from '../state/constructors.ts';
-import type { LogIndex } from '../types/log-index.ts';
-import type { MachineTypes } from '../types/machine.ts';
 import { holdsLease } from '../state/observers.ts';
 import { quorumRound } from '../state/quorum.ts';
-import type { RaftOutbox } from '../types/raft-process.ts';
-import { startRound } from '../replication/replicate.ts';
-import type { RaftRequest } from '../types/request.ts';
-import type { PendingRead, RaftState } from '../types/state.ts';
 import { refuse } from '../state/step-down.ts';
+import type { LogIndex } from '../types/log-index.ts';
+import type { MachineTypes } from '../types/machine.ts';
+import type { RaftOutbox } from '../types/raft-process.ts';
+import type { RaftRequest } from '../types/request.ts';
+import { NO_INDEX } from '../types/sentinels.ts';
+import type { PendingRead, RaftState } from '../types/state.ts';
 
 /** No round has been started for the read yet. */
 const UNCONFIRMED = -1;
@@ -36,7 +37,7 @@ export function onRead<M extends MachineTypes>(
   }
   if (state.commit < role.firstIndex) {
     // What earlier leaders committed is known only once an entry of the own term is.
-    return withRole(state, withReads(role, [...role.reads, pending(id, read, -1, UNCONFIRMED)]));
+    return withRole(state, withReads(role, [...role.reads, pending(id, read, NO_INDEX, UNCONFIRMED)]));
   }
   if (state.fixed.options.reads === 'lease' && holdsLease(state, now)) {
     const waiting = withReads(role, [...role.reads, pending(id, read, state.commit, BY_LEASE)]);

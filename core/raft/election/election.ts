@@ -1,19 +1,21 @@
 import type { Micros } from '../../process/process.ts';
-import { FOLLOWER, makeDurable, makeLeader, makeState } from '../state/constructors.ts';
 import { advanceCommit } from '../replication/commit.ts';
-import { assert } from '../types/invariant.ts';
-import { appendEntry, lastIndex, lastTerm } from '../state/log-view.ts';
-import type { Term } from '../types/log.ts';
-import type { MachineTypes } from '../types/machine.ts';
-import { isVoter } from '../state/observers.ts';
-import { quorumSize } from '../state/quorum.ts';
-import type { RaftOutbox } from '../types/raft-process.ts';
-import { peersAtElection } from '../state/peers.ts';
 import { probe } from '../replication/replicate.ts';
 import { saveLog, withLog } from '../replication/snapshot.ts';
-import type { PreCandidate, RaftState } from '../types/state.ts';
+import { FOLLOWER, makeDurable, makeLeader, makeState } from '../state/constructors.ts';
+import { appendEntry, lastIndex, lastTerm } from '../state/log-view.ts';
+import { isVoter } from '../state/observers.ts';
+import { peersAtElection } from '../state/peers.ts';
+import { quorumSize } from '../state/quorum.ts';
 import { refuse } from '../state/step-down.ts';
-import { armElectionTimer, ELECTION, HEARTBEAT, TRANSFER } from '../types/timers.ts';
+import { assert } from '../types/invariant.ts';
+import type { Term } from '../types/log.ts';
+import type { MachineTypes } from '../types/machine.ts';
+import type { VoteRequest } from '../types/message.ts';
+import type { RaftOutbox } from '../types/raft-process.ts';
+import { NEVER, NO_NODE } from '../types/sentinels.ts';
+import type { PreCandidate, RaftState } from '../types/state.ts';
+import { ELECTION, HEARTBEAT, TRANSFER, armElectionTimer } from '../types/timers.ts';
 
 /** Election timeout: no contact with a leader, or an undecided election (paper, 5.2). */
 export function onElectionTimer<M extends MachineTypes>(
@@ -45,14 +47,14 @@ function startPreVote<M extends MachineTypes>(
   const forgotten = forgetLeader(state, out);
   out.setTimer(ELECTION, options.electionTimeout, 2 * options.electionTimeout);
   out.note({ kind: 'pre-candidate', term });
-  requestVotes(forgotten, term, true, false, out);
+  requestVotes(forgotten, { term, preVote: true, transfer: false }, out);
   const role: PreCandidate = { kind: 'pre-candidate', granted: [state.fixed.self] };
   return makeState({
     fixed: forgotten.fixed,
     durable: forgotten.durable,
     configuration: forgotten.configuration,
     role,
-    leader: -1,
+    leader: NO_NODE,
     heardAt: forgotten.heardAt,
     commit: forgotten.commit,
     replica: forgotten.replica,
@@ -63,18 +65,18 @@ function startPreVote<M extends MachineTypes>(
 function forgetLeader<M extends MachineTypes>(state: RaftState<M>, out: RaftOutbox<M>): RaftState<M> {
   const role = state.role;
   const transfer = role.kind === 'follower' ? role.transfer : null;
-  if (state.leader === -1 && transfer === null) return state;
+  if (state.leader === NO_NODE && transfer === null) return state;
   if (transfer !== null) {
     out.clearTimer(TRANSFER);
-    refuse(out, transfer.request, transfer.tag, 'TRANSFER_FAILED', -1);
+    refuse(out, transfer.request, transfer.tag, 'TRANSFER_FAILED', NO_NODE);
   }
-  if (state.leader !== -1) out.note({ kind: 'leader-known', term: state.durable.term, leader: -1 });
+  if (state.leader !== NO_NODE) out.note({ kind: 'leader-known', term: state.durable.term, leader: NO_NODE });
   return makeState({
     fixed: state.fixed,
     durable: state.durable,
     configuration: state.configuration,
     role: role.kind === 'follower' ? FOLLOWER : role,
-    leader: -1,
+    leader: NO_NODE,
     heardAt: state.heardAt,
     commit: state.commit,
     replica: state.replica,
@@ -84,8 +86,7 @@ function forgetLeader<M extends MachineTypes>(state: RaftState<M>, out: RaftOutb
 /** Starts an election in `term`: after a granted pre-vote, or at once on TimeoutNow (dissertation, 3.10). */
 export function startElection<M extends MachineTypes>(
   state: RaftState<M>,
-  term: Term,
-  transfer: boolean,
+  { term, transfer }: Pick<VoteRequest, 'term' | 'transfer'>,
   now: Micros,
   out: RaftOutbox<M>,
 ): RaftState<M> {
@@ -105,13 +106,13 @@ export function startElection<M extends MachineTypes>(
   const forgotten = forgetLeader(state, out);
   out.setTimer(ELECTION, options.electionTimeout, 2 * options.electionTimeout);
   out.note({ kind: 'candidate', term, transfer });
-  requestVotes(forgotten, term, false, transfer, out);
+  requestVotes(forgotten, { term, preVote: false, transfer }, out);
   return makeState({
     fixed: state.fixed,
     durable,
     configuration: state.configuration,
     role: { kind: 'candidate', transfer, granted: [self] },
-    leader: -1,
+    leader: NO_NODE,
     heardAt: state.heardAt,
     commit: state.commit,
     replica: state.replica,
@@ -120,9 +121,7 @@ export function startElection<M extends MachineTypes>(
 
 function requestVotes<M extends MachineTypes>(
   state: RaftState<M>,
-  term: Term,
-  preVote: boolean,
-  transfer: boolean,
+  { term, preVote, transfer }: Pick<VoteRequest, 'term' | 'preVote' | 'transfer'>,
   out: RaftOutbox<M>,
 ): void {
   const { log, incarnation } = state.durable;
@@ -171,7 +170,7 @@ function becomeLeader<M extends MachineTypes>(
   assert(isVoter(state), 'a leader is a voter');
   const before = state.durable;
   const log = appendEntry(before.log, { kind: 'noop', term });
-  const durable = withLog(state.fixed, state.replica, before, term, state.fixed.self, log, before.removed);
+  const durable = withLog(state, { term, vote: state.fixed.self, log, removed: before.removed });
   // Peers may store the entry before this node does, but no message of a new term is sent before the term is durable.
   const early = term === before.term;
   if (!early) saveLog(before, durable, out);
@@ -184,7 +183,7 @@ function becomeLeader<M extends MachineTypes>(
     snapshot: before.snapshot,
     commit: state.commit,
   };
-  const contact = quorumSize(state.configuration) === 1 ? now : -1;
+  const contact = quorumSize(state.configuration) === 1 ? now : NEVER;
   const progress = peersAtElection(state, now).slice();
   for (let id = 0; id < progress.length; id += 1) {
     const peer = progress[id];

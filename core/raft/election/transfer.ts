@@ -1,16 +1,17 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 import { FOLLOWER, withRole, withTransfer } from '../state/constructors.ts';
-import { startElection } from './election.ts';
 import { lastIndex } from '../state/log-view.ts';
-import type { MachineTypes } from '../types/machine.ts';
 import { hasVoter, memberWithId } from '../state/members.ts';
-import type { TimeoutNow } from '../types/message.ts';
 import { isVoter } from '../state/observers.ts';
+import { refuse, stepDown } from '../state/step-down.ts';
+import type { MachineTypes } from '../types/machine.ts';
+import type { TimeoutNow } from '../types/message.ts';
 import type { RaftOutbox } from '../types/raft-process.ts';
 import type { RaftRequest } from '../types/request.ts';
+import { NO_INDEX, NO_NODE } from '../types/sentinels.ts';
 import type { Leader, RaftState } from '../types/state.ts';
-import { refuse, stepDown } from '../state/step-down.ts';
 import { TRANSFER } from '../types/timers.ts';
+import { startElection } from './election.ts';
 
 /** Handles a leadership transfer request (dissertation, 3.10). Proposals are refused until it succeeds or fails. */
 export function onTransfer<M extends MachineTypes>(
@@ -56,11 +57,11 @@ export function beginTransfer<M extends MachineTypes>(
 
 /** The voter, other than the leader itself, whose log is known to reach furthest; -1 if there is none. */
 export function mostUpToDate<M extends MachineTypes>(state: RaftState<M>, role: Leader<M>): NodeId {
-  let best = -1;
-  let match = -1;
+  let best = NO_NODE;
+  let match = NO_INDEX;
   for (const member of state.configuration.members) {
     if (member.suffrage !== 'voter' || member.id === state.fixed.self) continue;
-    const reached = role.progress[member.id]?.match ?? -1;
+    const reached = role.progress[member.id]?.match ?? NO_INDEX;
     if (reached <= match) continue;
     best = member.id;
     match = reached;
@@ -115,5 +116,5 @@ export function onTimeoutNow<M extends MachineTypes>(
 ): RaftState<M> {
   if (message.to !== state.durable.incarnation || message.term < state.durable.term) return state;
   if (state.role.kind === 'leader' || state.role.kind === 'candidate' || !isVoter(state)) return state;
-  return startElection(state, message.term + 1, true, now, out);
+  return startElection(state, { term: message.term + 1, transfer: true }, now, out);
 }

@@ -1,18 +1,19 @@
 import type { Micros } from '../../process/process.ts';
-import type { Configuration, Member, MembershipChange, Suffrage } from '../types/configuration.ts';
-import type { MachineTypes } from '../types/machine.ts';
+import { NOBODY, appendOwn } from '../clients/propose.ts';
+import { beginTransfer, mostUpToDate } from '../election/transfer.ts';
 import { withMembershipChange, withProgress, withRole } from '../state/constructors.ts';
 import { lastIndex } from '../state/log-view.ts';
-import type { ConfigurationEntry } from '../types/log.ts';
-import type { LogIndex } from '../types/log-index.ts';
 import { memberWithId, voterCount, wasRemoved } from '../state/members.ts';
-import { appendOwn, NOBODY } from '../clients/propose.ts';
 import { quorumSentAt } from '../state/quorum.ts';
+import { refuse } from '../state/step-down.ts';
+import type { Configuration, Member, MembershipChange, Suffrage } from '../types/configuration.ts';
+import type { LogIndex } from '../types/log-index.ts';
+import type { ConfigurationEntry } from '../types/log.ts';
+import type { MachineTypes } from '../types/machine.ts';
 import type { RaftOutbox } from '../types/raft-process.ts';
 import type { RaftRequest, Refusal } from '../types/request.ts';
+import { NEVER, NO_CLIENT, NO_REQUEST, NO_TAG } from '../types/sentinels.ts';
 import type { Leader, Progress, RaftState } from '../types/state.ts';
-import { refuse } from '../state/step-down.ts';
-import { beginTransfer, mostUpToDate } from '../election/transfer.ts';
 
 /**
  * Handles a membership change (dissertation, 4.1 and 4.2): one member at a time.
@@ -56,11 +57,11 @@ export function onChange<M extends MachineTypes>(
   }
   if (request.change.id === self) {
     // A leader transfers leadership before it loses its vote; the next leader makes the change on the retry.
-    const handingOver = beginTransfer(state, role, mostUpToDate(state, role), -1, -1, out);
+    const handingOver = beginTransfer(state, role, mostUpToDate(state, role), NO_REQUEST, NO_TAG, out);
     refuse(out, id, request.tag, 'BUSY', self);
     return handingOver;
   }
-  const asker = { request: id, tag: request.tag, client: -1 };
+  const asker = { request: id, tag: request.tag, client: NO_CLIENT };
   return appendOwn(state, role, entryFor(state, outcome), asker, now, out);
 }
 
@@ -169,7 +170,7 @@ function keepsUp<M extends MachineTypes>(
   peer: Progress | undefined,
   now: Micros,
 ): boolean {
-  if (peer === undefined || peer.ackedSentAt < 0) return false;
+  if (peer === undefined || peer.ackedSentAt === NEVER) return false;
   return peer.match >= state.commit && now - peer.ackedSentAt <= state.fixed.options.electionTimeout;
 }
 

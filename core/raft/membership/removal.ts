@@ -1,13 +1,14 @@
-import type { Configuration } from '../types/configuration.ts';
 import { FOLLOWER, makeDurable, makeState } from '../state/constructors.ts';
 import { entryAt } from '../state/log-view.ts';
-import type { Log } from '../types/log.ts';
-import type { LogIndex } from '../types/log-index.ts';
-import type { MachineTypes } from '../types/machine.ts';
 import { configurationAt, setBy, wasRemoved } from '../state/members.ts';
-import type { RaftOutbox } from '../types/raft-process.ts';
-import type { RaftState } from '../types/state.ts';
 import { refuse } from '../state/step-down.ts';
+import type { Configuration } from '../types/configuration.ts';
+import type { LogIndex } from '../types/log-index.ts';
+import type { Log } from '../types/log.ts';
+import type { MachineTypes } from '../types/machine.ts';
+import type { RaftOutbox } from '../types/raft-process.ts';
+import { NO_NODE } from '../types/sentinels.ts';
+import type { RaftState } from '../types/state.ts';
 import { APPLY, ELECTION, TRANSFER } from '../types/timers.ts';
 
 /**
@@ -54,15 +55,15 @@ export function retire<M extends MachineTypes>(
   const transfer = state.role.kind === 'follower' ? state.role.transfer : null;
   if (transfer !== null) {
     out.clearTimer(TRANSFER);
-    refuse(out, transfer.request, transfer.tag, 'TRANSFER_FAILED', -1);
+    refuse(out, transfer.request, transfer.tag, 'TRANSFER_FAILED', NO_NODE);
   }
-  if (state.leader !== -1) out.note({ kind: 'leader-known', term: state.durable.term, leader: -1 });
+  if (state.leader !== NO_NODE) out.note({ kind: 'leader-known', term: state.durable.term, leader: NO_NODE });
   return makeState({
     fixed: state.fixed,
     durable: state.durable,
     configuration: state.configuration,
     role: FOLLOWER,
-    leader: -1,
+    leader: NO_NODE,
     heardAt: state.heardAt,
     commit: state.commit,
     replica: state.replica,

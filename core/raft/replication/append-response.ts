@@ -1,27 +1,28 @@
 import type { Micros, NodeId } from '../../process/process.ts';
-import { advanceCommit } from './commit.ts';
+import { serveReads } from '../clients/read.ts';
+import { announceTransfer } from '../election/transfer.ts';
+import { catchUp } from '../membership/membership.ts';
 import {
+  NO_INFLIGHT,
   makeLeader,
   makeProgress,
   makeState,
-  NO_INFLIGHT,
   withProgress,
   withRole,
 } from '../state/constructors.ts';
-import { assert } from '../types/invariant.ts';
 import { lastIndex, lastIndexOfTerm } from '../state/log-view.ts';
-import type { Log } from '../types/log.ts';
-import type { LogIndex } from '../types/log-index.ts';
-import type { MachineTypes } from '../types/machine.ts';
-import { catchUp } from '../membership/membership.ts';
-import type { AppendResponse } from '../types/message.ts';
 import { laterQuorumSentAt } from '../state/quorum.ts';
-import type { RaftOutbox } from '../types/raft-process.ts';
-import { serveReads } from '../clients/read.ts';
-import { dispatchOf, probe, sendAppends, sendSnapshot } from './replicate.ts';
-import type { Leader, Progress, RaftState } from '../types/state.ts';
 import { onLaterTerm } from '../state/step-down.ts';
-import { announceTransfer } from '../election/transfer.ts';
+import { assert } from '../types/invariant.ts';
+import type { LogIndex } from '../types/log-index.ts';
+import type { Log } from '../types/log.ts';
+import type { MachineTypes } from '../types/machine.ts';
+import type { AppendResponse } from '../types/message.ts';
+import type { RaftOutbox } from '../types/raft-process.ts';
+import { NO_INDEX } from '../types/sentinels.ts';
+import type { Leader, Progress, RaftState } from '../types/state.ts';
+import { advanceCommit } from './commit.ts';
+import { dispatchOf, probe, sendAppends, sendSnapshot } from './replicate.ts';
 import { narrowed, widened } from './window.ts';
 
 /**
@@ -82,12 +83,14 @@ export function onAppendResponse<M extends MachineTypes>(
 function contacted(
   peer: Progress,
   message: AppendResponse,
-  mode: Progress['mode'],
-  match: LogIndex,
-  next: LogIndex,
-  inflight: readonly LogIndex[],
-  sentAt: Micros,
-  since: Micros,
+  {
+    mode = peer.mode,
+    match = peer.match,
+    next = peer.next,
+    inflight = peer.inflight,
+    sentAt = peer.sentAt,
+    since = peer.since,
+  }: Partial<Pick<Progress, 'mode' | 'match' | 'next' | 'inflight' | 'sentAt' | 'since'>>,
 ): Progress {
   if (
     message.round <= peer.ackedRound &&
@@ -137,7 +140,7 @@ function accepted<M extends MachineTypes>(
   const { mode, inflight } = peer;
   const match = message.index > peer.match ? message.index : peer.match;
   if (mode === 'replicate' && match === peer.match && inflight.length === 0) {
-    return contacted(peer, message, mode, match, peer.next, inflight, peer.sentAt, peer.since);
+    return contacted(peer, message, { match });
   }
   const log = state.durable.log;
   assert(match <= lastIndex(log), 'no peer acknowledges more than the leader has');
@@ -150,23 +153,42 @@ function accepted<M extends MachineTypes>(
       const next = lost || peer.next <= match ? match + 1 : peer.next;
       const sentAt = advanced ? now : peer.sentAt;
       const known = advanced ? widened(peer, inflight.length - left.length, state.fixed.options) : peer;
-      const after = contacted(known, message, mode, match, next, left, sentAt, lost ? now : peer.since);
+      const after = contacted(known, message, {
+        match,
+        next,
+        inflight: left,
+        sentAt,
+        since: lost ? now : peer.since,
+      });
       return next > lastIndex(log)
         ? after
         : sendAppends(dispatchOf(state, role.round, now), from, after, out);
     }
     case 'probe': {
-      if (match < peer.next - 1)
-        return contacted(peer, message, mode, match, peer.next, inflight, peer.sentAt, peer.since);
-      const after = contacted(peer, message, 'replicate', match, match + 1, NO_INFLIGHT, now, now);
+      if (match < peer.next - 1) return contacted(peer, message, { match });
+      const after = contacted(peer, message, {
+        mode: 'replicate',
+        match,
+        next: match + 1,
+        inflight: NO_INFLIGHT,
+        sentAt: now,
+        since: now,
+      });
       return sendAppends(dispatchOf(state, role.round, now), from, after, out);
     }
     case 'snapshot': {
       if (match >= log.baseIndex) {
-        const after = contacted(peer, message, 'replicate', match, match + 1, NO_INFLIGHT, now, now);
+        const after = contacted(peer, message, {
+          mode: 'replicate',
+          match,
+          next: match + 1,
+          inflight: NO_INFLIGHT,
+          sentAt: now,
+          since: now,
+        });
         return sendAppends(dispatchOf(state, role.round, now), from, after, out);
       }
-      const after = contacted(peer, message, mode, match, peer.next, inflight, peer.sentAt, peer.since);
+      const after = contacted(peer, message, { match });
       // The snapshot was lost, or the peer has it but the log has since been compacted beyond it.
       return match >= peer.next - 1 || isLongAfter(message, peer, state)
         ? sendSnapshot(dispatchOf(state, role.round, now), from, after, out)
@@ -207,11 +229,17 @@ function refused<M extends MachineTypes>(
     ((peer.mode === 'replicate' && message.sentAt >= peer.since) ||
       (peer.mode === 'probe' && message.index === peer.next - 1));
   if (!timely) {
-    return contacted(peer, message, peer.mode, peer.match, peer.next, peer.inflight, peer.sentAt, peer.since);
+    return contacted(peer, message, {});
   }
   const next = Math.max(peer.match + 1, Math.min(message.index, nextFromHint(state.durable.log, message)));
   const known = peer.mode === 'replicate' ? narrowed(peer, state.fixed.options) : peer;
-  const after = contacted(known, message, 'probe', peer.match, next, NO_INFLIGHT, now, now);
+  const after = contacted(known, message, {
+    mode: 'probe',
+    next,
+    inflight: NO_INFLIGHT,
+    sentAt: now,
+    since: now,
+  });
   return probe(dispatchOf(state, role.round, now), from, after, next, out);
 }
 
@@ -222,7 +250,7 @@ function refused<M extends MachineTypes>(
 function nextFromHint<M extends MachineTypes>(log: Log<M>, message: AppendResponse): LogIndex {
   if (message.conflictTerm === 0) return message.conflictIndex;
   const own = lastIndexOfTerm(log, message.conflictTerm);
-  return own < 0 ? message.conflictIndex : own + 1;
+  return own === NO_INDEX ? message.conflictIndex : own + 1;
 }
 
 /** Promotes a staging peer that has caught up, and drops a removed peer that has its removal entry. */

@@ -1,15 +1,16 @@
 import type { Micros, NodeId } from '../../process/process.ts';
-import { answer, refuseStale } from './append.ts';
+import { retire } from '../membership/removal.ts';
 import { makeDurable, makeState } from '../state/constructors.ts';
 import { compactUpTo, emptyLog, lastIndex, termAt } from '../state/log-view.ts';
+import { configurationAt, wasRemoved } from '../state/members.ts';
+import { followLeader } from '../state/step-down.ts';
 import type { Log, Snapshot } from '../types/log.ts';
 import type { MachineTypes } from '../types/machine.ts';
-import { configurationAt, wasRemoved } from '../state/members.ts';
 import type { SnapshotRequest } from '../types/message.ts';
 import type { RaftOutbox } from '../types/raft-process.ts';
-import { retire } from '../membership/removal.ts';
+import { NO_VOTE } from '../types/sentinels.ts';
 import type { RaftState } from '../types/state.ts';
-import { followLeader } from '../state/step-down.ts';
+import { acceptAppend, refuseStale } from './append.ts';
 
 /** InstallSnapshot, receiver's side (paper, figure 13). */
 export function onSnapshot<M extends MachineTypes>(
@@ -22,7 +23,7 @@ export function onSnapshot<M extends MachineTypes>(
   const before = state.durable;
   if (message.to !== before.incarnation) return state;
   if (message.term < before.term) {
-    refuseStale(out, from, before.term, before.incarnation);
+    refuseStale(before, from, out);
     return state;
   }
   const snapshot = message.snapshot;
@@ -34,7 +35,7 @@ export function onSnapshot<M extends MachineTypes>(
 
   let durable = before;
   if (news || raised) {
-    const vote = raised ? -1 : before.vote;
+    const vote = raised ? NO_VOTE : before.vote;
     const kept = news ? snapshot : before.snapshot;
     durable = makeDurable({
       incarnation: before.incarnation,
@@ -60,7 +61,7 @@ export function onSnapshot<M extends MachineTypes>(
   }
   // An older snapshot is not needed: the committed entries already match the leader's log.
   const commit = news ? snapshot.index : state.commit;
-  answer(out, from, durable.term, durable.incarnation, message, true, commit, 0, 0);
+  acceptAppend(durable, from, message, commit, out);
   const newer = now !== state.heardAt || durable !== before || role !== state.role || from !== state.leader;
   if (!newer) return state;
   const replica = news

@@ -1,11 +1,13 @@
 import type { Micros, NodeId } from '../../process/process.ts';
-import { makeLeader, makeProgress, NO_INFLIGHT } from '../state/constructors.ts';
+import { NO_INFLIGHT, makeLeader, makeProgress } from '../state/constructors.ts';
 import { entriesFrom, lastIndex, termAt } from '../state/log-view.ts';
-import type { Entry, Log, Snapshot, Term } from '../types/log.ts';
 import type { LogIndex } from '../types/log-index.ts';
+import type { Log, Snapshot, Term } from '../types/log.ts';
 import type { MachineTypes } from '../types/machine.ts';
+import type { AppendRequest } from '../types/message.ts';
 import type { RaftOptions } from '../types/options.ts';
 import type { RaftOutbox } from '../types/raft-process.ts';
+import { NEVER } from '../types/sentinels.ts';
 import type { Leader, Progress, RaftState } from '../types/state.ts';
 
 /** The values common to all messages that a leader sends in one step. */
@@ -42,16 +44,14 @@ const NO_ENTRIES: readonly never[] = [];
 function sendAppend<M extends MachineTypes>(
   dispatch: Dispatch<M>,
   id: NodeId,
-  to: number,
-  prevIndex: LogIndex,
-  prevTerm: Term,
-  entries: readonly Entry<M>[],
+  peer: Progress,
+  { prevIndex, prevTerm, entries }: Pick<AppendRequest<M>, 'prevIndex' | 'prevTerm' | 'entries'>,
   out: RaftOutbox<M>,
 ): void {
   out.send(id, {
     kind: 'append',
     term: dispatch.term,
-    to,
+    to: peer.incarnation,
     round: dispatch.round,
     sentAt: dispatch.sentAt,
     prevIndex,
@@ -95,8 +95,16 @@ function sendHeartbeat<M extends MachineTypes>(
   if (peer.mode === 'probe' && peer.next <= log.baseIndex) return sendSnapshot(dispatch, id, peer, out);
   const agreed = peer.mode === 'probe' ? peer.next - 1 : peer.match;
   // Terms in the compacted prefix are unknown, but index 0 always matches.
-  if (agreed < log.baseIndex) sendAppend(dispatch, id, peer.incarnation, 0, 0, NO_ENTRIES, out);
-  else sendAppend(dispatch, id, peer.incarnation, agreed, termAt(log, agreed), NO_ENTRIES, out);
+  if (agreed < log.baseIndex)
+    sendAppend(dispatch, id, peer, { prevIndex: 0, prevTerm: 0, entries: NO_ENTRIES }, out);
+  else
+    sendAppend(
+      dispatch,
+      id,
+      peer,
+      { prevIndex: agreed, prevTerm: termAt(log, agreed), entries: NO_ENTRIES },
+      out,
+    );
   return peer;
 }
 
@@ -117,7 +125,7 @@ export function probe<M extends MachineTypes>(
   if (next <= log.baseIndex) return sendSnapshot(dispatch, id, peer, out);
   const room = Math.max(0, sendableUpTo(log, peer) + 1 - next);
   const entries = entriesFrom(log, next, Math.min(room, dispatch.options.maxAppendEntries));
-  sendAppend(dispatch, id, peer.incarnation, next - 1, termAt(log, next - 1), entries, out);
+  sendAppend(dispatch, id, peer, { prevIndex: next - 1, prevTerm: termAt(log, next - 1), entries }, out);
   return makeProgress({
     incarnation: peer.incarnation,
     mode: 'probe',
@@ -150,7 +158,7 @@ export function sendAppends<M extends MachineTypes>(
   let next = peer.next;
   while (next <= last && inflight.length < window) {
     const entries = entriesFrom(log, next, Math.min(last + 1 - next, maxAppendEntries));
-    sendAppend(dispatch, id, peer.incarnation, next - 1, termAt(log, next - 1), entries, out);
+    sendAppend(dispatch, id, peer, { prevIndex: next - 1, prevTerm: termAt(log, next - 1), entries }, out);
     next += entries.length;
     inflight.push(next - 1);
   }
@@ -180,7 +188,7 @@ export function sendNew<M extends MachineTypes>(
     const peer = changed[id];
     if (peer === undefined) continue;
     changed[id] =
-      peer.mode === 'probe' && peer.sentAt < 0
+      peer.mode === 'probe' && peer.sentAt === NEVER
         ? probe(dispatch, id, peer, peer.next, out)
         : sendAppends(dispatch, id, peer, out);
   }

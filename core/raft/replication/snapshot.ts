@@ -1,24 +1,19 @@
 import { makeDurable, makeState } from '../state/constructors.ts';
 import { compactUpTo, termAt } from '../state/log-view.ts';
-import type { Durable, Log, Snapshot, Term } from '../types/log.ts';
-import type { LogIndex } from '../types/log-index.ts';
-import type { MachineTypes } from '../types/machine.ts';
 import { configurationAt } from '../state/members.ts';
+import type { LogIndex } from '../types/log-index.ts';
+import type { Durable, Log, Snapshot } from '../types/log.ts';
+import type { MachineTypes } from '../types/machine.ts';
 import type { RaftOutbox } from '../types/raft-process.ts';
-import type { Fixed, RaftState, Replica } from '../types/state.ts';
+import type { RaftState, Replica } from '../types/state.ts';
 
 /**
  * The persistent state with a new log, and with a new snapshot once enough entries are applied (paper, section 7). A
  * snapshot is included in a save that is needed anyway, so it never costs an extra one.
  */
 export function withLog<M extends MachineTypes>(
-  fixed: Fixed<M>,
-  replica: Replica<M>,
-  durable: Durable<M>,
-  term: Term,
-  vote: number,
-  log: Log<M>,
-  removed: boolean,
+  { fixed, replica, durable }: RaftState<M>,
+  { term, vote, log, removed }: Pick<Durable<M>, 'term' | 'vote' | 'log' | 'removed'>,
 ): Durable<M> {
   const applied = replica.applied;
   if (applied - durable.snapshot.index < fixed.options.snapshotThreshold) {

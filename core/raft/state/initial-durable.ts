@@ -1,8 +1,9 @@
 import type { Member } from '../types/configuration.ts';
-import { makeDurable } from './constructors.ts';
-import { emptyLog } from './log-view.ts';
 import type { Durable } from '../types/log.ts';
 import type { Machine, MachineTypes } from '../types/machine.ts';
+import { NO_VOTE } from '../types/sentinels.ts';
+import { makeDurable } from './constructors.ts';
+import { emptyLog } from './log-view.ts';
 
 /**
  * The initial disk of a member of a new cluster; it differs between members only in `incarnation`. The configuration is
@@ -21,5 +22,12 @@ export function initialDurable<M extends MachineTypes>(
     machine: machine.initial,
     sessions: [],
   };
-  return makeDurable({ incarnation, term: 1, vote: -1, log: emptyLog<M>(1, 1), snapshot, removed: false });
+  return makeDurable({
+    incarnation,
+    term: 1,
+    vote: NO_VOTE,
+    log: emptyLog<M>(1, 1),
+    snapshot,
+    removed: false,
+  });
 }

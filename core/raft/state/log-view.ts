@@ -1,7 +1,8 @@
 import { assert } from '../types/invariant.ts';
-import type { Entry, Log, Term } from '../types/log.ts';
 import type { LogIndex } from '../types/log-index.ts';
+import type { Entry, Log, Term } from '../types/log.ts';
 import type { MachineTypes } from '../types/machine.ts';
+import { NO_INDEX } from '../types/sentinels.ts';
 
 /** An empty log, compacted up to `baseIndex`. */
 export function emptyLog<M extends MachineTypes>(baseIndex: LogIndex, baseTerm: Term): Log<M> {
@@ -115,7 +116,7 @@ export function lastIndexOfTerm<M extends MachineTypes>(log: Log<M>, term: Term)
     if (termAt(log, middle) <= term) low = middle;
     else high = middle - 1;
   }
-  return low >= log.baseIndex && termAt(log, low) === term ? low : -1;
+  return low >= log.baseIndex && termAt(log, low) === term ? low : NO_INDEX;
 }
 
 /** Whether a log that ends in (`index`, `term`) is at least as up to date as this one (paper, 5.4.1). */

@@ -1,11 +1,12 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 import type { Configuration } from '../types/configuration.ts';
-import { lastIndex as lastIndexOf, lastTerm as lastTermOf } from './log-view.ts';
-import type { Term } from '../types/log.ts';
 import type { LogIndex } from '../types/log-index.ts';
+import type { Term } from '../types/log.ts';
 import type { MachineTypes } from '../types/machine.ts';
-import { configurationAt, memberWithId } from './members.ts';
+import { NEVER } from '../types/sentinels.ts';
 import type { RaftState } from '../types/state.ts';
+import { lastIndex as lastIndexOf, lastTerm as lastTermOf } from './log-view.ts';
+import { configurationAt, memberWithId } from './members.ts';
 
 export { entryAt, termAt } from './log-view.ts';
 export { configurationAt, hasMember, hasVoter, memberWithId, voterCount, wasRemoved } from './members.ts';
@@ -22,7 +23,7 @@ export function isLeader<M extends MachineTypes>(state: RaftState<M>): boolean {
  */
 export function leaseUntil<M extends MachineTypes>(state: RaftState<M>): Micros {
   const role = state.role;
-  if (role.kind !== 'leader' || role.leaseForfeited || role.quorumSentAt < 0) return -1;
+  if (role.kind !== 'leader' || role.leaseForfeited || role.quorumSentAt === NEVER) return NEVER;
   return role.quorumSentAt + state.fixed.lease;
 }
 

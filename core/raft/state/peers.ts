@@ -1,11 +1,12 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 import type { Configuration, Member } from '../types/configuration.ts';
-import { makeProgress, NO_INFLIGHT, withMembershipChange } from './constructors.ts';
-import { lastIndex } from './log-view.ts';
 import type { LogIndex } from '../types/log-index.ts';
 import type { MachineTypes } from '../types/machine.ts';
-import { configurationAt, memberWithId } from './members.ts';
+import { NEVER, NO_ROUND } from '../types/sentinels.ts';
 import type { Progress, RaftState } from '../types/state.ts';
+import { NO_INFLIGHT, makeProgress, withMembershipChange } from './constructors.ts';
+import { lastIndex } from './log-view.ts';
+import { configurationAt, memberWithId } from './members.ts';
 
 type Peers = readonly (Progress | undefined)[];
 
@@ -69,10 +70,10 @@ function place(
           match: 0,
           next,
           inflight: NO_INFLIGHT,
-          ackedRound: -1,
-          ackedSentAt: -1,
-          sentAt: -1,
-          since: -1,
+          ackedRound: NO_ROUND,
+          ackedSentAt: NEVER,
+          sentAt: NEVER,
+          since: NEVER,
           membershipChange,
         })
       : known.membershipChange === membershipChange

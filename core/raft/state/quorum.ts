@@ -1,8 +1,9 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 import type { Configuration } from '../types/configuration.ts';
 import type { LogIndex } from '../types/log-index.ts';
-import { voterCount } from './members.ts';
+import { NEVER, NOT_FOUND, NO_ROUND } from '../types/sentinels.ts';
 import type { Progress } from '../types/state.ts';
+import { voterCount } from './members.ts';
 
 /** The progress of a leader's peers, by node id. */
 type Peers = readonly (Progress | undefined)[];
@@ -24,7 +25,7 @@ export function reachedByMajority(values: number[]): number {
     }
     values[at] = value;
   }
-  return values[values.length - 1 - Math.floor(values.length / 2)] ?? -1;
+  return values[values.length - 1 - Math.floor(values.length / 2)] ?? NOT_FOUND;
 }
 
 /** The last index that a quorum holds; `own` is the leader's own durable last index. */
@@ -71,7 +72,7 @@ export function quorumRound(configuration: Configuration, peers: Peers, self: No
   for (let i = 0; i < members.length; i += 1) {
     const member = members[i];
     if (member === undefined || member.suffrage !== 'voter') continue;
-    values.push(member.id === self ? own : (peers[member.id]?.ackedRound ?? -1));
+    values.push(member.id === self ? own : (peers[member.id]?.ackedRound ?? NO_ROUND));
   }
   return reachedByMajority(values);
 }
@@ -90,7 +91,7 @@ export function quorumSentAt(
   for (let i = 0; i < members.length; i += 1) {
     const member = members[i];
     if (member === undefined || member.suffrage !== 'voter') continue;
-    values.push(member.id === self ? own : (peers[member.id]?.ackedSentAt ?? -1));
+    values.push(member.id === self ? own : (peers[member.id]?.ackedSentAt ?? NEVER));
   }
   return reachedByMajority(values);
 }
@@ -114,7 +115,7 @@ export function laterQuorumSentAt(
     const member = members[i];
     if (member === undefined || member.suffrage !== 'voter') continue;
     voters += 1;
-    const sentAt = member.id === self ? own : (peers[member.id]?.ackedSentAt ?? -1);
+    const sentAt = member.id === self ? own : (peers[member.id]?.ackedSentAt ?? NEVER);
     if (sentAt <= than) continue;
     later += 1;
     if (sentAt < oldest) oldest = sentAt;

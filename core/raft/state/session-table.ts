@@ -1,5 +1,6 @@
 import type { LogIndex } from '../types/log-index.ts';
 import type { MachineTypes } from '../types/machine.ts';
+import { NOT_FOUND } from '../types/sentinels.ts';
 import type { Session, Sessions } from '../types/sessions.ts';
 
 /** Position of the session with this id, or -1. */
@@ -11,7 +12,7 @@ export function findSession<M extends MachineTypes>(sessions: Sessions<M>, id: n
     if ((sessions[middle]?.id ?? 0) < id) low = middle + 1;
     else high = middle;
   }
-  return sessions[low]?.id === id ? low : -1;
+  return sessions[low]?.id === id ? low : NOT_FOUND;
 }
 
 /** Opens the session of the entry at `index`. At `limit` sessions, the least recently used one is evicted. */

@@ -1,14 +1,15 @@
 import type { Disk, Micros, NodeId } from '../../process/process.ts';
-import { FOLLOWER, makeDurable, makeState } from './constructors.ts';
 import { leaseDuration } from '../clients/lease.ts';
-import { emptyLog, lastIndex } from './log-view.ts';
 import type { Durable } from '../types/log.ts';
 import type { Machine, MachineTypes } from '../types/machine.ts';
-import { configurationAt, NO_CONFIGURATION } from './members.ts';
 import type { RaftOptions } from '../types/options.ts';
 import type { RaftOutbox } from '../types/raft-process.ts';
+import { NO_NODE, NO_VOTE } from '../types/sentinels.ts';
 import type { RaftState } from '../types/state.ts';
 import { armElectionTimer } from '../types/timers.ts';
+import { FOLLOWER, makeDurable, makeState } from './constructors.ts';
+import { emptyLog, lastIndex } from './log-view.ts';
+import { NO_CONFIGURATION, configurationAt } from './members.ts';
 
 /**
  * Starts a member. With an empty or corrupt disk it is a new member of no cluster, and waits to be added. The vote
@@ -32,7 +33,7 @@ export function start<M extends MachineTypes>(
     durable,
     configuration: configurationAt(log, snapshot, lastIndex(log)),
     role: FOLLOWER,
-    leader: -1,
+    leader: NO_NODE,
     heardAt: now,
     commit: snapshot.index,
     replica: { applied: snapshot.index, machine: snapshot.machine, sessions: snapshot.sessions },
@@ -47,5 +48,12 @@ function blank<M extends MachineTypes>(incarnation: number, machine: Machine<M>)
     machine: machine.initial,
     sessions: [],
   };
-  return makeDurable({ incarnation, term: 0, vote: -1, log: emptyLog<M>(0, 0), snapshot, removed: false });
+  return makeDurable({
+    incarnation,
+    term: 0,
+    vote: NO_VOTE,
+    log: emptyLog<M>(0, 0),
+    snapshot,
+    removed: false,
+  });
 }

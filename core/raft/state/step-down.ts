@@ -1,14 +1,15 @@
 import type { NodeId } from '../../process/process.ts';
-import { FOLLOWER, makeDurable, makeState } from './constructors.ts';
 import { assert } from '../types/invariant.ts';
 import type { Term } from '../types/log.ts';
 import type { MachineTypes } from '../types/machine.ts';
-import { hasMember } from './members.ts';
 import type { RaftNote } from '../types/note.ts';
 import type { RaftOutbox } from '../types/raft-process.ts';
 import type { Refusal } from '../types/request.ts';
+import { NO_NODE, NO_REQUEST, NO_VOTE } from '../types/sentinels.ts';
 import type { Follower, Leader, RaftState } from '../types/state.ts';
-import { armElectionTimer, HEARTBEAT, TRANSFER } from '../types/timers.ts';
+import { HEARTBEAT, TRANSFER, armElectionTimer } from '../types/timers.ts';
+import { FOLLOWER, makeDurable, makeState } from './constructors.ts';
+import { hasMember } from './members.ts';
 
 type Reason = Extract<RaftNote, { kind: 'leadership-lost' }>['reason'];
 
@@ -20,8 +21,8 @@ export function refuse<M extends MachineTypes>(
   reason: Refusal,
   leader: NodeId,
 ): void {
-  if (request < 0) return;
-  out.respond(request, { kind: 'refused', tag, reason, leader: leader < 0 ? null : leader });
+  if (request === NO_REQUEST) return;
+  out.respond(request, { kind: 'refused', tag, reason, leader: leader === NO_NODE ? null : leader });
 }
 
 /**
@@ -63,14 +64,14 @@ export function stepDown<M extends MachineTypes>(
   reason: Exclude<Reason, 'higher-term'>,
   out: RaftOutbox<M>,
 ): RaftState<M> {
-  const follower = endLeadership(state, role, reason, -1, out);
-  out.note({ kind: 'leader-known', term: state.durable.term, leader: -1 });
+  const follower = endLeadership(state, role, reason, NO_NODE, out);
+  out.note({ kind: 'leader-known', term: state.durable.term, leader: NO_NODE });
   return makeState({
     fixed: state.fixed,
     durable: state.durable,
     configuration: state.configuration,
     role: follower,
-    leader: -1,
+    leader: NO_NODE,
     heardAt: state.heardAt,
     commit: state.commit,
     replica: state.replica,
@@ -101,8 +102,8 @@ export function becomeFollower<M extends MachineTypes>(
   term: Term,
   out: RaftOutbox<M>,
 ): Follower {
-  const role = endRole(state, -1, out);
-  if (state.leader !== -1) out.note({ kind: 'leader-known', term, leader: -1 });
+  const role = endRole(state, NO_NODE, out);
+  if (state.leader !== NO_NODE) out.note({ kind: 'leader-known', term, leader: NO_NODE });
   return role;
 }
 
@@ -115,7 +116,7 @@ export function followLeader<M extends MachineTypes>(
 ): Follower {
   const raised = term > state.durable.term;
   assert(raised || state.role.kind !== 'leader', 'a leader hears of no other leader in its term');
-  assert(raised || state.leader === -1 || state.leader === leader, 'a term has one leader');
+  assert(raised || state.leader === NO_NODE || state.leader === leader, 'a term has one leader');
   const role = endRole(state, leader, out);
   if (raised || state.leader !== leader) out.note({ kind: 'leader-known', term, leader });
   const transfer = role.transfer;
@@ -123,7 +124,7 @@ export function followLeader<M extends MachineTypes>(
   out.clearTimer(TRANSFER);
   if (leader !== transfer.target) {
     refuse(out, transfer.request, transfer.tag, 'TRANSFER_FAILED', leader);
-  } else if (transfer.request >= 0) {
+  } else if (transfer.request !== NO_REQUEST) {
     out.respond(transfer.request, { kind: 'transferred', tag: transfer.tag });
   }
   return FOLLOWER;
@@ -153,7 +154,7 @@ function adoptTerm<M extends MachineTypes>(
   const durable = makeDurable({
     incarnation: before.incarnation,
     term,
-    vote: -1,
+    vote: NO_VOTE,
     log: before.log,
     snapshot: before.snapshot,
     removed: before.removed,
@@ -165,7 +166,7 @@ function adoptTerm<M extends MachineTypes>(
     durable,
     configuration: state.configuration,
     role,
-    leader: -1,
+    leader: NO_NODE,
     heardAt: state.heardAt,
     commit: state.commit,
     replica: state.replica,

@@ -1,9 +1,10 @@
 import type { NodeId } from '../../process/process.ts';
-import { assert } from '../types/invariant.ts';
 import { entryAt, lastIndex, termAt } from '../state/log-view.ts';
-import type { Entry, Term } from '../types/log.ts';
-import type { LogIndex } from '../types/log-index.ts';
 import { holdsLease, isVoter } from '../state/observers.ts';
+import { assert } from '../types/invariant.ts';
+import type { LogIndex } from '../types/log-index.ts';
+import type { Entry, Term } from '../types/log.ts';
+import { NO_VOTE } from '../types/sentinels.ts';
 import type { State, TestCluster } from './test-cluster.ts';
 import type { Words } from './test-machine.ts';
 
@@ -63,7 +64,7 @@ export class Safety {
       assert(commit >= before.commit, 'the commit index never falls');
       assert(
         durable.term > before.durable.term ||
-          before.durable.vote === -1 ||
+          before.durable.vote === NO_VOTE ||
           durable.vote === before.durable.vote,
         'a vote is kept for its term',
       );

@@ -1,9 +1,10 @@
 import type { NodeId } from '../../process/process.ts';
-import type { Member } from '../types/configuration.ts';
 import { makeDurable } from '../state/constructors.ts';
 import { initialDurable } from '../state/initial-durable.ts';
 import { appendEntries } from '../state/log-view.ts';
+import type { Member } from '../types/configuration.ts';
 import type { Durable, Entry, Term } from '../types/log.ts';
+import { NO_VOTE } from '../types/sentinels.ts';
 import { words } from './test-machine.ts';
 import type { Words } from './test-machine.ts';
 
@@ -31,7 +32,7 @@ export function preparedDisk(
   return makeDurable({
     incarnation: blank.incarnation,
     term: seen ?? terms.at(-1) ?? blank.term,
-    vote: -1,
+    vote: NO_VOTE,
     log: appendEntries(blank.log, entries, 0),
     snapshot: blank.snapshot,
     removed: false,
