@@ -14,7 +14,7 @@ const command: fc.Arbitrary<KeyValueCommand> = fc.oneof(
 );
 
 describe('the key-value machine', () => {
-  it('answers and changes as a plain map does, and never changes a state it has given out', () => {
+  it('returns the same results as a plain map, and never mutates an earlier state', () => {
     fc.assert(
       fc.property(fc.array(command), (commands) => {
         const model = new Map<number, number>();

@@ -1,12 +1,12 @@
 import type { Applied, Machine } from '../raft/types/machine.ts';
 
-/** A key: a small non-negative integer. */
+/** A key of the key-value store: a small non-negative integer. */
 export type Key = number;
 
-/** A value; null where nothing has been written yet. */
+/** A value of the key-value store, or null for a key that has never been written. */
 export type Value = number | null;
 
-/** The values by key; keys beyond the end have never been written. */
+/** The store's values, indexed by key. Keys beyond the end of the array have never been written. */
 export type KeyValueState = readonly Value[];
 
 /** A command of {@link keyValueMachine}: put or compare-and-set. */
@@ -20,7 +20,7 @@ export type KeyValueResult =
   | { readonly kind: 'put'; readonly previous: Value }
   | { readonly kind: 'cas'; readonly swapped: boolean; readonly previous: Value };
 
-/** The types of {@link keyValueMachine}. */
+/** The state, command, result and query types of {@link keyValueMachine}. */
 export interface KeyValue {
   readonly State: KeyValueState;
   readonly Command: KeyValueCommand;

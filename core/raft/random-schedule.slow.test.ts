@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { RaftOptions } from './types/options.ts';
 import { Schedule } from './testing/schedule.ts';
-import type { Action, ChangeRequest, EnvironmentEvent } from './testing/schedule.ts';
+import type { Action, ScheduledRequest, EnvironmentEvent } from './testing/schedule.ts';
 import { ms, testOptions } from './testing/test-options.ts';
 
 const pick = fc.nat({ max: 1000 });
@@ -10,7 +10,7 @@ const event = (weight: number, kind: EnvironmentEvent['kind']) => ({
   weight,
   arbitrary: pick.map((at): Action => ({ kind: 'event', event: { kind, pick: at } })),
 });
-const request = (weight: number, kind: ChangeRequest['kind']) => ({
+const request = (weight: number, kind: ScheduledRequest['kind']) => ({
   weight,
   arbitrary: pick.map((at): Action => ({ kind: 'request', request: { kind, pick: at } })),
 });
@@ -49,8 +49,8 @@ const options: fc.Arbitrary<RaftOptions> = fc
   })
   .map(testOptions);
 
-describe('under any schedule of messages, timers, crashes, requests and changes', () => {
-  it('elections are safe, logs match, and what is committed, applied and read is right (paper, figure 3); and the cluster recovers', () => {
+describe('Raft under random schedules of messages, timers, crashes, requests and membership changes', () => {
+  it("keeps the safety properties of the paper's figure 3, serves correct reads, and recovers", () => {
     const exercised = { elections: 0, commits: 0, installs: 0, leases: 0, reads: 0 };
     fc.assert(
       fc.property(

@@ -32,15 +32,15 @@ export function step<M extends MachineTypes>(
   }
   switch (input.kind) {
     case 'receive':
-      return receive(state, input.from, input.message, now, out);
+      return onMessage(state, input.from, input.message, now, out);
     case 'timer':
-      return timer(state, input.timer, now, out);
+      return onTimer(state, input.timer, now, out);
     case 'request':
-      return request(state, input.id, input.body, now, out);
+      return onRequest(state, input.id, input.body, now, out);
   }
 }
 
-function receive<M extends MachineTypes>(
+function onMessage<M extends MachineTypes>(
   state: RaftState<M>,
   from: NodeId,
   message: RaftMessage<M>,
@@ -63,7 +63,7 @@ function receive<M extends MachineTypes>(
   }
 }
 
-function timer<M extends MachineTypes>(
+function onTimer<M extends MachineTypes>(
   state: RaftState<M>,
   fired: number,
   now: Micros,
@@ -83,7 +83,7 @@ function timer<M extends MachineTypes>(
   }
 }
 
-function request<M extends MachineTypes>(
+function onRequest<M extends MachineTypes>(
   state: RaftState<M>,
   id: number,
   body: RaftRequest<M>,

@@ -6,7 +6,10 @@ import { Transcript } from './testing/transcript.ts';
 import { ELECTION, HEARTBEAT, TRANSFER } from './types/timers.ts';
 import { until } from './testing/until.ts';
 
-/** The transcript is compared with its golden file; `vitest -u` writes it anew, to be reviewed as a diff. */
+/**
+ * Compares the transcript with its golden file. `vitest -u` rewrites the file, so that the change can be
+ * reviewed as a diff.
+ */
 async function expectGolden(story: Transcript, name: string): Promise<void> {
   story.cluster.assertNoViewChanged();
   await expect(story.toString()).toMatchFileSnapshot(`transcripts/${name}.transcript.txt`);
@@ -21,10 +24,10 @@ describe('golden transcripts', () => {
   it('an election (paper, 5.2)', async () => {
     const story = new Transcript('An election among three members', { nodes: 3 });
     const c = story.cluster;
-    story.say('the election timer of n0 fires first');
+    story.section('the election timer of n0 fires first');
     c.fire(0, ELECTION);
     c.deliverAll();
-    story.say('the next round of appends tells the others what is committed');
+    story.section('the next round of appends tells the others what is committed');
     beat(c, 0);
     story.show();
     await expectGolden(story, 'election');
@@ -48,14 +51,14 @@ describe('golden transcripts', () => {
       },
     );
     const c = story.cluster;
-    story.say(
+    story.section(
       'before the election (everything is one index further on than in the paper: the members are at index 1)',
     );
     story.show();
-    story.say('n0 is elected: n3 and n4 have more, and refuse');
+    story.section('n0 is elected: n3 and n4 have more, and refuse');
     c.fire(0, ELECTION);
     c.deliverAll();
-    story.say('one more round, and all have committed');
+    story.section('one more round, and all have committed');
     beat(c, 0);
     story.show();
     await expectGolden(story, 'figure-7');
@@ -69,17 +72,17 @@ describe('golden transcripts', () => {
       options: { maxAppendEntries: 1 },
     });
     const c = story.cluster;
-    story.say(
+    story.section(
       '(b) S1 has brought its entry of term 2 to S2; S5 has led term 3 and has an entry of that, then crashed',
     );
     c.crash(4);
     story.show();
-    story.say('(c) S1 is elected in term 4 (after a first try in term 3)');
+    story.section('(c) S1 is elected in term 4 (after a first try in term 3)');
     c.fire(0, ELECTION);
     c.deliverAll((flight) => flight.message.kind === 'vote' || flight.message.kind === 'vote-response');
     c.fire(0, ELECTION);
     c.deliverAll((flight) => flight.message.kind === 'vote' || flight.message.kind === 'vote-response');
-    story.say('(c) its entry of term 2 reaches a majority, but its own of term 4 does not');
+    story.section('(c) its entry of term 2 reaches a majority, but its own of term 4 does not');
     const early = (flight: { readonly message: { readonly kind: string } }): boolean => {
       const message = flight.message as { readonly entries?: readonly { readonly term: number }[] };
       return message.entries?.some((entry) => entry.term === 4) !== true;
@@ -89,7 +92,9 @@ describe('golden transcripts', () => {
     c.deliverAll(early);
     c.drop();
     story.show();
-    story.say('(d) S1 crashes; S5 returns and can be elected (at its second try), for nothing was committed');
+    story.section(
+      '(d) S1 crashes; S5 returns and can be elected (at its second try), for nothing was committed',
+    );
     c.crash(0);
     c.start(4);
     c.fire(4, ELECTION);
@@ -109,13 +114,13 @@ describe('golden transcripts', () => {
     const c = story.cluster;
     c.elect(0);
     const session = c.openSession(0);
-    story.say('n2 is cut off while the others go on');
+    story.section('n2 is cut off while the others go on');
     c.isolate(2);
     ['a', 'b', 'c', 'd', 'e'].forEach((command, at) => {
-      c.answer(c.request(0, { kind: 'command', tag: 0, session, sequence: at + 1, command }));
+      c.awaitResponse(c.request(0, { kind: 'command', tag: 0, session, sequence: at + 1, command }));
     });
     story.show();
-    story.say('n2 is back');
+    story.section('n2 is back');
     c.heal();
     beat(c, 0);
     beat(c, 0);
@@ -131,7 +136,7 @@ describe('golden transcripts', () => {
     const c = story.cluster;
     c.elect(0);
     beat(c, 0);
-    story.say('n3 enters as staging, catches up, and is promoted by the leader');
+    story.section('n3 enters as staging, catches up, and is promoted by the leader');
     c.request(0, {
       kind: 'change',
       tag: 0,
@@ -140,7 +145,7 @@ describe('golden transcripts', () => {
     c.deliverAll();
     beat(c, 0);
     story.show();
-    story.say('n1 is removed, and learns that it is');
+    story.section('n1 is removed, and learns that it is');
     c.request(0, { kind: 'change', tag: 0, change: { kind: 'remove', id: 1 } });
     c.deliverAll();
     beat(c, 0);
@@ -154,15 +159,17 @@ describe('golden transcripts', () => {
     const c = story.cluster;
     c.elect(0);
     beat(c, 0);
-    story.say('n0 transfers leadership to n1');
+    story.section('n0 transfers leadership to n1');
     c.request(0, { kind: 'transfer', tag: 0, target: 1 });
     c.deliverAll();
     story.show();
-    story.say('n1 transfers leadership to n2, which has crashed');
+    story.section('n1 transfers leadership to n2, which has crashed');
     c.crash(2);
     c.request(1, { kind: 'transfer', tag: 0, target: 2 });
     c.deliverAll();
-    story.say('the transfer times out: n1 has sent TimeoutNow, so it has no lease any more, and steps down');
+    story.section(
+      'the transfer times out: n1 has sent TimeoutNow, so it has no lease any more, and steps down',
+    );
     c.fire(1, TRANSFER);
     c.deliverAll();
     story.show();
@@ -174,13 +181,13 @@ describe('golden transcripts', () => {
     const c = story.cluster;
     c.elect(0);
     beat(c, 0);
-    story.say('n0 is cut off, and without a quorum for a lease timeout it steps down');
+    story.section('n0 is cut off, and without a quorum for a lease timeout it steps down');
     c.isolate(0);
     for (let i = 0; i < 11; i += 1) beat(c, 0);
-    story.say('it starts pre-vote, gets no answer, and does not raise its term');
+    story.section('it starts pre-vote, gets no answer, and does not raise its term');
     c.fire(0, ELECTION);
     c.deliverAll();
-    story.say('n1 starts pre-vote, is granted it only when the guard is over, and is elected');
+    story.section('n1 starts pre-vote, is granted it only when the guard is over, and is elected');
     c.fire(1, ELECTION);
     c.deliverAll();
     until(
@@ -189,7 +196,7 @@ describe('golden transcripts', () => {
         beat(c, 1);
       },
     );
-    story.say('n0 comes back; its pre-vote is ignored, for the others hear their leader');
+    story.section('n0 comes back; its pre-vote is ignored, for the others hear their leader');
     c.heal();
     c.fire(0, ELECTION);
     c.deliverAll();

@@ -6,7 +6,7 @@ import { testOptions } from '../testing/test-options.ts';
 const MILLION = 1_000_000n;
 
 describe('the lease (dissertation, 6.4.1)', () => {
-  it('ends before any guard that it relies on, whatever clocks within the bound show', () => {
+  it('ends before every vote guard that it depends on, for any clocks within the drift bound', () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 2, max: 60_000_000 }),
@@ -17,8 +17,9 @@ describe('the lease (dissertation, 6.4.1)', () => {
           const lease = leaseDuration(
             testOptions({ heartbeatTimeout: guard, leaderLeaseTimeout: guard, clockDriftPpm: ppm }),
           );
-          // In millionths of a microsecond of true time. The voter's clock runs fast, and has shown `fraction` of its
-          // present microsecond already when the contact arrives; the leader's runs slow and had just turned.
+          // The unit is a millionth of a microsecond of true time. The voter's clock runs fast, and
+          // `fraction` of its current microsecond has passed when the message arrives. The leader's clock
+          // runs slow, and had just ticked when it sent the message.
           const fast = MILLION + BigInt(ppm);
           const slow = MILLION - BigInt(ppm);
           const guardEnds = delay + ((BigInt(guard) * MILLION - fraction) * MILLION) / fast;
@@ -30,14 +31,14 @@ describe('the lease (dissertation, 6.4.1)', () => {
     );
   });
 
-  it('is no shorter than clocks demand', () => {
+  it('is shortened no more than clock drift requires', () => {
     const lease = leaseDuration(
       testOptions({ heartbeatTimeout: 3_000_000, leaderLeaseTimeout: 3_000_000, clockDriftPpm: 500 }),
     );
     expect(lease).toBe(2_997_000);
   });
 
-  it('is never longer than the time in which check-quorum wants contact', () => {
+  it('is never longer than the check-quorum timeout', () => {
     const options = { heartbeatTimeout: 3_000_000, leaderLeaseTimeout: 1_000_000, clockDriftPpm: 500 };
     expect(leaseDuration(testOptions(options))).toBe(1_000_000);
   });

@@ -9,7 +9,7 @@ import { testOptions } from '../testing/test-options.ts';
 const options = testOptions();
 const process = raft(options, keyValueMachine);
 
-/** Counts saves; nothing else matters here. */
+/** This outbox counts saves and ignores all other effects. */
 function countingOutbox(): { readonly out: RaftOutbox<KeyValue>; saves: number } {
   const counted = { saves: 0 };
   const nothing = (): void => undefined;
@@ -33,7 +33,7 @@ function soleVoter(out: RaftOutbox<KeyValue>): RaftState<KeyValue> {
 const put = { kind: 'put', key: 0, value: 7 } as const;
 
 describe('a command without a session, proposed by the member itself', () => {
-  it('is applied as often as it is in the log', () => {
+  it('is applied once for each of its log entries, without deduplication', () => {
     const { out } = countingOutbox();
     const waiting = soleVoter(out);
     const leader = process.step(waiting, { kind: 'timer', timer: 0 }, options.heartbeatTimeout, out);
@@ -47,7 +47,7 @@ describe('a command without a session, proposed by the member itself', () => {
     expect(entry).toMatchObject({ kind: 'command', session: NO_SESSION });
   });
 
-  it('goes with others into one save, however many clients wait', () => {
+  it('is saved in one batch with the other commands, however many client requests are pending', () => {
     const counted = countingOutbox();
     const waiting = soleVoter(counted.out);
     const leader = process.step(waiting, { kind: 'timer', timer: 0 }, options.heartbeatTimeout, counted.out);
@@ -58,7 +58,7 @@ describe('a command without a session, proposed by the member itself', () => {
     expect(counted.saves).toBe(before.saves + 1);
   });
 
-  it('is not taken by a member that does not lead: nothing happens at all', () => {
+  it('has no effect on a member that is not the leader', () => {
     const counted = countingOutbox();
     const follower = soleVoter(counted.out);
     const saves = counted.saves;

@@ -1,11 +1,11 @@
 import type { Micros } from '../../process/process.ts';
 import { advanceCommit } from '../replication/commit.ts';
-import { sendNew } from '../replication/replicate.ts';
+import { sendNewEntries } from '../replication/replicate.ts';
 import { saveLog, withLog } from '../replication/snapshot.ts';
 import { makeLeader, makeState, withProposals, withRole } from '../state/constructors.ts';
 import { appendEntry, entryAt, lastIndex } from '../state/log-view.ts';
-import { setBy } from '../state/members.ts';
-import { peersUnder } from '../state/peers.ts';
+import { configurationOfEntry } from '../state/members.ts';
+import { peersAfterChange } from '../state/peers.ts';
 import { quorumSentAt } from '../state/quorum.ts';
 import { refuse } from '../state/step-down.ts';
 import type { Configuration } from '../types/configuration.ts';
@@ -15,7 +15,7 @@ import type { MachineTypes } from '../types/machine.ts';
 import type { RaftOutbox } from '../types/raft-process.ts';
 import type { RaftRequest } from '../types/request.ts';
 import { NOT_FOUND, NO_CLIENT, NO_REQUEST, NO_TAG } from '../types/sentinels.ts';
-import type { Asker, Leader, Proposal, RaftState } from '../types/state.ts';
+import type { Requester, Leader, Proposal, RaftState } from '../types/state.ts';
 
 type ClientProposal<M extends MachineTypes> = Extract<RaftRequest<M>, { kind: 'command' | 'open-session' }>;
 
@@ -40,23 +40,25 @@ export function onPropose<M extends MachineTypes>(
     refuse(out, id, request.tag, 'BUSY', state.leader);
     return state;
   }
-  const at = positionOfRepeated(role.proposals, request, state.durable.log);
+  const at = findRetriedProposal(role.proposals, request, state.durable.log);
   const pending = role.proposals[at];
   if (pending !== undefined) {
     const { index, kind, client = NO_CLIENT } = pending;
     const waiting: Proposal = { index, request: id, tag: request.tag, client, kind };
     return withRole(state, withProposals(role, role.proposals.toSpliced(at + 1, 0, waiting)));
   }
-  const asker = { request: id, tag: request.tag, client: clientOf(request) };
-  return appendOwn(state, role, entryFor(request, state.durable.term), asker, now, out);
+  const requester = { request: id, tag: request.tag, client: clientOf(request) };
+  return appendAsLeader(state, role, entryFor(request, state.durable.term), requester, now, out);
 }
 
 function clientOf<M extends MachineTypes>(request: ClientProposal<M>): number {
   return request.kind === 'open-session' ? (request.client ?? NO_CLIENT) : NO_CLIENT;
 }
 
-/** Position of the pending proposal that this request is a retry of; -1 for none. */
-function positionOfRepeated<M extends MachineTypes>(
+/**
+ * Returns the position in `proposals` of the last pending proposal that this request retries, or `NOT_FOUND`.
+ */
+function findRetriedProposal<M extends MachineTypes>(
   proposals: readonly Proposal[],
   request: ClientProposal<M>,
   log: Log<M>,
@@ -80,7 +82,10 @@ function entryFor<M extends MachineTypes>(request: ClientProposal<M>, term: Term
   return { kind: 'command', term, session, sequence, command };
 }
 
-/** Commands that this member proposes itself, in one append and one save, unless it does not lead (see {@link RaftProcess.propose}). */
+/**
+ * Appends commands that this member proposes itself, with one append and one save. Does nothing unless the
+ * member is the leader (see {@link RaftProcess.propose}).
+ */
 export function proposeOwn<M extends MachineTypes>(
   state: RaftState<M>,
   commands: readonly M['Command'][],
@@ -94,31 +99,46 @@ export function proposeOwn<M extends MachineTypes>(
   for (const command of commands) {
     log = appendEntry(log, { kind: 'command', term, session: NO_SESSION, sequence: 0, command });
   }
-  return appended(state, role, log, state.configuration, role.proposals, now, out);
+  return replicateAndSave(state, role, log, state.configuration, role.proposals, now, out);
 }
 
-/** The requester of an entry that the leader appends on its own: no response is sent. */
-export const NOBODY = { request: NO_REQUEST, tag: NO_TAG, client: NO_CLIENT } as const satisfies Asker;
+/**
+ * The placeholder requester of an entry that the leader appends on its own initiative. No response is sent
+ * for such an entry.
+ */
+export const NO_REQUESTER = {
+  request: NO_REQUEST,
+  tag: NO_TAG,
+  client: NO_CLIENT,
+} as const satisfies Requester;
 
-/** Appends an entry at the leader: sends it to the peers, saves it, and only then counts its own copy. */
-export function appendOwn<M extends MachineTypes>(
+/**
+ * Appends an entry to the leader's log. The leader sends the entry to its peers, saves it, and only then
+ * counts its own copy towards the quorum.
+ */
+export function appendAsLeader<M extends MachineTypes>(
   state: RaftState<M>,
   role: Leader<M>,
   entry: Entry<M>,
-  asker: Asker,
+  requester: Requester,
   now: Micros,
   out: RaftOutbox<M>,
 ): RaftState<M> {
   const log = appendEntry(state.durable.log, entry);
   const index = lastIndex(log);
-  const configuration = entry.kind === 'configuration' ? setBy(entry, index) : state.configuration;
-  const { request, tag, client = NO_CLIENT } = asker;
+  const configuration =
+    entry.kind === 'configuration' ? configurationOfEntry(entry, index) : state.configuration;
+  const { request, tag, client = NO_CLIENT } = requester;
   const proposal: Proposal = { index, request, tag, client, kind: proposalKind(entry) };
-  const proposals = asker === NOBODY ? role.proposals : [...role.proposals, proposal];
-  return appended(state, role, log, configuration, proposals, now, out);
+  const proposals = requester === NO_REQUESTER ? role.proposals : [...role.proposals, proposal];
+  return replicateAndSave(state, role, log, configuration, proposals, now, out);
 }
 
-function appended<M extends MachineTypes>(
+/**
+ * Replicates and saves the leader's extended log, puts `configuration` into effect, and advances the commit
+ * index if possible.
+ */
+function replicateAndSave<M extends MachineTypes>(
   state: RaftState<M>,
   role: Leader<M>,
   log: Durable<M>['log'],
@@ -131,9 +151,16 @@ function appended<M extends MachineTypes>(
   const before = state.durable;
   const reconfigured = configuration !== state.configuration;
   const peers = reconfigured
-    ? peersUnder(state.configuration, configuration, role.progress, configuration.index, fixed.self, now)
+    ? peersAfterChange(
+        state.configuration,
+        configuration,
+        role.progress,
+        configuration.index,
+        fixed.self,
+        now,
+      )
     : role.progress;
-  const dispatch = {
+  const context = {
     options: fixed.options,
     term: before.term,
     round: role.round,
@@ -142,11 +169,14 @@ function appended<M extends MachineTypes>(
     snapshot: before.snapshot,
     commit: state.commit,
   };
-  const progress = sendNew(dispatch, peers, out);
+  // Sending before saving lets the leader write to its disk in parallel with its peers (dissertation,
+  // 10.2.1).
+  const progress = sendNewEntries(context, peers, out);
   const durable = withLog(state, { term: before.term, vote: before.vote, log, removed: before.removed });
   saveLog(before, durable, out);
   if (reconfigured) out.note({ kind: 'configuration', configuration, committed: false });
-  const leading = makeLeader({
+  // A new configuration has different quorums, so the quorum contact on which the lease rests is recomputed.
+  const nextRole = makeLeader({
     progress,
     firstIndex: role.firstIndex,
     electedAt: role.electedAt,
@@ -162,7 +192,7 @@ function appended<M extends MachineTypes>(
       fixed,
       durable,
       configuration,
-      role: leading,
+      role: nextRole,
       leader: state.leader,
       heardAt: state.heardAt,
       commit: state.commit,

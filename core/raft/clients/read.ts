@@ -11,14 +11,20 @@ import type { RaftRequest } from '../types/request.ts';
 import { NO_INDEX } from '../types/sentinels.ts';
 import type { PendingRead, RaftState } from '../types/state.ts';
 
-/** No round has been started for the read yet. */
+/** The value of `PendingRead.round` while no heartbeat round has been started to confirm the read. */
 const UNCONFIRMED = -1;
-/** Below every round: confirmed by the lease. */
+/**
+ * The value of `PendingRead.round` for a read that the lease confirms. It is below every real round, so the
+ * read waits for none.
+ */
 const BY_LEASE = 0;
 
 type Read<M extends MachineTypes> = Extract<RaftRequest<M>, { kind: 'read' }>;
 
-/** A linearizable read (dissertation, 6.4). */
+/**
+ * Handles a linearizable read (dissertation, 6.4). The leader records its commit index as the read index,
+ * confirms its leadership by its lease or by a heartbeat round, and responds once the read index is applied.
+ */
 export function onRead<M extends MachineTypes>(
   state: RaftState<M>,
   id: number,
@@ -36,20 +42,21 @@ export function onRead<M extends MachineTypes>(
     return state;
   }
   if (state.commit < role.firstIndex) {
-    // What earlier leaders committed is known only once an entry of the own term is.
-    return withRole(state, withReads(role, [...role.reads, pending(id, read, NO_INDEX, UNCONFIRMED)]));
+    // A new leader knows which entries are committed only once it has committed an entry of its own term
+    // (paper, section 8). Until then, its commit index may be too low to serve as the read index.
+    return withRole(state, withReads(role, [...role.reads, pendingRead(id, read, NO_INDEX, UNCONFIRMED)]));
   }
   if (state.fixed.options.reads === 'lease' && holdsLease(state, now)) {
-    const waiting = withReads(role, [...role.reads, pending(id, read, state.commit, BY_LEASE)]);
+    const waiting = withReads(role, [...role.reads, pendingRead(id, read, state.commit, BY_LEASE)]);
     return serveReads(withRole(state, waiting), out);
   }
   // Only responses to messages sent after the read arrived prove that no other leader was elected before it.
   const started = startRound(state, role, now, out);
-  const waiting = withReads(started, [...role.reads, pending(id, read, state.commit, started.round)]);
+  const waiting = withReads(started, [...role.reads, pendingRead(id, read, state.commit, started.round)]);
   return serveReads(withRole(state, waiting), out);
 }
 
-function pending<M extends MachineTypes>(
+function pendingRead<M extends MachineTypes>(
   request: number,
   read: Read<M>,
   index: LogIndex,
@@ -80,19 +87,24 @@ export function releaseReads<M extends MachineTypes>(
   return serveReads(withRole(state, withReads(started, reads)), out);
 }
 
-/** Answers the reads that are confirmed and whose index has been applied. */
+/** Responds to the pending reads for which leadership is confirmed and whose read index has been applied. */
 export function serveReads<M extends MachineTypes>(state: RaftState<M>, out: RaftOutbox<M>): RaftState<M> {
   const role = state.role;
   if (role.kind !== 'leader' || role.reads.length === 0) return state;
   const confirmed = quorumRound(state.configuration, role.progress, state.fixed.self, role.round);
-  const left: PendingRead<M>[] = [];
+  const remaining: PendingRead<M>[] = [];
   for (const read of role.reads) {
     if (read.round === UNCONFIRMED || read.round > confirmed || read.index > state.replica.applied) {
-      left.push(read);
+      remaining.push(read);
       continue;
     }
-    const answer = state.fixed.machine.query(state.replica.machine, read.query);
-    out.respond(read.request, { kind: 'answer', tag: read.tag, index: state.replica.applied, answer });
+    const result = state.fixed.machine.query(state.replica.machine, read.query);
+    out.respond(read.request, {
+      kind: 'answer',
+      tag: read.tag,
+      index: state.replica.applied,
+      answer: result,
+    });
   }
-  return left.length === role.reads.length ? state : withRole(state, withReads(role, left));
+  return remaining.length === role.reads.length ? state : withRole(state, withReads(role, remaining));
 }

@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { lastIndex, termAt } from '../state/log-view.ts';
 import type { Term } from '../types/log.ts';
 import type { RaftOptions } from '../types/options.ts';
-import { acknowledgement, append, take, tell, word } from '../testing/messages.ts';
+import { acknowledgement, append, take, exchange, wordEntry } from '../testing/messages.ts';
 import { TestCluster } from '../testing/test-cluster.ts';
 import { ms } from '../testing/test-options.ts';
 import { HEARTBEAT } from '../types/timers.ts';
 
-/** Terms of a node's log, from index 2 on. */
+/** Returns the terms of a node's log entries, starting at index 2. */
 function terms(c: TestCluster, id: number): Term[] {
   const log = c.state(id).durable.log;
   const all: Term[] = [];
@@ -18,18 +18,18 @@ function terms(c: TestCluster, id: number): Term[] {
 describe('log replication, at a follower (paper, 5.3)', () => {
   it('entries are saved before they are acknowledged, in one save with a new term', () => {
     const c = new TestCluster();
-    c.receive({ from: 1, to: 0, message: append(0, 2, [1, 1], [word(2, 'a')]) });
+    c.receive({ from: 1, to: 0, message: append(0, 2, [1, 1], [wordEntry(2, 'a')]) });
     expect(c.effects.filter((kind) => kind === 'save' || kind === 'send')).toEqual(['save', 'send']);
     c.failNextSave(0);
     c.drop();
-    c.receive({ from: 1, to: 0, message: append(0, 2, [2, 2], [word(2, 'b')]) });
+    c.receive({ from: 1, to: 0, message: append(0, 2, [2, 2], [wordEntry(2, 'b')]) });
     expect(c.isUp(0)).toBe(false);
     expect(c.flights).toEqual([]);
   });
 
-  it('a heartbeat is answered without a save, and echoes round and time', () => {
+  it('a heartbeat gets a response that echoes its round and send time, without a save', () => {
     const c = new TestCluster({ terms: [2, 2, 2] });
-    expect(tell(c, 1, 0, { ...append(0, 2, [1, 1]), round: 7, sentAt: 123 })).toMatchObject({
+    expect(exchange(c, 1, 0, { ...append(0, 2, [1, 1]), round: 7, sentAt: 123 })).toMatchObject({
       success: true,
       index: 1,
       round: 7,
@@ -38,9 +38,9 @@ describe('log replication, at a follower (paper, 5.3)', () => {
     expect(c.effects).not.toContain('save');
   });
 
-  it('an append is refused when the log has no entry at its start', () => {
+  it('an append is rejected when the log has no entry at prevIndex', () => {
     const c = new TestCluster({ logs: [[1, 1]] });
-    expect(tell(c, 1, 0, append(0, 2, [9, 2]))).toMatchObject({
+    expect(exchange(c, 1, 0, append(0, 2, [9, 2]))).toMatchObject({
       success: false,
       index: 9,
       conflictTerm: 0,
@@ -48,9 +48,9 @@ describe('log replication, at a follower (paper, 5.3)', () => {
     });
   });
 
-  it('an append is refused when the term at its start differs, with the first index of that term', () => {
+  it("an append is rejected when the term at prevIndex differs, and the response names that term's first index", () => {
     const c = new TestCluster({ logs: [[1, 2, 2, 2]] });
-    expect(tell(c, 1, 0, append(0, 4, [5, 3]))).toMatchObject({
+    expect(exchange(c, 1, 0, append(0, 4, [5, 3]))).toMatchObject({
       success: false,
       index: 5,
       conflictTerm: 2,
@@ -59,40 +59,43 @@ describe('log replication, at a follower (paper, 5.3)', () => {
     expect(terms(c, 0)).toEqual([1, 2, 2, 2]);
   });
 
-  it('a refused append counts as word of the leader all the same', () => {
+  it('a rejected append still counts as contact with the leader', () => {
     const c = new TestCluster({ logs: [[1]] });
     c.now = 5000 * ms;
-    tell(c, 1, 0, append(0, 4, [5, 3]));
+    exchange(c, 1, 0, append(0, 4, [5, 3]));
     expect(c.state(0)).toMatchObject({ leader: 1, heardAt: 5000 * ms });
   });
 
-  it('entries that are there already are skipped, and only what is missing is appended', () => {
+  it('entries that the log already has are skipped, and only the missing ones are appended', () => {
     const c = new TestCluster({ logs: [[2, 2]] });
     const before = c.state(0).durable.log.entries.slice(0, 2);
-    tell(c, 1, 0, append(0, 2, [1, 1], [word(2, 'a'), word(2, 'b'), word(2, 'c')]));
+    exchange(c, 1, 0, append(0, 2, [1, 1], [wordEntry(2, 'a'), wordEntry(2, 'b'), wordEntry(2, 'c')]));
     expect(terms(c, 0)).toEqual([2, 2, 2]);
     expect(c.state(0).durable.log.entries.slice(0, 2)).toEqual(before);
   });
 
-  it('the same append twice changes nothing the second time but the contact', () => {
+  it('a duplicate append changes only the time of the last leader contact', () => {
     const c = new TestCluster();
-    const message = append(0, 2, [1, 1], [word(2, 'a')]);
-    tell(c, 1, 0, message);
+    const message = append(0, 2, [1, 1], [wordEntry(2, 'a')]);
+    exchange(c, 1, 0, message);
     const once = c.state(0);
-    expect(tell(c, 1, 0, message)).toMatchObject({ success: true, index: 2 });
+    expect(exchange(c, 1, 0, message)).toMatchObject({ success: true, index: 2 });
     expect(c.state(0).durable).toBe(once.durable);
   });
 
-  it('a late, shorter append cuts nothing off', () => {
+  it('a delayed, shorter append does not truncate the log', () => {
     const c = new TestCluster();
-    tell(c, 1, 0, append(0, 2, [1, 1], [word(2, 'a'), word(2, 'b'), word(2, 'c')]));
-    expect(tell(c, 1, 0, append(0, 2, [1, 1], [word(2, 'a')]))).toMatchObject({ success: true, index: 2 });
+    exchange(c, 1, 0, append(0, 2, [1, 1], [wordEntry(2, 'a'), wordEntry(2, 'b'), wordEntry(2, 'c')]));
+    expect(exchange(c, 1, 0, append(0, 2, [1, 1], [wordEntry(2, 'a')]))).toMatchObject({
+      success: true,
+      index: 2,
+    });
     expect(terms(c, 0)).toEqual([2, 2, 2]);
   });
 
-  it('a conflicting entry is cut off with all that follow it', () => {
+  it('a conflicting entry is truncated together with all later entries', () => {
     const c = new TestCluster({ logs: [[1, 2, 2, 2]] });
-    tell(c, 1, 0, append(0, 3, [2, 1], [word(3, 'a')]));
+    exchange(c, 1, 0, append(0, 3, [2, 1], [wordEntry(3, 'a')]));
     expect(terms(c, 0)).toEqual([1, 3]);
     expect(c.notes.map(({ note }) => note)).toContainEqual({ kind: 'truncated', from: 3 });
     c.assertNoViewChanged();
@@ -100,47 +103,47 @@ describe('log replication, at a follower (paper, 5.3)', () => {
 
   it('the commit index follows the leader only as far as this append proves the logs equal', () => {
     const c = new TestCluster({ logs: [[1, 1, 1]] });
-    tell(c, 1, 0, append(0, 2, [2, 1], [], 4));
+    exchange(c, 1, 0, append(0, 2, [2, 1], [], 4));
     expect(c.state(0).commit).toBe(2);
-    tell(c, 1, 0, append(0, 2, [2, 1], [word(1, 'x')], 9));
+    exchange(c, 1, 0, append(0, 2, [2, 1], [wordEntry(1, 'x')], 9));
     expect(c.state(0).commit).toBe(3);
   });
 
-  it('the commit index never falls', () => {
+  it('the commit index never decreases', () => {
     const c = new TestCluster({ logs: [[1, 1, 1]] });
-    tell(c, 1, 0, append(0, 2, [4, 1], [], 4));
-    tell(c, 1, 0, append(0, 2, [4, 1], [], 2));
+    exchange(c, 1, 0, append(0, 2, [4, 1], [], 4));
+    exchange(c, 1, 0, append(0, 2, [4, 1], [], 2));
     expect(c.state(0).commit).toBe(4);
   });
 
-  it('a follower applies what is committed, in order, once', () => {
+  it('a follower applies each committed entry once, in order', () => {
     const c = new TestCluster();
     c.elect(0);
     const session = c.openSession(0);
     ['a', 'b', 'c'].forEach((command, at) => {
-      c.answer(c.request(0, { kind: 'command', tag: 0, session, sequence: at + 1, command }));
+      c.awaitResponse(c.request(0, { kind: 'command', tag: 0, session, sequence: at + 1, command }));
     });
     c.fire(0, HEARTBEAT);
     c.deliverAll();
     for (const id of [0, 1, 2]) expect(c.state(id).replica.machine).toEqual(['a', 'b', 'c']);
   });
 
-  it('a leader whose log lacks what is committed here is a broken invariant, not a reason to cut', () => {
+  it('an append that conflicts with a committed entry violates an invariant instead of truncating the log', () => {
     const c = new TestCluster({ logs: [[1, 1]] });
-    tell(c, 1, 0, append(0, 2, [3, 1], [], 3));
-    expect(() => tell(c, 1, 0, append(0, 2, [1, 1], [word(2, 'x')]))).toThrow('never cut off');
-    expect(() => tell(c, 1, 0, append(0, 2, [3, 2]))).toThrow('holds every committed entry');
+    exchange(c, 1, 0, append(0, 2, [3, 1], [], 3));
+    expect(() => exchange(c, 1, 0, append(0, 2, [1, 1], [wordEntry(2, 'x')]))).toThrow('never cut off');
+    expect(() => exchange(c, 1, 0, append(0, 2, [3, 2]))).toThrow('holds every committed entry');
   });
 
-  it('a message for a former self is dropped in silence', () => {
+  it('a message for an earlier incarnation is dropped without a response', () => {
     const c = new TestCluster();
     const state = c.state(0);
-    expect(tell(c, 1, 0, { ...append(0, 9, [1, 1]), to: 77 })).toBeUndefined();
+    expect(exchange(c, 1, 0, { ...append(0, 9, [1, 1]), to: 77 })).toBeUndefined();
     expect(c.state(0)).toBe(state);
   });
 });
 
-/** Node 0 leads three in calm weather; its own first entry, at 2, is committed. */
+/** Returns a fault-free cluster of three led by node 0, whose no-op entry at index 2 is committed. */
 function leading(options: Partial<RaftOptions> = {}): { c: TestCluster; propose: (count: number) => void } {
   const c = new TestCluster({ options });
   c.elect(0);
@@ -159,7 +162,7 @@ function leading(options: Partial<RaftOptions> = {}): { c: TestCluster; propose:
 }
 
 describe('log replication, at the leader (paper, 5.3)', () => {
-  it('a proposal goes to the peers before it goes to the own disk', () => {
+  it('the leader sends a proposal to its peers before it saves it', () => {
     const { c, propose } = leading();
     propose(1);
     expect(c.effects).toEqual(['send', 'send', 'save']);
@@ -169,11 +172,11 @@ describe('log replication, at the leader (paper, 5.3)', () => {
     const { c, propose } = leading();
     propose(1);
     expect(c.state(0).commit).toBe(2);
-    tell(c, 1, 0, acknowledgement(1, 2, 3));
+    exchange(c, 1, 0, acknowledgement(1, 2, 3));
     expect(c.state(0).commit).toBe(3);
   });
 
-  it('heartbeats pass the commit index on', () => {
+  it('heartbeats carry the commit index to the followers', () => {
     const { c, propose } = leading();
     propose(1);
     c.deliverAll();
@@ -183,7 +186,7 @@ describe('log replication, at the leader (paper, 5.3)', () => {
     expect(c.state(1).commit).toBe(3);
   });
 
-  it('no append holds more entries than allowed, and no more are on their way than the window has room for', () => {
+  it('appends respect the limits on entries per message and on messages in flight', () => {
     const { c, propose } = leading({ maxAppendEntries: 2, maxInflight: 3 });
     c.isolate(1);
     propose(20);
@@ -195,7 +198,7 @@ describe('log replication, at the leader (paper, 5.3)', () => {
     expect(c.leader(0).progress[1]?.inflight).toEqual([5, 7, 9]);
   });
 
-  it('a full window does not stop heartbeats, which no follower can reject', () => {
+  it('a full window does not block heartbeats, and followers never reject them', () => {
     const { c, propose } = leading({ maxInflight: 1 });
     propose(3);
     c.drop();
@@ -203,7 +206,7 @@ describe('log replication, at the leader (paper, 5.3)', () => {
     expect(take(c, 'append', 0, 1)).toMatchObject([{ prevIndex: 2, entries: [] }]);
   });
 
-  it('what is lost is sent again when something sent two heartbeats later is answered', () => {
+  it('lost entries are resent when a message sent two heartbeat intervals later is acknowledged', () => {
     const { c, propose } = leading();
     propose(2);
     c.drop();
@@ -215,7 +218,7 @@ describe('log replication, at the leader (paper, 5.3)', () => {
     expect(lastIndex(c.state(1).durable.log)).toBe(4);
   });
 
-  it('a peer that is away gets nothing but heartbeats, however long', () => {
+  it('an unresponsive peer receives only heartbeats, however long it stays silent', () => {
     const { c, propose } = leading({ maxInflight: 2 });
     c.crash(1);
     propose(5);
@@ -226,12 +229,12 @@ describe('log replication, at the leader (paper, 5.3)', () => {
     expect(take(c, 'append', 0, 1).map((message) => message.entries.length)).toEqual([0]);
   });
 
-  it('a late acknowledgement does not take back a newer one', () => {
+  it('a delayed acknowledgement does not undo a newer one', () => {
     const { c, propose } = leading();
     propose(2);
-    tell(c, 1, 0, acknowledgement(1, 2, 4));
+    exchange(c, 1, 0, acknowledgement(1, 2, 4));
     const state = c.state(0);
-    tell(c, 1, 0, acknowledgement(1, 2, 3));
+    exchange(c, 1, 0, acknowledgement(1, 2, 3));
     expect(c.state(0)).toBe(state);
   });
 
@@ -239,30 +242,30 @@ describe('log replication, at the leader (paper, 5.3)', () => {
     const { c, propose } = leading();
     propose(2);
     const state = c.state(0);
-    tell(c, 1, 0, acknowledgement(1, 1, 4));
+    exchange(c, 1, 0, acknowledgement(1, 1, 4));
     expect(c.state(0)).toBe(state);
   });
 
-  it('a late refusal of what has been acknowledged since is ignored', () => {
+  it('a delayed rejection of entries that have since been acknowledged is ignored', () => {
     const { c, propose } = leading();
     propose(2);
-    tell(c, 1, 0, acknowledgement(1, 2, 4));
+    exchange(c, 1, 0, acknowledgement(1, 2, 4));
     const state = c.state(0);
-    tell(c, 1, 0, acknowledgement(1, 2, 4, { success: false, conflictIndex: 2 }));
-    tell(c, 1, 0, acknowledgement(1, 2, 3, { success: false, conflictIndex: 2 }));
+    exchange(c, 1, 0, acknowledgement(1, 2, 4, { success: false, conflictIndex: 2 }));
+    exchange(c, 1, 0, acknowledgement(1, 2, 3, { success: false, conflictIndex: 2 }));
     expect(c.state(0)).toBe(state);
   });
 
-  it('a refusal of what was sent before the pipeline began does not set it off again', () => {
+  it('a rejection of an append from before the current pipeline does not restart the pipeline', () => {
     const { c, propose } = leading();
     propose(3);
     const { since } = c.leader(0).progress[1] ?? expect.unreachable();
     c.drop();
     const refusal = { success: false, conflictIndex: 3 };
-    tell(c, 1, 0, acknowledgement(1, 2, 4, { ...refusal, sentAt: since - 1 }));
+    exchange(c, 1, 0, acknowledgement(1, 2, 4, { ...refusal, sentAt: since - 1 }));
     expect(c.leader(0).progress[1]?.mode).toBe('replicate');
     expect(take(c, 'append', 0, 1)).toEqual([]);
-    tell(c, 1, 0, acknowledgement(1, 2, 4, { ...refusal, sentAt: since }));
+    exchange(c, 1, 0, acknowledgement(1, 2, 4, { ...refusal, sentAt: since }));
     expect(c.leader(0).progress[1]?.mode).toBe('probe');
   });
 
@@ -282,7 +285,7 @@ describe('log replication, at the leader (paper, 5.3)', () => {
     expect([22, 54, 118, 218].map((index) => answer(index))).toEqual([32, 64, 100, 100]);
   });
 
-  it('appends that overtake each other are repaired by one probe', () => {
+  it('reordered appends are repaired with a single probe', () => {
     const { c, propose } = leading();
     propose(3);
     const [first, second, third] = take(c, 'append', 0, 1);
@@ -293,14 +296,14 @@ describe('log replication, at the leader (paper, 5.3)', () => {
     expect(c.leader(0).progress[1]).toMatchObject({ mode: 'replicate', match: 5, next: 6, inflight: [] });
   });
 
-  it('a leader never says that a peer has more than it acknowledged', () => {
+  it("a peer's match index never exceeds the index that it acknowledged", () => {
     const { c } = leading();
-    expect(() => tell(c, 1, 0, acknowledgement(1, 2, 99))).toThrow('acknowledges more');
+    expect(() => exchange(c, 1, 0, acknowledgement(1, 2, 99))).toThrow('acknowledges more');
   });
 });
 
 describe('finding where the logs agree (paper, end of 5.3)', () => {
-  it('a shorter log is met at its end at the first refusal', () => {
+  it('one rejection is enough to find the end of a shorter follower log', () => {
     const c = new TestCluster({ logs: [[1, 2, 2, 3, 3], [1], [1, 2, 2, 3, 3]] });
     c.elect(0);
     const matches = c.notes.filter(({ note }) => note.kind === 'truncated');

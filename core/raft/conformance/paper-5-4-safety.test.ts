@@ -1,5 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { acknowledgement, append, grant, take, tell, voteRequest, word } from '../testing/messages.ts';
+import {
+  acknowledgement,
+  append,
+  grant,
+  take,
+  exchange,
+  voteRequest,
+  wordEntry,
+} from '../testing/messages.ts';
 import { TestCluster } from '../testing/test-cluster.ts';
 import { ms } from '../testing/test-options.ts';
 import { ELECTION, HEARTBEAT } from '../types/timers.ts';
@@ -17,26 +25,26 @@ describe('election restriction (paper, 5.4.1)', () => {
       const c = new TestCluster({ logs: [own] });
       c.now = 1000 * ms;
       const [lastIndex = 0, lastTerm = 0] = asks;
-      expect(tell(c, 1, 0, voteRequest(0, 9, { lastIndex, lastTerm, preVote: true }))).toMatchObject({
+      expect(exchange(c, 1, 0, voteRequest(0, 9, { lastIndex, lastTerm, preVote: true }))).toMatchObject({
         granted,
       });
-      expect(tell(c, 1, 0, voteRequest(0, 9, { lastIndex, lastTerm }))).toMatchObject({ granted });
+      expect(exchange(c, 1, 0, voteRequest(0, 9, { lastIndex, lastTerm }))).toMatchObject({ granted });
       expect(c.state(0).durable).toMatchObject({ term: 9, vote: granted ? 1 : -1 });
     });
   }
 });
 
 describe('committing entries of earlier terms (paper, 5.4.2)', () => {
-  it('an entry of an earlier term is not committed by counting, but together with one of the own term', () => {
+  it('an entry of an earlier term is committed only together with an entry of the current term, not by counting replicas', () => {
     const c = new TestCluster({ logs: [[2]], terms: [3, 3, 3], options: { maxAppendEntries: 1 } });
     c.fire(0, ELECTION);
-    tell(c, 1, 0, grant(1, 0, 4, { preVote: true }));
-    tell(c, 1, 0, grant(1, 0, 4));
+    exchange(c, 1, 0, grant(1, 0, 4, { preVote: true }));
+    exchange(c, 1, 0, grant(1, 0, 4));
     c.drop();
-    tell(c, 1, 0, acknowledgement(1, 4, 2));
-    tell(c, 2, 0, acknowledgement(2, 4, 2));
+    exchange(c, 1, 0, acknowledgement(1, 4, 2));
+    exchange(c, 2, 0, acknowledgement(2, 4, 2));
     expect(c.state(0).commit).toBe(1);
-    tell(c, 1, 0, acknowledgement(1, 4, 3));
+    exchange(c, 1, 0, acknowledgement(1, 4, 3));
     expect(c.state(0).commit).toBe(3);
   });
 
@@ -48,7 +56,7 @@ describe('committing entries of earlier terms (paper, 5.4.2)', () => {
   });
 });
 
-describe('what the safety argument rests on (paper, 5.4.3 and figure 3)', () => {
+describe('preconditions of the safety argument (paper, 5.4.3 and figure 3)', () => {
   it('a leader never counts an entry that it has not saved itself', () => {
     const c = new TestCluster();
     c.elect(0);
@@ -60,18 +68,18 @@ describe('what the safety argument rests on (paper, 5.4.3 and figure 3)', () => 
     expect(take(c, 'append', 0, 1)).toHaveLength(1);
   });
 
-  it('the only voter answers after its save', () => {
+  it('the only voter responds to a client only after it has saved the entry', () => {
     const c = new TestCluster({ nodes: 1 });
     c.fire(0, ELECTION);
     c.request(0, { kind: 'open-session', tag: 0 });
     expect(c.effects).toEqual(['save', 'respond']);
   });
 
-  it('a restarted member knows nothing of the commit index beyond its snapshot, and applies each entry once more', () => {
+  it('a restarted member resets its commit index to its snapshot, and reapplies each later entry once', () => {
     const c = new TestCluster();
     c.elect(0);
     const session = c.openSession(0);
-    c.answer(c.request(0, { kind: 'command', tag: 0, session, sequence: 1, command: 'a' }));
+    c.awaitResponse(c.request(0, { kind: 'command', tag: 0, session, sequence: 1, command: 'a' }));
     c.restart(1);
     expect(c.state(1)).toMatchObject({ commit: 1, replica: { applied: 1, machine: [] } });
     c.fire(0, HEARTBEAT);
@@ -82,7 +90,7 @@ describe('what the safety argument rests on (paper, 5.4.3 and figure 3)', () => 
   it('a follower that crashes before its save has acknowledged nothing', () => {
     const c = new TestCluster();
     c.failNextSave(0);
-    c.receive({ from: 1, to: 0, message: append(0, 2, [1, 1], [word(2, 'a')]) });
+    c.receive({ from: 1, to: 0, message: append(0, 2, [1, 1], [wordEntry(2, 'a')]) });
     expect(c.flights).toEqual([]);
     c.start(0);
     expect(c.state(0).durable).toMatchObject({ term: 1, log: { length: 0 } });

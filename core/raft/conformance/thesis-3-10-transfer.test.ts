@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { holdsLease } from '../state/observers.ts';
-import { acknowledgement, take, tell, voteRequest } from '../testing/messages.ts';
+import { acknowledgement, take, exchange, voteRequest } from '../testing/messages.ts';
 import { TestCluster } from '../testing/test-cluster.ts';
 import { incarnationOf, voter } from '../testing/test-disk.ts';
 import { ms } from '../testing/test-options.ts';
@@ -18,9 +18,9 @@ function calm(): TestCluster {
 }
 
 describe('leadership transfer (dissertation, 3.10)', () => {
-  it('the target campaigns at once, the others vote although they just heard the leader, and the request is answered', () => {
+  it('the target campaigns at once, the others vote despite recent leader contact, and the request succeeds', () => {
     const c = calm();
-    expect(c.answer(c.request(0, { kind: 'transfer', tag: 7, target: 1 }))).toEqual({
+    expect(c.awaitResponse(c.request(0, { kind: 'transfer', tag: 7, target: 1 }))).toEqual({
       kind: 'transferred',
       tag: 7,
     });
@@ -33,7 +33,7 @@ describe('leadership transfer (dissertation, 3.10)', () => {
     c.isolate(1);
     c.openSession(0);
     c.heal();
-    c.answer(c.request(0, { kind: 'transfer', tag: 0, target: null }));
+    c.awaitResponse(c.request(0, { kind: 'transfer', tag: 0, target: null }));
     expect(c.leaders()).toEqual([2]);
   });
 
@@ -53,7 +53,7 @@ describe('leadership transfer (dissertation, 3.10)', () => {
     expect(c.responses.get(request)).toMatchObject({ kind: 'transferred' });
   });
 
-  it('proposals, changes and other transfers are refused meanwhile, reads are not', () => {
+  it('proposals, membership changes and other transfers are refused during a transfer, but reads are served', () => {
     const c = calm();
     c.crash(1);
     c.request(0, { kind: 'transfer', tag: 0, target: 1 });
@@ -63,7 +63,9 @@ describe('leadership transfer (dissertation, 3.10)', () => {
       c.request(0, { kind: 'transfer', tag: 0, target: 2 }),
     ];
     for (const request of refused) expect(c.responses.get(request)).toMatchObject({ reason: 'BUSY' });
-    expect(c.answer(c.request(0, { kind: 'read', tag: 0, query: null }))).toMatchObject({ kind: 'answer' });
+    expect(c.awaitResponse(c.request(0, { kind: 'read', tag: 0, query: null }))).toMatchObject({
+      kind: 'answer',
+    });
   });
 
   it('the lease is gone for the rest of the term once TimeoutNow is sent', () => {
@@ -77,7 +79,7 @@ describe('leadership transfer (dissertation, 3.10)', () => {
     expect(holdsLease(c.state(0), c.now)).toBe(false);
   });
 
-  it('a transfer that was announced and fails ends with the leader stepping down', () => {
+  it('the leader steps down if the transfer fails after TimeoutNow was sent', () => {
     const c = calm();
     c.crash(1);
     const request = c.request(0, { kind: 'transfer', tag: 7, target: 1 });
@@ -92,7 +94,7 @@ describe('leadership transfer (dissertation, 3.10)', () => {
     });
   });
 
-  it('a transfer that was not announced in time is given up, and writes go on', () => {
+  it('a transfer that times out before TimeoutNow is sent is abandoned, and writes resume', () => {
     const c = calm();
     c.isolate(1);
     c.openSession(0);
@@ -101,10 +103,12 @@ describe('leadership transfer (dissertation, 3.10)', () => {
     expect(c.responses.get(request)).toMatchObject({ reason: 'TRANSFER_FAILED', leader: 0 });
     expect(c.leaders()).toEqual([0]);
     expect(holdsLease(c.state(0), c.now)).toBe(true);
-    expect(c.answer(c.request(0, { kind: 'open-session', tag: 0 }))).toMatchObject({ kind: 'session' });
+    expect(c.awaitResponse(c.request(0, { kind: 'open-session', tag: 0 }))).toMatchObject({
+      kind: 'session',
+    });
   });
 
-  it('when another one than the target wins, the request fails', () => {
+  it('the request fails if a node other than the target wins', () => {
     const c = calm();
     const request = c.request(0, { kind: 'transfer', tag: 0, target: 1 });
     c.deliver(({ message }) => message.kind === 'timeout-now');
@@ -117,7 +121,7 @@ describe('leadership transfer (dissertation, 3.10)', () => {
     expect(c.responses.get(request)).toMatchObject({ reason: 'TRANSFER_FAILED', leader: 2 });
   });
 
-  it('when no candidate wins, the request fails in time', () => {
+  it('the request times out if no candidate wins', () => {
     const c = calm();
     const request = c.request(0, { kind: 'transfer', tag: 0, target: 1 });
     c.deliver(({ message }) => message.kind === 'timeout-now');
@@ -128,7 +132,7 @@ describe('leadership transfer (dissertation, 3.10)', () => {
     expect(c.responses.get(request)).toMatchObject({ reason: 'TRANSFER_FAILED', leader: null });
   });
 
-  it('when it campaigns again itself before that, the request fails at once', () => {
+  it('the request fails at once if the former leader campaigns again before the timeout', () => {
     const c = calm();
     const request = c.request(0, { kind: 'transfer', tag: 0, target: 1 });
     c.deliver(({ message }) => message.kind === 'timeout-now');
@@ -142,7 +146,7 @@ describe('leadership transfer (dissertation, 3.10)', () => {
     expect(c.armedFor(0, TRANSFER)).toBeUndefined();
   });
 
-  it('the leader itself, a learner and a node that is no member are no targets', () => {
+  it('the leader itself, a learner and a non-member are rejected as targets', () => {
     const c = calm();
     for (const target of [0, 3, 9]) {
       const request = c.request(0, { kind: 'transfer', tag: 0, target });
@@ -152,30 +156,30 @@ describe('leadership transfer (dissertation, 3.10)', () => {
 
   it('a follower refuses the request', () => {
     const c = calm();
-    expect(c.answer(c.request(1, { kind: 'transfer', tag: 0, target: 2 }))).toMatchObject({
+    expect(c.awaitResponse(c.request(1, { kind: 'transfer', tag: 0, target: 2 }))).toMatchObject({
       reason: 'NOT_LEADER',
       leader: 0,
     });
   });
 });
 
-describe('the guard is waived for the announced term alone', () => {
-  it('a vote request of the next term that was handed over is granted within the guard', () => {
+describe('the vote guard during a leadership transfer', () => {
+  it("does not block the target's vote request for the next term", () => {
     const c = calm();
     const log = { lastIndex: 2, lastTerm: 2 };
-    expect(tell(c, 2, 1, voteRequest(1, 3, { transfer: true, ...log }))).toMatchObject({ granted: true });
+    expect(exchange(c, 2, 1, voteRequest(1, 3, { transfer: true, ...log }))).toMatchObject({ granted: true });
   });
 
-  it('one of a later term is not, nor a pre-vote', () => {
+  it('still blocks a vote request for a later term, and a pre-vote', () => {
     const c = calm();
     const log = { lastIndex: 2, lastTerm: 2 };
-    expect(tell(c, 2, 1, voteRequest(1, 4, { transfer: true, ...log }))).toBeUndefined();
-    expect(tell(c, 2, 1, voteRequest(1, 3, { transfer: true, preVote: true, ...log }))).toBeUndefined();
+    expect(exchange(c, 2, 1, voteRequest(1, 4, { transfer: true, ...log }))).toBeUndefined();
+    expect(exchange(c, 2, 1, voteRequest(1, 3, { transfer: true, preVote: true, ...log }))).toBeUndefined();
   });
 
-  it('a second candidacy of the target asks for pre-votes like any other', () => {
+  it("applies to the target's second election, which starts with a normal pre-vote", () => {
     const c = calm();
-    tell(c, 0, 1, { kind: 'timeout-now', term: 2, to: incarnationOf(1) });
+    exchange(c, 0, 1, { kind: 'timeout-now', term: 2, to: incarnationOf(1) });
     expect(c.state(1).role).toMatchObject({ kind: 'candidate', transfer: true });
     c.drop();
     c.fire(1, ELECTION);
@@ -200,7 +204,7 @@ describe('the guard is waived for the announced term alone', () => {
     expect(c.state(3)).toBe(state);
   });
 
-  it('an acknowledgement from the target announces it, one from another peer does not', () => {
+  it('TimeoutNow is triggered by an acknowledgement from the target, not by one from another peer', () => {
     const c = calm();
     c.request(0, { kind: 'open-session', tag: 0 });
     c.drop();

@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { memberWithId } from '../state/members.ts';
 import { isVoter } from '../state/observers.ts';
-import { add, beat, electedCluster, change } from '../testing/membership.ts';
-import { take, tell, voteRequest } from '../testing/messages.ts';
+import { add, runHeartbeatRound, electedCluster, change } from '../testing/membership.ts';
+import { take, exchange, voteRequest } from '../testing/messages.ts';
 import { TestCluster } from '../testing/test-cluster.ts';
 import { voter } from '../testing/test-disk.ts';
 import { ms } from '../testing/test-options.ts';
 import { until } from '../testing/until.ts';
 
 describe('learners and catching up (dissertation, 4.2.1)', () => {
-  it('a learner gets the log and counts nowhere', () => {
+  it('a learner receives the log, but counts towards no quorum', () => {
     const c = electedCluster();
     change(c, add(3, 'learner'));
-    beat(c);
+    runHeartbeatRound(c);
     expect(c.state(3)).toMatchObject({ commit: 3, configuration: { index: 3 } });
     c.crash(1);
     c.crash(2);
@@ -23,11 +23,11 @@ describe('learners and catching up (dissertation, 4.2.1)', () => {
     expect(isVoter(c.state(3))).toBe(false);
   });
 
-  it('a leader that only learners answer steps down', () => {
+  it('a leader steps down if only learners respond', () => {
     const c = electedCluster();
     change(c, add(3, 'learner'));
     change(c, add(4, 'learner'));
-    c.separate([0, 3, 4], [1, 2]);
+    c.partition([0, 3, 4], [1, 2]);
     c.elapse(1500 * ms, [0, 3, 4]);
     expect(c.leaders()).toEqual([]);
   });
@@ -41,18 +41,18 @@ describe('learners and catching up (dissertation, 4.2.1)', () => {
     expect(take(c, 'vote', 3, 0)).toEqual([]);
   });
 
-  it('a learner votes when it is asked: the candidate may know of its promotion when it does not', () => {
+  it('a learner grants a requested vote, because the candidate may know of its promotion before it does', () => {
     const c = electedCluster();
     change(c, add(3, 'learner'));
     c.now += 1000 * ms;
     const request = voteRequest(3, 5, { lastIndex: 9, lastTerm: 4 });
-    expect(tell(c, 1, 3, request)).toMatchObject({ granted: true });
+    expect(exchange(c, 1, 3, request)).toMatchObject({ granted: true });
   });
 
-  it('a staging member becomes a voter by itself when a round of catching up was quick', () => {
+  it('a staging member is promoted automatically after a catch-up round shorter than an election timeout', () => {
     const c = electedCluster();
     change(c, add(3, 'staging'));
-    beat(c);
+    runHeartbeatRound(c);
     expect(isVoter(c.state(0), 3)).toBe(true);
     expect(isVoter(c.state(3))).toBe(true);
     expect(c.state(0).configuration.index).toBe(4);
@@ -68,13 +68,13 @@ describe('learners and catching up (dissertation, 4.2.1)', () => {
     until(
       () => c.leader(0).progress[3]?.match !== 0,
       () => {
-        beat(c);
+        runHeartbeatRound(c);
       },
     );
     expect(before).toMatchObject({ target: 3 });
     expect(isVoter(c.state(0), 3)).toBe(false);
     expect(c.leader(0).progress[3]?.membershipChange).toMatchObject({ kind: 'catching-up', since: c.now });
-    beat(c);
+    runHeartbeatRound(c);
     expect(isVoter(c.state(0), 3)).toBe(true);
   });
 
@@ -105,14 +105,14 @@ describe('learners and catching up (dissertation, 4.2.1)', () => {
     expect(isVoter(c.state(0), 3)).toBe(true);
   });
 
-  it('a staging member that was promoted is as its first addition asked', () => {
+  it('repeating the addition of a staging member succeeds after the member was promoted', () => {
     const c = electedCluster();
     change(c, add(3, 'staging'));
-    beat(c);
+    runHeartbeatRound(c);
     expect(change(c, add(3, 'staging'))).toMatchObject({ kind: 'changed', index: 4 });
   });
 
-  it('a new leader takes the catching up over', () => {
+  it('a new leader continues the catch-up of a staging member', () => {
     const c = electedCluster();
     c.isolate(3);
     change(c, add(3, 'staging'));

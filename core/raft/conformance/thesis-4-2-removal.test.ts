@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { isVoter } from '../state/observers.ts';
-import { add, beat, electedCluster, change } from '../testing/membership.ts';
-import { acknowledgement, append, take, tell, voteRequest } from '../testing/messages.ts';
+import { add, runHeartbeatRound, electedCluster, change } from '../testing/membership.ts';
+import { acknowledgement, append, take, exchange, voteRequest } from '../testing/messages.ts';
 import { TestCluster } from '../testing/test-cluster.ts';
 import { incarnationOf, voter } from '../testing/test-disk.ts';
 import { ms } from '../testing/test-options.ts';
@@ -9,31 +9,31 @@ import { ELECTION, HEARTBEAT } from '../types/timers.ts';
 import { until } from '../testing/until.ts';
 
 describe('removal (dissertation, 4.2.2 and 4.2.3)', () => {
-  it('a removed member learns of it, keeps that for good, and takes no part any more', () => {
+  it('a removed member learns of its removal, saves that fact, and stops participating', () => {
     const c = electedCluster();
     change(c, { kind: 'remove', id: 2 });
-    beat(c);
+    runHeartbeatRound(c);
     expect(c.state(2).durable.removed).toBe(true);
     expect(c.notes).toContainEqual({ node: 2, note: { kind: 'removed', index: 3 } });
     expect(c.armedFor(2, ELECTION)).toBeUndefined();
     c.restart(2);
     c.now += 5000 * ms;
     const state = c.state(2);
-    expect(tell(c, 1, 2, voteRequest(2, 9, { lastIndex: 9, lastTerm: 9 }))).toBeUndefined();
-    expect(tell(c, 0, 2, append(2, 9, [1, 1]))).toBeUndefined();
+    expect(exchange(c, 1, 2, voteRequest(2, 9, { lastIndex: 9, lastTerm: 9 }))).toBeUndefined();
+    expect(exchange(c, 0, 2, append(2, 9, [1, 1]))).toBeUndefined();
     expect(c.armedFor(2, ELECTION)).toBeUndefined();
     expect(c.state(2)).toBe(state);
-    expect(c.answer(c.request(2, { kind: 'open-session', tag: 0 }))).toMatchObject({
+    expect(c.awaitResponse(c.request(2, { kind: 'open-session', tag: 0 }))).toMatchObject({
       reason: 'NOT_LEADER',
       leader: null,
     });
   });
 
-  it('can come back only blank: every later leader refuses the incarnation that was removed', () => {
+  it('every later leader refuses to add a removed incarnation, so the node can return only with an empty disk', () => {
     const c = electedCluster();
     const again = { kind: 'add', id: 2, incarnation: incarnationOf(2), as: 'staging' } as const;
     change(c, { kind: 'remove', id: 2 });
-    beat(c);
+    runHeartbeatRound(c);
     expect(change(c, again)).toMatchObject({ kind: 'refused', reason: 'INCARNATION_REMOVED' });
     c.request(0, { kind: 'transfer', tag: 0, target: 1 });
     c.deliverAll();
@@ -47,7 +47,7 @@ describe('removal (dissertation, 4.2.2 and 4.2.3)', () => {
     expect(change(c, { kind: 'add', id: 2, incarnation: blank, as: 'learner' }, 1)).toMatchObject({
       kind: 'changed',
     });
-    beat(c, 1);
+    runHeartbeatRound(c, 1);
     expect(c.state(2).durable).toMatchObject({ incarnation: blank, removed: false });
     change(c, { kind: 'remove', id: 2 }, 1);
     for (const incarnation of [incarnationOf(2), blank]) {
@@ -57,7 +57,7 @@ describe('removal (dissertation, 4.2.2 and 4.2.3)', () => {
     }
   });
 
-  it('a repeated call for a member that has been removed meanwhile does not bring it back', () => {
+  it('a repeated add request does not restore a member that was removed in the meantime', () => {
     const c = electedCluster();
     expect(change(c, add(3, 'learner'))).toMatchObject({ kind: 'changed' });
     expect(change(c, { kind: 'remove', id: 3 })).toMatchObject({ kind: 'changed' });
@@ -69,7 +69,7 @@ describe('removal (dissertation, 4.2.2 and 4.2.3)', () => {
   it('the removed members are remembered beyond compaction and a restart', () => {
     const c = new TestCluster({ options: { snapshotThreshold: 1, trailingLogs: 0 } });
     c.elect(0);
-    beat(c);
+    runHeartbeatRound(c);
     change(c, { kind: 'remove', id: 2 });
     for (let i = 0; i < 3; i += 1) c.openSession(0);
     for (const node of [0, 1]) {
@@ -88,7 +88,7 @@ describe('removal (dissertation, 4.2.2 and 4.2.3)', () => {
     expect(change(c, again, 1)).toMatchObject({ reason: 'INCARNATION_REMOVED' });
   });
 
-  it('the leader stops sending to it once it knows', () => {
+  it('the leader stops sending to a removed member once that member has acknowledged its removal', () => {
     const c = electedCluster();
     c.request(0, { kind: 'change', tag: 0, change: { kind: 'remove', id: 2 } });
     c.deliverAll(({ from }) => from !== 2);
@@ -97,7 +97,7 @@ describe('removal (dissertation, 4.2.2 and 4.2.3)', () => {
     expect(c.leader(0).progress[2]).toBeUndefined();
   });
 
-  it('or after a bounded time, if it does not answer', () => {
+  it('the leader stops sending to an unresponsive removed member after a timeout', () => {
     const c = electedCluster();
     c.isolate(2);
     change(c, { kind: 'remove', id: 2 });
@@ -107,7 +107,7 @@ describe('removal (dissertation, 4.2.2 and 4.2.3)', () => {
     expect(c.leader(0).progress[2]).toBeUndefined();
   });
 
-  it('a removed member that has not heard of it cannot depose the leader, and learns of it when it asks', () => {
+  it('a member that missed its removal cannot depose the leader, and learns of the removal from its pre-vote', () => {
     const c = electedCluster();
     c.isolate(2);
     change(c, { kind: 'remove', id: 2 });
@@ -120,7 +120,7 @@ describe('removal (dissertation, 4.2.2 and 4.2.3)', () => {
     expect(c.state(2).durable.removed).toBe(true);
   });
 
-  it('a removal is not announced before it is committed: it may never be', () => {
+  it('a removal is not announced before it is committed, because it may be rolled back', () => {
     const c = electedCluster();
     c.request(0, { kind: 'change', tag: 0, change: { kind: 'remove', id: 2 } });
     c.drop();
@@ -131,10 +131,10 @@ describe('removal (dissertation, 4.2.2 and 4.2.3)', () => {
       lastIndex: 2,
       lastTerm: 2,
     });
-    expect(tell(c, 2, 0, asks)).toBeUndefined();
+    expect(exchange(c, 2, 0, asks)).toBeUndefined();
   });
 
-  it('an answer of a removed member in a higher term does not depose the leader, one of a member does', () => {
+  it('a response with a higher term deposes the leader if it comes from a member, but not from a removed member', () => {
     const c = electedCluster();
     c.isolate(2);
     change(c, { kind: 'remove', id: 2 });
@@ -153,9 +153,9 @@ describe('removal (dissertation, 4.2.2 and 4.2.3)', () => {
     });
     c.elect(0);
     change(c, { kind: 'remove', id: 2 });
-    beat(c);
+    runHeartbeatRound(c);
     change(c, add(3, 'staging'));
-    beat(c);
+    runHeartbeatRound(c);
     expect(c.state(3).durable.removed).toBe(false);
     expect(isVoter(c.state(3))).toBe(true);
   });
@@ -163,13 +163,13 @@ describe('removal (dissertation, 4.2.2 and 4.2.3)', () => {
   it('a member learns of its removal from a snapshot', () => {
     const c = new TestCluster({ options: { snapshotThreshold: 1, trailingLogs: 0, maxInflight: 1 } });
     c.elect(0);
-    beat(c);
+    runHeartbeatRound(c);
     c.isolate(2);
     c.request(0, { kind: 'change', tag: 0, change: { kind: 'remove', id: 2 } });
     c.deliverAll();
     for (let i = 0; i < 3; i += 1) c.openSession(0);
     c.heal();
-    for (let i = 0; i < 5 && !c.state(2).durable.removed; i += 1) beat(c);
+    for (let i = 0; i < 5 && !c.state(2).durable.removed; i += 1) runHeartbeatRound(c);
     expect(c.state(2).durable).toMatchObject({ removed: true });
     expect(c.notes.some(({ node, note }) => node === 2 && note.kind === 'snapshot-installed')).toBe(true);
   });
@@ -189,7 +189,7 @@ describe('removal (dissertation, 4.2.2 and 4.2.3)', () => {
     }
   });
 
-  it('so does a leader that finds it in its log', () => {
+  it('a new leader also withholds an uncommitted configuration that it finds in its log', () => {
     const c = electedCluster();
     c.request(0, { kind: 'change', tag: 0, change: { kind: 'remove', id: 2 } });
     c.deliver(({ to, message }) => to === 1 && message.kind === 'append');
@@ -212,7 +212,7 @@ describe('removal (dissertation, 4.2.2 and 4.2.3)', () => {
   it('an even number of voters elects a leader when the one that made the change is gone', () => {
     const c = new TestCluster({ nodes: 4 });
     c.elect(0);
-    beat(c);
+    runHeartbeatRound(c);
     c.request(0, { kind: 'change', tag: 0, change: { kind: 'demote', id: 3 } });
     c.deliver(({ to }) => to === 3);
     c.crash(0);
@@ -237,11 +237,11 @@ describe('removal (dissertation, 4.2.2 and 4.2.3)', () => {
     }
   });
 
-  it('two voters can part in either way', () => {
+  it('either member of a two-voter cluster can be removed', () => {
     for (const id of [0, 1]) {
       const c = new TestCluster({ nodes: 2 });
       c.elect(0);
-      beat(c);
+      runHeartbeatRound(c);
       if (id === 0) change(c, { kind: 'remove', id });
       const [leader = 0] = c.leaders();
       expect(change(c, { kind: 'remove', id }, leader)).toMatchObject({ kind: 'changed' });
@@ -252,20 +252,20 @@ describe('removal (dissertation, 4.2.2 and 4.2.3)', () => {
 });
 
 describe('a member whose disk was lost is another member', () => {
-  it('nothing that was sent to its former self reaches it, and it neither votes nor acknowledges', () => {
+  it('it ignores messages for its earlier incarnation, and neither votes nor acknowledges', () => {
     const c = electedCluster();
     c.crash(2);
     c.wipe(2);
     c.start(2);
     const state = c.state(2);
     expect(state.durable).toMatchObject({ incarnation: incarnationOf(2, 2), term: 0 });
-    beat(c);
+    runHeartbeatRound(c);
     c.now += 5000 * ms;
-    expect(tell(c, 1, 2, voteRequest(2, 9, { lastIndex: 9, lastTerm: 9 }))).toBeUndefined();
+    expect(exchange(c, 1, 2, voteRequest(2, 9, { lastIndex: 9, lastTerm: 9 }))).toBeUndefined();
     expect(c.state(2)).toBe(state);
   });
 
-  it('it comes back by being removed and added anew', () => {
+  it('it rejoins by being removed and added again', () => {
     const c = electedCluster();
     c.crash(2);
     c.wipe(2);
@@ -273,18 +273,18 @@ describe('a member whose disk was lost is another member', () => {
     expect(change(c, { kind: 'remove', id: 2 })).toMatchObject({ kind: 'changed' });
     const added = { kind: 'add', id: 2, incarnation: incarnationOf(2, 2), as: 'staging' } as const;
     expect(change(c, added)).toMatchObject({ kind: 'changed' });
-    beat(c);
-    beat(c);
+    runHeartbeatRound(c);
+    runHeartbeatRound(c);
     expect(isVoter(c.state(2))).toBe(true);
     expect(c.state(2).durable.removed).toBe(false);
   });
 
-  it('an answer of its former self counts no more', () => {
+  it('a response from its earlier incarnation no longer counts', () => {
     const c = electedCluster();
     change(c, { kind: 'remove', id: 2 });
     change(c, { kind: 'add', id: 2, incarnation: incarnationOf(2, 2), as: 'learner' });
     const state = c.state(0);
-    tell(c, 2, 0, acknowledgement(2, 2, 4));
+    exchange(c, 2, 0, acknowledgement(2, 2, 4));
     expect(c.state(0)).toBe(state);
   });
 });

@@ -13,7 +13,7 @@ describe('client sessions (dissertation, 6.3)', () => {
     const c = new TestCluster();
     c.elect(0);
     const session = c.openSession(0);
-    expect(c.answer(c.request(0, command(session, 1, 'a')))).toEqual({
+    expect(c.awaitResponse(c.request(0, command(session, 1, 'a')))).toEqual({
       kind: 'result',
       tag: 1,
       index: 4,
@@ -25,8 +25,8 @@ describe('client sessions (dissertation, 6.3)', () => {
     const c = new TestCluster();
     c.elect(0);
     const session = c.openSession(0);
-    c.answer(c.request(0, command(session, 1, 'a')));
-    expect(c.answer(c.request(0, command(session, 1, 'a')))).toMatchObject({
+    c.awaitResponse(c.request(0, command(session, 1, 'a')));
+    expect(c.awaitResponse(c.request(0, command(session, 1, 'a')))).toMatchObject({
       kind: 'result',
       result: 1,
       index: 5,
@@ -34,13 +34,13 @@ describe('client sessions (dissertation, 6.3)', () => {
     expect(c.state(0).replica.machine).toEqual(['a']);
   });
 
-  it('a retry at the next leader is applied once too, and there after a snapshot', () => {
+  it('a retry sent to the next leader is also applied only once, even after a snapshot', () => {
     const c = new TestCluster({ options: { snapshotThreshold: 1, trailingLogs: 0, maxInflight: 1 } });
     c.elect(0);
     const session = c.openSession(0);
     c.isolate(2);
-    c.answer(c.request(0, command(session, 1, 'a')));
-    c.answer(c.request(0, command(session, 2, 'b')));
+    c.awaitResponse(c.request(0, command(session, 1, 'a')));
+    c.awaitResponse(c.request(0, command(session, 2, 'b')));
     c.openSession(0);
     c.heal();
     for (let i = 0; i < 4; i += 1) {
@@ -48,12 +48,15 @@ describe('client sessions (dissertation, 6.3)', () => {
       c.deliverAll();
     }
     expect(c.state(2).durable.snapshot.index).toBeGreaterThan(4);
-    c.answer(c.request(0, { kind: 'transfer', tag: 0, target: 2 }));
-    expect(c.answer(c.request(2, command(session, 2, 'b')))).toMatchObject({ kind: 'result', result: 2 });
+    c.awaitResponse(c.request(0, { kind: 'transfer', tag: 0, target: 2 }));
+    expect(c.awaitResponse(c.request(2, command(session, 2, 'b')))).toMatchObject({
+      kind: 'result',
+      result: 2,
+    });
     expect(c.state(2).replica.machine).toEqual(['a', 'b']);
   });
 
-  it('whatever is repeated while its entry is pending waits for that entry, and each repetition is answered', () => {
+  it('retries of a pending request wait for the same entry, and each gets a response', () => {
     const c = new TestCluster({ options: { maxPending: 5 } });
     c.elect(0);
     const opened = [7, 7, 8, undefined].map((client, tag) =>
@@ -80,36 +83,40 @@ describe('client sessions (dissertation, 6.3)', () => {
     const c = new TestCluster();
     c.elect(0);
     const session = c.openSession(0);
-    c.answer(c.request(0, command(session, 2, 'b')));
-    expect(c.answer(c.request(0, command(session, 1, 'a')))).toMatchObject({ reason: 'STALE_SEQUENCE' });
+    c.awaitResponse(c.request(0, command(session, 2, 'b')));
+    expect(c.awaitResponse(c.request(0, command(session, 1, 'a')))).toMatchObject({
+      reason: 'STALE_SEQUENCE',
+    });
     expect(c.state(0).replica.machine).toEqual(['b']);
   });
 
   it('a command without a session is refused and not applied', () => {
     const c = new TestCluster();
     c.elect(0);
-    expect(c.answer(c.request(0, command(99, 1, 'a')))).toMatchObject({ reason: 'SESSION_EXPIRED' });
+    expect(c.awaitResponse(c.request(0, command(99, 1, 'a')))).toMatchObject({ reason: 'SESSION_EXPIRED' });
     expect(c.state(0).replica.machine).toEqual([]);
   });
 
-  it('when there are too many sessions, the one unused for longest is dropped, on every member alike', () => {
+  it('every member evicts the same least recently used session when there are too many', () => {
     const c = new TestCluster({ options: { maxSessions: 2 } });
     c.elect(0);
     const first = c.openSession(0);
     const second = c.openSession(0);
-    c.answer(c.request(0, command(first, 1, 'a')));
+    c.awaitResponse(c.request(0, command(first, 1, 'a')));
     const third = c.openSession(0);
     c.fire(0, HEARTBEAT);
     c.deliverAll();
     for (const id of [0, 1, 2]) {
       expect(c.state(id).replica.sessions.map((session) => session.id)).toEqual([first, third]);
     }
-    expect(c.answer(c.request(0, command(second, 1, 'b')))).toMatchObject({ reason: 'SESSION_EXPIRED' });
+    expect(c.awaitResponse(c.request(0, command(second, 1, 'b')))).toMatchObject({
+      reason: 'SESSION_EXPIRED',
+    });
   });
 });
 
-describe('bounded waiting', () => {
-  it('no more proposals wait than allowed; the others are told to come back', () => {
+describe('pending client requests', () => {
+  it('proposals beyond maxPending are refused with BUSY', () => {
     const c = new TestCluster({ options: { maxPending: 2 } });
     c.elect(0);
     const requests = [1, 2, 3].map(() => c.request(0, { kind: 'open-session', tag: 0 }));
@@ -119,10 +126,12 @@ describe('bounded waiting', () => {
       { kind: 'refused', reason: 'BUSY', leader: 0 },
     ]);
     c.deliverAll();
-    expect(c.answer(c.request(0, { kind: 'open-session', tag: 0 }))).toMatchObject({ kind: 'session' });
+    expect(c.awaitResponse(c.request(0, { kind: 'open-session', tag: 0 }))).toMatchObject({
+      kind: 'session',
+    });
   });
 
-  it('no more reads wait than allowed', () => {
+  it('reads beyond maxPending are refused', () => {
     const c = new TestCluster({ options: { maxPending: 1 } });
     c.elect(0);
     c.request(0, { kind: 'read', tag: 0, query: null });
@@ -130,7 +139,7 @@ describe('bounded waiting', () => {
     expect(c.responses.get(second)).toMatchObject({ reason: 'BUSY' });
   });
 
-  it('a leader that is deposed answers all that wait: writes may have happened, reads have not', () => {
+  it('a deposed leader responds to all of them: writes have an unknown outcome, and reads are refused', () => {
     const c = new TestCluster();
     c.elect(0);
     const write = c.request(0, { kind: 'open-session', tag: 1 });
@@ -147,10 +156,10 @@ describe('bounded waiting', () => {
     expect(c.responses.get(read)).toEqual({ kind: 'refused', tag: 2, reason: 'NOT_LEADER', leader: null });
   });
 
-  it('a follower names the leader', () => {
+  it('a follower refuses a request and names the leader', () => {
     const c = new TestCluster();
     c.elect(0);
-    expect(c.answer(c.request(1, { kind: 'open-session', tag: 3 }))).toEqual({
+    expect(c.awaitResponse(c.request(1, { kind: 'open-session', tag: 3 }))).toEqual({
       kind: 'refused',
       tag: 3,
       reason: 'NOT_LEADER',
@@ -160,7 +169,7 @@ describe('bounded waiting', () => {
 });
 
 describe('applying in batches', () => {
-  it('goes on after a delay, and answers each proposal when it is applied', () => {
+  it('continues after a delay, and responds to each proposal when its entry is applied', () => {
     const c = new TestCluster({ options: { maxApplyBatch: 2, applyDelay: 10_000 } });
     c.elect(0);
     const requests = [1, 2, 3, 4, 5].map(() => c.request(0, { kind: 'open-session', tag: 0 }));
@@ -179,7 +188,7 @@ describe('applying in batches', () => {
       expect((counts[i] ?? 0) - (counts[i - 1] ?? 0)).toBeLessThanOrEqual(2);
   });
 
-  it('a read waits until what it must see is applied', () => {
+  it('delays a read until its read index is applied', () => {
     const c = new TestCluster({ options: { maxApplyBatch: 1, applyDelay: 10_000 } });
     c.elect(0);
     until(

@@ -13,19 +13,19 @@ function calm(options: Partial<RaftOptions> = {}): TestCluster {
   const c = new TestCluster({ options });
   c.elect(0);
   const session = c.openSession(0);
-  c.answer(c.request(0, { kind: 'command', tag: 0, session, sequence: 1, command: 'a' }));
+  c.awaitResponse(c.request(0, { kind: 'command', tag: 0, session, sequence: 1, command: 'a' }));
   return c;
 }
 
 describe('read-index (dissertation, 6.4)', () => {
-  it('a read is answered when a quorum has answered a round that began after it', () => {
+  it('a read is served once a quorum has acknowledged a heartbeat round that started after it arrived', () => {
     const c = calm();
     const request = c.request(0, read);
     expect(c.responses.has(request)).toBe(false);
-    expect(c.answer(request)).toEqual({ kind: 'answer', tag: 5, index: 4, answer: 'a' });
+    expect(c.awaitResponse(request)).toEqual({ kind: 'answer', tag: 5, index: 4, answer: 'a' });
   });
 
-  it('answers to rounds before it confirm nothing, whenever they arrive', () => {
+  it('responses to earlier rounds do not confirm a read, whenever they arrive', () => {
     const c = calm();
     c.fire(0, HEARTBEAT);
     const round = c.leader(0).round;
@@ -37,7 +37,7 @@ describe('read-index (dissertation, 6.4)', () => {
     expect(c.responses.has(request)).toBe(true);
   });
 
-  it('a refusal confirms too: it comes from a member that still follows', () => {
+  it('a rejected append also confirms a read, because its sender still follows the leader', () => {
     const c = calm();
     const request = c.request(0, read);
     c.drop();
@@ -46,7 +46,7 @@ describe('read-index (dissertation, 6.4)', () => {
     expect(c.responses.has(request)).toBe(true);
   });
 
-  it('a refusal of an earlier term says nothing of rounds: its reader may lead the later term by then', () => {
+  it('a rejection of a stale term echoes no round, because its receiver may lead the later term by then', () => {
     const c = calm();
     const { term } = c.state(1).durable;
     c.receive({ from: 0, to: 1, message: { ...append(1, term - 1, [0, 0]), round: 42, sentAt: 7 * ms } });
@@ -64,12 +64,12 @@ describe('read-index (dissertation, 6.4)', () => {
     expect(take(c, 'append-response', 1, 0)).toMatchObject([{ term, success: false, round: 0, sentAt: -1 }]);
   });
 
-  it('a round that is lost is made up for by the next heartbeat', () => {
+  it('the next heartbeat confirms a read whose round was lost', () => {
     const c = calm();
     const request = c.request(0, read);
     c.drop();
     c.fire(0, HEARTBEAT);
-    expect(c.answer(request)).toMatchObject({ kind: 'answer' });
+    expect(c.awaitResponse(request)).toMatchObject({ kind: 'answer' });
   });
 
   it('before an entry of its own term is committed a leader serves no read', () => {
@@ -98,12 +98,12 @@ describe('read-index (dissertation, 6.4)', () => {
     expect(c.responses.get(request)).toMatchObject({ reason: 'NOT_LEADER', leader: null });
   });
 
-  it('a follower names the leader', () => {
+  it('a follower refuses a read and names the leader', () => {
     const c = calm();
-    expect(c.answer(c.request(1, read))).toMatchObject({ reason: 'NOT_LEADER', leader: 0 });
+    expect(c.awaitResponse(c.request(1, read))).toMatchObject({ reason: 'NOT_LEADER', leader: 0 });
   });
 
-  it('the only voter answers at once', () => {
+  it('the only voter serves a read at once', () => {
     const c = new TestCluster({ nodes: 1 });
     c.fire(0, ELECTION);
     const request = c.request(0, read);
@@ -119,12 +119,12 @@ describe('lease reads (dissertation, 6.4.1)', () => {
     expect(c.responses.get(request)).toMatchObject({ kind: 'answer', answer: 'a' });
   });
 
-  it('when the lease has run out, a round of heartbeats confirms it', () => {
+  it('after the lease has expired, a heartbeat round confirms the read', () => {
     const c = calm({ reads: 'lease' });
     c.now += 999 * ms;
     const request = c.request(0, read);
     expect(c.responses.has(request)).toBe(false);
-    expect(c.answer(request)).toMatchObject({ kind: 'answer' });
+    expect(c.awaitResponse(request)).toMatchObject({ kind: 'answer' });
   });
 
   it('reads that wait for the first entry of the term are confirmed when it is committed', () => {
@@ -132,10 +132,10 @@ describe('lease reads (dissertation, 6.4.1)', () => {
     c.fire(0, ELECTION);
     c.deliverAll(({ message }) => message.kind !== 'append');
     const request = c.request(0, read);
-    expect(c.answer(request)).toMatchObject({ kind: 'answer', index: 2 });
+    expect(c.awaitResponse(request)).toMatchObject({ kind: 'answer', index: 2 });
   });
 
-  it('or by a round, if the lease has run out by then', () => {
+  it('reads that waited for the first commit need a heartbeat round if the lease has expired by then', () => {
     const c = new TestCluster({ options: { reads: 'lease' } });
     c.fire(0, ELECTION);
     c.deliverAll(({ message }) => message.kind !== 'append');
@@ -146,6 +146,6 @@ describe('lease reads (dissertation, 6.4.1)', () => {
     c.receive({ from: 1, to: 0, message: acknowledgement(1, 2, 2, { round: 1, sentAt }) });
     expect(c.state(0).commit).toBe(2);
     expect(c.responses.has(request)).toBe(false);
-    expect(c.answer(request)).toMatchObject({ kind: 'answer', index: 2 });
+    expect(c.awaitResponse(request)).toMatchObject({ kind: 'answer', index: 2 });
   });
 });

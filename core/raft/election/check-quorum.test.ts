@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { guardUntil, holdsLease, leaseUntil } from '../state/observers.ts';
-import { beat, change, electedCluster } from '../testing/membership.ts';
-import { acknowledgement, append, tell } from '../testing/messages.ts';
+import { runHeartbeatRound, change, electedCluster } from '../testing/membership.ts';
+import { acknowledgement, append, exchange } from '../testing/messages.ts';
 import { TestCluster } from '../testing/test-cluster.ts';
 import { voter } from '../testing/test-disk.ts';
 import { ms, testOptions } from '../testing/test-options.ts';
@@ -10,7 +10,7 @@ import { ELECTION, HEARTBEAT } from '../types/timers.ts';
 
 const LEASE = leaseDuration(testOptions());
 
-/** Node 0 leads five since now; what is on its way is left to the test. */
+/** Node 0 has just been elected leader of five. The test decides which messages in flight are delivered. */
 function elected(): TestCluster {
   const c = new TestCluster({ nodes: 5 });
   c.elect(0);
@@ -19,20 +19,20 @@ function elected(): TestCluster {
 }
 
 describe('the lease (dissertation, 6.4.1)', () => {
-  it('starts when the messages were sent that a quorum answered, not when the answers arrive', () => {
+  it('starts when the requests that a quorum acknowledged were sent, not when the responses arrive', () => {
     const c = elected();
     const sentAt = c.now + 100 * ms;
     c.fire(0, HEARTBEAT);
     c.drop();
     c.now += 300 * ms;
-    tell(c, 1, 0, acknowledgement(1, 2, 2, { round: 2, sentAt }));
+    exchange(c, 1, 0, acknowledgement(1, 2, 2, { round: 2, sentAt }));
     const before = leaseUntil(c.state(0));
-    tell(c, 2, 0, acknowledgement(2, 2, 2, { round: 2, sentAt }));
+    exchange(c, 2, 0, acknowledgement(2, 2, 2, { round: 2, sentAt }));
     expect(before).toBe(sentAt - 100 * ms + LEASE);
     expect(leaseUntil(c.state(0))).toBe(sentAt + LEASE);
   });
 
-  it('a leader has none before the first answer', () => {
+  it('does not exist before the leader receives the first response', () => {
     const c = new TestCluster();
     c.fire(0, ELECTION);
     c.deliverAll(({ message }) => message.kind !== 'append');
@@ -41,22 +41,22 @@ describe('the lease (dissertation, 6.4.1)', () => {
     expect(holdsLease(c.state(0), c.now)).toBe(false);
   });
 
-  it('is over at its end, not after', () => {
+  it('is already invalid at exactly its end time', () => {
     const c = elected();
     const end = leaseUntil(c.state(0));
     expect(holdsLease(c.state(0), end - 1)).toBe(true);
     expect(holdsLease(c.state(0), end)).toBe(false);
   });
 
-  it('a late answer to an old message does not move it back', () => {
+  it('is not shortened by a late response to an old request', () => {
     const c = elected();
     const end = leaseUntil(c.state(0));
-    tell(c, 1, 0, acknowledgement(1, 2, 2, { round: 0, sentAt: 5 }));
-    tell(c, 2, 0, acknowledgement(2, 2, 2, { round: 0, sentAt: 5 }));
+    exchange(c, 1, 0, acknowledgement(1, 2, 2, { round: 0, sentAt: 5 }));
+    exchange(c, 2, 0, acknowledgement(2, 2, 2, { round: 0, sentAt: 5 }));
     expect(leaseUntil(c.state(0))).toBe(end);
   });
 
-  it('goes back when a new voter was last heard earlier than the others', () => {
+  it("is shortened when a new voter's last contact is older than that of the others", () => {
     const c = new TestCluster({ nodes: 2, members: [voter(0), { ...voter(1), suffrage: 'learner' }] });
     c.elect(0);
     c.elapse(300 * ms);
@@ -68,14 +68,14 @@ describe('the lease (dissertation, 6.4.1)', () => {
     expect(leaseUntil(c.state(0))).toBe(heardAt + LEASE);
   });
 
-  it('the only voter always has one', () => {
+  it('is always held by the leader of a single-voter cluster', () => {
     const c = new TestCluster({ nodes: 1 });
     c.elect(0);
     c.elapse(10_000 * ms);
     expect(holdsLease(c.state(0), c.now)).toBe(true);
   });
 
-  it('a follower has none', () => {
+  it('is never held by a follower', () => {
     expect(leaseUntil(elected().state(1))).toBe(-1);
   });
 });
@@ -93,7 +93,7 @@ describe('check-quorum (dissertation, 6.2)', () => {
     expect(c.notes.at(-2)?.note).toMatchObject({ kind: 'leadership-lost', reason: 'check-quorum' });
   });
 
-  it('a new leader has as long for its first contact', () => {
+  it('a new leader gets a full lease timeout to make its first quorum contact', () => {
     const c = new TestCluster();
     c.fire(0, ELECTION);
     c.deliverAll(({ message }) => message.kind !== 'append');
@@ -104,9 +104,9 @@ describe('check-quorum (dissertation, 6.2)', () => {
     expect(c.leaders()).toEqual([]);
   });
 
-  it('a leader with a quorum stays, however many others are gone', () => {
+  it('a leader in contact with a quorum stays leader, however many other members are down', () => {
     const c = elected();
-    c.separate([0, 1, 2], [3, 4]);
+    c.partition([0, 1, 2], [3, 4]);
     c.elapse(20_000 * ms, [0, 1, 2]);
     expect(c.leaders()).toEqual([0]);
   });
@@ -123,16 +123,16 @@ describe('check-quorum (dissertation, 6.2)', () => {
   });
 });
 
-describe('the guard', () => {
-  it('runs from the last word of the leader, or from the start', () => {
+describe('the vote guard (the period in which a member grants no votes)', () => {
+  it("starts at the last message from the leader, or at the member's start", () => {
     const c = new TestCluster();
     expect(guardUntil(c.state(0))).toBe(1000 * ms);
     c.now = 700 * ms;
-    tell(c, 1, 0, append(0, 2, [1, 1]));
+    exchange(c, 1, 0, append(0, 2, [1, 1]));
     expect(guardUntil(c.state(0))).toBe(1700 * ms);
   });
 
-  it('of a leader runs from what a quorum has answered, at least from its election', () => {
+  it('starts on a leader at its last quorum contact, and no earlier than its election', () => {
     const c = elected();
     const role = c.leader(0);
     expect(guardUntil(c.state(0))).toBe(role.quorumSentAt + 1000 * ms);
@@ -142,7 +142,7 @@ describe('the guard', () => {
     expect(guardUntil(fresh.state(0))).toBe(fresh.now + 1000 * ms);
   });
 
-  it('outlives every lease that rests on it', () => {
+  it('lasts longer than every lease that depends on it', () => {
     const c = elected();
     for (let i = 0; i < 20; i += 1) {
       c.elapse(100 * ms);
@@ -152,20 +152,23 @@ describe('the guard', () => {
   });
 });
 
-describe('the voters that a change leaves', () => {
-  it.each(['remove', 'demote'] as const)('are a quorum that answers, or nobody is to %s one', (kind) => {
-    const c = electedCluster();
-    c.crash(2);
-    c.wipe(2);
-    c.start(2);
-    const { now } = c;
-    while (c.now <= now + c.state(0).fixed.options.leaderLeaseTimeout) {
-      c.now += 50 * ms;
-      beat(c);
-    }
-    expect(change(c, { kind, id: 1 })).toMatchObject({ kind: 'refused', reason: 'NOT_CAUGHT_UP' });
-    expect(change(c, { kind, id: 0 })).toMatchObject({ kind: 'refused', reason: 'NOT_CAUGHT_UP' });
-    expect(change(c, { kind, id: 2 })).toMatchObject({ kind: 'changed' });
-    expect(change(c, { kind, id: 1 })).toMatchObject({ kind: 'changed' });
-  });
+describe('a membership change that takes away a vote', () => {
+  it.each(['remove', 'demote'] as const)(
+    'is refused unless a quorum of the remaining voters responds (%s)',
+    (kind) => {
+      const c = electedCluster();
+      c.crash(2);
+      c.wipe(2);
+      c.start(2);
+      const { now } = c;
+      while (c.now <= now + c.state(0).fixed.options.leaderLeaseTimeout) {
+        c.now += 50 * ms;
+        runHeartbeatRound(c);
+      }
+      expect(change(c, { kind, id: 1 })).toMatchObject({ kind: 'refused', reason: 'NOT_CAUGHT_UP' });
+      expect(change(c, { kind, id: 0 })).toMatchObject({ kind: 'refused', reason: 'NOT_CAUGHT_UP' });
+      expect(change(c, { kind, id: 2 })).toMatchObject({ kind: 'changed' });
+      expect(change(c, { kind, id: 1 })).toMatchObject({ kind: 'changed' });
+    },
+  );
 });

@@ -17,7 +17,10 @@ import { NEVER, NO_NODE } from '../types/sentinels.ts';
 import type { PreCandidate, RaftState } from '../types/state.ts';
 import { ELECTION, HEARTBEAT, TRANSFER, armElectionTimer } from '../types/timers.ts';
 
-/** Election timeout: no contact with a leader, or an undecided election (paper, 5.2). */
+/**
+ * Handles the election timer. A voter starts a pre-vote if it has had no contact with a leader for a
+ * heartbeat timeout, or if its election is still undecided (paper, 5.2).
+ */
 export function onElectionTimer<M extends MachineTypes>(
   state: RaftState<M>,
   now: Micros,
@@ -25,6 +28,8 @@ export function onElectionTimer<M extends MachineTypes>(
 ): RaftState<M> {
   if (state.role.kind === 'leader') return state;
   const options = state.fixed.options;
+  // Contact with the leader does not reset the timer, so it is checked here. Campaigning within the vote
+  // guard could elect a new leader while the old one still holds its lease (dissertation, 6.4.1).
   if (now < state.heardAt + options.heartbeatTimeout) {
     armElectionTimer(options, out);
     return state;
@@ -35,7 +40,11 @@ export function onElectionTimer<M extends MachineTypes>(
   return forgetLeader(state, out);
 }
 
-/** Starts a pre-vote (dissertation, 9.6); the only voter elects itself at once. */
+/**
+ * Starts a pre-vote, which tests whether this member could win without raising any term. A member that is cut
+ * off therefore cannot depose the leader when it returns (dissertation, 9.6). The only voter of a cluster
+ * elects itself at once.
+ */
 function startPreVote<M extends MachineTypes>(
   state: RaftState<M>,
   now: Micros,
@@ -44,24 +53,27 @@ function startPreVote<M extends MachineTypes>(
   if (quorumSize(state.configuration) === 1) return electOnlyVoter(state, state.durable.term + 1, now, out);
   const options = state.fixed.options;
   const term = state.durable.term + 1;
-  const forgotten = forgetLeader(state, out);
+  const leaderless = forgetLeader(state, out);
   out.setTimer(ELECTION, options.electionTimeout, 2 * options.electionTimeout);
   out.note({ kind: 'pre-candidate', term });
-  requestVotes(forgotten, { term, preVote: true, transfer: false }, out);
+  requestVotes(leaderless, { term, preVote: true, transfer: false }, out);
   const role: PreCandidate = { kind: 'pre-candidate', granted: [state.fixed.self] };
   return makeState({
-    fixed: forgotten.fixed,
-    durable: forgotten.durable,
-    configuration: forgotten.configuration,
+    fixed: leaderless.fixed,
+    durable: leaderless.durable,
+    configuration: leaderless.configuration,
     role,
     leader: NO_NODE,
-    heardAt: forgotten.heardAt,
-    commit: forgotten.commit,
-    replica: forgotten.replica,
+    heardAt: leaderless.heardAt,
+    commit: leaderless.commit,
+    replica: leaderless.replica,
   });
 }
 
-/** Forgets the leader, and fails a pending transfer, because its target was not elected. */
+/**
+ * Clears the known leader. If this member is waiting for the outcome of a leadership transfer, the transfer
+ * fails, because its target was not elected.
+ */
 function forgetLeader<M extends MachineTypes>(state: RaftState<M>, out: RaftOutbox<M>): RaftState<M> {
   const role = state.role;
   const transfer = role.kind === 'follower' ? role.transfer : null;
@@ -83,7 +95,10 @@ function forgetLeader<M extends MachineTypes>(state: RaftState<M>, out: RaftOutb
   });
 }
 
-/** Starts an election in `term`: after a granted pre-vote, or at once on TimeoutNow (dissertation, 3.10). */
+/**
+ * Starts an election in `term`, either after a successful pre-vote or immediately on TimeoutNow, in which
+ * case `transfer` is true (dissertation, 3.10).
+ */
 export function startElection<M extends MachineTypes>(
   state: RaftState<M>,
   { term, transfer }: Pick<VoteRequest, 'term' | 'transfer'>,
@@ -102,11 +117,13 @@ export function startElection<M extends MachineTypes>(
     snapshot: before.snapshot,
     removed: before.removed,
   });
+  // The term and the candidate's own vote must be durable before any request is sent. Otherwise, after a
+  // crash, this member could vote for another candidate in the same term (paper, 5.2 and figure 2).
   out.save(durable);
-  const forgotten = forgetLeader(state, out);
+  const leaderless = forgetLeader(state, out);
   out.setTimer(ELECTION, options.electionTimeout, 2 * options.electionTimeout);
   out.note({ kind: 'candidate', term, transfer });
-  requestVotes(forgotten, { term, preVote: false, transfer }, out);
+  requestVotes(leaderless, { term, preVote: false, transfer }, out);
   return makeState({
     fixed: state.fixed,
     durable,
@@ -140,18 +157,21 @@ function requestVotes<M extends MachineTypes>(
   }
 }
 
-/** The only voter needs no votes: it saves term, vote and first entry together, then leads. */
+/**
+ * Elects the only voter of a cluster, which needs no other votes. It saves its term, its vote and its first
+ * entry together.
+ */
 function electOnlyVoter<M extends MachineTypes>(
   state: RaftState<M>,
   term: Term,
   now: Micros,
   out: RaftOutbox<M>,
 ): RaftState<M> {
-  const forgotten = forgetLeader(state, out);
-  return advanceCommit(becomeLeader(forgotten, term, now, out), now, out);
+  const leaderless = forgetLeader(state, out);
+  return advanceCommit(becomeLeader(leaderless, term, now, out), now, out);
 }
 
-/** A quorum has voted for this candidate. */
+/** Makes a candidate the leader of its term, after a quorum has voted for it. */
 export function onElectionWon<M extends MachineTypes>(
   state: RaftState<M>,
   now: Micros,
@@ -160,7 +180,10 @@ export function onElectionWon<M extends MachineTypes>(
   return becomeLeader(state, state.durable.term, now, out);
 }
 
-/** Starts to lead `term` with an entry of that term, so that earlier entries can be committed (paper, 5.4.2 and 8). */
+/**
+ * Becomes the leader of `term` and appends a no-op entry. Entries of earlier terms can be committed only
+ * together with an entry of the leader's own term (paper, 5.4.2 and section 8).
+ */
 function becomeLeader<M extends MachineTypes>(
   state: RaftState<M>,
   term: Term,
@@ -172,9 +195,9 @@ function becomeLeader<M extends MachineTypes>(
   const log = appendEntry(before.log, { kind: 'noop', term });
   const durable = withLog(state, { term, vote: state.fixed.self, log, removed: before.removed });
   // Peers may store the entry before this node does, but no message of a new term is sent before the term is durable.
-  const early = term === before.term;
-  if (!early) saveLog(before, durable, out);
-  const dispatch = {
+  const isTermDurable = term === before.term;
+  if (!isTermDurable) saveLog(before, durable, out);
+  const context = {
     options: state.fixed.options,
     term,
     round: 1,
@@ -183,13 +206,15 @@ function becomeLeader<M extends MachineTypes>(
     snapshot: before.snapshot,
     commit: state.commit,
   };
+  // Votes do not count as quorum contact. Granting a vote starts no vote guard, so a lease cannot be based on
+  // it.
   const contact = quorumSize(state.configuration) === 1 ? now : NEVER;
   const progress = peersAtElection(state, now).slice();
   for (let id = 0; id < progress.length; id += 1) {
     const peer = progress[id];
-    if (peer !== undefined) progress[id] = probe(dispatch, id, peer, peer.next, out);
+    if (peer !== undefined) progress[id] = probe(context, id, peer, peer.next, out);
   }
-  if (early) saveLog(before, durable, out);
+  if (isTermDurable) saveLog(before, durable, out);
   out.clearTimer(ELECTION);
   out.setTimer(HEARTBEAT, state.fixed.options.heartbeatInterval, state.fixed.options.heartbeatInterval);
   out.note({ kind: 'leadership-gained', term });

@@ -39,7 +39,10 @@ export function onTransfer<M extends MachineTypes>(
   return beginTransfer(state, role, target, id, request.tag, out);
 }
 
-/** Begins the transfer of leadership to `target`, another voter. `request` gets the outcome, -1 for none. */
+/**
+ * Starts to transfer leadership to `target`, which must be another voter. The outcome is reported to
+ * `request`, unless that is `NO_REQUEST`.
+ */
 export function beginTransfer<M extends MachineTypes>(
   state: RaftState<M>,
   role: Leader<M>,
@@ -55,23 +58,26 @@ export function beginTransfer<M extends MachineTypes>(
   return announceTransfer(withRole(state, withTransfer(role, transfer, role.leaseForfeited)), out);
 }
 
-/** The voter, other than the leader itself, whose log is known to reach furthest; -1 if there is none. */
+/**
+ * Returns the voter with the highest match index, other than the leader itself, or `NO_NODE` if there is
+ * none.
+ */
 export function mostUpToDate<M extends MachineTypes>(state: RaftState<M>, role: Leader<M>): NodeId {
   let best = NO_NODE;
   let match = NO_INDEX;
   for (const member of state.configuration.members) {
     if (member.suffrage !== 'voter' || member.id === state.fixed.self) continue;
-    const reached = role.progress[member.id]?.match ?? NO_INDEX;
-    if (reached <= match) continue;
+    const peerMatch = role.progress[member.id]?.match ?? NO_INDEX;
+    if (peerMatch <= match) continue;
     best = member.id;
-    match = reached;
+    match = peerMatch;
   }
   return best;
 }
 
 /**
- * Sends TimeoutNow once the target has the whole log. From then on another leader may exist, so the lease is
- * forfeited.
+ * Sends TimeoutNow to the target of a leadership transfer, once the target has the whole log. From then on
+ * another leader may exist, so the lease is forfeited.
  */
 export function announceTransfer<M extends MachineTypes>(
   state: RaftState<M>,
@@ -87,8 +93,8 @@ export function announceTransfer<M extends MachineTypes>(
 }
 
 /**
- * Transfer timeout. If no TimeoutNow was sent, this node stays leader. Otherwise it has forfeited its lease, and
- * steps down.
+ * Handles the timeout of a leadership transfer. If no TimeoutNow was sent, this node stays leader. Otherwise
+ * it has forfeited its lease, and steps down.
  */
 export function onTransferTimer<M extends MachineTypes>(
   state: RaftState<M>,
@@ -107,13 +113,17 @@ export function onTransferTimer<M extends MachineTypes>(
   return stepDown(state, role, 'transfer-failed', out);
 }
 
-/** Handles TimeoutNow: campaigns at once, in the next term. */
+/**
+ * Handles TimeoutNow by starting an election in the next term at once, without a pre-vote (dissertation,
+ * 3.10).
+ */
 export function onTimeoutNow<M extends MachineTypes>(
   state: RaftState<M>,
   message: TimeoutNow,
   now: Micros,
   out: RaftOutbox<M>,
 ): RaftState<M> {
+  // A TimeoutNow of an earlier term must be ignored, because the current leader has not given up its lease.
   if (message.to !== state.durable.incarnation || message.term < state.durable.term) return state;
   if (state.role.kind === 'leader' || state.role.kind === 'candidate' || !isVoter(state)) return state;
   return startElection(state, { term: message.term + 1, transfer: true }, now, out);

@@ -4,14 +4,14 @@ import type { LogIndex } from '../types/log-index.ts';
 import type { MachineTypes } from '../types/machine.ts';
 import type { RaftOutbox } from '../types/raft-process.ts';
 import { noteCommitted } from './removal.ts';
-import { dispatchOf, sendNew } from '../replication/replicate.ts';
+import { sendContextOf, sendNewEntries } from '../replication/replicate.ts';
 import type { RaftState } from '../types/state.ts';
 
 /**
  * Called when a leader's commit index has advanced from `before`. If that commits the active configuration, sends it
  * to the peers from which it was withheld.
  */
-export function configurationCommitted<M extends MachineTypes>(
+export function onConfigurationCommit<M extends MachineTypes>(
   state: RaftState<M>,
   before: LogIndex,
   now: Micros,
@@ -30,6 +30,6 @@ export function configurationCommitted<M extends MachineTypes>(
         )
       : peer,
   );
-  const progress = sendNew(dispatchOf(state, role.round, now), released, out);
+  const progress = sendNewEntries(sendContextOf(state, role.round, now), released, out);
   return withRole(state, withProgress(role, progress));
 }

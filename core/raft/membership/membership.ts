@@ -1,5 +1,5 @@
 import type { Micros } from '../../process/process.ts';
-import { NOBODY, appendOwn } from '../clients/propose.ts';
+import { NO_REQUESTER, appendAsLeader } from '../clients/propose.ts';
 import { beginTransfer, mostUpToDate } from '../election/transfer.ts';
 import { withMembershipChange, withProgress, withRole } from '../state/constructors.ts';
 import { lastIndex } from '../state/log-view.ts';
@@ -16,14 +16,15 @@ import { NEVER, NO_CLIENT, NO_REQUEST, NO_TAG } from '../types/sentinels.ts';
 import type { Leader, Progress, RaftState } from '../types/state.ts';
 
 /**
- * Handles a membership change (dissertation, 4.1 and 4.2): one member at a time.
+ * Handles a membership change request (dissertation, 4.1 and 4.2). Each change affects one member, so that
+ * any majority of the old configuration overlaps any majority of the new one.
  *
- * No member holds an uncommitted configuration that removes its own vote: a leader transfers leadership before it is
- * removed or demoted, and other members receive such a configuration only when it is committed. So a leader is always
- * a voter, and a member that must win an election for the cluster to make progress can campaign. The dissertation
- * (4.2.2) lets such a leader continue, and must then accept candidates that are not voters in their own
- * configuration: otherwise the member with the longest log neither campaigns nor votes, and an even number of voters
- * is stuck although half of them plus one are up.
+ * No member holds an uncommitted configuration that removes its own vote: a leader transfers leadership
+ * before it is removed or demoted, and other members receive such a configuration only when it is committed.
+ * So a leader is always a voter, and a member that must win an election for the cluster to make progress can
+ * campaign. The dissertation (4.2.2) lets such a leader continue, and must then accept candidates that are
+ * not voters in their own configuration: otherwise the member with the longest log neither campaigns nor
+ * votes, and an even number of voters is stuck although half of them plus one are up.
  */
 export function onChange<M extends MachineTypes>(
   state: RaftState<M>,
@@ -46,7 +47,7 @@ export function onChange<M extends MachineTypes>(
     refuse(out, id, request.tag, 'CHANGE_IN_PROGRESS', self);
     return state;
   }
-  const outcome = changed(state, role, request.change, now);
+  const outcome = applyChange(state, role, request.change, now);
   if (typeof outcome === 'string') {
     refuse(out, id, request.tag, outcome, self);
     return state;
@@ -57,44 +58,45 @@ export function onChange<M extends MachineTypes>(
   }
   if (request.change.id === self) {
     // A leader transfers leadership before it loses its vote; the next leader makes the change on the retry.
-    const handingOver = beginTransfer(state, role, mostUpToDate(state, role), NO_REQUEST, NO_TAG, out);
+    const transferring = beginTransfer(state, role, mostUpToDate(state, role), NO_REQUEST, NO_TAG, out);
     refuse(out, id, request.tag, 'BUSY', self);
-    return handingOver;
+    return transferring;
   }
-  const asker = { request: id, tag: request.tag, client: NO_CLIENT };
-  return appendOwn(state, role, entryFor(state, outcome), asker, now, out);
+  const requester = { request: id, tag: request.tag, client: NO_CLIENT };
+  return appendAsLeader(state, role, entryFor(state, outcome), requester, now, out);
 }
 
 /**
- * A change may start once the previous one and an entry of the leader's own term are committed. Without the second
- * condition, two leaders could each use a configuration unknown to the other (the single-server change bug of 2015).
+ * Returns whether the leader may start a membership change: the previous change and an entry of its own term
+ * must both be committed. Without the second condition, two leaders could each use a configuration unknown to
+ * the other (the single-server change bug of 2015).
  */
 function mayChange<M extends MachineTypes>(state: RaftState<M>, role: Leader<M>): boolean {
   return state.configuration.index <= state.commit && role.firstIndex <= state.commit;
 }
 
 /** A configuration without its index: the members, and all removed members. */
-type Roll = Pick<Configuration, 'members' | 'removed'>;
+type Membership = Pick<Configuration, 'members' | 'removed'>;
 
-function entryFor<M extends MachineTypes>(state: RaftState<M>, roll: Roll): ConfigurationEntry {
+function entryFor<M extends MachineTypes>(state: RaftState<M>, membership: Membership): ConfigurationEntry {
   return {
     kind: 'configuration',
     term: state.durable.term,
-    members: roll.members,
-    removed: roll.removed,
+    members: membership.members,
+    removed: membership.removed,
   };
 }
 
 /**
- * The members after the change; the active configuration itself if the change is a no-op; or the reason for refusing
- * it.
+ * Returns the membership that results from the change, or the reason for refusing it. If the change is
+ * already in effect, returns the active configuration object itself.
  */
-function changed<M extends MachineTypes>(
+function applyChange<M extends MachineTypes>(
   state: RaftState<M>,
   role: Leader<M>,
   change: MembershipChange,
   now: Micros,
-): Roll | Refusal {
+): Membership | Refusal {
   const configuration = state.configuration;
   const { members, removed } = configuration;
   const member = memberWithId(configuration, change.id);
@@ -113,7 +115,7 @@ function changed<M extends MachineTypes>(
     case 'promote': {
       if (member === undefined) return 'INVALID_CHANGE';
       if (member.suffrage === 'voter') return configuration;
-      if (keepsUp(state, role.progress[member.id], now)) {
+      if (isCaughtUp(state, role.progress[member.id], now)) {
         const promoted = withSuffrage(configuration, member, 'voter');
         if (hasQuorumContact(state, role, promoted, now)) return promoted;
       }
@@ -123,11 +125,11 @@ function changed<M extends MachineTypes>(
       if (member === undefined) return 'INVALID_CHANGE';
       if (member.suffrage === 'learner') return configuration;
       if (isLastVoter(configuration, member)) return 'INVALID_CHANGE';
-      return leftWithQuorum(state, role, withSuffrage(configuration, member, 'learner'), now);
+      return requireResponsiveQuorum(state, role, withSuffrage(configuration, member, 'learner'), now);
     case 'remove':
       if (member === undefined) return configuration;
       if (isLastVoter(configuration, member)) return 'INVALID_CHANGE';
-      return leftWithQuorum(
+      return requireResponsiveQuorum(
         state,
         role,
         {
@@ -140,32 +142,33 @@ function changed<M extends MachineTypes>(
 }
 
 /**
- * Accepts the loss of a voter only if a quorum of the remaining ones has responded within the lease timeout. Of three
- * voters, one of which has lost its disk, only that one may be removed: without one of the others nothing could ever
- * commit again, neither this change nor one that undoes it.
+ * Returns `membership`, which has one voter less, if a quorum of its voters has responded within the lease
+ * timeout, and a refusal otherwise. For example, if one of three voters has lost its disk, only that voter
+ * may be removed. Without one of the other two, nothing could ever commit again, neither this change nor one
+ * that undoes it.
  */
-function leftWithQuorum<M extends MachineTypes>(
+function requireResponsiveQuorum<M extends MachineTypes>(
   state: RaftState<M>,
   role: Leader<M>,
-  roll: Roll,
+  membership: Membership,
   now: Micros,
-): Roll | Refusal {
-  const contact = quorumSentAt(roll, role.progress, state.fixed.self, now);
-  return now - contact <= state.fixed.options.leaderLeaseTimeout ? roll : 'NOT_CAUGHT_UP';
+): Membership | Refusal {
+  const contact = quorumSentAt(membership, role.progress, state.fixed.self, now);
+  return now - contact <= state.fixed.options.leaderLeaseTimeout ? membership : 'NOT_CAUGHT_UP';
 }
 
 function isLastVoter(configuration: Configuration, member: Member): boolean {
   return member.suffrage === 'voter' && voterCount(configuration) === 1;
 }
 
-function withSuffrage(configuration: Configuration, member: Member, suffrage: Suffrage): Roll {
+function withSuffrage(configuration: Configuration, member: Member, suffrage: Suffrage): Membership {
   const altered: Member = { id: member.id, incarnation: member.incarnation, suffrage };
   const members = configuration.members.map((other) => (other.id === member.id ? altered : other));
   return { members, removed: configuration.removed };
 }
 
 /** Whether the peer has all committed entries and has acknowledged a message sent within the last election timeout. */
-function keepsUp<M extends MachineTypes>(
+function isCaughtUp<M extends MachineTypes>(
   state: RaftState<M>,
   peer: Progress | undefined,
   now: Micros,
@@ -182,11 +185,11 @@ function keepsUp<M extends MachineTypes>(
 function hasQuorumContact<M extends MachineTypes>(
   state: RaftState<M>,
   role: Leader<M>,
-  roll: Roll,
+  membership: Membership,
   now: Micros,
 ): boolean {
   const { self, options } = state.fixed;
-  const contact = Math.max(quorumSentAt(roll, role.progress, self, now), role.electedAt);
+  const contact = Math.max(quorumSentAt(membership, role.progress, self, now), role.electedAt);
   return now - contact + options.heartbeatInterval <= options.leaderLeaseTimeout;
 }
 
@@ -195,7 +198,7 @@ function hasQuorumContact<M extends MachineTypes>(
  * than an election timeout and the leader keeps quorum contact; otherwise starts the next round (dissertation,
  * 4.2.1).
  */
-export function catchUp<M extends MachineTypes>(
+export function advanceCatchUp<M extends MachineTypes>(
   state: RaftState<M>,
   id: number,
   now: Micros,
@@ -208,11 +211,11 @@ export function catchUp<M extends MachineTypes>(
   if (peer === undefined || membershipChange?.kind !== 'catching-up' || peer.match < membershipChange.target)
     return state;
   const member = memberWithId(state.configuration, id);
-  const quick = now - membershipChange.since <= state.fixed.options.electionTimeout;
-  if (quick && member !== undefined && role.transfer === null && mayChange(state, role)) {
+  const wasRoundShort = now - membershipChange.since <= state.fixed.options.electionTimeout;
+  if (wasRoundShort && member !== undefined && role.transfer === null && mayChange(state, role)) {
     const promoted = withSuffrage(state.configuration, member, 'voter');
     if (hasQuorumContact(state, role, promoted, now)) {
-      return appendOwn(state, role, entryFor(state, promoted), NOBODY, now, out);
+      return appendAsLeader(state, role, entryFor(state, promoted), NO_REQUESTER, now, out);
     }
   }
   return withRole(state, nextRound(role, id, peer, lastIndex(state.durable.log), now));

@@ -1,6 +1,6 @@
 import { FOLLOWER, makeDurable, makeState } from '../state/constructors.ts';
 import { entryAt } from '../state/log-view.ts';
-import { configurationAt, setBy, wasRemoved } from '../state/members.ts';
+import { configurationAt, configurationOfEntry, wasRemoved } from '../state/members.ts';
 import { refuse } from '../state/step-down.ts';
 import type { Configuration } from '../types/configuration.ts';
 import type { LogIndex } from '../types/log-index.ts';
@@ -12,8 +12,8 @@ import type { RaftState } from '../types/state.ts';
 import { APPLY, ELECTION, TRANSFER } from '../types/timers.ts';
 
 /**
- * Whether this follower learns, as its commit index moves to `commit`, that it was removed. Configurations from before a
- * new member joined do not list it as removed. `active` is the latest in the log.
+ * Returns whether advancing this follower's commit index to `commit` commits its own removal. `active` is the
+ * latest configuration in `log`. Configurations from before a new member joined do not list it as removed.
  */
 export function isRemovedBy<M extends MachineTypes>(
   state: RaftState<M>,
@@ -38,12 +38,15 @@ export function noteCommitted<M extends MachineTypes>(
   for (let index = Math.max(before, log.baseIndex) + 1; index <= commit; index += 1) {
     const entry = entryAt(log, index);
     if (entry.kind === 'configuration') {
-      out.note({ kind: 'configuration', configuration: setBy(entry, index), committed: true });
+      out.note({ kind: 'configuration', configuration: configurationOfEntry(entry, index), committed: true });
     }
   }
 }
 
-/** Makes a removed member passive. Call after its removal is saved. `index` is that of the configuration without it. */
+/**
+ * Makes a removed member passive by stopping its timers and clearing its leader. Call this after the removal
+ * is saved. `index` is the index of the configuration that removed the member.
+ */
 export function retire<M extends MachineTypes>(
   state: RaftState<M>,
   index: LogIndex,
@@ -70,7 +73,7 @@ export function retire<M extends MachineTypes>(
   });
 }
 
-/** The state with the persistent `removed` flag set; the caller saves it. */
+/** Returns the state with the persistent `removed` flag set. The caller must save it. */
 export function asRemoved<M extends MachineTypes>(state: RaftState<M>): RaftState<M> {
   const before = state.durable;
   const durable = makeDurable({

@@ -1,8 +1,9 @@
 import type { RaftOptions } from '../types/options.ts';
 
 /**
- * OpenZiti's Raft settings (hashicorp/raft 1.7 as its controller configures it); options that it lacks have Lockstep's
- * values. Lease reads assume that clocks keep running: where a machine can be suspended, set `reads` to `read-index`.
+ * The default Raft options. They are OpenZiti's settings (hashicorp/raft 1.7 as its controller configures
+ * it), with Lockstep's own values for options that OpenZiti lacks. Lease reads assume that clocks keep
+ * running, so set `reads` to `read-index` if a machine can be suspended.
  */
 export const RAFT_DEFAULTS: RaftOptions = {
   heartbeatInterval: 300_000,

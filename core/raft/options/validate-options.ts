@@ -3,25 +3,25 @@ import type { RaftOptions } from '../types/options.ts';
 /** Returns one message for each invalid option; empty if all are valid. */
 export function optionErrors(options: RaftOptions): readonly string[] {
   const errors: string[] = [];
-  const whole = (name: keyof RaftOptions, least: number): void => {
+  const requireInteger = (name: keyof RaftOptions, min: number): void => {
     const value = options[name];
-    if (typeof value !== 'number' || !Number.isSafeInteger(value) || value < least) {
-      errors.push(`${name} is ${String(value)}, but must be a whole number of at least ${String(least)}`);
+    if (typeof value !== 'number' || !Number.isSafeInteger(value) || value < min) {
+      errors.push(`${name} is ${String(value)}, but must be a whole number of at least ${String(min)}`);
     }
   };
-  whole('heartbeatInterval', 1);
-  whole('heartbeatTimeout', 1);
-  whole('electionTimeout', 1);
-  whole('leaderLeaseTimeout', 1);
-  whole('clockDriftPpm', 0);
-  whole('maxAppendEntries', 1);
-  whole('maxInflight', 1);
-  whole('snapshotThreshold', 1);
-  whole('trailingLogs', 0);
-  whole('maxPending', 1);
-  whole('maxSessions', 1);
-  whole('maxApplyBatch', 1);
-  whole('applyDelay', 0);
+  requireInteger('heartbeatInterval', 1);
+  requireInteger('heartbeatTimeout', 1);
+  requireInteger('electionTimeout', 1);
+  requireInteger('leaderLeaseTimeout', 1);
+  requireInteger('clockDriftPpm', 0);
+  requireInteger('maxAppendEntries', 1);
+  requireInteger('maxInflight', 1);
+  requireInteger('snapshotThreshold', 1);
+  requireInteger('trailingLogs', 0);
+  requireInteger('maxPending', 1);
+  requireInteger('maxSessions', 1);
+  requireInteger('maxApplyBatch', 1);
+  requireInteger('applyDelay', 0);
   if (errors.length > 0) return errors;
   const { heartbeatInterval, heartbeatTimeout, leaderLeaseTimeout, clockDriftPpm } = options;
   if (leaderLeaseTimeout > heartbeatTimeout) {

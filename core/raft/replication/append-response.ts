@@ -1,7 +1,7 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 import { serveReads } from '../clients/read.ts';
 import { announceTransfer } from '../election/transfer.ts';
-import { catchUp } from '../membership/membership.ts';
+import { advanceCatchUp } from '../membership/membership.ts';
 import {
   NO_INFLIGHT,
   makeLeader,
@@ -22,8 +22,8 @@ import type { RaftOutbox } from '../types/raft-process.ts';
 import { NO_INDEX } from '../types/sentinels.ts';
 import type { Leader, Progress, RaftState } from '../types/state.ts';
 import { advanceCommit } from './commit.ts';
-import { dispatchOf, probe, sendAppends, sendSnapshot } from './replicate.ts';
-import { narrowed, widened } from './window.ts';
+import { sendContextOf, probe, sendAppends, sendSnapshot } from './replicate.ts';
+import { shrinkWindow, growWindow } from './window.ts';
 
 /**
  * Handles a response to AppendEntries or InstallSnapshot. Only responses from current members in the current term
@@ -36,23 +36,28 @@ export function onAppendResponse<M extends MachineTypes>(
   now: Micros,
   out: RaftOutbox<M>,
 ): RaftState<M> {
+  // A response of a higher term deposes the leader (paper, 5.1). A response of a lower term describes another
+  // leader's log, so it must not move the match index.
   if (message.term > state.durable.term) return onLaterTerm(state, from, message, out);
   const role = state.role;
   if (role.kind !== 'leader' || message.term < state.durable.term) return state;
   const peer = role.progress[from];
   if (peer === undefined || peer.incarnation !== message.incarnation) return state;
   const after = message.success
-    ? accepted(state, role, from, peer, message, now, out)
-    : refused(state, role, from, peer, message, now, out);
+    ? onAppendAccepted(state, role, from, peer, message, now, out)
+    : onAppendRejected(state, role, from, peer, message, now, out);
   if (after === peer) return state;
 
   const progress = role.progress.slice();
   progress[from] = after;
+  // Quorum contact is measured by when the acknowledged requests were sent, not by when the responses
+  // arrived. Only the send time is certain to precede the start of the voters' vote guards (dissertation,
+  // 6.4.1).
   let contact = role.quorumSentAt;
   if (after.ackedSentAt > contact && peer.ackedSentAt <= contact) {
     contact = laterQuorumSentAt(state.configuration, progress, state.fixed.self, now, contact);
   }
-  const heard = makeState({
+  const updated = makeState({
     fixed: state.fixed,
     durable: state.durable,
     configuration: state.configuration,
@@ -73,14 +78,17 @@ export function onAppendResponse<M extends MachineTypes>(
     replica: state.replica,
   });
   const committed =
-    after.match > peer.match && after.match > state.commit ? advanceCommit(heard, now, out) : heard;
+    after.match > peer.match && after.match > state.commit ? advanceCommit(updated, now, out) : updated;
   const served = role.reads.length === 0 ? committed : serveReads(committed, out);
   const announced = role.transfer === null ? served : announceTransfer(served, out);
   return after.membershipChange === null ? announced : advanceMembershipChange(announced, from, now, out);
 }
 
-/** The peer's progress, updated with the contact that the response proves; the same object if nothing changed. */
-function contacted(
+/**
+ * Returns the peer's progress with the given fields changed, and with the round and send time that the
+ * response acknowledges. Neither of those moves backwards. Returns the same object if nothing changed.
+ */
+function updateProgress(
   peer: Progress,
   message: AppendResponse,
   {
@@ -119,16 +127,19 @@ function contacted(
   });
 }
 
-/** The appends still in flight once everything up to `match` is acknowledged. */
-function unanswered(inflight: readonly LogIndex[], match: LogIndex): readonly LogIndex[] {
-  let answered = 0;
-  while (answered < inflight.length && (inflight[answered] ?? match) <= match) answered += 1;
-  if (answered === 0) return inflight;
-  return answered === inflight.length ? NO_INFLIGHT : inflight.slice(answered);
+/** Returns the appends that are still in flight once all entries up to `match` are acknowledged. */
+function remainingInflight(inflight: readonly LogIndex[], match: LogIndex): readonly LogIndex[] {
+  let acknowledged = 0;
+  while (acknowledged < inflight.length && (inflight[acknowledged] ?? match) <= match) acknowledged += 1;
+  if (acknowledged === 0) return inflight;
+  return acknowledged === inflight.length ? NO_INFLIGHT : inflight.slice(acknowledged);
 }
 
-/** Handles a success response: the logs match up to `message.index`. */
-function accepted<M extends MachineTypes>(
+/**
+ * Handles a success response, which shows that the logs match up to `message.index`. Sends further entries if
+ * possible, and returns the peer's new progress.
+ */
+function onAppendAccepted<M extends MachineTypes>(
   state: RaftState<M>,
   role: Leader<M>,
   from: NodeId,
@@ -138,35 +149,39 @@ function accepted<M extends MachineTypes>(
   out: RaftOutbox<M>,
 ): Progress {
   const { mode, inflight } = peer;
+  // Responses can be reordered, so the match index only ever increases (paper, figure 2).
   const match = message.index > peer.match ? message.index : peer.match;
   if (mode === 'replicate' && match === peer.match && inflight.length === 0) {
-    return contacted(peer, message, { match });
+    return updateProgress(peer, message, { match });
   }
   const log = state.durable.log;
   assert(match <= lastIndex(log), 'no peer acknowledges more than the leader has');
   switch (mode) {
     case 'replicate': {
       const advanced = match > peer.match;
-      // A message sent long after the oldest append in flight has a response, and that append has none.
-      const lost = !advanced && isLongAfter(message, peer, state);
-      const left = lost ? NO_INFLIGHT : unanswered(inflight, match);
+      // The appends in flight count as lost if the peer has responded to a much later message without
+      // acknowledging them.
+      const lost = !advanced && indicatesLoss(message, peer, state);
+      const remaining = lost ? NO_INFLIGHT : remainingInflight(inflight, match);
       const next = lost || peer.next <= match ? match + 1 : peer.next;
       const sentAt = advanced ? now : peer.sentAt;
-      const known = advanced ? widened(peer, inflight.length - left.length, state.fixed.options) : peer;
-      const after = contacted(known, message, {
+      const resized = advanced
+        ? growWindow(peer, inflight.length - remaining.length, state.fixed.options)
+        : peer;
+      const after = updateProgress(resized, message, {
         match,
         next,
-        inflight: left,
+        inflight: remaining,
         sentAt,
         since: lost ? now : peer.since,
       });
       return next > lastIndex(log)
         ? after
-        : sendAppends(dispatchOf(state, role.round, now), from, after, out);
+        : sendAppends(sendContextOf(state, role.round, now), from, after, out);
     }
     case 'probe': {
-      if (match < peer.next - 1) return contacted(peer, message, { match });
-      const after = contacted(peer, message, {
+      if (match < peer.next - 1) return updateProgress(peer, message, { match });
+      const after = updateProgress(peer, message, {
         mode: 'replicate',
         match,
         next: match + 1,
@@ -174,11 +189,11 @@ function accepted<M extends MachineTypes>(
         sentAt: now,
         since: now,
       });
-      return sendAppends(dispatchOf(state, role.round, now), from, after, out);
+      return sendAppends(sendContextOf(state, role.round, now), from, after, out);
     }
     case 'snapshot': {
       if (match >= log.baseIndex) {
-        const after = contacted(peer, message, {
+        const after = updateProgress(peer, message, {
           mode: 'replicate',
           match,
           next: match + 1,
@@ -186,21 +201,22 @@ function accepted<M extends MachineTypes>(
           sentAt: now,
           since: now,
         });
-        return sendAppends(dispatchOf(state, role.round, now), from, after, out);
+        return sendAppends(sendContextOf(state, role.round, now), from, after, out);
       }
-      const after = contacted(peer, message, { match });
+      const after = updateProgress(peer, message, { match });
       // The snapshot was lost, or the peer has it but the log has since been compacted beyond it.
-      return match >= peer.next - 1 || isLongAfter(message, peer, state)
-        ? sendSnapshot(dispatchOf(state, role.round, now), from, after, out)
+      return match >= peer.next - 1 || indicatesLoss(message, peer, state)
+        ? sendSnapshot(sendContextOf(state, role.round, now), from, after, out)
         : after;
     }
   }
 }
 
 /**
- * Whether the oldest unacknowledged message counts as lost, because this response is to one sent much later.
+ * Returns whether this response is to a message sent at least two heartbeat intervals after the oldest
+ * unacknowledged one, which then counts as lost.
  */
-function isLongAfter<M extends MachineTypes>(
+function indicatesLoss<M extends MachineTypes>(
   message: AppendResponse,
   peer: Progress,
   { fixed }: RaftState<M>,
@@ -212,7 +228,7 @@ function isLongAfter<M extends MachineTypes>(
  * Handles a rejection: the logs differ at `message.index`, or the peer's is shorter. Moves `next` back as far as the
  * conflict hint allows (paper, end of 5.3).
  */
-function refused<M extends MachineTypes>(
+function onAppendRejected<M extends MachineTypes>(
   state: RaftState<M>,
   role: Leader<M>,
   from: NodeId,
@@ -224,33 +240,34 @@ function refused<M extends MachineTypes>(
   // Stale rejections are at or below `match`, or are not for the latest probe. Those of appends sent before the
   // current pipeline began are ignored too: each would restart the whole pipeline, and cause as many rejections
   // again.
-  const timely =
+  const isCurrent =
     message.index > peer.match &&
     ((peer.mode === 'replicate' && message.sentAt >= peer.since) ||
       (peer.mode === 'probe' && message.index === peer.next - 1));
-  if (!timely) {
-    return contacted(peer, message, {});
+  if (!isCurrent) {
+    return updateProgress(peer, message, {});
   }
   const next = Math.max(peer.match + 1, Math.min(message.index, nextFromHint(state.durable.log, message)));
-  const known = peer.mode === 'replicate' ? narrowed(peer, state.fixed.options) : peer;
-  const after = contacted(known, message, {
+  const resized = peer.mode === 'replicate' ? shrinkWindow(peer, state.fixed.options) : peer;
+  const after = updateProgress(resized, message, {
     mode: 'probe',
     next,
     inflight: NO_INFLIGHT,
     sentAt: now,
     since: now,
   });
-  return probe(dispatchOf(state, role.round, now), from, after, next, out);
+  return probe(sendContextOf(state, role.round, now), from, after, next, out);
 }
 
 /**
- * The index after the leader's last entry of the conflicting term, if it has one; else the peer's first index of that
- * term.
+ * Returns the next index to probe, according to a rejection's conflict hint. This is the index after the
+ * leader's last entry of the conflicting term, or the peer's first index of that term if the leader has no
+ * such entry.
  */
 function nextFromHint<M extends MachineTypes>(log: Log<M>, message: AppendResponse): LogIndex {
   if (message.conflictTerm === 0) return message.conflictIndex;
-  const own = lastIndexOfTerm(log, message.conflictTerm);
-  return own === NO_INDEX ? message.conflictIndex : own + 1;
+  const lastOfTerm = lastIndexOfTerm(log, message.conflictTerm);
+  return lastOfTerm === NO_INDEX ? message.conflictIndex : lastOfTerm + 1;
 }
 
 /** Promotes a staging peer that has caught up, and drops a removed peer that has its removal entry. */
@@ -265,7 +282,7 @@ function advanceMembershipChange<M extends MachineTypes>(
   const peer = role.progress[from];
   const membershipChange = peer?.membershipChange;
   if (peer === undefined || membershipChange === undefined || membershipChange === null) return state;
-  if (membershipChange.kind === 'catching-up') return catchUp(state, from, now, out);
-  const knows = membershipChange.kind === 'leaving' && peer.match >= membershipChange.index;
-  return knows ? withRole(state, withProgress(role, role.progress.with(from, undefined))) : state;
+  if (membershipChange.kind === 'catching-up') return advanceCatchUp(state, from, now, out);
+  const hasRemovalEntry = membershipChange.kind === 'leaving' && peer.match >= membershipChange.index;
+  return hasRemovalEntry ? withRole(state, withProgress(role, role.progress.with(from, undefined))) : state;
 }

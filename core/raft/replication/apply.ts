@@ -11,8 +11,8 @@ import { refuse } from '../state/step-down.ts';
 import { APPLY } from '../types/timers.ts';
 
 /**
- * Applies after the commit index has moved from `before`. When a batch is still waiting for the timer, the new entries
- * wait behind it.
+ * Applies newly committed entries after the commit index has advanced from `before`. If an earlier batch is
+ * still waiting for the apply timer, the new entries wait behind it.
  */
 export function applyCommitted<M extends MachineTypes>(
   state: RaftState<M>,
@@ -22,7 +22,10 @@ export function applyCommitted<M extends MachineTypes>(
   return state.replica.applied < before ? state : applyBatch(state, out);
 }
 
-/** Applies the next batch and responds to its proposals. Sets the timer if entries remain. */
+/**
+ * Applies the next batch of committed entries and responds to their proposals. Sets the apply timer if
+ * entries remain.
+ */
 export function applyBatch<M extends MachineTypes>(state: RaftState<M>, out: RaftOutbox<M>): RaftState<M> {
   const { maxApplyBatch, applyDelay } = state.fixed.options;
   const applied = state.replica.applied;
@@ -31,19 +34,19 @@ export function applyBatch<M extends MachineTypes>(state: RaftState<M>, out: Raf
   if (last < state.commit) out.setTimer(APPLY, applyDelay, applyDelay);
 
   const proposals = state.role.kind === 'leader' ? state.role.proposals : NO_PROPOSALS;
-  let answered = 0;
+  let completed = 0;
   let replica = state.replica;
   for (let index = applied + 1; index <= last; index += 1) {
     const entry = entryAt(state.durable.log, index);
-    const first = answered;
-    while (proposals[answered]?.index === index) answered += 1;
-    const waiting = answered === first ? NO_PROPOSALS : proposals.slice(first, answered);
+    const first = completed;
+    while (proposals[completed]?.index === index) completed += 1;
+    const waiting = completed === first ? NO_PROPOSALS : proposals.slice(first, completed);
     replica = applyEntry(state, replica, entry, index, waiting, out);
   }
 
   const role =
-    state.role.kind === 'leader' && answered > 0
-      ? withProposals(state.role, proposals.slice(answered))
+    state.role.kind === 'leader' && completed > 0
+      ? withProposals(state.role, proposals.slice(completed))
       : state.role;
   return makeState({
     fixed: state.fixed,
@@ -98,7 +101,7 @@ function applyCommand<M extends MachineTypes>(
   const { machine, sessions } = replica;
   if (entry.session === NO_SESSION) {
     const { state: after, result } = state.fixed.machine.apply(machine, entry.command);
-    answer(waiting, index, result, out);
+    respondWithResult(waiting, index, result, out);
     return { applied: index, machine: after, sessions };
   }
   const position = findSession(sessions, entry.session);
@@ -111,9 +114,11 @@ function applyCommand<M extends MachineTypes>(
     for (const { request, tag } of waiting) refuse(out, request, tag, 'STALE_SEQUENCE', state.fixed.self);
     return { applied: index, machine, sessions };
   }
+  // This entry is a retry of the session's last command, so the cached result is returned and nothing is
+  // applied.
   if (entry.sequence === session.sequence) {
     const result = session.result;
-    answer(waiting, index, result, out);
+    respondWithResult(waiting, index, result, out);
     return {
       applied: index,
       machine,
@@ -121,7 +126,7 @@ function applyCommand<M extends MachineTypes>(
     };
   }
   const applied = state.fixed.machine.apply(machine, entry.command);
-  answer(waiting, index, applied.result, out);
+  respondWithResult(waiting, index, applied.result, out);
   return {
     applied: index,
     machine: applied.state,
@@ -129,7 +134,7 @@ function applyCommand<M extends MachineTypes>(
   };
 }
 
-function answer<M extends MachineTypes>(
+function respondWithResult<M extends MachineTypes>(
   waiting: readonly Proposal[],
   index: LogIndex,
   result: M['Result'] | undefined,

@@ -3,7 +3,7 @@ import { applyCommitted } from './apply.ts';
 import { makeState } from '../state/constructors.ts';
 import { lastIndex } from '../state/log-view.ts';
 import type { MachineTypes } from '../types/machine.ts';
-import { configurationCommitted } from '../membership/configuration-commit.ts';
+import { onConfigurationCommit } from '../membership/configuration-commit.ts';
 import { quorumHoldsMore, quorumMatch } from '../state/quorum.ts';
 import type { RaftOutbox } from '../types/raft-process.ts';
 import { releaseReads } from '../clients/read.ts';
@@ -22,9 +22,12 @@ export function advanceCommit<M extends MachineTypes>(
   const role = state.role;
   if (role.kind !== 'leader') return state;
   const own = lastIndex(state.durable.log);
-  // Most responses do not complete a quorum: counting shows that more cheaply than finding the index.
+  // Most responses do not complete a quorum, and counting detects that more cheaply than computing the
+  // quorum's index.
   if (!quorumHoldsMore(state.configuration, role.progress, state.fixed.self, own, state.commit)) return state;
   const index = quorumMatch(state.configuration, role.progress, state.fixed.self, own);
+  // An entry of an earlier term can still be overwritten although a majority holds it (paper, figure 8). It
+  // becomes safe only when a later entry of the current term is on a majority.
   if (index < role.firstIndex) return state;
   const committed = makeState({
     fixed: state.fixed,
@@ -38,5 +41,5 @@ export function advanceCommit<M extends MachineTypes>(
   });
   const applied = applyCommitted(committed, state.commit, out);
   const released = releaseReads(applied, state.commit, now, out);
-  return configurationCommitted(released, state.commit, now, out);
+  return onConfigurationCommit(released, state.commit, now, out);
 }

@@ -26,7 +26,7 @@ export function onHeartbeatTimer<M extends MachineTypes>(
   return withRole(state, startRound(state, role, now, out));
 }
 
-/** A single voter is its own quorum, so it always has quorum contact. */
+/** Records quorum contact at `now` if the leader is the only voter, and therefore a quorum by itself. */
 function recordOwnContact<M extends MachineTypes>(
   state: RaftState<M>,
   role: Leader<M>,
@@ -47,13 +47,13 @@ function recordOwnContact<M extends MachineTypes>(
 }
 
 /** Stops replicating to removed peers that have not acknowledged their removal within the timeout. */
-function dropSilentPeers<M extends MachineTypes>(role: Leader<M>, now: Micros, patience: Micros): Leader<M> {
+function dropSilentPeers<M extends MachineTypes>(role: Leader<M>, now: Micros, timeout: Micros): Leader<M> {
   let changed: typeof role.progress | null = null;
   for (let id = 0; id < role.progress.length; id += 1) {
     const membershipChange = role.progress[id]?.membershipChange;
     if (membershipChange === undefined || membershipChange === null || membershipChange.kind !== 'leaving')
       continue;
-    if (now - membershipChange.since < patience) continue;
+    if (now - membershipChange.since < timeout) continue;
     changed = (changed ?? role.progress).with(id, undefined);
   }
   return changed === null ? role : withProgress(role, changed);

@@ -10,9 +10,9 @@ import type { SnapshotRequest } from '../types/message.ts';
 import type { RaftOutbox } from '../types/raft-process.ts';
 import { NO_VOTE } from '../types/sentinels.ts';
 import type { RaftState } from '../types/state.ts';
-import { acceptAppend, refuseStale } from './append.ts';
+import { acceptAppend, rejectStaleTerm } from './append.ts';
 
-/** InstallSnapshot, receiver's side (paper, figure 13). */
+/** Handles an InstallSnapshot request (paper, figure 13). */
 export function onSnapshot<M extends MachineTypes>(
   state: RaftState<M>,
   from: NodeId,
@@ -23,20 +23,21 @@ export function onSnapshot<M extends MachineTypes>(
   const before = state.durable;
   if (message.to !== before.incarnation) return state;
   if (message.term < before.term) {
-    refuseStale(before, from, out);
+    rejectStaleTerm(before, from, out);
     return state;
   }
   const snapshot = message.snapshot;
-  const news = snapshot.index > state.commit;
-  const raised = message.term > before.term;
-  const log = news ? logBehind(before.log, snapshot) : before.log;
-  const configuration = news ? configurationAt(log, snapshot, lastIndex(log)) : state.configuration;
-  const removed = news && wasRemoved(snapshot.configuration, state.fixed.self, before.incarnation);
+  // A snapshot at or below the commit index is not installed, because it would roll back the state machine.
+  const installs = snapshot.index > state.commit;
+  const isNewTerm = message.term > before.term;
+  const log = installs ? logAfterSnapshot(before.log, snapshot) : before.log;
+  const configuration = installs ? configurationAt(log, snapshot, lastIndex(log)) : state.configuration;
+  const removed = installs && wasRemoved(snapshot.configuration, state.fixed.self, before.incarnation);
 
   let durable = before;
-  if (news || raised) {
-    const vote = raised ? NO_VOTE : before.vote;
-    const kept = news ? snapshot : before.snapshot;
+  if (installs || isNewTerm) {
+    const vote = isNewTerm ? NO_VOTE : before.vote;
+    const kept = installs ? snapshot : before.snapshot;
     durable = makeDurable({
       incarnation: before.incarnation,
       term: message.term,
@@ -48,10 +49,10 @@ export function onSnapshot<M extends MachineTypes>(
     out.save(durable);
   }
   const role =
-    state.leader === from && state.role.kind === 'follower' && !raised
+    state.leader === from && state.role.kind === 'follower' && !isNewTerm
       ? state.role
       : followLeader(state, from, message.term, out);
-  if (news) {
+  if (installs) {
     out.note({ kind: 'snapshot-installed', index: snapshot.index, from });
     out.note({
       kind: 'configuration',
@@ -59,15 +60,17 @@ export function onSnapshot<M extends MachineTypes>(
       committed: configuration.index <= snapshot.index,
     });
   }
-  // An older snapshot is not needed: the committed entries already match the leader's log.
-  const commit = news ? snapshot.index : state.commit;
+  // An older snapshot is acknowledged with the commit index, because committed entries match the leader's
+  // log.
+  const commit = installs ? snapshot.index : state.commit;
   acceptAppend(durable, from, message, commit, out);
-  const newer = now !== state.heardAt || durable !== before || role !== state.role || from !== state.leader;
-  if (!newer) return state;
-  const replica = news
+  const hasChanged =
+    now !== state.heardAt || durable !== before || role !== state.role || from !== state.leader;
+  if (!hasChanged) return state;
+  const replica = installs
     ? { applied: snapshot.index, machine: snapshot.machine, sessions: snapshot.sessions }
     : state.replica;
-  const heard = makeState({
+  const updated = makeState({
     fixed: state.fixed,
     durable,
     configuration,
@@ -77,11 +80,14 @@ export function onSnapshot<M extends MachineTypes>(
     commit,
     replica,
   });
-  return removed ? retire(heard, snapshot.configuration.index, out) : heard;
+  return removed ? retire(updated, snapshot.configuration.index, out) : updated;
 }
 
-/** The log after a snapshot: later entries are kept only if the log matches the snapshot's index and term. */
-function logBehind<M extends MachineTypes>(log: Log<M>, snapshot: Snapshot<M>): Log<M> {
+/**
+ * Returns the log that remains after a snapshot is installed. Later entries are kept only if the log has an
+ * entry with the snapshot's index and term (paper, figure 13, steps 6 and 7).
+ */
+function logAfterSnapshot<M extends MachineTypes>(log: Log<M>, snapshot: Snapshot<M>): Log<M> {
   const { index, term } = snapshot;
   return index <= lastIndex(log) && termAt(log, index) === term
     ? compactUpTo(log, index)

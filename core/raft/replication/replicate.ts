@@ -11,23 +11,26 @@ import { NEVER } from '../types/sentinels.ts';
 import type { Leader, Progress, RaftState } from '../types/state.ts';
 
 /** The values common to all messages that a leader sends in one step. */
-export interface Dispatch<M extends MachineTypes> {
+export interface SendContext<M extends MachineTypes> {
   readonly options: RaftOptions;
   readonly term: Term;
   readonly round: number;
   readonly sentAt: Micros;
-  /** May be ahead of what the leader itself has made durable: peers may store an entry before their leader does. */
+  /**
+   * The log from which entries are sent. It may be ahead of the leader's durable log, because peers may store
+   * an entry before their leader does.
+   */
   readonly log: Log<M>;
   readonly snapshot: Snapshot<M>;
   readonly commit: LogIndex;
 }
 
-/** A dispatch of the state's own log, in the current round. */
-export function dispatchOf<M extends MachineTypes>(
+/** Returns the values for sending the member's current log in heartbeat round `round`. */
+export function sendContextOf<M extends MachineTypes>(
   state: RaftState<M>,
   round: number,
   now: Micros,
-): Dispatch<M> {
+): SendContext<M> {
   return {
     options: state.fixed.options,
     term: state.durable.term,
@@ -42,7 +45,7 @@ export function dispatchOf<M extends MachineTypes>(
 const NO_ENTRIES: readonly never[] = [];
 
 function sendAppend<M extends MachineTypes>(
-  dispatch: Dispatch<M>,
+  context: SendContext<M>,
   id: NodeId,
   peer: Progress,
   { prevIndex, prevTerm, entries }: Pick<AppendRequest<M>, 'prevIndex' | 'prevTerm' | 'entries'>,
@@ -50,14 +53,14 @@ function sendAppend<M extends MachineTypes>(
 ): void {
   out.send(id, {
     kind: 'append',
-    term: dispatch.term,
+    term: context.term,
     to: peer.incarnation,
-    round: dispatch.round,
-    sentAt: dispatch.sentAt,
+    round: context.round,
+    sentAt: context.sentAt,
     prevIndex,
     prevTerm,
     entries,
-    commit: dispatch.commit,
+    commit: context.commit,
   });
 }
 
@@ -66,7 +69,7 @@ function sendAppend<M extends MachineTypes>(
  * is the last entry known to match, so that messages still in flight cannot cause a rejection.
  */
 function broadcastHeartbeat<M extends MachineTypes>(
-  dispatch: Dispatch<M>,
+  context: SendContext<M>,
   progress: readonly (Progress | undefined)[],
   out: RaftOutbox<M>,
 ): readonly (Progress | undefined)[] {
@@ -74,7 +77,7 @@ function broadcastHeartbeat<M extends MachineTypes>(
   for (let id = 0; id < progress.length; id += 1) {
     const peer = progress[id];
     if (peer === undefined) continue;
-    const after = sendHeartbeat(dispatch, id, peer, out);
+    const after = sendHeartbeat(context, id, peer, out);
     if (after === peer) continue;
     if (changed === null) changed = progress.slice();
     changed[id] = after;
@@ -83,49 +86,46 @@ function broadcastHeartbeat<M extends MachineTypes>(
 }
 
 function sendHeartbeat<M extends MachineTypes>(
-  dispatch: Dispatch<M>,
+  context: SendContext<M>,
   id: NodeId,
   peer: Progress,
   out: RaftOutbox<M>,
 ): Progress {
-  const log = dispatch.log;
-  if (peer.mode === 'snapshot' && dispatch.sentAt - peer.sentAt >= dispatch.options.heartbeatTimeout) {
-    return sendSnapshot(dispatch, id, peer, out);
+  const log = context.log;
+  if (peer.mode === 'snapshot' && context.sentAt - peer.sentAt >= context.options.heartbeatTimeout) {
+    return sendSnapshot(context, id, peer, out);
   }
-  if (peer.mode === 'probe' && peer.next <= log.baseIndex) return sendSnapshot(dispatch, id, peer, out);
-  const agreed = peer.mode === 'probe' ? peer.next - 1 : peer.match;
+  if (peer.mode === 'probe' && peer.next <= log.baseIndex) return sendSnapshot(context, id, peer, out);
+  const prevIndex = peer.mode === 'probe' ? peer.next - 1 : peer.match;
   // Terms in the compacted prefix are unknown, but index 0 always matches.
-  if (agreed < log.baseIndex)
-    sendAppend(dispatch, id, peer, { prevIndex: 0, prevTerm: 0, entries: NO_ENTRIES }, out);
+  if (prevIndex < log.baseIndex)
+    sendAppend(context, id, peer, { prevIndex: 0, prevTerm: 0, entries: NO_ENTRIES }, out);
   else
-    sendAppend(
-      dispatch,
-      id,
-      peer,
-      { prevIndex: agreed, prevTerm: termAt(log, agreed), entries: NO_ENTRIES },
-      out,
-    );
+    sendAppend(context, id, peer, { prevIndex, prevTerm: termAt(log, prevIndex), entries: NO_ENTRIES }, out);
   return peer;
 }
 
-/** The last index that the peer may be sent now. */
+/**
+ * Returns the last log index that may be sent to the peer. It stops short of a configuration that is withheld
+ * from the peer.
+ */
 function sendableUpTo<M extends MachineTypes>(log: Log<M>, peer: Progress): LogIndex {
   return peer.membershipChange?.kind === 'withheld' ? peer.membershipChange.before - 1 : lastIndex(log);
 }
 
 /** Sends a probe: tests whether the logs match before `next`, and includes entries in case they do. */
 export function probe<M extends MachineTypes>(
-  dispatch: Dispatch<M>,
+  context: SendContext<M>,
   id: NodeId,
   peer: Progress,
   next: LogIndex,
   out: RaftOutbox<M>,
 ): Progress {
-  const log = dispatch.log;
-  if (next <= log.baseIndex) return sendSnapshot(dispatch, id, peer, out);
+  const log = context.log;
+  if (next <= log.baseIndex) return sendSnapshot(context, id, peer, out);
   const room = Math.max(0, sendableUpTo(log, peer) + 1 - next);
-  const entries = entriesFrom(log, next, Math.min(room, dispatch.options.maxAppendEntries));
-  sendAppend(dispatch, id, peer, { prevIndex: next - 1, prevTerm: termAt(log, next - 1), entries }, out);
+  const entries = entriesFrom(log, next, Math.min(room, context.options.maxAppendEntries));
+  sendAppend(context, id, peer, { prevIndex: next - 1, prevTerm: termAt(log, next - 1), entries }, out);
   return makeProgress({
     incarnation: peer.incarnation,
     mode: 'probe',
@@ -135,30 +135,30 @@ export function probe<M extends MachineTypes>(
     window: peer.window,
     ackedRound: peer.ackedRound,
     ackedSentAt: peer.ackedSentAt,
-    sentAt: dispatch.sentAt,
-    since: dispatch.sentAt,
+    sentAt: context.sentAt,
+    since: context.sentAt,
     membershipChange: peer.membershipChange,
   });
 }
 
-/** Sends as many appends as the window allows to a peer in `replicate`; does nothing in other modes. */
+/** Sends as many appends as the window allows to a peer in `replicate` mode. Does nothing in other modes. */
 export function sendAppends<M extends MachineTypes>(
-  dispatch: Dispatch<M>,
+  context: SendContext<M>,
   id: NodeId,
   peer: Progress,
   out: RaftOutbox<M>,
 ): Progress {
-  const log = dispatch.log;
-  const { maxInflight, maxAppendEntries } = dispatch.options;
+  const log = context.log;
+  const { maxInflight, maxAppendEntries } = context.options;
   const window = peer.window ?? maxInflight;
   const last = sendableUpTo(log, peer);
   if (peer.mode !== 'replicate' || peer.next > last || peer.inflight.length >= window) return peer;
-  if (peer.next <= log.baseIndex) return sendSnapshot(dispatch, id, peer, out);
+  if (peer.next <= log.baseIndex) return sendSnapshot(context, id, peer, out);
   const inflight = peer.inflight.slice();
   let next = peer.next;
   while (next <= last && inflight.length < window) {
     const entries = entriesFrom(log, next, Math.min(last + 1 - next, maxAppendEntries));
-    sendAppend(dispatch, id, peer, { prevIndex: next - 1, prevTerm: termAt(log, next - 1), entries }, out);
+    sendAppend(context, id, peer, { prevIndex: next - 1, prevTerm: termAt(log, next - 1), entries }, out);
     next += entries.length;
     inflight.push(next - 1);
   }
@@ -171,15 +171,17 @@ export function sendAppends<M extends MachineTypes>(
     window: peer.window,
     ackedRound: peer.ackedRound,
     ackedSentAt: peer.ackedSentAt,
-    sentAt: peer.inflight.length === 0 ? dispatch.sentAt : peer.sentAt,
+    sentAt: peer.inflight.length === 0 ? context.sentAt : peer.sentAt,
     since: peer.since,
     membershipChange: peer.membershipChange,
   });
 }
 
-/** Sends new entries to peers in `replicate`, and a first probe to peers that have been sent nothing yet. */
-export function sendNew<M extends MachineTypes>(
-  dispatch: Dispatch<M>,
+/**
+ * Sends new entries to peers in `replicate` mode, and a first probe to peers that have been sent nothing yet.
+ */
+export function sendNewEntries<M extends MachineTypes>(
+  context: SendContext<M>,
   progress: readonly (Progress | undefined)[],
   out: RaftOutbox<M>,
 ): readonly (Progress | undefined)[] {
@@ -189,26 +191,29 @@ export function sendNew<M extends MachineTypes>(
     if (peer === undefined) continue;
     changed[id] =
       peer.mode === 'probe' && peer.sentAt === NEVER
-        ? probe(dispatch, id, peer, peer.next, out)
-        : sendAppends(dispatch, id, peer, out);
+        ? probe(context, id, peer, peer.next, out)
+        : sendAppends(context, id, peer, out);
   }
   return changed;
 }
 
-/** Sends the latest snapshot: the entry that the peer needs is compacted. */
+/**
+ * Sends the latest snapshot to a peer that needs a compacted entry, and returns the peer's progress in
+ * `snapshot` mode (paper, section 7).
+ */
 export function sendSnapshot<M extends MachineTypes>(
-  dispatch: Dispatch<M>,
+  context: SendContext<M>,
   id: NodeId,
   peer: Progress,
   out: RaftOutbox<M>,
 ): Progress {
-  const snapshot = dispatch.snapshot;
+  const snapshot = context.snapshot;
   out.send(id, {
     kind: 'snapshot',
-    term: dispatch.term,
+    term: context.term,
     to: peer.incarnation,
-    round: dispatch.round,
-    sentAt: dispatch.sentAt,
+    round: context.round,
+    sentAt: context.sentAt,
     snapshot,
   });
   return makeProgress({
@@ -220,8 +225,8 @@ export function sendSnapshot<M extends MachineTypes>(
     window: peer.window,
     ackedRound: peer.ackedRound,
     ackedSentAt: peer.ackedSentAt,
-    sentAt: dispatch.sentAt,
-    since: dispatch.sentAt,
+    sentAt: context.sentAt,
+    since: context.sentAt,
     membershipChange: peer.membershipChange,
   });
 }
@@ -235,7 +240,7 @@ export function startRound<M extends MachineTypes>(
 ): Leader<M> {
   const round = role.round + 1;
   return makeLeader({
-    progress: broadcastHeartbeat(dispatchOf(state, round, now), role.progress, out),
+    progress: broadcastHeartbeat(sendContextOf(state, round, now), role.progress, out),
     firstIndex: role.firstIndex,
     electedAt: role.electedAt,
     round,

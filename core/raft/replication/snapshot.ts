@@ -8,8 +8,9 @@ import type { RaftOutbox } from '../types/raft-process.ts';
 import type { RaftState, Replica } from '../types/state.ts';
 
 /**
- * The persistent state with a new log, and with a new snapshot once enough entries are applied (paper, section 7). A
- * snapshot is included in a save that is needed anyway, so it never costs an extra one.
+ * Returns the persistent state with the given fields replaced, and with a new snapshot once enough entries
+ * are applied (paper, section 7). The snapshot is included in a save that is needed anyway, so it never costs
+ * an extra one.
  */
 export function withLog<M extends MachineTypes>(
   { fixed, replica, durable }: RaftState<M>,
@@ -38,7 +39,10 @@ export function withLog<M extends MachineTypes>(
   });
 }
 
-/** Takes a snapshot before one is due, and drops the log up to `base`, as far as that is applied. */
+/**
+ * Takes a snapshot before one is due, and discards the log up to index `base`, or up to the last applied
+ * entry if that is lower.
+ */
 export function compact<M extends MachineTypes>(
   state: RaftState<M>,
   base: LogIndex,

@@ -3,23 +3,24 @@ import type { RaftOptions } from '../types/options.ts';
 import type { Progress } from '../types/state.ts';
 
 /**
- * Rejections never shrink a window below this, the default of `maxInflight`. When messages are reordered, a smaller
- * window saves messages, but a peer takes longer to catch up.
+ * The smallest size to which rejections shrink a peer's window of appends in flight. It equals the default of
+ * `maxInflight`. When messages are reordered, a smaller window saves messages, but a peer takes longer to
+ * catch up.
  */
-const NARROWEST = 16;
+const MIN_WINDOW = 16;
 
 /**
  * Halves the peer's window after a rejected append. A peer rejects every append that overtakes another, so a wide
  * pipeline may deliver only one or two entries before it is resent whole.
  */
-export function narrowed(peer: Progress, options: RaftOptions): Progress {
+export function shrinkWindow(peer: Progress, options: RaftOptions): Progress {
   const half = Math.ceil((peer.window ?? options.maxInflight) / 2);
-  return withWindow(peer, Math.max(NARROWEST, half), options);
+  return withWindow(peer, Math.max(MIN_WINDOW, half), options);
 }
 
 /** Grows the peer's window by one for each acknowledged append, as in TCP slow start. */
-export function widened(peer: Progress, answered: number, options: RaftOptions): Progress {
-  return peer.window === undefined ? peer : withWindow(peer, peer.window + answered, options);
+export function growWindow(peer: Progress, acknowledged: number, options: RaftOptions): Progress {
+  return peer.window === undefined ? peer : withWindow(peer, peer.window + acknowledged, options);
 }
 
 function withWindow(peer: Progress, size: number, { maxInflight }: RaftOptions): Progress {

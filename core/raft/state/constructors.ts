@@ -12,9 +12,10 @@ import type {
   Transfer,
 } from '../types/state.ts';
 
-// All large state objects are built here: one literal per type, so one hidden class per type, and no spread.
+// All large state objects are built in this file, each from one object literal and without spread syntax.
+// This gives every type a single hidden class in V8, which keeps property access fast.
 
-/** Builds a member's state. */
+/** Builds a member's state, with its fields in a fixed order. */
 export function makeState<M extends MachineTypes>({
   fixed,
   durable,
@@ -28,7 +29,7 @@ export function makeState<M extends MachineTypes>({
   return { fixed, durable, configuration, role, leader, heardAt, commit, replica };
 }
 
-/** Builds the persistent state. */
+/** Builds a member's persistent state, with its fields in a fixed order. */
 export function makeDurable<M extends MachineTypes>({
   incarnation,
   term,
@@ -40,7 +41,7 @@ export function makeDurable<M extends MachineTypes>({
   return { incarnation, term, vote, log, snapshot, removed };
 }
 
-/** Builds a leader's role. */
+/** Builds the role object of a leader, with its fields in a fixed order. */
 export function makeLeader<M extends MachineTypes>({
   progress,
   firstIndex,
@@ -95,13 +96,13 @@ export function makeProgress({
   };
 }
 
-/** A follower without a pending leadership transfer. */
+/** The role of a follower that is not waiting for the outcome of a leadership transfer. */
 export const FOLLOWER: Follower = { kind: 'follower', transfer: null };
 
-/** No appends in flight. */
+/** The shared empty value of `Progress.inflight`, for a peer with no unacknowledged appends. */
 export const NO_INFLIGHT: readonly LogIndex[] = [];
 
-/** Replaces the role. */
+/** Returns a copy of the member's state with another role. */
 export function withRole<M extends MachineTypes>(state: RaftState<M>, role: Role<M>): RaftState<M> {
   return makeState({
     fixed: state.fixed,
@@ -115,7 +116,7 @@ export function withRole<M extends MachineTypes>(state: RaftState<M>, role: Role
   });
 }
 
-/** Replaces the peers' progress. */
+/** Returns a copy of the leader's role with new replication progress for its peers. */
 export function withProgress<M extends MachineTypes>(
   role: Leader<M>,
   progress: readonly (Progress | undefined)[],
@@ -133,7 +134,7 @@ export function withProgress<M extends MachineTypes>(
   });
 }
 
-/** Replaces the pending proposals. */
+/** Returns a copy of the leader's role with a new list of pending proposals. */
 export function withProposals<M extends MachineTypes>(
   role: Leader<M>,
   proposals: readonly Proposal[],
@@ -151,7 +152,7 @@ export function withProposals<M extends MachineTypes>(
   });
 }
 
-/** Replaces the pending reads. */
+/** Returns a copy of the leader's role with a new list of pending reads. */
 export function withReads<M extends MachineTypes>(
   role: Leader<M>,
   reads: readonly PendingRead<M>[],
@@ -169,7 +170,7 @@ export function withReads<M extends MachineTypes>(
   });
 }
 
-/** Replaces or clears the leadership transfer. */
+/** Returns a copy of the leader's role in which the leadership transfer is replaced, or cleared with null. */
 export function withTransfer<M extends MachineTypes>(
   role: Leader<M>,
   transfer: Transfer | null,
@@ -188,7 +189,7 @@ export function withTransfer<M extends MachineTypes>(
   });
 }
 
-/** Replaces or clears the peer's membership change. */
+/** Returns a copy of a peer's progress in which the membership change is replaced, or cleared with null. */
 export function withMembershipChange(
   peer: Progress,
   membershipChange: Progress['membershipChange'],

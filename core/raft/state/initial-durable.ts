@@ -6,8 +6,9 @@ import { makeDurable } from './constructors.ts';
 import { emptyLog } from './log-view.ts';
 
 /**
- * The initial disk of a member of a new cluster; it differs between members only in `incarnation`. The configuration is
- * in a snapshot at index 1 and term 1, so a member that joins later receives it with the snapshot.
+ * Returns the initial persistent state of a member of a new cluster. It differs between members only in
+ * `incarnation`. The configuration is stored in a snapshot at index 1 and term 1, so a member that joins
+ * later receives it with the snapshot.
  */
 export function initialDurable<M extends MachineTypes>(
   members: readonly Member[],

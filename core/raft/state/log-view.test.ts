@@ -16,17 +16,17 @@ import {
   truncateAfter,
 } from './log-view.ts';
 import type { Entry, Log } from '../types/log.ts';
-import { word } from '../testing/messages.ts';
-import type { Words } from '../testing/test-machine.ts';
+import { wordEntry } from '../testing/messages.ts';
+import type { WordList } from '../testing/test-machine.ts';
 
-/** The naive model: all entries from index 1 on, compacted ones included. */
+/** The reference model is a plain array of all entries from index 1, including the compacted ones. */
 interface Model {
-  readonly entries: readonly Entry<Words>[];
+  readonly entries: readonly Entry<WordList>[];
   readonly base: number;
 }
 
 interface Version {
-  readonly log: Log<Words>;
+  readonly log: Log<WordList>;
   readonly model: Model;
 }
 
@@ -47,16 +47,16 @@ const operation: fc.Arbitrary<Operation> = fc.oneof(
 );
 
 let words = 0;
-function entriesAfter(last: number, rises: readonly number[]): Entry<Words>[] {
+function entriesAfter(last: number, rises: readonly number[]): Entry<WordList>[] {
   let term = last;
   return rises.map((by) => {
     term += by;
     words += 1;
-    return word(term, `w${String(words)}`);
+    return wordEntry(term, `w${String(words)}`);
   });
 }
 
-/** `at` brought into the bounds of the log, both ends included. */
+/** Clamps `at` to the bounds of the log, inclusive. */
 function within(model: Model, at: number): number {
   return model.base + (at % (model.entries.length - model.base + 1));
 }
@@ -110,13 +110,14 @@ function expectSame({ log, model }: Version): void {
   }
 }
 
-describe('a view of a log', () => {
-  it('is the same as a plain array, whatever is done to it, and earlier views never change', () => {
+describe('an immutable log view', () => {
+  it('matches a plain array under any sequence of operations, and never changes earlier views', () => {
     fc.assert(
       fc.property(fc.array(fc.tuple(operation, fc.nat({ max: 3 })), { maxLength: 40 }), (operations) => {
-        const versions: Version[] = [{ log: emptyLog<Words>(0, 0), model: { entries: [], base: 0 } }];
+        const versions: Version[] = [{ log: emptyLog<WordList>(0, 0), model: { entries: [], base: 0 } }];
         for (const [by, back] of operations) {
-          // Mostly the latest version is taken further; now and then an older one, as a crash or a fork would.
+          // Most operations apply to the latest version. Some apply to an older one, as they would after a
+          // crash or a fork.
           const from = versions[Math.max(0, versions.length - 1 - Math.max(0, back - 2))];
           if (from !== undefined) versions.push(applied(from, by));
         }
@@ -126,26 +127,29 @@ describe('a view of a log', () => {
     );
   });
 
-  it('is grown in place only by its longest version', () => {
-    const empty = emptyLog<Words>(0, 0);
-    const one = appendEntry(empty, word(1, 'a'));
-    const two = appendEntry(one, word(1, 'b'));
+  it('appends in place only if it is the longest view of its array', () => {
+    const empty = emptyLog<WordList>(0, 0);
+    const one = appendEntry(empty, wordEntry(1, 'a'));
+    const two = appendEntry(one, wordEntry(1, 'b'));
     expect(two.entries).toBe(one.entries);
-    const fork = appendEntry(one, word(2, 'c'));
+    const fork = appendEntry(one, wordEntry(2, 'c'));
     expect(fork.entries).not.toBe(one.entries);
-    expect(entryAt(two, 2)).toEqual(word(1, 'b'));
+    expect(entryAt(two, 2)).toEqual(wordEntry(1, 'b'));
   });
 
-  it('knows nothing of what is compacted or not there', () => {
-    const log = compactUpTo(appendEntries(emptyLog<Words>(0, 0), [word(1, 'a'), word(1, 'b')], 0), 1);
+  it('does not give access to compacted or missing entries', () => {
+    const log = compactUpTo(
+      appendEntries(emptyLog<WordList>(0, 0), [wordEntry(1, 'a'), wordEntry(1, 'b')], 0),
+      1,
+    );
     for (const index of [0, 1, 3]) expect(() => entryAt(log, index)).toThrow('within the log');
     expect(() => termAt(log, 0)).toThrow('within the log');
     expect(() => truncateAfter(log, 0)).toThrow('within its bounds');
     expect(() => entriesFrom(log, 1, 1)).toThrow('never sent');
   });
 
-  it('is up to date compared by last term, then by length', () => {
-    const log = emptyLog<Words>(5, 3);
+  it('decides which log is more up to date by last term, then by length', () => {
+    const log = emptyLog<WordList>(5, 3);
     expect(
       [
         [1, 4],

@@ -4,22 +4,24 @@ import type { Entry, Log, Term } from '../types/log.ts';
 import type { MachineTypes } from '../types/machine.ts';
 import { NO_INDEX } from '../types/sentinels.ts';
 
-/** An empty log, compacted up to `baseIndex`. */
+/** Returns a log without entries, whose compacted prefix ends at `baseIndex` and `baseTerm`. */
 export function emptyLog<M extends MachineTypes>(baseIndex: LogIndex, baseTerm: Term): Log<M> {
   return { baseIndex, baseTerm, entries: [], length: 0 };
 }
 
-/** Index of the last entry, or the compacted prefix's. */
+/** Returns the index of the log's last entry. For an empty log, this is the last compacted index. */
 export function lastIndex<M extends MachineTypes>(log: Log<M>): LogIndex {
   return log.baseIndex + log.length;
 }
 
-/** Term of the last entry, or the compacted prefix's: an empty log after a snapshot has a last term. */
+/**
+ * Returns the term of the log's last entry. For an empty log, this is the term of the last compacted entry.
+ */
 export function lastTerm<M extends MachineTypes>(log: Log<M>): Term {
   return termAt(log, log.baseIndex + log.length);
 }
 
-/** The entry at `index`, for `baseIndex < index <= lastIndex`. */
+/** Returns the entry at `index`. Requires `baseIndex < index <= lastIndex`. */
 export function entryAt<M extends MachineTypes>(log: Log<M>, index: LogIndex): Entry<M> {
   const position = index - log.baseIndex - 1;
   assert(position >= 0 && position < log.length, 'an entry is looked up within the log');
@@ -28,19 +30,19 @@ export function entryAt<M extends MachineTypes>(log: Log<M>, index: LogIndex): E
   return entry;
 }
 
-/** The term at `index`, for `baseIndex <= index <= lastIndex`. */
+/** Returns the term of the entry at `index`. Requires `baseIndex <= index <= lastIndex`. */
 export function termAt<M extends MachineTypes>(log: Log<M>, index: LogIndex): Term {
   return index === log.baseIndex ? log.baseTerm : entryAt(log, index).term;
 }
 
-/** The log with `entry` at its end. */
+/** Returns a new view of the log with `entry` appended. */
 export function appendEntry<M extends MachineTypes>(log: Log<M>, entry: Entry<M>): Log<M> {
   const entries = appendable(log);
   entries.push(entry);
   return { baseIndex: log.baseIndex, baseTerm: log.baseTerm, entries, length: log.length + 1 };
 }
 
-/** The log with `entries`, from position `from` on, at its end. */
+/** Returns a new view of the log with `entries.slice(from)` appended. */
 export function appendEntries<M extends MachineTypes>(
   log: Log<M>,
   entries: readonly Entry<M>[],
@@ -61,22 +63,29 @@ export function appendEntries<M extends MachineTypes>(
 }
 
 /**
- * The array to append to. The longest view of an array may grow it in place: shorter views never read that far. A
- * frozen array is copied.
+ * Returns an array to which entries can be pushed without changing any existing view. The longest view of an
+ * array may grow it in place, because shorter views never read that far. Otherwise, or if the array is
+ * frozen, it is copied.
  */
 function appendable<M extends MachineTypes>(log: Log<M>): Entry<M>[] {
   const growable = log.entries.length === log.length && Object.isExtensible(log.entries);
   return growable ? (log.entries as Entry<M>[]) : log.entries.slice(0, log.length);
 }
 
-/** The log without the entries after `last`, for `baseIndex <= last <= lastIndex`. */
+/**
+ * Returns a view of the log without the entries after index `last`. Requires `baseIndex <= last <=
+ * lastIndex`.
+ */
 export function truncateAfter<M extends MachineTypes>(log: Log<M>, last: LogIndex): Log<M> {
   const length = last - log.baseIndex;
   assert(length >= 0 && length <= log.length, 'a log is truncated within its bounds');
   return { baseIndex: log.baseIndex, baseTerm: log.baseTerm, entries: log.entries, length };
 }
 
-/** The log with its prefix up to `base` compacted, for `baseIndex <= base <= lastIndex`. */
+/**
+ * Returns a view of the log without the entries up to and including index `base`. Requires `baseIndex <= base
+ * <= lastIndex`.
+ */
 export function compactUpTo<M extends MachineTypes>(log: Log<M>, base: LogIndex): Log<M> {
   if (base === log.baseIndex) return log;
   const baseTerm = termAt(log, base);
@@ -84,7 +93,9 @@ export function compactUpTo<M extends MachineTypes>(log: Log<M>, base: LogIndex)
   return { baseIndex: base, baseTerm, entries, length: entries.length };
 }
 
-/** At most `limit` entries from `first` on, for `baseIndex < first <= lastIndex + 1`. */
+/**
+ * Returns at most `limit` entries, starting at index `first`. Requires `baseIndex < first <= lastIndex + 1`.
+ */
 export function entriesFrom<M extends MachineTypes>(
   log: Log<M>,
   first: LogIndex,
@@ -98,7 +109,7 @@ export function entriesFrom<M extends MachineTypes>(
   return log.entries.slice(start, Math.min(start + limit, log.length));
 }
 
-/** First index in the log of the term of the entry at `index`. */
+/** Returns the lowest uncompacted index whose entry has the same term as the entry at `index`. */
 export function firstIndexOfTermAt<M extends MachineTypes>(log: Log<M>, index: LogIndex): LogIndex {
   const term = entryAt(log, index).term;
   let first = index;
@@ -106,7 +117,10 @@ export function firstIndexOfTermAt<M extends MachineTypes>(log: Log<M>, index: L
   return first;
 }
 
-/** Last index with exactly this term, the compacted prefix's last entry included; -1 if there is none. */
+/**
+ * Returns the highest index whose entry has exactly this term, or `NO_INDEX` if there is none. The last
+ * compacted entry is included in the search.
+ */
 export function lastIndexOfTerm<M extends MachineTypes>(log: Log<M>, term: Term): LogIndex {
   // Terms never decrease along a log, so binary search finds the last entry of at most this term.
   let low = log.baseIndex - 1;
@@ -119,7 +133,10 @@ export function lastIndexOfTerm<M extends MachineTypes>(log: Log<M>, term: Term)
   return low >= log.baseIndex && termAt(log, low) === term ? low : NO_INDEX;
 }
 
-/** Whether a log that ends in (`index`, `term`) is at least as up to date as this one (paper, 5.4.1). */
+/**
+ * Returns whether a log whose last entry has `index` and `term` is at least as up to date as `log` (paper,
+ * 5.4.1).
+ */
 export function isUpToDate<M extends MachineTypes>(log: Log<M>, index: LogIndex, term: Term): boolean {
   const ownTerm = lastTerm(log);
   return term > ownTerm || (term === ownTerm && index >= lastIndex(log));

@@ -8,12 +8,12 @@ import type { MachineTypes } from '../types/machine.ts';
 /** The configuration of a node that belongs to no cluster. */
 export const NO_CONFIGURATION: Configuration = { index: 0, members: [], removed: [] };
 
-/** The configuration that the entry at `index` sets. */
-export function setBy(entry: ConfigurationEntry, index: LogIndex): Configuration {
+/** Returns the configuration that the log entry at `index` establishes. */
+export function configurationOfEntry(entry: ConfigurationEntry, index: LogIndex): Configuration {
   return { index, members: entry.members, removed: entry.removed };
 }
 
-/** The member with this id, whatever its incarnation. */
+/** Returns the member with this node id, regardless of its incarnation. */
 export function memberWithId(configuration: Configuration, id: NodeId): Member | undefined {
   const members = configuration.members;
   for (let i = 0; i < members.length; i += 1) {
@@ -23,24 +23,24 @@ export function memberWithId(configuration: Configuration, id: NodeId): Member |
   return undefined;
 }
 
-/** Whether the configuration has this id with this incarnation. */
+/** Returns whether the configuration contains this incarnation of the node. */
 export function hasMember(configuration: Configuration, id: NodeId, incarnation: number): boolean {
   const member = memberWithId(configuration, id);
   return member !== undefined && member.incarnation === incarnation;
 }
 
-/** Whether this id with this incarnation is a voter in the configuration. */
+/** Returns whether this incarnation of the node is a voter in the configuration. */
 export function hasVoter(configuration: Configuration, id: NodeId, incarnation: number): boolean {
   const member = memberWithId(configuration, id);
   return member !== undefined && member.incarnation === incarnation && member.suffrage === 'voter';
 }
 
-/** Whether this id with this incarnation was removed from the cluster. */
+/** Returns whether the configuration lists this incarnation of the node as removed. */
 export function wasRemoved(configuration: Configuration, id: NodeId, incarnation: number): boolean {
   return configuration.removed.some((each) => each.id === id && each.incarnation === incarnation);
 }
 
-/** Number of voters. */
+/** Returns the number of voters in the configuration. */
 export function voterCount(configuration: Configuration): number {
   const members = configuration.members;
   let voters = 0;
@@ -49,8 +49,9 @@ export function voterCount(configuration: Configuration): number {
 }
 
 /**
- * The latest configuration at or below `index`, in the log or else in the snapshot. `index` is at least the snapshot's:
- * entries kept behind the snapshot are older than its configuration.
+ * Returns the configuration in effect at `index`: the latest one in the log at or below that index, or else
+ * the snapshot's. `index` must be at least the snapshot's index. Trailing entries that the snapshot already
+ * covers are not searched.
  */
 export function configurationAt<M extends MachineTypes>(
   log: Log<M>,
@@ -60,7 +61,7 @@ export function configurationAt<M extends MachineTypes>(
   const floor = Math.max(log.baseIndex, snapshot.index);
   for (let at = index; at > floor; at -= 1) {
     const entry = entryAt(log, at);
-    if (entry.kind === 'configuration') return setBy(entry, at);
+    if (entry.kind === 'configuration') return configurationOfEntry(entry, at);
   }
   return snapshot.configuration;
 }

@@ -18,8 +18,8 @@ export function isLeader<M extends MachineTypes>(state: RaftState<M>): boolean {
 }
 
 /**
- * Local time at which a leader's lease ends (exclusive); -1 without a lease: not a leader, no quorum has responded
- * yet, or leadership is being transferred.
+ * Returns the local time at which a leader's lease ends (exclusive). Returns -1 if there is no lease: the
+ * member is not the leader, no quorum has responded yet, or leadership is being transferred.
  */
 export function leaseUntil<M extends MachineTypes>(state: RaftState<M>): Micros {
   const role = state.role;
@@ -27,14 +27,18 @@ export function leaseUntil<M extends MachineTypes>(state: RaftState<M>): Micros 
   return role.quorumSentAt + state.fixed.lease;
 }
 
-/** Whether this member is leader and no other can be at this moment. */
+/**
+ * Returns whether this member is the leader and holds a valid lease, so that no other leader can exist at
+ * `now`.
+ */
 export function holdsLease<M extends MachineTypes>(state: RaftState<M>, now: Micros): boolean {
   return now < leaseUntil(state);
 }
 
 /**
- * Local time until which this member grants no vote or pre-vote, and does not campaign: one heartbeat timeout after
- * its last contact with the leader, or its start. A leader counts from its last quorum contact, or its election.
+ * Returns the local time at which the vote guard ends. Until then, this member grants no vote or pre-vote and
+ * does not campaign. The guard lasts one heartbeat timeout from the member's last contact with the leader, or
+ * from its start. On a leader, it counts from the last quorum contact or the election.
  */
 export function guardUntil<M extends MachineTypes>(state: RaftState<M>): Micros {
   const role = state.role;

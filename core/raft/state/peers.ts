@@ -15,34 +15,36 @@ export function peersAtElection<M extends MachineTypes>(state: RaftState<M>, now
   const active = state.configuration;
   const { log, snapshot } = state.durable;
   const previous = active.index <= state.commit ? active : configurationAt(log, snapshot, active.index - 1);
-  return peersUnder(previous, active, [], lastIndex(log) + 1, state.fixed.self, now);
+  return peersAfterChange(previous, active, [], lastIndex(log) + 1, state.fixed.self, now);
 }
 
 /**
- * The peers' progress when configuration `active` follows `previous`. New peers are assumed to match the leader's log
- * before `next`.
+ * Returns the peers' replication progress after the configuration changes from `previous` to `active`.
+ * Existing progress is taken from `known`. New peers are assumed to match the leader's log before index
+ * `next`.
  */
-export function peersUnder(
+export function peersAfterChange(
   previous: Configuration,
   active: Configuration,
-  known: Peers,
+  current: Peers,
   next: LogIndex,
   self: NodeId,
   now: Micros,
 ): Peers {
-  const peers = known.slice();
+  const peers = current.slice();
+  // A peer that loses its vote or is removed receives the new configuration only once it is committed.
   for (const member of previous.members) {
     const later = memberWithId(active, member.id);
     const removed = later?.incarnation !== member.incarnation;
     if (member.id === self || !(removed || losesVote(member, later))) continue;
-    place(peers, member, next, { kind: 'withheld', before: active.index, removed });
+    setPeerProgress(peers, member, next, { kind: 'withheld', before: active.index, removed });
   }
   for (const member of active.members) {
     if (member.id === self || losesVote(memberWithId(previous, member.id), member)) continue;
     const membershipChange = peers[member.id]?.membershipChange ?? null;
-    if (member.suffrage !== 'staging') place(peers, member, next, null);
-    else if (membershipChange?.kind === 'catching-up') place(peers, member, next, membershipChange);
-    else place(peers, member, next, { kind: 'catching-up', target: next, since: now });
+    if (member.suffrage !== 'staging') setPeerProgress(peers, member, next, null);
+    else if (membershipChange?.kind === 'catching-up') setPeerProgress(peers, member, next, membershipChange);
+    else setPeerProgress(peers, member, next, { kind: 'catching-up', target: next, since: now });
   }
   return peers;
 }
@@ -53,8 +55,11 @@ function losesVote(member: Member | undefined, later: Member | undefined): boole
   );
 }
 
-/** Stores a member's progress at its id, keeping any existing progress, and leaves no holes in the array. */
-function place(
+/**
+ * Stores a member's progress in `peers` at its node id, without leaving holes in the array. Existing progress
+ * of the same incarnation is kept, and only its membership change is updated.
+ */
+function setPeerProgress(
   peers: (Progress | undefined)[],
   member: Member,
   next: LogIndex,

@@ -15,7 +15,10 @@ import type { Progress } from '../types/state.ts';
 
 const suffrage = fc.constantFrom<Suffrage>('voter', 'voter', 'voter', 'staging', 'learner');
 
-/** Members with the values that their peers have acknowledged; the first member is the leader, and votes or not. */
+/**
+ * Generates members with the values that they have acknowledged. The first member is the leader, which may or
+ * may not be a voter.
+ */
 const cluster = fc
   .array(fc.tuple(suffrage, fc.integer({ min: -1, max: 12 })), { minLength: 1, maxLength: 11 })
   .filter((members) => members.some(([kind]) => kind === 'voter'));
@@ -51,15 +54,15 @@ function setUp(members: readonly (readonly [Suffrage, number])[]): {
   };
 }
 
-/** The largest value that more than half of the values reach. */
+/** The reference implementation: the largest value that more than half of the values reach. */
 function naive(values: readonly number[]): number {
   return Math.max(
     ...values.filter((value) => 2 * values.filter((other) => other >= value).length > values.length),
   );
 }
 
-describe('majorities', () => {
-  it('the largest value that a majority reaches is found among any number of voters', () => {
+describe('quorum arithmetic', () => {
+  it('finds the largest value that a majority has reached, for any number of voters', () => {
     fc.assert(
       fc.property(fc.array(fc.integer(), { minLength: 1, maxLength: 101 }), (values) => {
         expect(reachedByMajority(values.slice())).toBe(naive(values));
@@ -68,7 +71,7 @@ describe('majorities', () => {
     );
   });
 
-  it('match, round and time count voters only, the leader with its own if it votes', () => {
+  it('counts only voters for the match index, round and send time, including the leader if it is a voter', () => {
     fc.assert(
       fc.property(cluster, (members) => {
         const { configuration, peers, voters } = setUp(members);
@@ -81,7 +84,7 @@ describe('majorities', () => {
     );
   });
 
-  it('counting says the same as finding', () => {
+  it('gives the same result with the counting shortcuts as with sorting', () => {
     fc.assert(
       fc.property(cluster, fc.integer({ min: -1, max: 12 }), (members, than) => {
         const { configuration, peers } = setUp(members);
@@ -97,7 +100,7 @@ describe('majorities', () => {
     );
   });
 
-  it('any two quorums meet, also those of configurations that differ by one voter', () => {
+  it('makes any two quorums overlap, even for configurations that differ by one voter', () => {
     for (let voters = 1; voters <= 9; voters += 1) {
       const size = quorumSize(
         setUp(Array.from({ length: voters }, () => ['voter', 0] as const)).configuration,

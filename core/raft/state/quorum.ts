@@ -13,9 +13,13 @@ export function quorumSize(configuration: Configuration): number {
   return Math.floor(voterCount(configuration) / 2) + 1;
 }
 
-/** The largest value that a majority of `values` reaches, for at least one value. Sorts them in place. */
+/**
+ * Returns the largest value that a majority of `values` reaches or exceeds. `values` must not be empty, and
+ * is sorted in place.
+ */
 export function reachedByMajority(values: number[]): number {
-  // Few, nearly sorted values: insertion sort beats `sort`, which calls back for every comparison.
+  // There are few values and they are nearly sorted, so insertion sort is faster than `sort`, which calls a
+  // function for every comparison.
   for (let i = 1; i < values.length; i += 1) {
     const value = values[i] ?? 0;
     let at = i;
@@ -28,7 +32,10 @@ export function reachedByMajority(values: number[]): number {
   return values[values.length - 1 - Math.floor(values.length / 2)] ?? NOT_FOUND;
 }
 
-/** The last index that a quorum holds; `own` is the leader's own durable last index. */
+/**
+ * Returns the highest log index that a quorum has stored. `own` is the last index of the leader's durable
+ * log.
+ */
 export function quorumMatch(
   configuration: Configuration,
   peers: Peers,
@@ -45,13 +52,16 @@ export function quorumMatch(
   return reachedByMajority(values);
 }
 
-/** Whether a quorum holds more than the entries up to `than`; `own` is the leader's own durable last index. */
+/**
+ * Returns whether a quorum has stored an entry beyond index `threshold`. `own` is the last index of the
+ * leader's durable log.
+ */
 export function quorumHoldsMore(
   configuration: Configuration,
   peers: Peers,
   self: NodeId,
   own: LogIndex,
-  than: LogIndex,
+  threshold: LogIndex,
 ): boolean {
   const members = configuration.members;
   let voters = 0;
@@ -60,12 +70,12 @@ export function quorumHoldsMore(
     const member = members[i];
     if (member === undefined || member.suffrage !== 'voter') continue;
     voters += 1;
-    if ((member.id === self ? own : (peers[member.id]?.match ?? 0)) > than) more += 1;
+    if ((member.id === self ? own : (peers[member.id]?.match ?? 0)) > threshold) more += 1;
   }
   return more > voters - more;
 }
 
-/** The last round that a quorum has acknowledged; `own` is the leader's last round. */
+/** Returns the latest heartbeat round that a quorum has acknowledged. `own` is the leader's current round. */
 export function quorumRound(configuration: Configuration, peers: Peers, self: NodeId, own: number): number {
   const values: number[] = [];
   const members = configuration.members;
@@ -78,8 +88,8 @@ export function quorumRound(configuration: Configuration, peers: Peers, self: No
 }
 
 /**
- * The latest time such that a quorum has acknowledged a message sent at or after it; `own` is the leader's local
- * time.
+ * Returns the latest time such that a quorum has acknowledged a message sent at or after it. `own` is the
+ * leader's current local time.
  */
 export function quorumSentAt(
   { members }: Pick<Configuration, 'members'>,
@@ -97,15 +107,16 @@ export function quorumSentAt(
 }
 
 /**
- * The later of {@link quorumSentAt} and `than`. Responses arrive one at a time, so a later time is first reached by
- * exactly a quorum, whose oldest send time is the result: no sorting is needed.
+ * Returns the later of {@link quorumSentAt} and `threshold`, usually without sorting. Responses arrive one at
+ * a time, so `threshold` is first exceeded by exactly a quorum of voters, and the oldest of their send times
+ * is the result.
  */
 export function laterQuorumSentAt(
   configuration: Configuration,
   peers: Peers,
   self: NodeId,
   own: Micros,
-  than: Micros,
+  threshold: Micros,
 ): Micros {
   const members = configuration.members;
   let voters = 0;
@@ -116,11 +127,11 @@ export function laterQuorumSentAt(
     if (member === undefined || member.suffrage !== 'voter') continue;
     voters += 1;
     const sentAt = member.id === self ? own : (peers[member.id]?.ackedSentAt ?? NEVER);
-    if (sentAt <= than) continue;
+    if (sentAt <= threshold) continue;
     later += 1;
     if (sentAt < oldest) oldest = sentAt;
   }
   const quorum = Math.floor(voters / 2) + 1;
-  if (later < quorum) return than;
+  if (later < quorum) return threshold;
   return later === quorum ? oldest : quorumSentAt(configuration, peers, self, own);
 }

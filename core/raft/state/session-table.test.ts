@@ -2,17 +2,17 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Sessions } from '../types/sessions.ts';
 import { findSession, openSession, recordResult } from './session-table.ts';
-import type { Words } from '../testing/test-machine.ts';
+import type { WordList } from '../testing/test-machine.ts';
 
 const LIMIT = 4;
 
-describe('the table of sessions', () => {
-  it('is a map bounded by dropping the least recently used, whatever is done to it', () => {
+describe('the session table', () => {
+  it('behaves like a bounded map with least-recently-used eviction, under any sequence of operations', () => {
     fc.assert(
       fc.property(fc.array(fc.option(fc.nat({ max: 8 })), { maxLength: 60 }), (uses) => {
-        // The model: ids in order of use, the least recent first.
+        // The reference model is a list of ids, with the least recently used first.
         let model: { readonly id: number; readonly sequence: number }[] = [];
-        let sessions: Sessions<Words> = [];
+        let sessions: Sessions<WordList> = [];
         const opened: number[] = [];
         uses.forEach((use, at) => {
           const index = at + 2;
@@ -41,7 +41,7 @@ describe('the table of sessions', () => {
     );
   });
 
-  it('finds nothing in an empty table, nor a session that was never opened', () => {
+  it('finds no session in an empty table, or for an id that was never opened', () => {
     expect(findSession([], 3)).toBe(-1);
     expect(findSession(openSession([], 5, LIMIT), 4)).toBe(-1);
     expect(findSession(openSession([], 5, LIMIT), 6)).toBe(-1);

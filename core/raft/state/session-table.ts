@@ -3,7 +3,7 @@ import type { MachineTypes } from '../types/machine.ts';
 import { NOT_FOUND } from '../types/sentinels.ts';
 import type { Session, Sessions } from '../types/sessions.ts';
 
-/** Position of the session with this id, or -1. */
+/** Returns the array position of the session with this id, or `NOT_FOUND`. */
 export function findSession<M extends MachineTypes>(sessions: Sessions<M>, id: number): number {
   let low = 0;
   let high = sessions.length;
@@ -15,7 +15,10 @@ export function findSession<M extends MachineTypes>(sessions: Sessions<M>, id: n
   return sessions[low]?.id === id ? low : NOT_FOUND;
 }
 
-/** Opens the session of the entry at `index`. At `limit` sessions, the least recently used one is evicted. */
+/**
+ * Returns the session table with a new session, whose id is the log index `index`. If the table already has
+ * `limit` sessions, the least recently used one is evicted.
+ */
 export function openSession<M extends MachineTypes>(
   sessions: Sessions<M>,
   index: LogIndex,
@@ -29,7 +32,10 @@ export function openSession<M extends MachineTypes>(
   return kept;
 }
 
-/** The sessions after the command `sequence` of the session at `position` was applied by the entry at `index`. */
+/**
+ * Returns the session table after the log entry at `index` has applied command number `sequence` of the
+ * session at `position`, with its result cached for retries.
+ */
 export function recordResult<M extends MachineTypes>(
   sessions: Sessions<M>,
   position: number,
@@ -44,7 +50,10 @@ export function recordResult<M extends MachineTypes>(
   return changed;
 }
 
-/** No two sessions are used by the same entry, so there is exactly one. */
+/**
+ * Returns the array position of the least recently used session. There are no ties, because each log entry
+ * uses at most one session.
+ */
 function leastRecentlyUsed<M extends MachineTypes>(sessions: Sessions<M>): number {
   let oldest = 0;
   for (let i = 1; i < sessions.length; i += 1) {

@@ -24,7 +24,7 @@ export function start<M extends MachineTypes>(
   now: Micros,
   out: RaftOutbox<M>,
 ): RaftState<M> {
-  const durable = disk.kind === 'durable' ? disk.durable : blank(incarnation, machine);
+  const durable = disk.kind === 'durable' ? disk.durable : blankDurable(incarnation, machine);
   if (disk.kind !== 'durable') out.save(durable);
   if (!durable.removed) armElectionTimer(options, out);
   const { log, snapshot } = durable;
@@ -40,7 +40,7 @@ export function start<M extends MachineTypes>(
   });
 }
 
-function blank<M extends MachineTypes>(incarnation: number, machine: Machine<M>): Durable<M> {
+function blankDurable<M extends MachineTypes>(incarnation: number, machine: Machine<M>): Durable<M> {
   const snapshot = {
     index: 0,
     term: 0,

@@ -11,9 +11,9 @@ import { HEARTBEAT, TRANSFER, armElectionTimer } from '../types/timers.ts';
 import { FOLLOWER, makeDurable, makeState } from './constructors.ts';
 import { hasMember } from './members.ts';
 
-type Reason = Extract<RaftNote, { kind: 'leadership-lost' }>['reason'];
+type StepDownReason = Extract<RaftNote, { kind: 'leadership-lost' }>['reason'];
 
-/** Responds with a refusal; does nothing for request -1. */
+/** Responds to a request with a refusal. Does nothing for `NO_REQUEST`. */
 export function refuse<M extends MachineTypes>(
   out: RaftOutbox<M>,
   request: number,
@@ -26,21 +26,23 @@ export function refuse<M extends MachineTypes>(
 }
 
 /**
- * Ends this node's leadership: responds to pending requests and resets the timers. Call after any save of the new
- * term. `successor` is the next leader, or -1 if unknown.
+ * Ends this node's leadership: responds to pending requests and resets the timers. Call this after any save
+ * of the new term. `successor` is the next leader, or `NO_NODE` if it is unknown.
  */
 function endLeadership<M extends MachineTypes>(
   state: RaftState<M>,
   role: Leader<M>,
-  reason: Reason,
+  reason: StepDownReason,
   successor: NodeId,
   out: RaftOutbox<M>,
 ): Follower {
   out.clearTimer(HEARTBEAT);
   armElectionTimer(state.fixed.options, out);
+  // A later leader may still commit a pending entry, so its outcome must be reported as unknown, not as a
+  // failure.
   for (const proposal of role.proposals) {
     if (proposal.kind === 'change' && proposal.index <= state.commit) {
-      // Committed but not applied yet, because applying is delayed: its outcome is known all the same.
+      // The change is committed, so its outcome is known although its entry has not been applied yet.
       out.respond(proposal.request, { kind: 'changed', tag: proposal.tag, index: proposal.index });
     } else refuse(out, proposal.request, proposal.tag, 'UNKNOWN_OUTCOME', successor);
   }
@@ -61,7 +63,7 @@ function endLeadership<M extends MachineTypes>(
 export function stepDown<M extends MachineTypes>(
   state: RaftState<M>,
   role: Leader<M>,
-  reason: Exclude<Reason, 'higher-term'>,
+  reason: Exclude<StepDownReason, 'higher-term'>,
   out: RaftOutbox<M>,
 ): RaftState<M> {
   const follower = endLeadership(state, role, reason, NO_NODE, out);
@@ -78,7 +80,10 @@ export function stepDown<M extends MachineTypes>(
   });
 }
 
-/** The follower that any role turns into on a higher term. To be called after the save of that term. */
+/**
+ * Ends the member's current role and returns the follower role that replaces it. Call this after the new term
+ * is saved.
+ */
 function endRole<M extends MachineTypes>(state: RaftState<M>, leader: NodeId, out: RaftOutbox<M>): Follower {
   const role = state.role;
   switch (role.kind) {
@@ -114,11 +119,11 @@ export function followLeader<M extends MachineTypes>(
   term: Term,
   out: RaftOutbox<M>,
 ): Follower {
-  const raised = term > state.durable.term;
-  assert(raised || state.role.kind !== 'leader', 'a leader hears of no other leader in its term');
-  assert(raised || state.leader === NO_NODE || state.leader === leader, 'a term has one leader');
+  const isNewTerm = term > state.durable.term;
+  assert(isNewTerm || state.role.kind !== 'leader', 'a leader hears of no other leader in its term');
+  assert(isNewTerm || state.leader === NO_NODE || state.leader === leader, 'a term has one leader');
   const role = endRole(state, leader, out);
-  if (raised || state.leader !== leader) out.note({ kind: 'leader-known', term, leader });
+  if (isNewTerm || state.leader !== leader) out.note({ kind: 'leader-known', term, leader });
   const transfer = role.transfer;
   if (transfer === null) return role;
   out.clearTimer(TRANSFER);
@@ -137,11 +142,12 @@ export function followLeader<M extends MachineTypes>(
 export function onLaterTerm<M extends MachineTypes>(
   state: RaftState<M>,
   from: NodeId,
-  answer: { readonly term: Term; readonly incarnation: number },
+  response: { readonly term: Term; readonly incarnation: number },
   out: RaftOutbox<M>,
 ): RaftState<M> {
-  const heeded = state.role.kind !== 'follower' && hasMember(state.configuration, from, answer.incarnation);
-  return heeded ? adoptTerm(state, answer.term, out) : state;
+  const shouldAdopt =
+    state.role.kind !== 'follower' && hasMember(state.configuration, from, response.incarnation);
+  return shouldAdopt ? adoptTerm(state, response.term, out) : state;
 }
 
 function adoptTerm<M extends MachineTypes>(

@@ -1,6 +1,6 @@
 /**
- * Freezes a value and all that it refers to, except the arrays of logs, which their longest view may grow in place
- * (their elements are frozen).
+ * Freezes a value recursively. The entry arrays of logs stay extensible, because their longest view may grow
+ * them in place, but their elements are frozen.
  */
 export function deepFreeze(value: unknown): void {
   if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return;

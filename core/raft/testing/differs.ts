@@ -1,8 +1,11 @@
 import type { RaftState } from '../types/state.ts';
-import type { Words } from './test-machine.ts';
+import type { WordList } from './test-machine.ts';
 
-/** Whether a field of two states differs; a role that is a new object must differ in a field of its own. */
-export function differs(before: RaftState<Words>, after: RaftState<Words>): boolean {
+/**
+ * Returns whether two member states differ in any field. Roles are compared field by field, so an equal copy
+ * of a role is not a difference.
+ */
+export function differs(before: RaftState<WordList>, after: RaftState<WordList>): boolean {
   if (before.durable !== after.durable || before.replica !== after.replica) return true;
   if (before.configuration !== after.configuration || before.leader !== after.leader) return true;
   if (before.heardAt !== after.heardAt || before.commit !== after.commit) return true;

@@ -5,22 +5,22 @@ import type { RaftNote } from '../types/note.ts';
 import type { RaftOutbox } from '../types/raft-process.ts';
 import type { RaftResponse } from '../types/request.ts';
 import type { Message } from './test-network.ts';
-import type { Words } from './test-machine.ts';
+import type { WordList } from './test-machine.ts';
 
-/** Something a node did that others, or its disk, could notice. */
+/** An effect of a step that is visible outside the node: a message, a save, a response or a note. */
 export type VisibleEffect =
   | { readonly kind: 'send'; readonly to: NodeId; readonly message: Message }
-  | { readonly kind: 'save'; readonly durable: Durable<Words> }
-  | { readonly kind: 'respond'; readonly request: number; readonly response: RaftResponse<Words> }
+  | { readonly kind: 'save'; readonly durable: Durable<WordList> }
+  | { readonly kind: 'respond'; readonly request: number; readonly response: RaftResponse<WordList> }
   | { readonly kind: 'note'; readonly note: RaftNote };
 
-/** One effect of a step, as data. A timer without a range is cleared. */
+/** One effect of a step, as data. A timer effect with a null range clears the timer. */
 export type Effect =
   | VisibleEffect
   | { readonly kind: 'timer'; readonly timer: number; readonly range: readonly [Micros, Micros] | null };
 
-/** An outbox that writes the effects down in order. */
-export function recorderOf(effects: Effect[]): RaftOutbox<Words> {
+/** Returns an outbox that appends each effect to `effects`. */
+export function recorderOf(effects: Effect[]): RaftOutbox<WordList> {
   return {
     send: (to, message) => effects.push({ kind: 'send', to, message }),
     save: (durable) => effects.push({ kind: 'save', durable }),

@@ -3,30 +3,37 @@ import type { RaftResponse } from '../types/request.ts';
 import { HEARTBEAT } from '../types/timers.ts';
 import { TestCluster } from './test-cluster.ts';
 import { incarnationOf, voter } from './test-disk.ts';
-import type { Words } from './test-machine.ts';
+import type { WordList } from './test-machine.ts';
 
-/** Node 0 leads three voters; nodes 3 and 4 are blank and wait to be added. */
+/** Returns a cluster of three voters led by node 0. Nodes 3 and 4 are blank and can be added. */
 export function electedCluster(): TestCluster {
   const c = new TestCluster({ nodes: 5, members: [voter(0), voter(1), voter(2)] });
   c.elect(0);
-  beat(c);
+  runHeartbeatRound(c);
   return c;
 }
 
-/** The leader's next round, and all that follows from it. */
-export function beat(c: TestCluster, leader = 0): void {
+/** Fires the leader's heartbeat timer and delivers all resulting messages. */
+export function runHeartbeatRound(c: TestCluster, leader = 0): void {
   c.fire(leader, HEARTBEAT);
   c.deliverAll();
 }
 
-/** Asks for a change and delivers all that follows; the answer, if there is one by then. */
-export function change(c: TestCluster, what: MembershipChange, leader = 0): RaftResponse<Words> | undefined {
-  const request = c.request(leader, { kind: 'change', tag: 0, change: what });
+/**
+ * Requests a membership change, delivers all resulting messages, and returns the response if there is one by
+ * then.
+ */
+export function change(
+  c: TestCluster,
+  membershipChange: MembershipChange,
+  leader = 0,
+): RaftResponse<WordList> | undefined {
+  const request = c.request(leader, { kind: 'change', tag: 0, change: membershipChange });
   c.deliverAll();
   return c.responses.get(request);
 }
 
-/** The first incarnation of a blank node, to be added. */
+/** Returns the membership change that adds the first incarnation of a blank node. */
 export function add(id: number, as: 'staging' | 'learner'): MembershipChange {
   return { kind: 'add', id, incarnation: incarnationOf(id), as };
 }

@@ -6,14 +6,17 @@ import type { AppendRequest, AppendResponse, VoteRequest, VoteResponse } from '.
 import { incarnationOf } from './test-disk.ts';
 import type { TestCluster } from './test-cluster.ts';
 import type { Message } from './test-network.ts';
-import type { Words } from './test-machine.ts';
+import type { WordList } from './test-machine.ts';
 
-/** An entry with a word of its own. */
-export function word(term: Term, text: string): Entry<Words> {
+/** Returns a log entry whose command appends `text` to the word-list state machine. */
+export function wordEntry(term: Term, text: string): Entry<WordList> {
   return { kind: 'command', term, session: 0, sequence: 1, command: text };
 }
 
-/** A vote request to a first-born node, of a candidate whose log is that of a new cluster. */
+/**
+ * Returns a vote request for the first incarnation of node `to`, from a candidate that has the log of a new
+ * cluster.
+ */
 export function voteRequest(to: NodeId, term: Term, changes: Partial<VoteRequest> = {}): VoteRequest {
   return {
     kind: 'vote',
@@ -28,7 +31,7 @@ export function voteRequest(to: NodeId, term: Term, changes: Partial<VoteRequest
   };
 }
 
-/** A granted vote of a first-born node for another. */
+/** Returns a granted vote between the first incarnations of two nodes. */
 export function grant(
   from: NodeId,
   to: NodeId,
@@ -47,14 +50,14 @@ export function grant(
   };
 }
 
-/** An append to a first-born node. */
+/** Returns an AppendEntries request for the first incarnation of node `to`. */
 export function append(
   to: NodeId,
   term: Term,
   prev: readonly [LogIndex, Term],
-  entries: readonly Entry<Words>[] = [],
+  entries: readonly Entry<WordList>[] = [],
   commit: LogIndex = 1,
-): AppendRequest<Words> {
+): AppendRequest<WordList> {
   return {
     kind: 'append',
     term,
@@ -68,7 +71,7 @@ export function append(
   };
 }
 
-/** An acknowledgement of a first-born node. */
+/** Returns a successful AppendEntries response from the first incarnation of node `from`. */
 export function acknowledgement(
   from: NodeId,
   term: Term,
@@ -89,8 +92,8 @@ export function acknowledgement(
   };
 }
 
-/** Hands a message to a node and returns what it sends to the sender in answer, if anything. */
-export function tell(c: TestCluster, from: NodeId, to: NodeId, message: Message): Message | undefined {
+/** Delivers a message to a node, and returns the node's response to the sender, if any. */
+export function exchange(c: TestCluster, from: NodeId, to: NodeId, message: Message): Message | undefined {
   const before = c.flights.length;
   c.receive({ from, to, message });
   const sent = c.flights.splice(before).filter((flight) => flight.to === from);
@@ -98,7 +101,7 @@ export function tell(c: TestCluster, from: NodeId, to: NodeId, message: Message)
   return sent[0]?.message;
 }
 
-/** The messages of one kind that are on their way from one node to another, taken off it. */
+/** Removes and returns the messages of one kind that are in flight from one node to another. */
 export function take<K extends Message['kind']>(
   c: TestCluster,
   kind: K,

@@ -6,36 +6,36 @@ import type { LogIndex } from '../types/log-index.ts';
 import type { Entry, Term } from '../types/log.ts';
 import { NO_VOTE } from '../types/sentinels.ts';
 import type { State, TestCluster } from './test-cluster.ts';
-import type { Words } from './test-machine.ts';
+import type { WordList } from './test-machine.ts';
 
 /**
- * The safety properties of the paper's figure 3 and a few sharper ones, checked by history against every state that a
+ * Checks the safety properties of the paper's figure 3, and a few stricter ones, against every state that a
  * test cluster goes through. An entry is the same object on all nodes, so entries are compared by identity.
  */
-export class Safety {
-  /** What each property was checked on, so that a test can tell that it was exercised. */
+export class SafetyChecker {
+  /** Counts the events that were checked, so that a test can assert that each property was exercised. */
   readonly exercised = { elections: 0, commits: 0, installs: 0, leases: 0, reads: 0 };
   private readonly cluster: TestCluster;
   private readonly leaderOf = new Map<Term, NodeId>();
-  private readonly committed = new Map<LogIndex, Entry<Words>>();
-  private readonly wordsAt = new Map<LogIndex, string>();
+  private readonly committed = new Map<LogIndex, Entry<WordList>>();
+  private readonly contentsAt = new Map<LogIndex, string>();
   private readonly seen: (State | null)[];
-  /** The highest index whose result a client has been told. */
+  /** The highest log index whose result has been returned to a client. */
   private acknowledged: LogIndex = 0;
   private readonly readsFrom = new Map<number, LogIndex>();
-  private answered = 0;
+  private checkedResponses = 0;
 
   constructor(cluster: TestCluster) {
     this.cluster = cluster;
     this.seen = cluster.ids().map(() => null);
   }
 
-  /** To be called when a read is asked for: it must see every write acknowledged before. */
-  readBegins(request: number): void {
+  /** Records the start of a read, which must then see every write that was acknowledged before it. */
+  recordReadStart(request: number): void {
     this.readsFrom.set(request, this.acknowledged);
   }
 
-  /** To be called after every step. */
+  /** Checks all safety properties against the cluster's current state. Call this after every step. */
   check(): void {
     for (const id of this.cluster.ids()) {
       if (!this.cluster.isUp(id)) {
@@ -51,7 +51,7 @@ export class Safety {
       this.seen[id] = state;
     }
     this.checkLeases();
-    this.checkAnswers();
+    this.checkResponses();
   }
 
   private checkState(id: NodeId, state: State, before: State | null): void {
@@ -92,16 +92,16 @@ export class Safety {
     for (let index = from; index <= commit; index += 1)
       this.checkCommitted(index, entryAt(durable.log, index));
     if (replica.applied !== before?.replica.applied) {
-      const told = replica.machine.join(' ');
-      const other = this.wordsAt.get(replica.applied) ?? told;
-      assert(told === other, 'equal applied index means equal state');
+      const contents = replica.machine.join(' ');
+      const other = this.contentsAt.get(replica.applied) ?? contents;
+      assert(contents === other, 'equal applied index means equal state');
       assert(new Set(replica.machine).size === replica.machine.length, 'no command is applied twice');
-      this.wordsAt.set(replica.applied, told);
+      this.contentsAt.set(replica.applied, contents);
       if (before !== null && durable.snapshot.index > before.replica.applied) this.exercised.installs += 1;
     }
   }
 
-  private checkCommitted(index: LogIndex, entry: Entry<Words>): void {
+  private checkCommitted(index: LogIndex, entry: Entry<WordList>): void {
     const known = this.committed.get(index);
     assert(known === undefined || known === entry, 'what is committed never changes');
     if (known !== undefined) return;
@@ -109,7 +109,7 @@ export class Safety {
     this.exercised.commits += 1;
   }
 
-  /** `match` is never more than what the peer has on its disk. */
+  /** Checks that a leader's match index for each peer never exceeds the log on that peer's disk. */
   private checkMatch(state: State): void {
     if (state.role.kind !== 'leader') return;
     const log = state.durable.log;
@@ -135,14 +135,14 @@ export class Safety {
     this.exercised.leases += holders;
   }
 
-  private checkAnswers(): void {
-    const answers = [...this.cluster.responses].slice(this.answered);
-    this.answered += answers.length;
-    for (const [request, response] of answers) {
+  private checkResponses(): void {
+    const responses = [...this.cluster.responses].slice(this.checkedResponses);
+    this.checkedResponses += responses.length;
+    for (const [request, response] of responses) {
       if (response.kind === 'result') this.acknowledged = Math.max(this.acknowledged, response.index);
       if (response.kind !== 'answer') continue;
-      const least = this.readsFrom.get(request) ?? 0;
-      assert(response.index >= least, 'a read sees every write acknowledged before it began');
+      const minIndex = this.readsFrom.get(request) ?? 0;
+      assert(response.index >= minIndex, 'a read sees every write acknowledged before it began');
       this.exercised.reads += 1;
     }
   }

@@ -3,16 +3,19 @@ import { voter } from './test-disk.ts';
 import type { MembershipChange } from '../types/configuration.ts';
 import { assert } from '../types/invariant.ts';
 import type { RaftOptions } from '../types/options.ts';
-import { Safety } from './safety.ts';
+import { SafetyChecker } from './safety.ts';
 import { TestCluster } from './test-cluster.ts';
 
-/** Five nodes, of which three are voters at first and two are blank. */
+/** The number of nodes in a scheduled cluster. Three start as voters, and two start blank. */
 const NODES = 5;
 
-/** No session has this id: the log begins with a snapshot at index 1. */
+/** A session id that is never valid, because the log begins with a snapshot at index 1. */
 const UNKNOWN_SESSION = 1;
 
-/** An event of the environment. `pick` chooses its target among all there are. */
+/**
+ * A network, timer or crash event in a schedule. `pick` is a random number that selects the message, timer or
+ * node.
+ */
 export interface EnvironmentEvent {
   readonly kind:
     | 'deliver'
@@ -27,8 +30,8 @@ export interface EnvironmentEvent {
   readonly pick: number;
 }
 
-/** Something that is asked of a leader, or of any node if there is none. */
-export interface ChangeRequest {
+/** A request in a schedule. It is sent to a leader, or to any node if there is no leader. */
+export interface ScheduledRequest {
   readonly kind:
     | 'session'
     | 'command'
@@ -45,31 +48,31 @@ export interface ChangeRequest {
 /** One step of a schedule. */
 export type Action =
   | { readonly kind: 'event'; readonly event: EnvironmentEvent }
-  | { readonly kind: 'request'; readonly request: ChangeRequest };
+  | { readonly kind: 'request'; readonly request: ScheduledRequest };
 
-/** A cluster in the hands of a schedule, with its safety checked after every action. */
+/** Runs a list of actions against a test cluster, and checks the safety properties after each action. */
 export class Schedule {
-  readonly safety: Safety;
+  readonly safety: SafetyChecker;
   private readonly cluster: TestCluster;
   private readonly sessions: number[] = [];
   private seen = 0;
-  private words = 0;
+  private commandCount = 0;
   private lastCommand = { session: UNKNOWN_SESSION, sequence: 0, command: '' };
 
   constructor(settings: RaftOptions) {
     const members = [voter(0), voter(1), voter(2)];
-    // Each node has timeouts of its own, so that they do not campaign at the same time for ever.
-    const draw = (node: number, min: Micros, max: Micros): Micros =>
+    // Each node gets different timeouts, so that the nodes do not keep campaigning at the same time.
+    const chooseDelay = (node: number, min: Micros, max: Micros): Micros =>
       min + Math.floor(((max - min) * node) / NODES);
-    this.cluster = new TestCluster({ nodes: NODES, members, options: settings, draw });
-    this.safety = new Safety(this.cluster);
+    this.cluster = new TestCluster({ nodes: NODES, members, options: settings, chooseDelay });
+    this.safety = new SafetyChecker(this.cluster);
   }
 
-  /** Does all of it; throws at the first violation. */
+  /** Performs the actions in order, and throws at the first violation. */
   run(actions: readonly Action[]): void {
     for (const action of actions) {
-      if (action.kind === 'event') this.act(action.event);
-      else this.ask(action.request);
+      if (action.kind === 'event') this.applyEvent(action.event);
+      else this.sendRequest(action.request);
       this.collectSessions();
       this.safety.check();
     }
@@ -77,8 +80,8 @@ export class Schedule {
   }
 
   /**
-   * Everything is healed and restarted, and nothing goes wrong any more: then there is one leader, all its members are
-   * equal, writes and reads are served, and nothing that was asked of a leader is left without an answer.
+   * Heals the network, restarts all nodes and runs without faults. Then asserts that there is one leader, all
+   * members have the same state, writes and reads are served, and the leader has no pending request.
    */
   recover(duration: Micros): void {
     const c = this.cluster;
@@ -112,7 +115,7 @@ export class Schedule {
     this.safety.check();
   }
 
-  private act({ kind, pick }: EnvironmentEvent): void {
+  private applyEvent({ kind, pick }: EnvironmentEvent): void {
     const c = this.cluster;
     const flight = c.flights[pick % Math.max(1, c.flights.length)];
     switch (kind) {
@@ -146,7 +149,7 @@ export class Schedule {
     }
   }
 
-  /** Mostly the timer that is due first, so that time passes slowly. */
+  /** Fires a timer. It is usually the one that is due first, so that time advances slowly. */
   private fire(pick: number): void {
     const armed: { readonly node: number; readonly timer: number; readonly at: number }[] = [];
     for (const node of this.cluster.ids()) {
@@ -160,7 +163,7 @@ export class Schedule {
     if (due !== undefined) this.cluster.fire(due.node, due.timer);
   }
 
-  private ask({ kind, pick }: ChangeRequest): void {
+  private sendRequest({ kind, pick }: ScheduledRequest): void {
     const c = this.cluster;
     const leaders = c.leaders();
     const node = leaders[pick % Math.max(1, leaders.length)] ?? pick % NODES;
@@ -171,8 +174,8 @@ export class Schedule {
         return;
       case 'command': {
         const session = this.sessions[pick % Math.max(1, this.sessions.length)] ?? UNKNOWN_SESSION;
-        this.words += 1;
-        this.lastCommand = { session, sequence: this.words, command: `w${String(this.words)}` };
+        this.commandCount += 1;
+        this.lastCommand = { session, sequence: this.commandCount, command: `w${String(this.commandCount)}` };
         c.request(node, { kind: 'command', tag: 0, ...this.lastCommand });
         return;
       }
@@ -180,7 +183,7 @@ export class Schedule {
         c.request(node, { kind: 'command', tag: 0, ...this.lastCommand });
         return;
       case 'read':
-        this.safety.readBegins(c.nextRequest);
+        this.safety.recordReadStart(c.nextRequest);
         c.request(node, { kind: 'read', tag: 0, query: null });
         return;
       case 'transfer':
@@ -197,7 +200,10 @@ export class Schedule {
     }
   }
 
-  /** A node that knows of its removal comes back blank; the leader must know of the others' removals. */
+  /**
+   * Requests that node `id` be added. If the node knows that it was removed, it is first restarted with an
+   * empty disk.
+   */
   private add(leader: number, id: number): void {
     const c = this.cluster;
     if (!c.isUp(id)) return;
@@ -215,9 +221,9 @@ export class Schedule {
   }
 
   private collectSessions(): void {
-    const answers = [...this.cluster.responses.values()].slice(this.seen);
-    this.seen += answers.length;
-    for (const response of answers) if (response.kind === 'session') this.sessions.push(response.session);
+    const responses = [...this.cluster.responses.values()].slice(this.seen);
+    this.seen += responses.length;
+    for (const response of responses) if (response.kind === 'session') this.sessions.push(response.session);
     assert(this.seen === this.cluster.responses.size, 'answers are only added');
   }
 }

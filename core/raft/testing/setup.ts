@@ -4,20 +4,20 @@ import type { Term } from '../types/log.ts';
 import type { RaftOptions } from '../types/options.ts';
 import type { RaftInput } from '../types/raft-process.ts';
 import type { VisibleEffect } from './effect.ts';
-import type { Words } from './test-machine.ts';
+import type { WordList } from './test-machine.ts';
 
-/** What a test may choose about its cluster. */
-export interface Setup {
+/** The options of a test cluster. */
+export interface TestClusterOptions {
   readonly nodes?: number;
   readonly options?: Partial<RaftOptions>;
-  /** The first members; by default every node, as voter. Nodes without are started blank. */
+  /** The initial members. Default: every node, as a voter. Nodes that are not listed start blank. */
   readonly members?: readonly Member[];
-  /** Terms of the entries on the disks of some nodes, from index 2 on. */
+  /** For each node, the terms of the entries on its disk, starting at index 2. */
   readonly logs?: readonly (readonly Term[])[];
-  /** The highest term that each node has seen; by default that of its last entry. */
+  /** For each node, its current term. Default: the term of its last entry. */
   readonly terms?: readonly Term[];
-  /** Which delay of a timer's range a node gets; by default the shortest. */
-  readonly draw?: (node: NodeId, min: Micros, max: Micros) => Micros;
-  readonly watch?: (node: NodeId, happening: VisibleEffect) => void;
-  readonly watchInput?: (node: NodeId, input: RaftInput<Words> | 'starts') => void;
+  /** Chooses a timer's delay from its range. Default: the shortest delay. */
+  readonly chooseDelay?: (node: NodeId, min: Micros, max: Micros) => Micros;
+  readonly watch?: (node: NodeId, effect: VisibleEffect) => void;
+  readonly watchInput?: (node: NodeId, input: RaftInput<WordList> | 'starts') => void;
 }

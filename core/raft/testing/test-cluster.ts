@@ -11,56 +11,58 @@ import { deepFreeze } from './deep-freeze.ts';
 import { differs } from './differs.ts';
 import { recorderOf } from './effect.ts';
 import type { Effect, VisibleEffect } from './effect.ts';
-import type { Setup } from './setup.ts';
+import type { TestClusterOptions } from './setup.ts';
 import { incarnationOf, preparedDisk, voter } from './test-disk.ts';
-import { words } from './test-machine.ts';
-import type { Words } from './test-machine.ts';
+import { wordListMachine } from './test-machine.ts';
+import type { WordList } from './test-machine.ts';
 import { TestNetwork } from './test-network.ts';
-import type { Flight } from './test-network.ts';
+import type { InFlightMessage } from './test-network.ts';
 import { testOptions } from './test-options.ts';
 
 /** The state of a test member. */
-export type State = RaftState<Words>;
+export type State = RaftState<WordList>;
 interface Node {
   state: State | null;
-  disk: Disk<Durable<Words>>;
+  disk: Disk<Durable<WordList>>;
   starts: number;
   timers: (Micros | undefined)[];
-  /** The range for which each timer was armed last. */
+  /** The range of delays with which each timer was last set. */
   ranges: (readonly [Micros, Micros])[];
-  /** Crash at the next save: it and what follows it are lost. */
+  /** Whether the node crashes at its next save, which loses that save and all later effects. */
   failing: boolean;
 }
 
 /**
- * A few members whose messages the test delivers by hand or in order. All share one clock, which only the test moves; a
- * timer's delay is the shortest that its range allows, unless the test draws another. Nothing is random.
+ * A cluster of Raft members whose messages the test delivers explicitly. All members share one clock, which
+ * only the test advances. A timer's delay is the shortest in its range, unless the test chooses another.
+ * Nothing is random.
  */
 export class TestCluster extends TestNetwork {
   now: Micros = 0;
-  readonly responses = new Map<number, RaftResponse<Words>>();
+  readonly responses = new Map<number, RaftResponse<WordList>>();
   readonly notes: { readonly node: NodeId; readonly note: RaftNote }[] = [];
-  private readonly process: RaftProcess<Words>;
+  private readonly process: RaftProcess<WordList>;
   private readonly nodes: Node[] = [];
-  private readonly views: { readonly log: Log<Words>; readonly entries: readonly Entry<Words>[] }[] = [];
+  private readonly views: { readonly log: Log<WordList>; readonly entries: readonly Entry<WordList>[] }[] =
+    [];
   private readonly draw: (node: NodeId, min: Micros, max: Micros) => Micros;
-  private readonly watch: (node: NodeId, happening: VisibleEffect) => void;
-  private readonly watchInput: (node: NodeId, input: RaftInput<Words> | 'starts') => void;
+  private readonly watch: (node: NodeId, effect: VisibleEffect) => void;
+  private readonly watchInput: (node: NodeId, input: RaftInput<WordList> | 'starts') => void;
   private requests = 0;
-  /** What the last step did, in order. */
+  /** The kinds of the last step's visible effects, in order. */
   effects: VisibleEffect['kind'][] = [];
 
-  constructor(setup: Setup = {}) {
+  constructor(setup: TestClusterOptions = {}) {
     super();
     const count = setup.nodes ?? 3;
-    this.process = raft(testOptions(setup.options), words);
-    this.draw = setup.draw ?? ((_node, min): Micros => min);
+    this.process = raft(testOptions(setup.options), wordListMachine);
+    this.draw = setup.chooseDelay ?? ((_node, min): Micros => min);
     this.watch = setup.watch ?? ((): void => undefined);
     this.watchInput = setup.watchInput ?? ((): void => undefined);
     const members = setup.members ?? Array.from({ length: count }, (_, id) => voter(id));
     for (let id = 0; id < count; id += 1) {
       const first = members.some((member) => member.id === id);
-      const disk: Disk<Durable<Words>> = first
+      const disk: Disk<Durable<WordList>> = first
         ? { kind: 'durable', durable: preparedDisk(members, id, setup.logs?.[id] ?? [], setup.terms?.[id]) }
         : { kind: 'blank' };
       this.nodes.push({ state: null, disk, starts: 0, timers: [], ranges: [], failing: false });
@@ -79,19 +81,19 @@ export class TestCluster extends TestNetwork {
     return this.node(id).state !== null;
   }
 
-  /** What is on a node's disk. */
-  disk(id: NodeId): Disk<Durable<Words>> {
+  /** Returns the contents of a node's disk. */
+  disk(id: NodeId): Disk<Durable<WordList>> {
     return this.node(id).disk;
   }
 
-  /** The role of a node that leads. */
-  leader(id: NodeId): Leader<Words> {
+  /** Returns the role of a node, which must be a leader. */
+  leader(id: NodeId): Leader<WordList> {
     const role = this.state(id).role;
     assert(role.kind === 'leader', 'the test expects a leader');
     return role;
   }
 
-  /** The running leaders, by id. */
+  /** Returns the ids of the running nodes that consider themselves leader. */
   leaders(): NodeId[] {
     return this.ids().filter((id) => this.isUp(id) && isLeader(this.state(id)));
   }
@@ -117,7 +119,7 @@ export class TestCluster extends TestNetwork {
     node.failing = false;
   }
 
-  /** The next save of the node does not become durable: the node crashes with it. */
+  /** Makes the node crash during its next save, which then does not become durable. */
   failNextSave(id: NodeId, failing = true): void {
     this.node(id).failing = failing;
   }
@@ -127,40 +129,40 @@ export class TestCluster extends TestNetwork {
     this.start(id);
   }
 
-  /** Loses the disk of a node that is down. */
+  /** Erases the disk of a node that is down. */
   wipe(id: NodeId): void {
     this.node(id).disk = { kind: 'blank' };
   }
 
-  /** The number that the next request will have. */
+  /** The id that the next request will get. */
   get nextRequest(): number {
     return this.requests + 1;
   }
 
-  /** Asks a node for something; the answer will be in `responses` under the number returned. */
-  request(id: NodeId, body: RaftRequest<Words>): number {
+  /** Sends a request to a node and returns its id, which is the key of its response in `responses`. */
+  request(id: NodeId, body: RaftRequest<WordList>): number {
     this.requests += 1;
     const request = this.requests;
     this.step(id, { kind: 'request', id: request, body });
     return request;
   }
 
-  /** Opens a session and waits for it in calm weather. */
+  /** Opens a client session, delivers all messages, and returns the session's id. */
   openSession(leader: NodeId): number {
-    const response = this.answer(this.request(leader, { kind: 'open-session', tag: 0 }));
+    const response = this.awaitResponse(this.request(leader, { kind: 'open-session', tag: 0 }));
     assert(response.kind === 'session', 'the session is opened');
     return response.session;
   }
 
-  /** The answer to a request after everything on its way has been delivered. */
-  answer(request: number): RaftResponse<Words> {
+  /** Delivers all messages in flight, and returns the response to the request. */
+  awaitResponse(request: number): RaftResponse<WordList> {
     this.deliverAll();
     const response = this.responses.get(request);
     assert(response !== undefined, 'the request has been answered');
     return response;
   }
 
-  /** Lets a timer fire at the time for which it is armed, or now if that is past. */
+  /** Fires a timer, after advancing the clock to its deadline if that is in the future. */
   fire(id: NodeId, timer: number): void {
     const node = this.node(id);
     const at = node.timers[timer];
@@ -170,18 +172,18 @@ export class TestCluster extends TestNetwork {
     this.step(id, { kind: 'timer', timer });
   }
 
-  /** When a timer will fire; undefined if it is not armed. */
+  /** Returns the time at which a timer will fire, or undefined if it is not set. */
   armedFor(id: NodeId, timer: number): Micros | undefined {
     return this.node(id).timers[timer];
   }
 
-  /** The range of delays for which a timer was armed last. */
+  /** Returns the range of delays with which a timer was last set. */
   rangeOf(id: NodeId, timer: number): readonly [Micros, Micros] | undefined {
     return this.node(id).ranges[timer];
   }
 
-  /** Hands a message to its addressee, also one that has been delivered before. */
-  override receive(flight: Flight): void {
+  /** Delivers a message to its receiver, even if it has been delivered before. */
+  override receive(flight: InFlightMessage): void {
     const { from, to, message } = flight;
     if (this.isUp(to)) this.step(to, { kind: 'receive', from, message });
   }
@@ -207,14 +209,14 @@ export class TestCluster extends TestNetwork {
     this.now = Math.max(this.now, end);
   }
 
-  /** Makes a node leader in calm weather: its election timer fires first, and everything is delivered. */
+  /** Makes a node the leader by firing its election timer and delivering all messages. */
   elect(id: NodeId): void {
     this.fire(id, 0);
     this.deliverAll();
     assert(isLeader(this.state(id)), 'the node is elected');
   }
 
-  /** No view of a log has changed since it was first seen. */
+  /** Asserts that no log view has changed since the step that produced it. */
   assertNoViewChanged(): void {
     for (const { log, entries } of this.views) {
       const unchanged = entries.every((entry, at) => log.entries[at] === entry);
@@ -222,7 +224,7 @@ export class TestCluster extends TestNetwork {
     }
   }
 
-  step(id: NodeId, input: RaftInput<Words>): void {
+  step(id: NodeId, input: RaftInput<WordList>): void {
     const node = this.node(id);
     const before = node.state;
     if (before === null) return;
@@ -231,7 +233,7 @@ export class TestCluster extends TestNetwork {
     this.perform(id, (out) => this.process.step(before, input, this.now, out));
   }
 
-  private perform(id: NodeId, run: (out: RaftOutbox<Words>) => State): void {
+  private perform(id: NodeId, run: (out: RaftOutbox<WordList>) => State): void {
     const node = this.node(id);
     const before = node.state;
     const effects: Effect[] = [];
@@ -247,7 +249,7 @@ export class TestCluster extends TestNetwork {
     node.state = state;
     for (const effect of effects) {
       this.performOne(id, node, effect);
-      // The node crashed with its save: nothing that follows it happens.
+      // The node crashed during its save, so the remaining effects are lost.
       if (!this.isUp(id)) return;
     }
     assert(

@@ -5,28 +5,31 @@ import { appendEntries } from '../state/log-view.ts';
 import type { Member } from '../types/configuration.ts';
 import type { Durable, Entry, Term } from '../types/log.ts';
 import { NO_VOTE } from '../types/sentinels.ts';
-import { words } from './test-machine.ts';
-import type { Words } from './test-machine.ts';
+import { wordListMachine } from './test-machine.ts';
+import type { WordList } from './test-machine.ts';
 
-/** The incarnation of a node's first start is 100 + id; each later one adds 100. */
+/**
+ * Returns the incarnation that a test node adopts at its nth start: 100 + id at the first, and 100 more at
+ * each later one.
+ */
 export function incarnationOf(id: NodeId, start = 1): number {
   return start * 100 + id;
 }
 
-/** A voter that was there from the start. */
+/** Returns the first incarnation of a node as a voting member. */
 export function voter(id: NodeId): Member {
   return { id, incarnation: incarnationOf(id), suffrage: 'voter' };
 }
 
-/** What is on the disk of a first member whose log holds a word for each of these terms. */
+/** Returns the persistent state of an initial member whose log has one command entry for each of `terms`. */
 export function preparedDisk(
   members: readonly Member[],
   id: NodeId,
   terms: readonly Term[],
   seen: Term | undefined,
-): Durable<Words> {
-  const blank = initialDurable(members, incarnationOf(id), words);
-  const entries = terms.map((term, at): Entry<Words> => {
+): Durable<WordList> {
+  const blank = initialDurable(members, incarnationOf(id), wordListMachine);
+  const entries = terms.map((term, at): Entry<WordList> => {
     return { kind: 'command', term, session: 0, sequence: 1, command: `w${String(at + 2)}` };
   });
   return makeDurable({

@@ -1,7 +1,10 @@
 import type { Machine } from '../types/machine.ts';
 
-/** A log of words, so that a test sees what was applied, how often and in which order. */
-export interface Words {
+/**
+ * The types of a test state machine that keeps a list of words, so that a test can see which commands were
+ * applied, how often and in which order.
+ */
+export interface WordList {
   readonly State: readonly string[];
   readonly Command: string;
   readonly Result: number;
@@ -9,8 +12,8 @@ export interface Words {
   readonly Answer: string;
 }
 
-/** Appends each word and answers how many there are now. */
-export const words: Machine<Words> = {
+/** A test state machine that appends each command to a list of words, and returns the list's new length. */
+export const wordListMachine: Machine<WordList> = {
   initial: [],
   apply: (state, command) => ({ state: [...state, command], result: state.length + 1 }),
   query: (state) => state.join(' '),

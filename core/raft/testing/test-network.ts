@@ -1,39 +1,42 @@
 import type { NodeId } from '../../process/process.ts';
 import { assert } from '../types/invariant.ts';
 import type { RaftMessage } from '../types/message.ts';
-import type { Words } from './test-machine.ts';
+import type { WordList } from './test-machine.ts';
 
-/** What test members send each other. */
-export type Message = RaftMessage<Words>;
+/** A Raft message between the members of a test cluster. */
+export type Message = RaftMessage<WordList>;
 
-/** A message on its way. */
-export interface Flight {
+/** A message in flight, with its sender and receiver. */
+export interface InFlightMessage {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly message: Message;
 }
 
-/** Messages on their way, which the test delivers one by one, all, or not at all. */
+/** A network that holds messages in flight until the test delivers or drops them. */
 export abstract class TestNetwork {
-  /** What has been sent and not delivered yet, in order. */
-  readonly flights: Flight[] = [];
+  /** The messages that have been sent but not yet delivered, oldest first. */
+  readonly flights: InFlightMessage[] = [];
   private readonly cut = new Set<string>();
 
-  /** All nodes. */
+  /** Returns the ids of all nodes. */
   abstract ids(): NodeId[];
 
-  /** Hands a message to its addressee, also one that has been delivered before. */
-  abstract receive(flight: Flight): void;
+  /** Delivers a message to its receiver, even if it has been delivered before. */
+  abstract receive(flight: InFlightMessage): void;
 
-  /** From now on nothing is delivered from any of `from` to any of `to`, either way. */
-  separate(from: readonly NodeId[], to: readonly NodeId[]): void {
+  /**
+   * Partitions the network, so that no message is delivered between the two groups of nodes in either
+   * direction.
+   */
+  partition(from: readonly NodeId[], to: readonly NodeId[]): void {
     for (const a of from)
       for (const b of to) this.cut.add(`${String(a)}→${String(b)}`).add(`${String(b)}→${String(a)}`);
   }
 
   /** Cuts a node off from all others. */
   isolate(id: NodeId): void {
-    this.separate(
+    this.partition(
       [id],
       this.ids().filter((other) => other !== id),
     );
@@ -43,9 +46,9 @@ export abstract class TestNetwork {
     this.cut.clear();
   }
 
-  /** Delivers one message on its way and says whether there was one that fits. */
-  deliver(fits: (flight: Flight) => boolean = () => true): boolean {
-    const index = this.flights.findIndex((flight) => fits(flight) && !this.isCut(flight));
+  /** Delivers the oldest message in flight that matches the predicate, and returns whether there was one. */
+  deliver(matches: (flight: InFlightMessage) => boolean = () => true): boolean {
+    const index = this.flights.findIndex((flight) => matches(flight) && !this.isCut(flight));
     const flight = this.flights[index];
     if (flight === undefined) return false;
     this.flights.splice(index, 1);
@@ -53,13 +56,16 @@ export abstract class TestNetwork {
     return true;
   }
 
-  /** Delivers all that is on its way, in order, and what is sent in answer; what is cut off is lost. */
-  deliverAll(fits: (flight: Flight) => boolean = () => true): void {
+  /**
+   * Delivers all matching messages in order, including those sent in response. Messages that cross a
+   * partition are dropped.
+   */
+  deliverAll(matches: (flight: InFlightMessage) => boolean = () => true): void {
     let delivered = 0;
     for (let i = 0; i < this.flights.length;) {
       const flight = this.flights[i];
       if (flight !== undefined && this.isCut(flight)) this.flights.splice(i, 1);
-      else if (flight !== undefined && fits(flight)) {
+      else if (flight !== undefined && matches(flight)) {
         this.flights.splice(i, 1);
         this.receive(flight);
         delivered += 1;
@@ -69,15 +75,15 @@ export abstract class TestNetwork {
     }
   }
 
-  /** Loses what fits of all that is on its way, and returns it. */
-  drop(fits: (flight: Flight) => boolean = () => true): Flight[] {
-    const lost = this.flights.filter(fits);
-    const kept = this.flights.filter((flight) => !fits(flight));
+  /** Drops the messages in flight that match the predicate, and returns them. */
+  drop(matches: (flight: InFlightMessage) => boolean = () => true): InFlightMessage[] {
+    const lost = this.flights.filter(matches);
+    const kept = this.flights.filter((flight) => !matches(flight));
     this.flights.splice(0, this.flights.length, ...kept);
     return lost;
   }
 
-  private isCut(flight: Flight): boolean {
+  private isCut(flight: InFlightMessage): boolean {
     return this.cut.has(`${String(flight.from)}→${String(flight.to)}`);
   }
 }

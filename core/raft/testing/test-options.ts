@@ -1,9 +1,12 @@
 import type { RaftOptions } from '../types/options.ts';
 
-/** One millisecond. */
+/** One millisecond, in microseconds. */
 export const ms = 1000;
 
-/** Short names for what tests vary; everything else is OpenZiti's, with heartbeats every 100 ms. */
+/**
+ * Returns Raft options for tests, with heartbeats every 100 ms and timeouts of 1 s. `changes` overrides
+ * single options.
+ */
 export function testOptions(changes: Partial<RaftOptions> = {}): RaftOptions {
   return {
     heartbeatInterval: 100 * ms,

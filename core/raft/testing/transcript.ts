@@ -9,37 +9,37 @@ import type { RaftRequest, RaftResponse } from '../types/request.ts';
 import { TIMERS } from '../types/timers.ts';
 import { TestCluster } from './test-cluster.ts';
 import type { VisibleEffect } from './effect.ts';
-import type { Setup } from './setup.ts';
+import type { TestClusterOptions } from './setup.ts';
 import type { Message } from './test-network.ts';
-import type { Words } from './test-machine.ts';
+import type { WordList } from './test-machine.ts';
 
 /**
- * A test cluster that writes down all that happens, for people to read and for golden files. A line without indentation
- * is something that happens to a node; what the node does about it stands below.
+ * A test cluster that records a readable transcript, for golden files. An unindented line is an input to a
+ * node, and the indented lines below it are the node's effects.
  */
 export class Transcript {
   readonly cluster: TestCluster;
   private readonly lines: string[] = [];
 
-  constructor(title: string, setup: Setup) {
+  constructor(title: string, setup: TestClusterOptions) {
     this.lines.push(title);
     this.cluster = new TestCluster({
       ...setup,
-      watch: (_node, happening) => {
-        this.lines.push(`    ${told(happening)}`);
+      watch: (_node, effect) => {
+        this.lines.push(`    ${formatEffect(effect)}`);
       },
       watchInput: (id, input) => {
-        this.lines.push(`[${seconds(this.cluster.now)}] n${String(id)} ${inputTold(input)}`);
+        this.lines.push(`[${seconds(this.cluster.now)}] n${String(id)} ${formatInput(input)}`);
       },
     });
   }
 
-  /** Begins a new part of the story. */
-  say(sentence: string): void {
-    this.lines.push('', `# ${sentence}`);
+  /** Starts a new section of the transcript with a heading. */
+  section(heading: string): void {
+    this.lines.push('', `# ${heading}`);
   }
 
-  /** Shows the log, term, vote and commit index of every node. */
+  /** Adds the log, term, vote and commit index of every node to the transcript. */
   show(): void {
     for (const id of this.cluster.ids()) {
       if (!this.cluster.isUp(id)) {
@@ -54,7 +54,7 @@ export class Transcript {
       this.lines.push(
         `  n${String(id)}: ${state.role.kind}, term ${String(term)}, vote ${vote < 0 ? 'none' : `n${String(vote)}`}, ` +
           `log ${String(log.baseIndex)}:[${terms.join(' ')}], commit ${String(state.commit)}, ` +
-          `members ${membersTold(activeConfiguration(state).members)}`,
+          `members ${formatMembers(activeConfiguration(state).members)}`,
       );
     }
   }
@@ -64,21 +64,21 @@ export class Transcript {
   }
 }
 
-function told(happening: VisibleEffect): string {
-  switch (happening.kind) {
+function formatEffect(effect: VisibleEffect): string {
+  switch (effect.kind) {
     case 'send':
-      return `→ n${String(happening.to)}: ${messageTold(happening.message)}`;
+      return `→ n${String(effect.to)}: ${formatMessage(effect.message)}`;
     case 'save':
-      return `saves ${durableTold(happening.durable)}`;
+      return `saves ${formatDurable(effect.durable)}`;
     case 'respond':
-      return `answers ${responseTold(happening.response)}`;
+      return `answers ${formatResponse(effect.response)}`;
     case 'note':
-      return `notes ${noteTold(happening.note)}`;
+      return `notes ${formatNote(effect.note)}`;
   }
 }
 
-/** A message in a few words. */
-function messageTold(message: Message): string {
+/** Formats a message as one short line. */
+function formatMessage(message: Message): string {
   const term = `term ${String(message.term)}`;
   switch (message.kind) {
     case 'vote': {
@@ -91,7 +91,7 @@ function messageTold(message: Message): string {
       return `${kind} ${message.granted ? 'granted' : 'refused'}, ${term}${removed}`;
     }
     case 'append': {
-      const entries = message.entries.map(entryTold).join(' ');
+      const entries = message.entries.map(formatEntry).join(' ');
       return (
         `append ${term}, round ${String(message.round)}, after ${String(message.prevIndex)}@${String(message.prevTerm)}: ` +
         `[${entries}], commit ${String(message.commit)}`
@@ -110,7 +110,7 @@ function messageTold(message: Message): string {
   }
 }
 
-function entryTold(entry: Entry<Words>): string {
+function formatEntry(entry: Entry<WordList>): string {
   switch (entry.kind) {
     case 'noop':
       return `noop@${String(entry.term)}`;
@@ -119,23 +119,23 @@ function entryTold(entry: Entry<Words>): string {
     case 'open-session':
       return `session@${String(entry.term)}`;
     case 'configuration':
-      return `members(${membersTold(entry.members)})@${String(entry.term)}`;
+      return `members(${formatMembers(entry.members)})@${String(entry.term)}`;
   }
 }
 
-function membersTold(members: readonly Member[]): string {
+function formatMembers(members: readonly Member[]): string {
   const letters = { voter: '', staging: '?', learner: '°' };
   return members.map((member) => `n${String(member.id)}${letters[member.suffrage]}`).join(',');
 }
 
-function durableTold(durable: Durable<Words>): string {
+function formatDurable(durable: Durable<WordList>): string {
   const { log, term, vote, snapshot } = durable;
   const voted = vote < 0 ? 'no vote' : `vote n${String(vote)}`;
   const removed = durable.removed ? ', removed' : '';
   return `term ${String(term)}, ${voted}, log ${String(log.baseIndex)}..${String(lastIndex(log))}, snapshot ${String(snapshot.index)}${removed}`;
 }
 
-function responseTold(response: RaftResponse<Words>): string {
+function formatResponse(response: RaftResponse<WordList>): string {
   switch (response.kind) {
     case 'session':
       return `session ${String(response.session)}`;
@@ -154,11 +154,11 @@ function responseTold(response: RaftResponse<Words>): string {
   }
 }
 
-function noteTold(note: RaftNote): string {
+function formatNote(note: RaftNote): string {
   switch (note.kind) {
     case 'configuration': {
       const { index, members } = note.configuration;
-      return `configuration ${membersTold(members)} of ${String(index)} ${note.committed ? 'committed' : 'in force'}`;
+      return `configuration ${formatMembers(members)} of ${String(index)} ${note.committed ? 'committed' : 'in force'}`;
     }
     case 'leader-known':
       return note.leader < 0
@@ -189,19 +189,19 @@ function seconds(at: Micros): string {
   return `${(at / 1_000_000).toFixed(3)} s`;
 }
 
-function inputTold(input: RaftInput<Words> | 'starts'): string {
+function formatInput(input: RaftInput<WordList> | 'starts'): string {
   if (input === 'starts') return 'starts again';
   switch (input.kind) {
     case 'receive':
-      return `hears n${String(input.from)}: ${messageTold(input.message)}`;
+      return `hears n${String(input.from)}: ${formatMessage(input.message)}`;
     case 'timer':
       return `${TIMERS[input.timer] ?? '?'} timer`;
     case 'request':
-      return `is asked: ${requestTold(input.body)}`;
+      return `is asked: ${formatRequest(input.body)}`;
   }
 }
 
-function requestTold(request: RaftRequest<Words>): string {
+function formatRequest(request: RaftRequest<WordList>): string {
   switch (request.kind) {
     case 'command':
       return `apply '${request.command}' (session ${String(request.session)}, ${String(request.sequence)})`;

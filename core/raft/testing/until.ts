@@ -1,8 +1,8 @@
 import { assert } from '../types/invariant.ts';
 
-/** Acts again and again until it is so; fails when that takes too long. */
-export function until(isSo: () => boolean, act: () => void): void {
-  for (let times = 0; !isSo(); times += 1) {
+/** Calls `act` repeatedly until `isDone` returns true. Throws after 200 calls. */
+export function until(isDone: () => boolean, act: () => void): void {
+  for (let times = 0; !isDone(); times += 1) {
     assert(times < 200, 'what the test waits for comes about');
     act();
   }

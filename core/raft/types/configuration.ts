@@ -35,7 +35,10 @@ export interface RemovedMember {
  * or not (Raft dissertation, 4.1), and is rolled back if the entry is truncated.
  */
 export interface Configuration {
-  /** Index of the entry that set it; 0 for the empty configuration of an uninitialized node. */
+  /**
+   * The index of the log entry that established this configuration, or 0 for the empty configuration of an
+   * uninitialized node.
+   */
   readonly index: LogIndex;
   readonly members: readonly Member[];
   /**
@@ -47,12 +50,12 @@ export interface Configuration {
 
 /**
  * A single-server membership change (dissertation, 4.2).
- * - `add`: a new member, as `learner`, or as `staging` to become a voter once it has caught up; refused with
- *   `INCARNATION_REMOVED` for one that was removed.
- * - `promote`: a learner becomes staging, a staging or caught-up learner a voter; refused with `NOT_CAUGHT_UP` for
- *   `voter` when it lags.
- * - `demote`: a voter becomes a learner.
- * - `remove`: removes the member.
+ * - `add` adds a new member, as `learner`, or as `staging` to become a voter once it has caught up. It is
+ *   refused with `INCARNATION_REMOVED` for a member that was removed.
+ * - `promote` makes a caught-up learner or staging member a voter. A learner that lags becomes staging, and a
+ *   staging member that lags is refused with `NOT_CAUGHT_UP`.
+ * - `demote` makes a voter a learner.
+ * - `remove` removes the member.
  *
  * The last two are refused with `NOT_CAUGHT_UP` unless a majority of the remaining voters is responding.
  */

@@ -6,7 +6,9 @@ import type { LogIndex } from './log-index.ts';
 /** A Raft term: 0 before the first election, then 1, 2, … */
 export type Term = number;
 
-/** The session of commands that are not deduplicated. Real session ids are log indexes, which are greater. */
+/**
+ * The session id of commands that are not deduplicated. Real session ids are log indexes, which are greater.
+ */
 export const NO_SESSION = 0;
 
 /** One log entry. Its index is its position in the log. */
@@ -30,7 +32,7 @@ export type Entry<M extends MachineTypes> =
       readonly removed: readonly RemovedMember[];
     };
 
-/** A change of the configuration. */
+/** A log entry that changes the cluster's configuration. */
 export type ConfigurationEntry = Extract<Entry<MachineTypes>, { kind: 'configuration' }>;
 
 /**
@@ -64,10 +66,10 @@ export interface Snapshot<M extends MachineTypes> {
  * entry's.
  */
 export interface Durable<M extends MachineTypes> {
-  /** Which member this is (see {@link Member}). */
+  /** The incarnation number, which identifies this member together with its node id (see {@link Member}). */
   readonly incarnation: number;
   readonly term: Term;
-  /** The node voted for in `term`, or -1. */
+  /** The node that this member voted for in `term`, or -1 if it has not voted. */
   readonly vote: number;
   readonly log: Log<M>;
   readonly snapshot: Snapshot<M>;

@@ -20,12 +20,15 @@ export type RaftMessage<M extends MachineTypes> =
 export interface VoteRequest {
   readonly kind: 'vote';
   readonly term: Term;
-  /** Incarnation of the voter that this is addressed to. */
+  /** The incarnation of the voter to which this request is addressed. */
   readonly to: number;
   /** The candidate's incarnation. */
   readonly incarnation: number;
   readonly preVote: boolean;
-  /** The election follows a TimeoutNow from the leader of `term - 1`: voters in that term skip their vote guard. */
+  /**
+   * Whether the election was triggered by a TimeoutNow from the leader of `term - 1`. Voters in that term
+   * then skip their vote guard.
+   */
   readonly transfer: boolean;
   readonly lastIndex: LogIndex;
   readonly lastTerm: Term;
@@ -43,19 +46,22 @@ export interface VoteResponse {
   readonly preVote: boolean;
   readonly granted: boolean;
   /**
-   * Notice of removal: the index of a committed configuration that lists the candidate's incarnation
-   * among the removed members. 0 otherwise.
+   * The index of a committed configuration that lists the candidate's incarnation as removed, or 0 if the
+   * voter knows of no such removal.
    */
   readonly removedAt: LogIndex;
 }
 
-/** AppendEntries; without entries it is the heartbeat. */
+/** The AppendEntries request (paper, figure 2). Without entries, it serves as a heartbeat. */
 export interface AppendRequest<M extends MachineTypes> {
   readonly kind: 'append';
   readonly term: Term;
-  /** Incarnation of the member that this is addressed to. */
+  /** The incarnation of the member to which this request is addressed. */
   readonly to: number;
-  /** The leader's round number and local send time: only echoed by other nodes. */
+  /**
+   * The leader's heartbeat round number. The follower only echoes it in its response, as it does the leader's
+   * local send time `sentAt`.
+   */
   readonly round: number;
   readonly sentAt: Micros;
   readonly prevIndex: LogIndex;
@@ -73,9 +79,15 @@ export interface AppendResponse {
   readonly round: number;
   readonly sentAt: Micros;
   readonly success: boolean;
-  /** On success: the follower's durable log equals the leader's up to here. On a conflict: the `prevIndex` refused. */
+  /**
+   * On success, the index up to which the follower's durable log equals the leader's. On a conflict, the
+   * `prevIndex` of the rejected request.
+   */
   readonly index: LogIndex;
-  /** On a conflict: the term of the follower's entry at `index` and that term's first index; 0 and last index + 1 when its log is shorter (paper, end of section 5.3). */
+  /**
+   * On a conflict, the term of the follower's entry at `index`; `conflictIndex` is then that term's first
+   * index. If the follower's log is too short, they are 0 and its last index + 1 (paper, end of section 5.3).
+   */
   readonly conflictTerm: Term;
   readonly conflictIndex: LogIndex;
 }

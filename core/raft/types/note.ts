@@ -5,7 +5,7 @@ import type { LogIndex } from './log-index.ts';
 
 /** An event that a member reports about itself, such as a role change or a compaction. */
 export type RaftNote =
-  /** Starts a pre-vote; `term` is the term that the member would campaign in. */
+  /** The member has started a pre-vote. `term` is the term that it would campaign in. */
   | { readonly kind: 'pre-candidate'; readonly term: Term }
   | { readonly kind: 'candidate'; readonly term: Term; readonly transfer: boolean }
   | { readonly kind: 'leadership-gained'; readonly term: Term }
@@ -14,7 +14,7 @@ export type RaftNote =
       readonly term: Term;
       readonly reason: 'higher-term' | 'check-quorum' | 'transfer-failed';
     }
-  /** `leader` is -1 when none is known any more. */
+  /** The member's view of the leader has changed. `leader` is -1 if it no longer knows one. */
   | { readonly kind: 'leader-known'; readonly term: Term; readonly leader: NodeId }
   | { readonly kind: 'configuration'; readonly configuration: Configuration; readonly committed: boolean }
   | { readonly kind: 'truncated'; readonly from: LogIndex }

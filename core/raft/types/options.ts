@@ -8,9 +8,10 @@ export interface RaftOptions {
   /** Max interval between a leader's messages to each peer. */
   readonly heartbeatInterval: Micros;
   /**
-   * A follower checks for its leader at intervals in `[heartbeatTimeout, 2 × heartbeatTimeout]`, and starts an election
-   * after this long without contact: at most three timeouts after the last one. It is also the vote *guard*: a voter
-   * grants no vote for this long after hearing from a leader, or after a restart.
+   * How long a follower waits without leader contact before it starts an election. It checks at intervals in
+   * `[heartbeatTimeout, 2 × heartbeatTimeout]`, so the election starts at most three timeouts after the last
+   * contact. This is also the length of the *vote guard*: a voter grants no vote for this long after hearing
+   * from a leader, or after a restart.
    */
   readonly heartbeatTimeout: Micros;
   /**

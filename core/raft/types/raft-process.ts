@@ -9,7 +9,7 @@ import type { RaftState } from './state.ts';
 /** Input event of a member: a message, a timer or a request. */
 export type RaftInput<M extends MachineTypes> = Input<RaftMessage<M>, RaftRequest<M>>;
 
-/** The effects of a member's step. */
+/** The outbox through which a Raft member's step emits its effects. */
 export type RaftOutbox<M extends MachineTypes> = Outbox<
   RaftMessage<M>,
   Durable<M>,
@@ -19,7 +19,7 @@ export type RaftOutbox<M extends MachineTypes> = Outbox<
 
 /** One member of a Raft cluster as a pure state machine: its functions depend only on their arguments. */
 export interface RaftProcess<M extends MachineTypes> {
-  /** Names of the timers; a timer is its position in this list. */
+  /** The names of the member's timers. A timer's id is its position in this list. */
   readonly timers: readonly string[];
   /** Returns the state after power-on. A member with an empty or corrupt disk adopts `incarnation` permanently. */
   start(
@@ -29,7 +29,7 @@ export interface RaftProcess<M extends MachineTypes> {
     now: Micros,
     out: RaftOutbox<M>,
   ): RaftState<M>;
-  /** Returns the next state; the same object if nothing changed. */
+  /** Handles one input and returns the next state, or the same object if nothing changed. */
   step(state: RaftState<M>, input: RaftInput<M>, now: Micros, out: RaftOutbox<M>): RaftState<M>;
   /**
    * Proposes commands without a session, for a layer above Raft. They are not deduplicated, so they must be idempotent,

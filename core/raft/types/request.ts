@@ -10,7 +10,10 @@ export type RaftRequest<M extends MachineTypes> =
    * opening the session; without it, each retry opens another, which can evict those of other clients.
    */
   | { readonly kind: 'open-session'; readonly tag: number; readonly client?: number }
-  /** Applied exactly once for each (session, sequence). `tag` is echoed. */
+  /**
+   * Proposes a command, which is applied exactly once for each (session, sequence) pair. The response echoes
+   * `tag`.
+   */
   | {
       readonly kind: 'command';
       readonly tag: number;
@@ -29,9 +32,9 @@ export type RaftRequest<M extends MachineTypes> =
  * `STALE_SEQUENCE`, `INCARNATION_REMOVED` and `INVALID_CHANGE` are permanent; after the others, a retry can succeed.
  */
 export type Refusal =
-  /** Retry at `leader`, if it is known. */
+  /** The member is not the leader. Retry at `leader`, if it is known. */
   | 'NOT_LEADER'
-  /** Too much is pending, or leadership is being transferred. */
+  /** Too many requests are pending, or leadership is being transferred. */
   | 'BUSY'
   /** The leader stepped down, or the change was overtaken: it may or may not take effect. */
   | 'UNKNOWN_OUTCOME'
@@ -43,7 +46,7 @@ export type Refusal =
   | 'TRANSFER_FAILED'
   /** The session is unknown or was dropped: open a new one. The command was not applied by this request. */
   | 'SESSION_EXPIRED'
-  /** A later command of the session has been applied; this one's result is gone. */
+  /** A later command of the session has been applied, so this command's result is no longer cached. */
   | 'STALE_SEQUENCE'
   /** The member to be added was removed before: its node can rejoin only with an empty disk. */
   | 'INCARNATION_REMOVED'
@@ -54,7 +57,7 @@ export type Refusal =
 export type RaftResponse<M extends MachineTypes> =
   | { readonly kind: 'session'; readonly tag: number; readonly session: number }
   | { readonly kind: 'result'; readonly tag: number; readonly index: LogIndex; readonly result: M['Result'] }
-  /** `index`: the read reflects every entry up to here. */
+  /** The result of a read, which reflects every log entry up to `index`. */
   | { readonly kind: 'answer'; readonly tag: number; readonly index: LogIndex; readonly answer: M['Answer'] }
   /** The change is committed at `index`, or was already in effect. */
   | { readonly kind: 'changed'; readonly tag: number; readonly index: LogIndex }

@@ -5,13 +5,19 @@ import type { MachineTypes } from './machine.ts';
  * The replicated state of one client session, so that a retried command is applied exactly once (dissertation, 6.3).
  */
 export interface Session<M extends MachineTypes> {
-  /** Index of the entry that opened it. */
+  /** The session's id, which is the index of the log entry that opened it. */
   readonly id: number;
-  /** The highest sequence number applied; 0 before the first. */
+  /** The highest sequence number applied in this session, or 0 before the first command. */
   readonly sequence: number;
-  /** The result of that command, returned again for a retry; undefined before the first. */
+  /**
+   * The result of the session's last command, which is returned again for a retry. Undefined before the first
+   * command.
+   */
   readonly result: M['Result'] | undefined;
-  /** Index of the last entry that used it: the least recently used session is dropped when there are too many. */
+  /**
+   * The index of the last log entry that used this session. The least recently used session is evicted when
+   * there are too many.
+   */
   readonly usedAt: LogIndex;
 }
 

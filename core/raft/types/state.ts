@@ -20,7 +20,10 @@ export interface RaftState<M extends MachineTypes> {
    * Local time of the last contact with the leader, or of the start if that is later. The vote guard counts from here.
    */
   readonly heardAt: Micros;
-  /** Highest index known to be committed. Forgotten in a crash: restarts at the snapshot. */
+  /**
+   * The highest log index known to be committed. It is not persisted: after a restart it starts at the
+   * snapshot's index.
+   */
   readonly commit: LogIndex;
   readonly replica: Replica<M>;
 }
@@ -44,7 +47,10 @@ export interface Replica<M extends MachineTypes> {
 /** A member's role in its term. Learners and nodes outside the configuration are followers. */
 export type Role<M extends MachineTypes> = Follower | PreCandidate | Candidate | Leader<M>;
 
-/** Follows the leader of its term, known or not (paper, 5.2). */
+/**
+ * The role of a member that follows the leader of its term, whether or not it knows that leader yet (paper,
+ * 5.2).
+ */
 export interface Follower {
   readonly kind: 'follower';
   /**
@@ -54,30 +60,38 @@ export interface Follower {
   readonly transfer: Transfer | null;
 }
 
-/** Runs a pre-vote, without raising its term. */
+/** The role of a member that is running a pre-vote, without having raised its term (dissertation, 9.6). */
 export interface PreCandidate {
   readonly kind: 'pre-candidate';
   /** Ids of the voters that granted the pre-vote, including this node. */
   readonly granted: readonly NodeId[];
 }
 
-/** Requests votes in its term. */
+/** The role of a member that is requesting votes in its term (paper, 5.2). */
 export interface Candidate {
   readonly kind: 'candidate';
   readonly transfer: boolean;
   readonly granted: readonly NodeId[];
 }
 
-/** Leads its term. */
+/** The role of the member that has won the election of its term, with the state that only a leader keeps. */
 export interface Leader<M extends MachineTypes> {
   readonly kind: 'leader';
-  /** By node id; undefined where there is no such peer. The leader itself has none. */
+  /**
+   * The replication progress of each peer, indexed by node id. It is undefined for the leader itself and for
+   * ids that are not peers.
+   */
   readonly progress: readonly (Progress | undefined)[];
-  /** Index of the no-op of its own term: before it is committed there are no reads and no membership changes. */
+  /**
+   * The index of the no-op entry that starts the leader's term. The leader serves no reads and makes no
+   * membership changes until it is committed.
+   */
   readonly firstIndex: LogIndex;
   /** Local time of the election. */
   readonly electedAt: Micros;
-  /** Number of the last round of appends. */
+  /**
+   * The number of the latest heartbeat round. Rounds start at 1 in each term, and are used to confirm reads.
+   */
   readonly round: number;
   /**
    * Local time such that a quorum of the active configuration (including this node, if a voter) has acknowledged a
@@ -85,11 +99,16 @@ export interface Leader<M extends MachineTypes> {
    */
   readonly quorumSentAt: Micros;
   readonly transfer: Transfer | null;
-  /** TimeoutNow has been sent in this term: no lease ever again. */
+  /**
+   * Whether TimeoutNow has been sent in this term. If so, the leader holds no lease for the rest of the term.
+   */
   readonly leaseForfeited: boolean;
   /** Proposals waiting for their entry to be applied, in log order. */
   readonly proposals: readonly Proposal[];
-  /** Reads waiting for confirmation or for applying, in order of arrival. */
+  /**
+   * The reads that wait for leadership to be confirmed or for their read index to be applied, in order of
+   * arrival.
+   */
   readonly reads: readonly PendingRead<M>[];
 }
 
@@ -102,7 +121,10 @@ export interface Leader<M extends MachineTypes> {
 export interface Progress {
   readonly incarnation: number;
   readonly mode: 'probe' | 'replicate' | 'snapshot';
-  /** The peer's durable log equals the leader's up to here. `0 <= match < next`. */
+  /**
+   * The index up to which the peer's durable log is known to equal the leader's. Invariant: `0 <= match <
+   * next`.
+   */
   readonly match: LogIndex;
   readonly next: LogIndex;
   /** Last index of each append with entries in flight, oldest first; at most `maxInflight`. Only in `replicate`. */
@@ -110,19 +132,20 @@ export interface Progress {
   /** Max appends in flight while rejections keep the limit below `maxInflight`; otherwise undefined. */
   readonly window?: number | undefined;
   /**
-   * Highest acknowledged round, and local send time of the newest acknowledged message; -1 before the first response.
+   * The highest heartbeat round that the peer has acknowledged. `ackedSentAt` is the local send time of the
+   * newest acknowledged message. Both are -1 before the first response.
    */
   readonly ackedRound: number;
   readonly ackedSentAt: Micros;
   /**
-   * Local time at which a snapshot was last sent, or the oldest append in flight was sent or its predecessor
-   * acknowledged. Either counts as lost when a much later message is acknowledged; a snapshot is also resent after a
-   * heartbeat timeout.
+   * The local time from which message loss is measured: when the snapshot or the oldest append in flight was
+   * sent, or when the append before it was acknowledged. The message counts as lost when a much later one is
+   * acknowledged. A snapshot is also resent after a heartbeat timeout.
    */
   readonly sentAt: Micros;
   /** Local time at which the current pipeline or probe began: rejections of earlier messages are ignored. */
   readonly since: Micros;
-  /** Null unless a membership change concerns this peer. */
+  /** The peer's state in an ongoing membership change, or null if no change concerns this peer. */
   readonly membershipChange: CatchingUp | WithheldConfiguration | Leaving | null;
 }
 
@@ -132,7 +155,9 @@ export interface Progress {
  */
 export interface CatchingUp {
   readonly kind: 'catching-up';
-  /** Last index when the round began. */
+  /**
+   * The leader's last log index when the catch-up round began. The round ends when the peer has reached it.
+   */
   readonly target: LogIndex;
   /** Local time at which the round began. */
   readonly since: Micros;
@@ -144,33 +169,39 @@ export interface CatchingUp {
  */
 interface WithheldConfiguration {
   readonly kind: 'withheld';
-  /** Index of the configuration: only earlier entries are sent. */
+  /** The log index of the withheld configuration. Only earlier entries are sent to the peer. */
   readonly before: LogIndex;
-  /** The peer is removed, rather than demoted to a learner. */
+  /** Whether the configuration removes the peer, rather than demoting it to a learner. */
   readonly removed: boolean;
 }
 
-/** A removed peer is kept until it has the entry that removes it, or for a bounded time. */
+/**
+ * The state of a peer whose removal is committed. The leader keeps replicating to it until it has the entry
+ * that removes it, or until a timeout.
+ */
 export interface Leaving {
   readonly kind: 'leaving';
-  /** Index of the configuration without it, which is committed. */
+  /** The index of the committed configuration that removes the peer. */
   readonly index: LogIndex;
-  /** Local time of that commit. */
+  /** The local time at which the removal was committed. */
   readonly since: Micros;
 }
 
-/** A transfer of leadership under way. */
+/** A leadership transfer that is in progress. */
 export interface Transfer {
   readonly target: NodeId;
-  /** The request to answer, and its tag; -1 for none. */
+  /**
+   * The id of the request that receives the transfer's outcome, or -1 if the leader started the transfer
+   * itself.
+   */
   readonly request: number;
   readonly tag: number;
-  /** TimeoutNow has been sent. */
+  /** Whether TimeoutNow has been sent to the target. */
   readonly announced: boolean;
 }
 
-/** The request that an entry is appended for. */
-export interface Asker {
+/** Identifies the client request on whose behalf a log entry is appended. */
+export interface Requester {
   readonly request: number;
   readonly tag: number;
   /** The client whose session is being opened; -1 or absent for other requests, and for clients without an id. */
@@ -178,7 +209,7 @@ export interface Asker {
 }
 
 /** A request that gets its response when the entry at `index` is applied: the original request, or a retry. */
-export interface Proposal extends Asker {
+export interface Proposal extends Requester {
   readonly index: LogIndex;
   readonly kind: 'command' | 'open-session' | 'change';
 }
@@ -190,6 +221,9 @@ export interface PendingRead<M extends MachineTypes> {
   readonly query: M['Query'];
   /** The read index: the commit index at arrival, or at the first commit of this term; -1 until that commit. */
   readonly index: LogIndex;
-  /** Confirmed once a quorum has acknowledged this round or a later one; -1 while not started. */
+  /**
+   * The heartbeat round that a quorum must acknowledge to confirm the read. It is 0 if the lease confirms the
+   * read, and -1 while no round has been started.
+   */
   readonly round: number;
 }

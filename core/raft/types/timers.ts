@@ -2,16 +2,19 @@ import type { MachineTypes } from './machine.ts';
 import type { RaftOptions } from './options.ts';
 import type { RaftOutbox } from './raft-process.ts';
 
-/** Starts an election, unless there has been contact with the leader meanwhile. */
+/**
+ * The id of the election timer. When it fires, the member starts an election unless it has had recent contact
+ * with the leader.
+ */
 export const ELECTION = 0;
-/** A leader's next round of appends. */
+/** The id of the timer that triggers a leader's next heartbeat round. */
 export const HEARTBEAT = 1;
-/** A leadership transfer has taken too long. */
+/** The id of the timer that ends a leadership transfer that has taken too long. */
 export const TRANSFER = 2;
-/** Apply the next batch of committed entries. */
+/** The id of the timer that applies the next batch of committed entries. */
 export const APPLY = 3;
 
-/** Names of the timers; a timer is its position. */
+/** The names of Raft's timers, indexed by timer id. */
 export const TIMERS: readonly string[] = ['election', 'heartbeat', 'transfer', 'apply'];
 
 /**
