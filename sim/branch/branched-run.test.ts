@@ -15,7 +15,7 @@ function eventsOf(after: number, seed: string, until = Infinity, kept?: KeptPlan
   return events;
 }
 
-it('is the same run up to an event, and then goes another way without later faults', () => {
+it('matches the original run up to the branch point, and then diverges without later faults', () => {
   const whole = eventsOf(Infinity, 'any');
   const [one, again, other] = [eventsOf(300, 'one'), eventsOf(300, 'one'), eventsOf(300, 'other')];
   expect(one.slice(0, 300)).toEqual(whole.slice(0, 300));
@@ -28,13 +28,13 @@ it('is the same run up to an event, and then goes another way without later faul
   expect(faultsLater(one)).toBe(0);
 });
 
-it('ends with the first event after the time given', () => {
+it('ends with the first event after the given time', () => {
   const times = eventsOf(300, 'one', 20 * SECOND).map(({ t }) => t);
   expect(times.at(-2)).toBeLessThanOrEqual(20 * SECOND);
   expect(times.at(-1)).toBeGreaterThan(20 * SECOND);
 });
 
-it('goes on with the part of the plan that is kept, and puts all else right', () => {
+it('continues with the kept part of the plan, and heals all other faults', () => {
   const strikes = (events: readonly TraceEvent[]): unknown[] =>
     events.filter(({ n, e }) => n > 300 && e === 'fault').map(({ position }) => position);
   const later = strikes(
@@ -45,7 +45,7 @@ it('goes on with the part of the plan that is kept, and puts all else right', ()
     later[1],
   ]);
   for (let seed = 1; seed <= 30; seed += 1) {
-    // The property that checks the world knows nothing of faults that are taken back.
+    // The fidelity property does not know about faults that a branch cancels.
     const world = createWorld({ ...registerRun(seed), families: [] });
     const { view } = world;
     const run = new BranchedRun(world, {

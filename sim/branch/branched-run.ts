@@ -4,19 +4,25 @@ import type { KeptPlan } from '../world/events/agenda.ts';
 import type { World } from '../world/world.ts';
 import type { WorldView } from '../property/world-view.ts';
 
-/** Where a run is left, and how it goes on from there. */
+/** The point at which a branch leaves its original run, and how the branch continues. */
 export interface Branch {
-  /** Number of the last event that is as in the run itself; 0: none. */
+  /** The number of the last event that the branch shares with the original run, or 0 if it shares none. */
   readonly after: number;
-  /** From which all later random choices are drawn. */
+  /** The seed for all random choices after the branch point. */
   readonly seed: string;
-  /** The first event after this time is the last. */
+  /** The branch ends with the first event after this time. */
   readonly until: Micros;
-  /** What goes on of the plan. Absent: its faults do as long as they act, and no further one strikes. */
+  /**
+   * The faults and requests of the plan that the branch keeps. By default, active faults run their course and
+   * no further fault is injected.
+   */
   readonly kept?: KeptPlan;
 }
 
-/** A run that goes another way after one of its events: with other delays and timeouts, and without faults of its plan. */
+/**
+ * A run that diverges from the original after a given event. From there on, it draws different delays and
+ * timeouts, and omits faults of the plan.
+ */
 export class BranchedRun<T extends ProcessTypes> {
   private readonly world: World<T>;
   private readonly branch: Branch;

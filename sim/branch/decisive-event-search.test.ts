@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { streams } from '../random/streams.ts';
 import { DecisiveEventSearch } from './decisive-event-search.ts';
 
-/** Makes continuations that fail with the likelihood that a run has after each event. */
+/** Simulates continuations that fail with a given probability for each branch point. */
 function searched(last: number, likelihood: (after: number) => number, most = Infinity): DecisiveEventSearch {
   const search = new DecisiveEventSearch(last);
   const chance = streams(1).stream('continuations');
@@ -14,24 +14,24 @@ function searched(last: number, likelihood: (after: number) => number, most = In
   return search;
 }
 
-it.each([1, 2, 57, 999, 1_000])('finds the event of 1,000 with which a failure becomes likely: %i', (at) => {
+it.each([1, 2, 57, 999, 1_000])('finds the event, among 1,000, that makes a failure likely: %i', (at) => {
   const { rise, isCertain } = searched(1_000, (after) => (after < at ? 0.1 : 0.8));
   const [before, after] = rise;
   expect(isCertain).toBe(false);
   expect([before.after, after.after]).toEqual([at - 1, at]);
   expect(before.failed / before.runs).toBeLessThan(0.3);
-  // What follows on the violation itself is not tried.
+  // No continuation starts after the violation itself.
   if (at < 1_000) expect(after.failed / after.runs).toBeGreaterThan(0.6);
 });
 
-it('knows the events in between if it is ended early', () => {
+it('reports a range of candidate events if it is stopped early', () => {
   const [before, after] = searched(1_000, (n) => (n < 57 ? 0 : 1), 100).rise;
   expect(before.after).toBeLessThan(57);
   expect(after.after).toBeGreaterThanOrEqual(57);
   expect(after.after - before.after).toBeGreaterThan(1);
 });
 
-it('looks for no event if the run always fails', () => {
+it('searches for no event if the run always fails', () => {
   const search = searched(1_000, () => 1);
   expect(search.isCertain).toBe(true);
   expect(search.curve).toEqual([{ after: 0, runs: 30, failed: 30 }]);

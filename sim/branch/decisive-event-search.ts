@@ -1,26 +1,35 @@
-/** How often a run failed again when it went another way after one of its events. */
+/**
+ * The number of continuations that branched off after one event of a failing run, and how many of them failed
+ * too.
+ */
 export interface FailureShare {
-  /** Number of the last event that was as in the run itself; 0: none. */
+  /**
+   * The number of the last event that the continuations share with the original run, or 0 if they share none.
+   */
   readonly after: number;
   readonly runs: number;
   readonly failed: number;
 }
 
-/** Continuations that decide where to look next: enough to distinguish 20 % from 60 %. */
+/**
+ * The number of continuations for each bisection step. It is enough to distinguish a failure rate of 20 %
+ * from one of 60 %.
+ */
 const RUNS_TO_COMPARE = 30;
 
-/** Continuations on each side of the event that was found. */
+/** The number of continuations that are run on each side of the decisive event, for the report. */
 const RUNS_TO_REPORT = 100;
 
-/** A run that fails this often from its start on has no event that decides it. */
-const ALWAYS = 0.9;
+/** If continuations from the very start fail at least at this rate, the run has no decisive event. */
+const CERTAIN_FAILURE_RATE = 0.9;
 
 /**
- * Finds the event with which a failure became likely. The caller makes continuations of the run, and tells which of them fail.
- * Each step keeps the half of the run in which the share of failures rises most, until a single event is left.
+ * Finds the event that made a failure likely, by bisection. The caller runs continuations of the failing run,
+ * and reports which of them fail. Each step keeps the half of the run in which the failure rate rises most,
+ * until a single event is left.
  */
 export class DecisiveEventSearch {
-  /** Number of the event after which the failure was seen: by then it is certain. */
+  /** The number of the event after which the failure was detected. Its failure rate is 1. */
   private readonly last: number;
   private readonly shares = new Map<number, FailureShare>();
   private low = 0;
@@ -31,53 +40,67 @@ export class DecisiveEventSearch {
     this.high = last;
   }
 
-  /** After which event the next continuation has to begin; null: nothing is left to find out. */
+  /**
+   * The number of the event after which the next continuation must branch off, or null if the search is
+   * complete.
+   */
   get next(): number | null {
     const { low, high, last } = this;
-    if (this.share(0).runs < RUNS_TO_COMPARE) return 0;
+    if (this.countsAfter(0).runs < RUNS_TO_COMPARE) return 0;
     if (this.isCertain) return null;
     if (high - low > 1) return Math.floor((low + high) / 2);
-    return [low, high].find((n) => n < last && this.share(n).runs < RUNS_TO_REPORT) ?? null;
+    return [low, high].find((n) => n < last && this.countsAfter(n).runs < RUNS_TO_REPORT) ?? null;
   }
 
-  /** Whether the continuation after {@link DecisiveEventSearch.next} failed as the run did. */
+  /**
+   * Records whether the continuation that branched off at {@link DecisiveEventSearch.next} failed like the
+   * original run.
+   */
   tell(failed: boolean): void {
     const at = this.next;
-    if (at === null) throw new Error('there was nothing to find out');
-    const { runs, failed: before } = this.share(at);
+    if (at === null) throw new Error('the search is already complete');
+    const { runs, failed: before } = this.countsAfter(at);
     this.shares.set(at, { after: at, runs: runs + 1, failed: before + (failed ? 1 : 0) });
     if (at <= this.low || at >= this.high || runs + 1 < RUNS_TO_COMPARE) return;
-    const middle = (this.shareOf(this.low) + this.shareOf(this.high)) / 2;
-    if (this.shareOf(at) >= middle) this.high = at;
+    const middle = (this.failureRateAfter(this.low) + this.failureRateAfter(this.high)) / 2;
+    if (this.failureRateAfter(at) >= middle) this.high = at;
     else this.low = at;
   }
 
-  /** How many continuations of this event there were before the next one. */
+  /**
+   * The number of continuations that have already been run from the branch point
+   * {@link DecisiveEventSearch.next}.
+   */
   get runsAfterNext(): number {
-    return this.next === null ? 0 : this.share(this.next).runs;
+    return this.next === null ? 0 : this.countsAfter(this.next).runs;
   }
 
-  /** Whether the run fails from its start on, whatever happens in it. */
+  /**
+   * Whether at least 90 % of the continuations from the very start fail, so that no single event is decisive.
+   */
   get isCertain(): boolean {
-    return this.share(0).runs >= RUNS_TO_COMPARE && this.shareOf(0) >= ALWAYS;
+    return this.countsAfter(0).runs >= RUNS_TO_COMPARE && this.failureRateAfter(0) >= CERTAIN_FAILURE_RATE;
   }
 
-  /** The shares between which the failure became likely; their events are neighbours once the search is over. */
+  /**
+   * The two measurements between which the failure became likely. Their events are adjacent once the search
+   * is complete.
+   */
   get rise(): readonly [before: FailureShare, after: FailureShare] {
-    return [this.share(this.low), this.share(this.high)];
+    return [this.countsAfter(this.low), this.countsAfter(this.high)];
   }
 
-  /** All shares that were measured, in the order of their events. */
+  /** All measured failure rates, in the order of their events. */
   get curve(): readonly FailureShare[] {
     return [...this.shares.values()].sort((a, b) => a.after - b.after);
   }
 
-  private share(after: number): FailureShare {
+  private countsAfter(after: number): FailureShare {
     return this.shares.get(after) ?? { after, runs: 0, failed: 0 };
   }
 
-  private shareOf(after: number): number {
-    const { runs, failed } = this.share(after);
+  private failureRateAfter(after: number): number {
+    const { runs, failed } = this.countsAfter(after);
     return after === this.last ? 1 : failed / runs;
   }
 }

@@ -4,7 +4,9 @@ import type { Micros } from './micros.ts';
 /** Microseconds in an hour. */
 export const HOUR: Micros = 60 * MINUTE;
 
-/** What Go calls them, and how many nanoseconds they have. Both signs for micro are Go's: U+00B5 and U+03BC. */
+/**
+ * Go's duration units, with their lengths in nanoseconds. Go accepts both signs for micro: U+00B5 and U+03BC.
+ */
 const UNITS: Readonly<Record<string, bigint>> = {
   h: 3_600_000_000_000n,
   m: 60_000_000_000n,
@@ -16,32 +18,35 @@ const UNITS: Readonly<Record<string, bigint>> = {
   ns: 1n,
 };
 
-/** A year: longer than any run, and far within exact integers. */
+/**
+ * The longest duration that can be parsed: one year. It exceeds any run, and is far below the largest safe
+ * integer.
+ */
 export const LONGEST_DURATION: Micros = 8760 * HOUR;
 
-/** Longer texts are no sensible durations; it bounds the arithmetic. */
+/** The maximum length of a duration's text, which bounds the size of the numbers in the parser. */
 const MAX_TEXT_LENGTH = 200;
 
-/** A microsecond in the unit in which pieces are added up. */
+/** One microsecond in the fixed-point unit in which the parser sums the components of a duration. */
 const SCALED_MICRO = BigInt('1000'.padEnd(4 + MAX_TEXT_LENGTH, '0'));
 
 /**
- * What {@link parseDuration} accepts, as a regular expression for editors. It reads each digit in one way only: with two, the
- * time to refuse a text would double with each piece of it.
+ * The syntax that {@link parseDuration} accepts, as a regular expression for editors. The expression is
+ * unambiguous, which avoids exponential backtracking on invalid text.
  */
 export const DURATION_PATTERN = '\\+?((\\d+(\\.\\d*)?|\\.\\d+)(h|ms|m|s|us|µs|μs|ns))+';
 
 /**
- * Reads a duration in Go's notation (`1m30s`, `200ms`, `1.5s`, `.5s`, `500us`) as microseconds: what `time.ParseDuration`
- * refuses is refused, and what it accepts accepted (but for a bare `0`, which has no unit), as long as it is not negative,
- * no finer than a microsecond and no longer than {@link LONGEST_DURATION}; else null. The arithmetic is exact.
+ * Parses a duration in Go's notation (`1m30s`, `200ms`, `1.5s`, `.5s`, `500us`) into microseconds, with exact
+ * arithmetic. Returns null for text that Go's `time.ParseDuration` rejects, for a bare `0` without a unit,
+ * and for a duration that is negative, finer than a microsecond or longer than {@link LONGEST_DURATION}.
  */
 export function parseDuration(text: string): Micros | null {
   if (text.length > MAX_TEXT_LENGTH) return null;
   const negative = text.startsWith('-');
   let rest = /^[+-]/.test(text) ? text.slice(1) : text;
   if (rest === '') return null;
-  // Nanoseconds, with more digits behind them than the text can have: so the sum is exact.
+  // The sum is in nanoseconds, with more decimal places than the text can have, so it is exact.
   let scaled = 0n;
   while (rest !== '') {
     const match = /^(\d*)(?:\.(\d*))?(h|ms|m|s|us|\u00b5s|\u03bcs|ns)/.exec(rest);
@@ -57,7 +62,7 @@ export function parseDuration(text: string): Micros | null {
   return Number(micros);
 }
 
-/** Writes microseconds as Go does: `1m30s`, `1.5s`, `200ms`, `1.25ms`, `500us`, `0s`. */
+/** Formats microseconds in Go's notation: `1m30s`, `1.5s`, `200ms`, `1.25ms`, `500us`, `0s`. */
 export function formatDuration(micros: Micros): string {
   if (micros < SECOND) {
     if (micros === 0) return '0s';
@@ -71,7 +76,7 @@ export function formatDuration(micros: Micros): string {
   return `${h}${m}${seconds > 0 ? `${decimal(seconds, 6)}s` : ''}`;
 }
 
-/** A moment of a run, to the microsecond: `0:20.000000`, `12:03.050001`. */
+/** Formats a time of a run as minutes and seconds, to the microsecond: `0:20.000000`, `12:03.050001`. */
 export function moment(micros: Micros): string {
   const minutes = Math.floor(micros / 60_000_000);
   const seconds = Math.floor((micros % 60_000_000) / 1_000_000);
@@ -79,7 +84,7 @@ export function moment(micros: Micros): string {
   return `${minutes}:${String(seconds).padStart(2, '0')}.${String(rest).padStart(6, '0')}`;
 }
 
-/** `value` divided by ten to the `digits`, without trailing zeros; exact. */
+/** Formats `value / 10 ** digits` exactly, without trailing zeros. */
 function decimal(value: number, digits: number): string {
   const scale = Number(`1e${digits}`);
   const whole = Math.floor(value / scale);

@@ -8,7 +8,10 @@ interface Entry {
   readonly id: number;
 }
 
-/** What an event queue means: a list, searched for the earliest, ties by order of arrival. */
+/**
+ * The reference model of an event queue: a list that is searched for the earliest entry, with ties in
+ * insertion order.
+ */
 class NaiveQueue {
   private entries: Entry[] = [];
 
@@ -24,7 +27,10 @@ class NaiveQueue {
   }
 }
 
-/** Delays that fall on the present time, on every level of the wheel, on its borders and far beyond it. */
+/**
+ * Delays that hit the current time, every level of the wheel, the boundaries between levels, and times far
+ * beyond the wheel.
+ */
 const delay = fc.oneof(
   fc.constant(0),
   fc.integer({ min: 0, max: 3 }),
@@ -79,7 +85,7 @@ describe('the event queue', () => {
     expect([queue.pop()?.id, queue.pop()?.id, queue.pop()]).toEqual([1, 2, null]);
   });
 
-  it('counts what waits', () => {
+  it('counts its entries', () => {
     const queue = new EventQueue<Entry>();
     for (const time of [5, 2 ** 40, 5]) queue.push({ time, next: null, id: time });
     expect(queue.size).toBe(3);
@@ -87,7 +93,7 @@ describe('the event queue', () => {
     expect(queue.size).toBe(2);
   });
 
-  it('refuses a time that has passed', () => {
+  it('rejects a time in the past', () => {
     const queue = new EventQueue<Entry>();
     queue.push({ time: 10, next: null, id: 0 });
     queue.pop();

@@ -1,9 +1,15 @@
 import type { Micros } from './micros.ts';
 import { OverflowHeap } from './overflow-heap.ts';
 
-/** What can stand in an {@link EventQueue}: the queue links its entries through `next`, which belongs to it meanwhile. */
+/**
+ * An entry of an {@link EventQueue}. The queue links its entries through `next`, and owns that field while
+ * the entry is queued.
+ */
 export interface Queued<E> {
-  /** When it is due: an integer, not before the time of the entry popped last. */
+  /**
+   * The time at which the entry is due. It is an integer, and not earlier than the most recently popped
+   * entry.
+   */
   time: Micros;
   next: E | null;
 }
@@ -13,16 +19,17 @@ const SLOTS = 1 << SLOT_BITS;
 const SLOT_MASK = SLOTS - 1;
 const LEVELS = 3;
 const WORDS = SLOTS >>> 5;
-/** What the wheel spans from its base: 2^30 µs, so that offsets within it are small integers. */
+/** The time span that the wheel covers: 2^30 µs, so that offsets within it are small integers. */
 const WINDOW = 2 ** (SLOT_BITS * LEVELS);
 
 /**
- * A queue ordered by time, ties first in, first out: a timing wheel of three levels (slots of 1 µs, 1.024 ms and
- * 1.05 s), with a heap for what lies beyond the wheel's present window of about 18 minutes.
+ * A priority queue ordered by time, with ties in insertion order. It is a hierarchical timing wheel of three
+ * levels (slots of 1 µs, 1.024 ms and 1.05 s), with a heap for entries beyond the wheel's current window of
+ * about 18 minutes.
  *
- * An entry lies on the lowest level on which it shares all higher digits with the cursor, the time popped last. A slot
- * is dealt out to the level below at the very moment the cursor enters it, so whatever is pushed later lands behind
- * what was pushed earlier: that is what keeps ties in order.
+ * An entry is stored on the lowest level on which it shares all higher digits with the cursor, which is the
+ * most recently popped time. A slot cascades to the level below as soon as the cursor enters it. Entries that
+ * are pushed later therefore land behind earlier ones, which keeps ties in order.
  */
 export class EventQueue<E extends Queued<E>> {
   private readonly heads: (E | null)[] = new Array<E | null>(SLOTS * LEVELS).fill(null);
@@ -32,25 +39,28 @@ export class EventQueue<E extends Queued<E>> {
   /** One bit for each word of `bits` that is not zero, by level. */
   private readonly summary = new Int32Array(LEVELS);
   private readonly overflow = new OverflowHeap<E>();
-  /** Start of the wheel's window: a multiple of its span. */
+  /** The start of the wheel's window, which is a multiple of `WINDOW`. */
   private base: Micros = 0;
-  /** The time popped last, relative to `base`. */
+  /** The time of the most recently popped entry, relative to `base`. */
   private cursor = 0;
   private entries = 0;
 
-  /** Number of entries waiting. */
+  /** The number of queued entries. */
   get size(): number {
     return this.entries;
   }
 
-  /** Adds an entry that is in no queue. Its time must not lie before the entry popped last. */
+  /**
+   * Adds an entry, which must not be in any queue. Its time must not be earlier than that of the most
+   * recently popped entry.
+   */
   push(entry: E): void {
     const offset = entry.time - this.base;
     this.entries += 1;
     if (offset >= WINDOW) {
       this.overflow.push(entry);
     } else {
-      this.place(entry, offset | 0);
+      this.insert(entry, offset | 0);
     }
   }
 
@@ -58,13 +68,13 @@ export class EventQueue<E extends Queued<E>> {
   pop(): E | null {
     if (this.entries === 0) return null;
     for (;;) {
-      const slot = this.occupied(0, this.cursor & SLOT_MASK);
+      const slot = this.nextOccupiedSlot(0, this.cursor & SLOT_MASK);
       if (slot >= 0) {
         const entry = this.heads[slot];
         if (entry === null || entry === undefined) throw new Error('event queue: a marked slot is empty');
         const next = entry.next;
         this.heads[slot] = next;
-        if (next === null) this.unmark(slot);
+        if (next === null) this.markEmpty(slot);
         entry.next = null;
         this.cursor = (this.cursor & ~SLOT_MASK) | slot;
         this.entries -= 1;
@@ -76,29 +86,30 @@ export class EventQueue<E extends Queued<E>> {
   }
 
   /**
-   * Moves the cursor to the next slot of a higher level that holds anything, and deals that slot out. An entry that is
-   * alone in a slot of the middle level, as most are, is returned at once: that spares it the way over the lowest.
+   * Moves the cursor to the next occupied slot of a higher level, and cascades that slot. As a fast path for
+   * the common case, an entry that is alone in a slot of the middle level is returned directly; otherwise the
+   * result is null.
    */
   private advance(): E | null {
-    const middle = this.occupied(1, ((this.cursor >>> SLOT_BITS) & SLOT_MASK) + 1);
+    const middle = this.nextOccupiedSlot(1, ((this.cursor >>> SLOT_BITS) & SLOT_MASK) + 1);
     if (middle >= 0) {
       const index = SLOTS | middle;
       const entry = this.heads[index];
       if (entry !== null && entry !== undefined && entry.next === null) {
         this.heads[index] = null;
-        this.unmark(index);
+        this.markEmpty(index);
         this.cursor = (entry.time - this.base) | 0;
         this.entries -= 1;
         return entry;
       }
       this.cursor = (this.cursor & ~(SLOTS * SLOTS - 1)) | (middle << SLOT_BITS);
-      this.deal(index);
+      this.cascade(index);
       return null;
     }
-    const top = this.occupied(2, (this.cursor >>> (2 * SLOT_BITS)) + 1);
+    const top = this.nextOccupiedSlot(2, (this.cursor >>> (2 * SLOT_BITS)) + 1);
     if (top >= 0) {
       this.cursor = top << (2 * SLOT_BITS);
-      this.deal((2 * SLOTS) | top);
+      this.cascade((2 * SLOTS) | top);
       return null;
     }
     const first = this.overflow.peek();
@@ -108,24 +119,24 @@ export class EventQueue<E extends Queued<E>> {
     const end = this.base + WINDOW;
     for (let entry = this.overflow.peek(); entry !== null && entry.time < end; entry = this.overflow.peek()) {
       this.overflow.pop();
-      this.place(entry, (entry.time - this.base) | 0);
+      this.insert(entry, (entry.time - this.base) | 0);
     }
     return null;
   }
 
-  /** Empties a slot of a higher level into the levels below, in order. */
-  private deal(index: number): void {
+  /** Moves the entries of a higher level's slot to the levels below, and preserves their order. */
+  private cascade(index: number): void {
     let entry = this.heads[index] ?? null;
     this.heads[index] = null;
-    this.unmark(index);
+    this.markEmpty(index);
     while (entry !== null) {
       const next: E | null = entry.next;
-      this.place(entry, (entry.time - this.base) | 0);
+      this.insert(entry, (entry.time - this.base) | 0);
       entry = next;
     }
   }
 
-  private place(entry: E, offset: number): void {
+  private insert(entry: E, offset: number): void {
     const apart = offset ^ this.cursor;
     if (offset < this.cursor) throw new Error(`event queue: time ${entry.time} is in the past`);
     let index: number;
@@ -150,7 +161,7 @@ export class EventQueue<E extends Queued<E>> {
     this.tails[index] = entry;
   }
 
-  private unmark(index: number): void {
+  private markEmpty(index: number): void {
     const word = index >>> 5;
     const left = (this.bits[word] ?? 0) & ~(1 << (index & 31));
     this.bits[word] = left;
@@ -160,8 +171,8 @@ export class EventQueue<E extends Queued<E>> {
     }
   }
 
-  /** The first slot of a level, from `from` on, that is not empty; -1 when there is none. */
-  private occupied(level: number, from: number): number {
+  /** Returns the first occupied slot of a level at or after `from`, or -1 if there is none. */
+  private nextOccupiedSlot(level: number, from: number): number {
     if (from >= SLOTS) return -1;
     const word = from >>> 5;
     const here = (this.bits[level * WORDS + word] ?? 0) & (-1 << (from & 31));

@@ -6,17 +6,17 @@ const ppm = fc.integer({ min: -10_000, max: 10_000 });
 const time = fc.integer({ min: 0, max: 2 ** 40 });
 
 describe("a node's clock", () => {
-  it('shows true time from its offset on when it has no drift', () => {
+  it('reads true time plus its offset when it has no drift', () => {
     const clock = new NodeClock(1_000, 0);
     expect([clock.read(0), clock.read(5), clock.trueTimeOf(1_005)]).toEqual([1_000, 1_005, 5]);
   });
 
-  it('gains and loses as many microseconds in a second as it has parts per million', () => {
+  it('gains or loses one microsecond a second for each ppm of drift', () => {
     expect(new NodeClock(0, 500).read(1_000_000)).toBe(1_000_500);
     expect(new NodeClock(0, -500).read(1_000_000)).toBe(999_500);
   });
 
-  it('stands still while it is stopped, and goes on from there at its rate of then', () => {
+  it('does not advance while it is stopped, and resumes at its current rate', () => {
     const clock = new NodeClock(0, 0);
     clock.stop(100, 300);
     expect([100, 299, 300, 310].map((at) => clock.read(at))).toEqual([100, 100, 100, 110]);
@@ -28,7 +28,7 @@ describe("a node's clock", () => {
     expect([clock.read(250), clock.read(350)]).toEqual([100, 201]);
   });
 
-  it('is monotonic, over changes of rate too', () => {
+  it('is monotonic, even across rate changes', () => {
     fc.assert(
       fc.property(
         time,
@@ -41,7 +41,7 @@ describe("a node's clock", () => {
             now += after;
             const next = clock.read(now);
             expect(next).toBeGreaterThanOrEqual(shown);
-            // Continuous: it gains at most a hundredth of what passes.
+            // The clock is continuous: it gains at most 1 % of the elapsed time.
             expect(Math.abs(next - shown - after)).toBeLessThanOrEqual(after / 100 + 1);
             if (rate !== null) {
               clock.setPpm(now, rate);
@@ -55,7 +55,7 @@ describe("a node's clock", () => {
     );
   });
 
-  it('knows the earliest true time at which it will show a reading', () => {
+  it('computes the earliest true time at which it reaches a reading', () => {
     fc.assert(
       fc.property(ppm, time, fc.integer({ min: 1, max: 2 ** 36 }), (rate, offset, ahead) => {
         const clock = new NodeClock(offset, rate);

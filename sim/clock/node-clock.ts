@@ -3,68 +3,82 @@ import type { Micros } from './micros.ts';
 const MILLION = 1_000_000;
 
 /**
- * A node's own clock: integer microseconds that run a constant number of parts per million too fast or too slow, until
- * the rate is changed. It never steps back and never jumps, whatever happens to the node or to the rate; it stands still
- * while the machine is suspended.
+ * A node's local clock, in integer microseconds. It drifts from true time by a number of parts per million
+ * that is constant until it is changed. The clock is monotonic and never jumps, even across crashes and rate
+ * changes. It stops while the machine is suspended.
  */
 export class NodeClock {
   private rate: number;
-  /** True time of the last change of rate, and what the clock showed then; in the future while the clock stands still. */
+  /**
+   * The true time of the last rate change, or the future time at which a stopped clock resumes.
+   * `readingAtOrigin` is the clock's reading at that time.
+   */
   private origin: Micros = 0;
-  private shown: Micros;
+  private readingAtOrigin: Micros;
 
-  /** `offset` is what it shows at true time 0; `ppm` is an integer well below a million, either way. */
+  /**
+   * `offset` is the clock's reading at true time 0. `ppm` is its drift: an integer whose magnitude is well
+   * below a million.
+   */
   constructor(offset: Micros, ppm: number) {
-    this.shown = offset;
+    this.readingAtOrigin = offset;
     this.rate = ppm;
   }
 
-  /** Its present rate error in parts per million. */
+  /** The current drift in parts per million. */
   get ppm(): number {
     return this.rate;
   }
 
-  /** The end of the last standstill, if that is still to come; else a time in the past. */
+  /** The true time at which a stopped clock resumes. It is in the past if the clock is running. */
   get resumesAt(): Micros {
     return this.origin;
   }
 
-  /** Whether it stands still at a true time. */
+  /** Whether the clock is stopped at the true time `at`. */
   isStopped(at: Micros): boolean {
     return at < this.origin;
   }
 
-  /** What it shows at a true time that is not before the last change. */
+  /**
+   * Returns the clock's reading at the true time `at`, which must not precede the last rate change or stop.
+   */
   read(at: Micros): Micros {
     const elapsed = at - this.origin;
-    if (elapsed < 0) return this.shown;
+    if (elapsed < 0) return this.readingAtOrigin;
     return this.rate === 0
-      ? this.shown + elapsed
-      : this.shown + elapsed + Math.floor((elapsed * this.rate) / MILLION);
+      ? this.readingAtOrigin + elapsed
+      : this.readingAtOrigin + elapsed + Math.floor((elapsed * this.rate) / MILLION);
   }
 
-  /** The earliest true time, not before the last change or the end of a standstill, at which it shows at least `local`. */
+  /**
+   * Returns the earliest true time at which the clock reads at least `local`. The result is never before the
+   * last rate change or the end of a stop.
+   */
   trueTimeOf(local: Micros): Micros {
-    const wanted = local - this.shown;
+    const wanted = local - this.readingAtOrigin;
     if (wanted <= 0) return this.origin;
     if (this.rate === 0) return this.origin + wanted;
-    // The estimate is exact up to rounding, which the two loops make good.
+    // The estimate is exact except for rounding, which the two loops correct.
     let at = this.origin + Math.ceil((wanted * MILLION) / (MILLION + this.rate));
     while (this.read(at) < local) at += 1;
     while (at > this.origin && this.read(at - 1) >= local) at -= 1;
     return at;
   }
 
-  /** From the true time `at` on, it runs at another rate. */
+  /** Changes the clock's drift from the true time `at` on. */
   setPpm(at: Micros, ppm: number): void {
-    this.shown = this.read(at);
+    this.readingAtOrigin = this.read(at);
     this.origin = Math.max(this.origin, at);
     this.rate = ppm;
   }
 
-  /** Stands still from the true time `at` until `until`, whatever was said before; goes on at once if they are the same. */
+  /**
+   * Stops the clock from the true time `at` until `until`, replacing any earlier stop. If the two times are
+   * equal, the clock resumes immediately.
+   */
   stop(at: Micros, until: Micros): void {
-    this.shown = this.read(at);
+    this.readingAtOrigin = this.read(at);
     this.origin = until;
   }
 }

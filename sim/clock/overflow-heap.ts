@@ -1,9 +1,12 @@
 import type { Micros } from './micros.ts';
 
-/** A binary heap by time, ties first in, first out: for the few entries that lie far in the future. */
+/**
+ * A binary min-heap ordered by time, with ties in insertion order. It holds the few entries that lie beyond
+ * the event queue's timing wheel.
+ */
 export class OverflowHeap<E extends { readonly time: Micros }> {
   private readonly entries: E[] = [];
-  /** The order of arrival, in step with `entries`. */
+  /** The insertion sequence number of each element of `entries`. */
   private readonly order: number[] = [];
   private arrivals = 0;
 
@@ -11,10 +14,10 @@ export class OverflowHeap<E extends { readonly time: Micros }> {
     this.entries.push(entry);
     this.order.push(this.arrivals);
     this.arrivals += 1;
-    this.rise(this.entries.length - 1);
+    this.siftUp(this.entries.length - 1);
   }
 
-  /** The earliest entry, or null. */
+  /** Returns the earliest entry without removing it, or null if the heap is empty. */
   peek(): E | null {
     return this.entries[0] ?? null;
   }
@@ -26,34 +29,34 @@ export class OverflowHeap<E extends { readonly time: Micros }> {
     this.swap(0, this.entries.length - 1);
     this.entries.pop();
     this.order.pop();
-    this.sink();
+    this.siftDown();
     return first;
   }
 
-  private rise(from: number): void {
+  private siftUp(from: number): void {
     let child = from;
     while (child > 0) {
       const parent = (child - 1) >>> 1;
-      if (!this.before(child, parent)) return;
+      if (!this.isBefore(child, parent)) return;
       this.swap(child, parent);
       child = parent;
     }
   }
 
-  private sink(): void {
+  private siftDown(): void {
     let parent = 0;
     for (;;) {
       const left = 2 * parent + 1;
       if (left >= this.entries.length) return;
       const right = left + 1;
-      const least = right < this.entries.length && this.before(right, left) ? right : left;
-      if (!this.before(least, parent)) return;
-      this.swap(least, parent);
-      parent = least;
+      const smaller = right < this.entries.length && this.isBefore(right, left) ? right : left;
+      if (!this.isBefore(smaller, parent)) return;
+      this.swap(smaller, parent);
+      parent = smaller;
     }
   }
 
-  private before(a: number, b: number): boolean {
+  private isBefore(a: number, b: number): boolean {
     const timeA = this.entries[a]?.time ?? 0;
     const timeB = this.entries[b]?.time ?? 0;
     return timeA !== timeB ? timeA < timeB : (this.order[a] ?? 0) < (this.order[b] ?? 0);

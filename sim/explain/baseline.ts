@@ -6,63 +6,69 @@ import type { Span } from '../service/client-waits.ts';
 import type { TrialOutcome } from './trial.ts';
 import type { ClientWait } from '../results/client-wait.ts';
 
-/** What clients wait for when nothing goes wrong. */
+/** The waiting times of clients in runs without faults. */
 export interface Baseline {
-  /** Until anybody is served for the first time. */
+  /** The time until the first client is served. */
   readonly start: Micros;
-  /** The longest time after that in which none was served. */
+  /** The longest period after startup in which no client was served. */
   readonly outage: Micros;
-  /** The longest that a client waited after that for one answer. */
+  /** The longest wait for a single response after startup. */
   readonly answer: Micros;
 }
 
-/** Some runs without a fault are longer than others: only what takes clearly longer than all of them is a disturbance. */
-const CLEARLY = 1.5;
+/**
+ * A wait is a disturbance only if it exceeds the baseline by this factor, because runs without faults vary
+ * too.
+ */
+const SIGNIFICANT_FACTOR = 1.5;
 
-/** The worst of some runs in which nothing went wrong. */
+/** Returns the worst waiting times of the given runs without faults. */
 export function baselineOf(outcomes: readonly TrialOutcome[]): Baseline {
   const each = outcomes.map(({ waits, end }) => {
-    const start = firstServed(waits);
+    const start = firstServedAt(waits);
     const outages = outagesIn(waits, end).filter(({ from }) => from >= start);
     const answers = waits.filter(({ from, until }) => from >= start && until < end);
-    return { start, outage: longest(outages), answer: longest(answers) };
+    return { start, outage: maxLengthOf(outages), answer: maxLengthOf(answers) };
   });
   const worst = (of: keyof Baseline): Micros => Math.max(...each.map((baseline) => baseline[of]));
   return { start: worst('start'), outage: worst('outage'), answer: worst('answer') };
 }
 
-/** When anybody was served first; Infinity: nobody was. */
-export function firstServed(waits: readonly ClientWait[]): Micros {
+/** Returns the time at which the first client was served, or Infinity if none was. */
+export function firstServedAt(waits: readonly ClientWait[]): Micros {
   return waits.reduce((first, { isServed, until }) => (isServed ? Math.min(first, until) : first), Infinity);
 }
 
-/** A time in which clients waited longer than without faults. */
+/** A period in which clients waited longer than in runs without faults. */
 export interface Disturbance extends Span {
-  /** `outage`: none was served. `late`: some waited while others were served. */
+  /** `outage`: no client was served. `late`: some clients waited while others were served. */
   readonly kind: 'outage' | 'late';
-  /** Whether nobody had been served before. */
+  /** Whether the period began before any client had been served. */
   readonly isStart: boolean;
-  /** The clients that waited in it. */
+  /** The clients that waited during the period. */
   readonly clients: readonly NodeIndex[];
-  /** One as long counts, too, that comes at another moment up to this one. Absent: none does. */
+  /**
+   * If set, an equally long wait at any other time up to this one also counts as a reproduction of the
+   * disturbance.
+   */
   readonly orUntil?: Micros;
 }
 
-/** The times in which clients waited clearly longer than without faults, the longest first. */
+/** Returns the periods in which clients waited significantly longer than the baseline, the longest first. */
 export function disturbancesIn({ waits, end }: TrialOutcome, usual: Baseline): readonly Disturbance[] {
-  const start = firstServed(waits);
+  const start = firstServedAt(waits);
   const outages = outagesIn(waits, end).filter(
-    (span) => lengthOf(span) > CLEARLY * (span.from < start ? usual.start : usual.outage),
+    (span) => lengthOf(span) > SIGNIFICANT_FACTOR * (span.from < start ? usual.start : usual.outage),
   );
   const late = waits
     .map(({ from, until }) => ({ from, until: Math.min(until, end) }))
-    .filter((span) => span.from >= start && lengthOf(span) > CLEARLY * usual.answer);
-  const isTold = (span: Span): boolean =>
+    .filter((span) => span.from >= start && lengthOf(span) > SIGNIFICANT_FACTOR * usual.answer);
+  const isMostlyOutage = (span: Span): boolean =>
     2 * outages.reduce((sum, outage) => sum + overlapOf(span, outage), 0) > lengthOf(span);
-  // Who was served at once meanwhile did not wait.
+  // A client that was served promptly during the period does not count as waiting.
   const clientsIn = (span: Span, bound: Micros): readonly NodeIndex[] => {
     const waited = waits.filter(
-      (wait) => overlapOf(wait, span) > 0 && (!wait.isServed || lengthOf(wait) > CLEARLY * bound),
+      (wait) => overlapOf(wait, span) > 0 && (!wait.isServed || lengthOf(wait) > SIGNIFICANT_FACTOR * bound),
     );
     return [...new Set(waited.map(({ client }) => client))].sort((a, b) => a - b);
   };
@@ -74,7 +80,7 @@ export function disturbancesIn({ waits, end }: TrialOutcome, usual: Baseline): r
       ...span,
     })),
     ...joined(late)
-      .filter((span) => !isTold(span))
+      .filter((span) => !isMostlyOutage(span))
       .map((span) => ({
         kind: 'late' as const,
         isStart: false,
@@ -85,14 +91,20 @@ export function disturbancesIn({ waits, end }: TrialOutcome, usual: Baseline): r
   return disturbances.sort((a, b) => lengthOf(b) - lengthOf(a));
 }
 
-/** The baseline against which every wait counts in full. */
+/** A baseline of zero, against which every wait counts in full. */
 export const ZERO_BASELINE: Baseline = { start: 0, outage: 0, answer: 0 };
 
-/** An outage of this length, or of this share of its run, needs an explanation even if runs without faults have it too. */
+/**
+ * An outage that lasts `LONG_OUTAGE`, or `LONG_SHARE` of its run, needs an explanation even if runs without
+ * faults have it too.
+ */
 const LONG_OUTAGE = 10 * SECOND;
 const LONG_SHARE = 0.2;
 
-/** The longest outage that is long in itself, but within the baseline. `usual`: null if the run has no faults. */
+/**
+ * Returns the longest outage that is long in absolute terms but does not exceed the baseline. `usual` is null
+ * if the run has no faults.
+ */
 export function baselineOutageIn(outcome: TrialOutcome, usual: Baseline | null): Disturbance | undefined {
   const min = Math.min(LONG_OUTAGE, LONG_SHARE * outcome.end);
   const beyond = usual === null ? [] : disturbancesIn(outcome, usual).filter(({ kind }) => kind === 'outage');
@@ -102,27 +114,33 @@ export function baselineOutageIn(outcome: TrialOutcome, usual: Baseline | null):
   );
 }
 
-/** Whether a run has an outage, at any moment, that is not clearly shorter than this one. */
+/** Whether a run has an outage, at any time, that is not significantly shorter than the given period. */
 export function hasOutageLike({ waits, end }: TrialOutcome, time: Span): boolean {
-  return CLEARLY * longest(outagesIn(waits, end)) >= lengthOf(time);
+  return SIGNIFICANT_FACTOR * maxLengthOf(outagesIn(waits, end)) >= lengthOf(time);
 }
 
-/** Runs without a fault hardly ever differ by so much. */
-const FAR = 4;
+/** Runs without faults almost never differ from each other by this factor. */
+const DECISIVE_FACTOR = 4;
 
-/** Whether clients waited so much longer than in one run without faults that no others are needed to see it. */
+/**
+ * Whether clients waited so much longer than in one run without faults that no further baseline runs are
+ * needed.
+ */
 export function isFarBeyond(outcome: TrialOutcome, { start, outage, answer }: Baseline): boolean {
-  const most = FAR * Math.max(outage, answer);
-  return disturbancesIn(outcome, { start: FAR * start, outage: most, answer: most }).length > 0;
+  const max = DECISIVE_FACTOR * Math.max(outage, answer);
+  return disturbancesIn(outcome, { start: DECISIVE_FACTOR * start, outage: max, answer: max }).length > 0;
 }
 
-/** How much longer than usual clients waited within this time: without any of them being served, or for what was late. */
-export function harmIn({ waits, end }: TrialOutcome, time: Disturbance, usual: Baseline): Micros {
-  if (time.kind === 'late') return waitedIn(waits, end, CLEARLY * usual.answer, time);
-  const outage = outagesIn(waits, end).reduce((most, each) => Math.max(most, overlapOf(each, time)), 0);
+/**
+ * Returns how much longer than the baseline clients waited during a disturbance: the length of the outage, or
+ * for the kind `late`, the time spent in long waits.
+ */
+export function excessWaitIn({ waits, end }: TrialOutcome, time: Disturbance, usual: Baseline): Micros {
+  if (time.kind === 'late') return waitedIn(waits, end, SIGNIFICANT_FACTOR * usual.answer, time);
+  const outage = outagesIn(waits, end).reduce((max, each) => Math.max(max, overlapOf(each, time)), 0);
   return Math.max(0, outage - (time.isStart ? usual.start : usual.outage));
 }
 
-function longest(spans: readonly Span[]): Micros {
-  return spans.reduce((most, span) => Math.max(most, lengthOf(span)), 0);
+function maxLengthOf(spans: readonly Span[]): Micros {
+  return spans.reduce((max, span) => Math.max(max, lengthOf(span)), 0);
 }

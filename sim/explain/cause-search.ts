@@ -2,112 +2,153 @@ import type { Micros } from '../clock/micros.ts';
 import { lengthOf } from '../service/client-waits.ts';
 import { fewestNeeded } from '../witness/fewest-needed.ts';
 import type { Disturbance } from './baseline.ts';
-import { ENOUGH, HALF } from './experiments.ts';
-import type { Experiments, Part, Roles, Search, Start } from './experiments.ts';
+import { MIN_REPRODUCTIONS, REPRODUCED_FRACTION } from './experiments.ts';
+import type { Experiments, Part, Roles, TrialSearch, BranchPoint } from './experiments.ts';
 import type { Variation } from './variation.ts';
 
-/** More faults than this explain nothing to a reader. */
+/**
+ * The maximum number of faults and operator requests in an explanation. A longer list would not help a
+ * reader.
+ */
 export const MOST_PARTS = 4;
 
-/** Draws by which parts are chosen, and others that show whether they were the right ones. */
-const SOUGHT = [1, 2];
-const SHOWN = [21, 22, 23, 24];
-const CHECKED_AFTER = 10;
+/**
+ * Parts are selected with the draws `SELECTION_DRAWS`, and the selection is validated with independent ones:
+ * `VALIDATION_DRAWS`, and those after `VALIDATION_OFFSET`.
+ */
+const SELECTION_DRAWS = [1, 2];
+const VALIDATION_DRAWS = [21, 22, 23, 24];
+const VALIDATION_OFFSET = 10;
 
-/** Why clients waited, as far as experiments tell. */
+/** The cause of a disturbance, as far as experiments have established it. */
 export interface Cause extends Disturbance {
   /**
-   * `parts`: with these, the wait comes back, and without them it does not. `chance`: with other delays, the same faults do not have
-   * this effect. `no-fault`: the same seed has it without any fault, or most runs without faults have one as long.
-   * `unknown`: more is needed than can be told, or something else.
+   * The kind of cause:
+   *
+   * - `parts`: the wait is reproduced with `parts`, and disappears without them.
+   * - `chance`: the same faults do not cause the wait when other delays are drawn.
+   * - `no-fault`: the same seed has the wait without any fault, or most runs without faults have an equally
+   *   long one.
+   * - `unknown`: the wait needs more parts than are reported, or has some other cause.
    */
   readonly because: 'parts' | 'chance' | 'no-fault' | 'unknown';
   readonly parts: readonly Part[];
-  /** For each part: the nodes that it had to strike by their roles, since others have these with other delays. */
+  /**
+   * For each part, the nodes that the experiments had to target by role, because other nodes hold these roles
+   * when other delays are drawn.
+   */
   readonly roles: readonly Roles[];
-  /** They bring it back from the state that the run had at this moment, after other faults. Null: no others have to strike. */
+  /**
+   * If set, the parts reproduce the wait only from the state that the run had at this time, after other
+   * faults. Null if no other faults are needed.
+   */
   readonly since: Micros | null;
-  /** In how many of so many fresh draws it came back with these parts alone; 0 of 0: not tried. */
+  /**
+   * The parts alone reproduced the wait in `times` out of `of` runs with fresh random draws. Both are 0 if
+   * this was not tried.
+   */
   readonly again: { readonly times: number; readonly of: number };
-  /** How much of it was left without them, from 0 to 1. */
+  /** The fraction of the wait that remained without the parts, from 0 to 1. */
   readonly left: number;
-  /** With each of these settings alone, the same parts do not have this effect. */
+  /** Changes of a setting, each of which alone prevents the parts from causing the wait. */
   readonly remedies: readonly Variation[];
 }
 
-/** Parts with which a wait comes back. */
-type Enough = Pick<Cause, 'parts' | 'again'>;
+/** A set of parts that is sufficient to reproduce a wait, with its reproduction rate. */
+type SufficientParts = Pick<Cause, 'parts' | 'again'>;
 
-/** Finds the fewest parts of a plan without which a disturbance would not have been. */
+/** Finds the smallest set of a plan's faults and operator requests that causes a disturbance. */
 export class CauseSearch {
   private readonly experiments: Experiments;
-  private readonly time: Disturbance;
-  /** What has struck by its end. */
+  private readonly disturbance: Disturbance;
+  /** The parts that were injected before the disturbance ended. */
   private readonly before: readonly Part[];
 
   constructor(experiments: Experiments, time: Disturbance, parts: readonly Part[]) {
     this.experiments = experiments;
-    this.time = time;
+    this.disturbance = time;
     this.before = parts.filter(({ at }) => at < time.until);
   }
 
-  /** `known`: what has explained others. `tell` is called whenever more is known, for the search may be ended at any time. */
-  *cause(known: readonly (readonly Part[])[], tell: (cause: Cause) => void): Search<void> {
-    const { experiments, time, before } = this;
-    const found = yield* this.causeOf(known, tell);
+  /**
+   * Searches for the cause. `known` lists the sets of parts that explained other disturbances. `report` is
+   * called with every improved result, because the caller may stop the search at any time.
+   */
+  *cause(known: readonly (readonly Part[])[], report: (cause: Cause) => void): TrialSearch<void> {
+    const { experiments, disturbance, before } = this;
+    const found = yield* this.findCausingParts(known, report);
     if (found.because === 'parts') return;
-    if ((yield* experiments.leftOfRun(time, before)) > HALF) return tell(this.without('no-fault'));
+    if ((yield* experiments.remainingInOriginal(disturbance, before)) > REPRODUCED_FRACTION)
+      return report(this.causeWithoutParts('no-fault'));
     if (found.because === 'chance') {
-      // Faults that last may lead to such a wait again and again, and only chance decides when.
+      // Long faults may cause such a wait repeatedly, at random times.
       const orUntil = Math.max(
-        ...before.filter(({ at }) => at <= time.from).map((part) => experiments.endOf(part)),
+        ...before.filter(({ at }) => at <= disturbance.from).map((part) => experiments.endOf(part)),
       );
-      const anyTime = new CauseSearch(experiments, { ...time, orUntil }, before);
-      if (orUntil > time.until && (yield* anyTime.causeOf(known, tell)).because === 'parts') return;
+      const anyTime = new CauseSearch(experiments, { ...disturbance, orUntil }, before);
+      if (orUntil > disturbance.until && (yield* anyTime.findCausingParts(known, report)).because === 'parts')
+        return;
     }
-    tell(found);
+    report(found);
   }
 
   /**
-   * The same for an outage within the baseline, whose likely cause is the settings. `again`: how many runs without faults have one
-   * about as long.
+   * Searches for the cause of an outage that does not exceed the baseline, and is therefore probably due to
+   * the settings. `again` counts the runs without faults that have a similarly long outage.
    */
   *causeWithinBaseline(
     again: Cause['again'],
     known: readonly (readonly Part[])[],
-    tell: (cause: Cause) => void,
-  ): Search<void> {
-    const { experiments, time, before } = this;
+    report: (cause: Cause) => void,
+  ): TrialSearch<void> {
+    const { experiments, disturbance, before } = this;
     const isCommon = 2 * again.times > again.of;
-    if (!isCommon && before.length > 0 && (yield* experiments.leftOfRun(time, before)) <= HALF)
-      return yield* this.cause(known, tell);
-    const cause = { ...this.without('no-fault'), ...(isCommon && { again }) };
-    tell(cause);
-    tell({
+    if (
+      !isCommon &&
+      before.length > 0 &&
+      (yield* experiments.remainingInOriginal(disturbance, before)) <= REPRODUCED_FRACTION
+    )
+      return yield* this.cause(known, report);
+    const cause = { ...this.causeWithoutParts('no-fault'), ...(isCommon && { again }) };
+    report(cause);
+    report({
       ...cause,
-      remedies: yield* experiments.remedies(time, [], { since: 0, after: 0, byRole: false }),
+      remedies: yield* experiments.findPreventingVariations(disturbance, [], {
+        since: 0,
+        after: 0,
+        byRole: false,
+      }),
     });
   }
 
-  /** Tells only of parts that are its cause. */
-  private *causeOf(known: readonly (readonly Part[])[], tell: (cause: Cause) => void): Search<Cause> {
-    const { experiments, time, before } = this;
-    const since = yield* this.lastRemedy();
-    if (since === null) return this.without('unknown');
-    let best = this.without('chance');
+  /**
+   * Searches for parts that cause the disturbance, and returns the best result. Calls `report` only if it
+   * finds such parts.
+   */
+  private *findCausingParts(
+    known: readonly (readonly Part[])[],
+    report: (cause: Cause) => void,
+  ): TrialSearch<Cause> {
+    const { experiments, disturbance, before } = this;
+    const since = yield* this.lastPreventableAt();
+    if (since === null) return this.causeWithoutParts('unknown');
+    let best = this.causeWithoutParts('chance');
     for (const start of this.startsFrom(since)) {
       const acting = before.filter((part) => experiments.endOf(part) > start.since);
-      const whole = yield* experiments.again(time, acting, start);
-      if (whole.draws.length < ENOUGH) continue;
+      const whole = yield* experiments.tryReproducing(disturbance, acting, start);
+      if (whole.draws.length < MIN_REPRODUCTIONS) continue;
       let found: Cause | null = null;
-      for (const parts of known) found ??= yield* this.checked(parts, acting, start);
+      for (const parts of known) found ??= yield* this.tryKnownParts(parts, acting, start);
       found ??= yield* this.partsOf(acting, start, whole.draws);
       if (found.because === 'parts') {
-        tell(found);
+        report(found);
         const cause = yield* this.withEarlier(found, start);
-        tell(cause);
+        report(cause);
         if (cause.since === null)
-          tell({ ...cause, remedies: yield* experiments.remedies(time, cause.parts, start) });
+          report({
+            ...cause,
+            remedies: yield* experiments.findPreventingVariations(disturbance, cause.parts, start),
+          });
         return cause;
       }
       if (best.because === 'chance' || found.left < best.left) best = found;
@@ -115,166 +156,222 @@ export class CauseSearch {
     return best;
   }
 
-  /** An answer that names no parts. */
-  private without(because: Cause['because']): Cause {
+  /** Returns a cause that names no parts. */
+  private causeWithoutParts(because: Cause['because']): Cause {
     const again = { times: 0, of: 0 };
-    return { ...this.time, because, parts: [], roles: [], since: null, again, left: 1, remedies: [] };
+    return { ...this.disturbance, because, parts: [], roles: [], since: null, again, left: 1, remedies: [] };
   }
 
-  /** What has struck before a start, and is none of these parts. */
-  private earlier(parts: readonly Part[], { since }: Start): readonly Part[] {
+  /** Returns the parts that were injected before the branch point, except for the given ones. */
+  private earlierParts(parts: readonly Part[], { since }: BranchPoint): readonly Part[] {
     return this.before.filter((part) => part.at < since && !parts.includes(part));
   }
 
-  /** That these parts bring it back from a start on. */
-  private causeIn({ parts, again }: Enough, start: Start, left: number): Cause {
-    const because = left <= HALF && parts.length <= MOST_PARTS ? 'parts' : 'unknown';
-    const since = this.earlier(parts, start).length === 0 ? null : start.since;
+  /** Builds the cause for parts that reproduce the wait from the given branch point. */
+  private causeIn({ parts, again }: SufficientParts, start: BranchPoint, left: number): Cause {
+    const because = left <= REPRODUCED_FRACTION && parts.length <= MOST_PARTS ? 'parts' : 'unknown';
+    const since = this.earlierParts(parts, start).length === 0 ? null : start.since;
     const roles = parts.map((part) => this.experiments.rolesOf(part, start));
-    return { ...this.time, because, parts, roles, since, again, left, remedies: [] };
+    return { ...this.disturbance, because, parts, roles, since, again, left, remedies: [] };
   }
 
   /**
-   * The cause in a run that has no other faults from its beginning. What is over may have left something behind that the wait needs,
-   * such as a blank disk or a member fewer: then it is a part, too.
+   * Tries to extend a cause so that it reproduces the wait from the beginning of the run, without other
+   * faults. A fault that has ended may have left state that the wait depends on, such as a blank disk or a
+   * missing member. Such a fault is added to the parts.
    */
-  private *withEarlier(found: Cause, start: Start): Search<Cause> {
-    const { experiments, time, before } = this;
-    const earlier = this.earlier(found.parts, start);
+  private *withEarlier(found: Cause, start: BranchPoint): TrialSearch<Cause> {
+    const { experiments, disturbance, before } = this;
+    const earlierParts = this.earlierParts(found.parts, start);
     const since = before[0]?.at;
-    if (earlier.length === 0 || since === undefined) return found;
-    const starts = experiments.startsAt(since).toSorted((each) => (each.byRole === start.byRole ? -1 : 1));
+    if (earlierParts.length === 0 || since === undefined) return found;
+    const starts = experiments
+      .branchPointsAt(since)
+      .toSorted((each) => (each.byRole === start.byRole ? -1 : 1));
     for (const first of starts) {
-      const { draws, of } = yield* experiments.again(time, found.parts, first, CHECKED_AFTER);
+      const { draws, of } = yield* experiments.tryReproducing(
+        disturbance,
+        found.parts,
+        first,
+        VALIDATION_OFFSET,
+      );
       const again = { times: draws.length, of };
-      if (draws.length >= ENOUGH) return this.causeIn({ parts: found.parts, again }, first, found.left);
+      if (draws.length >= MIN_REPRODUCTIONS)
+        return this.causeIn({ parts: found.parts, again }, first, found.left);
     }
     for (const first of found.parts.length < MOST_PARTS ? starts : []) {
-      const { draws } = yield* experiments.again(time, [...earlier, ...found.parts], first);
-      if (draws.length < ENOUGH) continue;
-      const more = yield* this.enough(earlier, first, draws, found.parts);
+      const { draws } = yield* experiments.tryReproducing(
+        disturbance,
+        [...earlierParts, ...found.parts],
+        first,
+      );
+      if (draws.length < MIN_REPRODUCTIONS) continue;
+      const more = yield* this.findSufficientParts(earlierParts, first, draws, found.parts);
       if (more === null || more.parts.length > MOST_PARTS) break;
-      const cause = this.causeIn(more, first, yield* this.leftAfterAll(more.parts));
+      const cause = this.causeIn(more, first, yield* this.validatedRemainingWithout(more.parts));
       return cause.because === 'parts' ? cause : found;
     }
     return found;
   }
 
-  /** Where the run may go another way: the later, the less is left to chance; and with faults that name nodes, or their roles. */
-  private startsFrom(since: Micros): readonly Start[] {
-    const { time, before } = this;
-    const latest = time.from + (HALF / 2) * lengthOf(time);
-    const later = before.reduce((last, { at }) => (at <= latest ? Math.max(last, at) : last), time.from);
-    const moments = time.orUntil === undefined ? [since, time.from, later] : [since];
-    return [...new Set(moments)].flatMap((at) => this.experiments.startsAt(at));
+  /**
+   * Returns the branch points to try, each with faults that target nodes by name and by role. A later branch
+   * point leaves less to chance.
+   */
+  private startsFrom(since: Micros): readonly BranchPoint[] {
+    const { disturbance, before } = this;
+    const latest = disturbance.from + (REPRODUCED_FRACTION / 2) * lengthOf(disturbance);
+    const later = before.reduce(
+      (last, { at }) => (at <= latest ? Math.max(last, at) : last),
+      disturbance.from,
+    );
+    const moments = disturbance.orUntil === undefined ? [since, disturbance.from, later] : [since];
+    return [...new Set(moments)].flatMap((at) => this.experiments.branchPointsAt(at));
   }
 
-  /** The last moment at which it would have helped to put everything right. Null: there is none. */
-  private *lastRemedy(): Search<Micros | null> {
-    const { experiments, time } = this;
+  /**
+   * Returns the latest time at which healing all faults would have prevented the disturbance, or null if
+   * there is none.
+   */
+  private *lastPreventableAt(): TrialSearch<Micros | null> {
+    const { experiments, disturbance } = this;
     const moments = [...new Set(this.before.map(({ at }) => at))].sort((a, b) => b - a);
-    const isRemedy = function* (at: Micros): Search<boolean> {
+    const isPreventableAt = function* (at: Micros): TrialSearch<boolean> {
       const start = { since: at, after: experiments.eventBefore(at), byRole: false };
-      return (yield* experiments.left(time, [], start, [1, 2])) <= HALF / 2;
+      return (
+        (yield* experiments.remainingFraction(disturbance, [], start, [1, 2])) <= REPRODUCED_FRACTION / 2
+      );
     };
-    // The latest first.
+    // Binary search over the injection times, which are sorted latest first.
     let low = Math.max(
       0,
-      moments.findIndex((at) => at <= time.from),
+      moments.findIndex((at) => at <= disturbance.from),
     );
     const first = moments[low];
     if (first === undefined) return null;
-    if (yield* isRemedy(first)) return first;
+    if (yield* isPreventableAt(first)) return first;
     let high = moments.length - 1;
-    if (low === high || !(yield* isRemedy(moments[high] ?? 0))) return null;
+    if (low === high || !(yield* isPreventableAt(moments[high] ?? 0))) return null;
     while (high - low > 1) {
       const middle = (low + high) >> 1;
-      if (yield* isRemedy(moments[middle] ?? 0)) high = middle;
+      if (yield* isPreventableAt(moments[middle] ?? 0)) high = middle;
       else low = middle;
     }
     return moments[high] ?? null;
   }
 
-  /** What has explained another disturbance, if it explains this one, too. */
-  private *checked(parts: readonly Part[], acting: readonly Part[], start: Start): Search<Cause | null> {
-    const { experiments, time } = this;
+  /**
+   * Checks whether the parts that explained another disturbance also explain this one. Returns the cause, or
+   * null.
+   */
+  private *tryKnownParts(
+    parts: readonly Part[],
+    acting: readonly Part[],
+    start: BranchPoint,
+  ): TrialSearch<Cause | null> {
+    const { experiments, disturbance } = this;
     if (!parts.every((part) => acting.includes(part))) return null;
-    const { draws, of } = yield* experiments.again(time, parts, start);
-    if (draws.length < ENOUGH) return null;
-    const left = yield* this.leftAfterAll(parts);
-    return left > HALF ? null : this.causeIn({ parts, again: { times: draws.length, of } }, start, left);
+    const { draws, of } = yield* experiments.tryReproducing(disturbance, parts, start);
+    if (draws.length < MIN_REPRODUCTIONS) return null;
+    const left = yield* this.validatedRemainingWithout(parts);
+    return left > REPRODUCED_FRACTION
+      ? null
+      : this.causeIn({ parts, again: { times: draws.length, of } }, start, left);
   }
 
-  /** How much of it there is in the whole run without these parts, as if they had never struck. */
-  private *leftWithout(parts: readonly Part[], draws: readonly number[]): Search<number> {
-    const since = Math.min(this.time.from, ...parts.map(({ at }) => at));
+  /**
+   * Measures the fraction of the wait that remains if these parts are never injected, averaged over the given
+   * draws.
+   */
+  private *remainingWithout(parts: readonly Part[], draws: readonly number[]): TrialSearch<number> {
+    const since = Math.min(this.disturbance.from, ...parts.map(({ at }) => at));
     const start = { since, after: this.experiments.eventBefore(since), byRole: false };
     const others = this.before.filter((part) => !parts.includes(part));
-    return yield* this.experiments.left(this.time, others, start, draws);
+    return yield* this.experiments.remainingFraction(this.disturbance, others, start, draws);
   }
 
-  /** The same, as far as it decides: neither other delays nor those of the run itself may lead to it without these parts. */
-  private *leftAfterAll(parts: readonly Part[]): Search<number> {
-    const left = yield* this.leftWithout(parts, SHOWN);
-    return left > HALF ? left : Math.max(left, yield* this.experiments.leftOfRun(this.time, parts));
+  /**
+   * Measures the fraction of the wait that remains without these parts, both with fresh draws and with the
+   * draws of the original run. Neither may reproduce the wait.
+   */
+  private *validatedRemainingWithout(parts: readonly Part[]): TrialSearch<number> {
+    const left = yield* this.remainingWithout(parts, VALIDATION_DRAWS);
+    return left > REPRODUCED_FRACTION
+      ? left
+      : Math.max(left, yield* this.experiments.remainingInOriginal(this.disturbance, parts));
   }
 
-  private *partsOf(acting: readonly Part[], start: Start, draws: readonly number[]): Search<Cause> {
-    const found = yield* this.enough(acting, start, draws);
-    if (found === null) return this.without('unknown');
+  private *partsOf(
+    acting: readonly Part[],
+    start: BranchPoint,
+    draws: readonly number[],
+  ): TrialSearch<Cause> {
+    const found = yield* this.findSufficientParts(acting, start, draws);
+    if (found === null) return this.causeWithoutParts('unknown');
     const { again } = found;
     let { parts } = found;
-    let left = yield* this.leftAfterAll(parts);
-    // What the others do without these belongs to them: each of two faults can be enough.
-    while (left > HALF && parts.length < MOST_PARTS) {
-      const next = yield* this.mostUseful(parts);
+    let left = yield* this.validatedRemainingWithout(parts);
+    // If the wait remains without these parts, add the others that cause it: each of two faults can be
+    // sufficient.
+    while (left > REPRODUCED_FRACTION && parts.length < MOST_PARTS) {
+      const next = yield* this.nextContributingPart(parts);
       if (next === null) break;
       parts = [...parts, next];
-      left = yield* this.leftAfterAll(parts);
+      left = yield* this.validatedRemainingWithout(parts);
     }
     return this.causeIn({ parts: parts.toSorted((a, b) => a.at - b.at), again }, start, left);
   }
 
-  /** The part without which, beside these, the least is left. Null: none makes a difference. */
-  private *mostUseful(parts: readonly Part[]): Search<Part | null> {
-    let [best, least]: [Part | null, number] = [null, yield* this.leftWithout(parts, SOUGHT)];
+  /** Returns the further part whose removal shortens the wait most, or null if none makes a difference. */
+  private *nextContributingPart(parts: readonly Part[]): TrialSearch<Part | null> {
+    let [best, minRemaining]: [Part | null, number] = [
+      null,
+      yield* this.remainingWithout(parts, SELECTION_DRAWS),
+    ];
     for (const part of this.before) {
-      if (parts.includes(part) || this.experiments.endOf(part) <= this.time.from) continue;
-      const left = yield* this.leftWithout([...parts, part], SOUGHT);
-      if (left < least) [best, least] = [part, left];
+      if (parts.includes(part) || this.experiments.endOf(part) <= this.disturbance.from) continue;
+      const left = yield* this.remainingWithout([...parts, part], SELECTION_DRAWS);
+      if (left < minRemaining) [best, minRemaining] = [part, left];
     }
     return best;
   }
 
   /**
-   * The fewest of these parts with which, beside the `fixed` ones, it comes back in most draws. Null: there are none. `known`: draws in
-   * which it does with all.
+   * Finds a minimal subset of `acting` that, together with `fixed`, reproduces the wait in most draws.
+   * Returns null if there is none. `known` lists the draws in which all parts together reproduce it.
    */
-  private *enough(
+  private *findSufficientParts(
     acting: readonly Part[],
-    start: Start,
+    start: BranchPoint,
     known: readonly number[],
     fixed: readonly Part[] = [],
-  ): Search<Enough | null> {
-    const { experiments, time } = this;
-    // A draw in which too few parts do not bring it back is one more that counts.
+  ): TrialSearch<SufficientParts | null> {
+    const { experiments, disturbance } = this;
+    // If the subset fails its validation, minimize again and require one more draw to reproduce the wait.
     for (let draws = 1; draws <= 3; draws += 1) {
       const search = fewestNeeded(acting);
       let round = search.next();
       while (round.done !== true)
         round = search.next(
-          yield* experiments.comesBack(time, [...round.value, ...fixed], start, known.slice(0, draws)),
+          yield* experiments.reproduces(
+            disturbance,
+            [...round.value, ...fixed],
+            start,
+            known.slice(0, draws),
+          ),
         );
       if (round.value.length === 0) return null;
       const parts = [...round.value, ...fixed].sort((a, b) => a.at - b.at);
-      // These were found with the first draws, which says little of others; unless nothing was left out.
-      const check = yield* experiments.again(
-        time,
+      // The subset was fitted to the first draws, so it is validated with fresh ones, unless it is the whole
+      // set.
+      const check = yield* experiments.tryReproducing(
+        disturbance,
         parts,
         start,
-        round.value.length === acting.length ? 0 : CHECKED_AFTER,
+        round.value.length === acting.length ? 0 : VALIDATION_OFFSET,
       );
-      if (check.draws.length >= ENOUGH) return { parts, again: { times: check.draws.length, of: check.of } };
+      if (check.draws.length >= MIN_REPRODUCTIONS)
+        return { parts, again: { times: check.draws.length, of: check.of } };
     }
     return null;
   }

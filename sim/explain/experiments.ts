@@ -2,57 +2,63 @@ import type { Micros } from '../clock/micros.ts';
 import { mapNodes, nodesOfFault } from '../faults/map-nodes.ts';
 import type { SystemInput } from '../input/system-input.ts';
 import type { KeptPlan } from '../world/events/agenda.ts';
-import { harmIn } from './baseline.ts';
+import { excessWaitIn } from './baseline.ts';
 import type { Baseline, Disturbance } from './baseline.ts';
 import type { Trial, TrialOutcome } from './trial.ts';
 import type { Variation } from './variation.ts';
 
-/** Makes runs until there is an answer: it yields what to run, and is told how that came out. */
-export type Search<R> = Generator<Trial, R, TrialOutcome>;
+/**
+ * A search by experiment: a generator that yields each trial to run, receives its outcome, and returns a
+ * result of type `R`.
+ */
+export type TrialSearch<R> = Generator<Trial, R, TrialOutcome>;
 
-/** A fault of the plan, or a request that is no client's. */
+/** A possible cause of a wait: a fault of the plan, or a request that does not come from a client. */
 export interface Part {
   readonly kind: 'fault' | 'request';
-  /** Its position in the plan. */
+  /** The index in the plan's list of faults or requests. */
   readonly position: number;
   readonly at: Micros;
 }
 
-/** By name of a node: a symbol that stands for it, such as `@leader`. */
+/** Maps the name of a node to the symbol of its role, such as `@leader`. */
 export type Roles = Readonly<Record<string, string>>;
 
-/** From where on a run goes another way. */
-export interface Start {
+/** The point at which an experiment branches off from the original run. */
+export interface BranchPoint {
   readonly since: Micros;
-  /** The number of the last event before that. */
+  /** The number of the last event before `since`. */
   readonly after: number;
-  /** Whether faults strike nodes by their roles, such as `@leader`, and not by name. */
+  /** Whether faults target nodes by role, such as `@leader`, instead of by name. */
   readonly byRole: boolean;
 }
 
-/** Fresh draws that decide whether something brings a wait back, and in how many of them it has to. */
+/**
+ * A wait counts as reproducible if it recurs in at least `MIN_REPRODUCTIONS` out of `DRAWS` runs with fresh
+ * random draws.
+ */
 export const DRAWS = 5;
-export const ENOUGH = 4;
+export const MIN_REPRODUCTIONS = 4;
 
-/** A wait has come back if so much of it has. */
-export const HALF = 0.5;
+/** A run reproduces a wait if it has at least this fraction of it. */
+export const REPRODUCED_FRACTION = 0.5;
 
-/** A run, and others that differ from it by a setting. */
+/** The input of the run to explain, and variations of it that each differ in one setting. */
 export interface Explained {
   readonly input: SystemInput;
   readonly variations: readonly Variation[];
 }
 
-/** Runs with parts of a plan, which tell how much of a disturbance is left. */
+/** Runs subsets of a plan, and measures which fraction of a disturbance remains in each. */
 export class Experiments {
   private readonly input: SystemInput;
   private readonly parts: readonly Part[];
   private readonly actual: TrialOutcome;
-  private readonly usual: Baseline;
+  private readonly baseline: Baseline;
 
   private readonly variations: readonly Variation[];
-  /** What was left in runs that were made, by what these had. */
-  private readonly known = new Map<string, number>();
+  /** Caches the remaining fraction of each experiment that was run, keyed by the experiment's parameters. */
+  private readonly cache = new Map<string, number>();
 
   constructor(
     { input, variations }: Explained,
@@ -64,20 +70,26 @@ export class Experiments {
     this.variations = variations;
     this.parts = parts;
     this.actual = actual;
-    this.usual = usual;
+    this.baseline = usual;
   }
 
-  /** How much of it there is, in the mean of these draws, if only these parts go on from a moment. */
-  *left(
-    time: Disturbance,
+  /**
+   * Measures the fraction of a disturbance that remains if only the `kept` parts continue after the branch
+   * point, averaged over the given draws.
+   */
+  *remainingFraction(
+    disturbance: Disturbance,
     kept: readonly Part[],
-    start: Start,
+    start: BranchPoint,
     draws: readonly number[],
     from = this.input,
-  ): Search<number> {
-    const { usual, known } = this;
-    const whole = harmIn(this.actual, time, usual);
-    const span = time.orUntil === undefined ? time : { ...time, from: start.since, until: time.orUntil };
+  ): TrialSearch<number> {
+    const { baseline, cache } = this;
+    const whole = excessWaitIn(this.actual, disturbance, baseline);
+    const span =
+      disturbance.orUntil === undefined
+        ? disturbance
+        : { ...disturbance, from: start.since, until: disturbance.orUntil };
     const acting = kept.filter((part) => this.endOf(part) > start.since);
     const setting = this.variations.findIndex((variation) => variation.input === from);
     const among = acting.map(({ kind, position }) => `${kind} ${position}`).sort();
@@ -85,90 +97,123 @@ export class Experiments {
       setting,
       start.after,
       start.byRole,
-      time.from,
+      disturbance.from,
       span.until,
-      time.kind,
+      disturbance.kind,
       ...among,
     ].join();
     let sum = 0;
     for (const draw of draws) {
       const key = `${draw},${experiment}`;
-      let left = known.get(key);
+      let left = cache.get(key);
       if (left === undefined) {
         const input = start.byRole ? this.byRole(from, start.since) : from;
         const plan = keptOf(this.input, this.parts, acting);
         const branch = { after: start.after, seed: `draw ${draw}`, until: span.until, kept: plan };
-        left = Math.min(1, harmIn(yield { input, branch }, span, usual) / whole);
-        known.set(key, left);
+        left = Math.min(1, excessWaitIn(yield { input, branch }, span, baseline) / whole);
+        cache.set(key, left);
       }
       sum += left;
     }
     return sum / draws.length;
   }
 
-  /** How much of it there is in the very run without these parts, with the draws of its seed. */
-  *leftOfRun(time: Disturbance, parts: readonly Part[]): Search<number> {
-    const { input, actual, usual } = this;
+  /**
+   * Measures the fraction of a disturbance that remains in the original run, with its own seed, if the given
+   * parts are removed.
+   */
+  *remainingInOriginal(disturbance: Disturbance, parts: readonly Part[]): TrialSearch<number> {
+    const { input, actual, baseline } = this;
     const outcome = yield trialWithout(input, parts);
-    return Math.min(1, harmIn(outcome, time, usual) / harmIn(actual, time, usual));
+    return Math.min(
+      1,
+      excessWaitIn(outcome, disturbance, baseline) / excessWaitIn(actual, disturbance, baseline),
+    );
   }
 
-  /** Whether it comes back in each of these draws. */
-  *comesBack(
-    time: Disturbance,
+  /** Whether the `kept` parts reproduce the disturbance in every one of the given draws. */
+  *reproduces(
+    disturbance: Disturbance,
     kept: readonly Part[],
-    start: Start,
+    start: BranchPoint,
     draws: readonly number[],
     from = this.input,
-  ): Search<boolean> {
-    for (const draw of draws) if ((yield* this.left(time, kept, start, [draw], from)) < HALF) return false;
+  ): TrialSearch<boolean> {
+    for (const draw of draws)
+      if ((yield* this.remainingFraction(disturbance, kept, start, [draw], from)) < REPRODUCED_FRACTION)
+        return false;
     return true;
   }
 
-  /** In which of the draws after the `first` it comes back; fewer are made, once they cannot be enough. */
-  *again(time: Disturbance, kept: readonly Part[], start: Start, first = 0): Search<Again> {
+  /**
+   * Tries the `DRAWS` draws after `first`, and returns those that reproduce the disturbance. Stops early once
+   * `MIN_REPRODUCTIONS` cannot be reached.
+   */
+  *tryReproducing(
+    disturbance: Disturbance,
+    kept: readonly Part[],
+    start: BranchPoint,
+    first = 0,
+  ): TrialSearch<Reproductions> {
     const draws: number[] = [];
     for (let of = 1; of <= DRAWS; of += 1) {
-      if (yield* this.comesBack(time, kept, start, [first + of])) draws.push(first + of);
-      else if (of - draws.length > DRAWS - ENOUGH) return { draws, of };
+      if (yield* this.reproduces(disturbance, kept, start, [first + of])) draws.push(first + of);
+      else if (of - draws.length > DRAWS - MIN_REPRODUCTIONS) return { draws, of };
     }
     return { draws, of: DRAWS };
   }
 
-  /** The settings with which these parts do not bring it back, if they do with those of the run. */
-  *remedies(time: Disturbance, kept: readonly Part[], { byRole }: Start): Search<readonly Variation[]> {
+  /**
+   * Returns the variations in which the `kept` parts do not reproduce the disturbance. The list is empty
+   * unless they do reproduce it with the original settings.
+   */
+  *findPreventingVariations(
+    disturbance: Disturbance,
+    kept: readonly Part[],
+    { byRole }: BranchPoint,
+  ): TrialSearch<readonly Variation[]> {
     if (this.variations.length === 0) return [];
     const draws = [1, 2, 3];
-    // Other settings can matter from the first event on, and others than in the run may lead then.
+    // A setting can matter from the first event on, and other nodes than in the original run may become
+    // leader.
     let start = { since: 0, after: 0, byRole };
-    if (!(yield* this.comesBack(time, kept, start, draws))) {
+    if (!(yield* this.reproduces(disturbance, kept, start, draws))) {
       start = { ...start, byRole: !byRole };
-      if (!(yield* this.comesBack(time, kept, start, draws))) return [];
+      if (!(yield* this.reproduces(disturbance, kept, start, draws))) return [];
     }
     const found: Variation[] = [];
     for (const variation of this.variations) {
-      let isRemedy = true;
+      let prevents = true;
       for (const draw of draws)
-        isRemedy &&= !(yield* this.comesBack(time, kept, start, [draw], variation.input));
-      if (isRemedy) found.push(variation);
+        prevents &&= !(yield* this.reproduces(disturbance, kept, start, [draw], variation.input));
+      if (prevents) found.push(variation);
     }
     return found;
   }
 
-  /** The ways to go on from a moment: with faults that name nodes, and, if the system has roles, with faults that name these. */
-  startsAt(since: Micros): readonly Start[] {
+  /**
+   * Returns the branch points for a time: one with faults that target nodes by name and, if the system has
+   * roles, one with faults that target roles.
+   */
+  branchPointsAt(since: Micros): readonly BranchPoint[] {
     const hasRoles = [...this.actual.strikes.values()].some(({ roles }) => roles.size > 0);
     const after = this.eventBefore(since);
     return (hasRoles ? [false, true] : [false]).map((byRole) => ({ since, after, byRole }));
   }
 
-  /** The last event before a moment at which something of the plan happens, or a client asks. */
+  /**
+   * Returns the number of the last event before `at`, which must be the time of a planned fault or request,
+   * or of a client's request.
+   */
   eventBefore(at: Micros): number {
     const { strikes, waits } = this.actual;
     return strikes.get(at)?.after ?? waits.find(({ from }) => from === at)?.after ?? 0;
   }
 
-  /** Until when it acts, as planned; at the latest, all faults end with the chaos. */
+  /**
+   * Returns the time at which a part's effect is planned to end. All faults end with the chaos phase at the
+   * latest.
+   */
   endOf({ kind, position, at }: Part): Micros {
     const { plan, span } = this.input;
     const planned = kind === 'fault' ? plan.faults[position]?.fault : undefined;
@@ -178,8 +223,8 @@ export class Experiments {
     return Math.min(span.chaos, at + lasts);
   }
 
-  /** By name of a node: the role by which a part strikes it after this start. */
-  rolesOf({ kind, position, at }: Part, { since, byRole }: Start): Roles {
+  /** Returns the roles by which a part targets its nodes after the given branch point, keyed by node name. */
+  rolesOf({ kind, position, at }: Part, { since, byRole }: BranchPoint): Roles {
     const fault =
       kind === 'fault' && byRole && at >= since ? this.input.plan.faults[position]?.fault : undefined;
     const named = fault === undefined ? [] : nodesOfFault(fault);
@@ -187,7 +232,10 @@ export class Experiments {
     return Object.fromEntries(roles.filter(([node]) => named.includes(node)));
   }
 
-  /** The input with the roles of nodes in place of their names, in faults from a moment on: with other delays, others have them. */
+  /**
+   * Returns the input with node names replaced by roles in all faults from `since` on. With other delays,
+   * other nodes may hold these roles.
+   */
   private byRole(input: SystemInput, since: Micros): SystemInput {
     const { plan } = input;
     const faults = plan.faults.map((timed) => {
@@ -200,13 +248,13 @@ export class Experiments {
   }
 }
 
-/** Draws in which a wait has come back, of so many. */
-export interface Again {
+/** The draws that reproduced a wait, and the number of draws that were tried (`of`). */
+export interface Reproductions {
   readonly draws: readonly number[];
   readonly of: number;
 }
 
-/** The very run without these parts, with the draws of its seed. */
+/** Returns a trial of the original run, with its own seed, but without the given parts. */
 export function trialWithout(input: SystemInput, parts: readonly Part[]): Trial {
   const { plan } = input;
   const isKept = (kind: Part['kind'], at: number): boolean =>
@@ -216,7 +264,10 @@ export function trialWithout(input: SystemInput, parts: readonly Part[]): Trial 
   return { input: { ...input, plan: { ...plan, faults, requests } }, branch: null };
 }
 
-/** Everything of a plan but those of the parts that are not kept. */
+/**
+ * Returns the indexes of all faults and requests of the plan, except for those `parts` that are not in
+ * `kept`.
+ */
 export function keptOf(
   { plan }: SystemInput,
   parts: readonly Part[],

@@ -18,7 +18,7 @@ interface State {
   readonly open: readonly number[];
 }
 
-/** Answers once it has saved. */
+/** A server that responds once it has saved. */
 const careful: Process<ProcessTypes> = {
   timers: [],
   start: () => ({}),
@@ -30,7 +30,10 @@ const careful: Process<ProcessTypes> = {
   },
 };
 
-/** Answers at once. One that rests takes five seconds off after it has had nothing to do for two. */
+/**
+ * A server that responds immediately. In its resting variant, it stalls for five seconds after two idle
+ * seconds.
+ */
 function serverThat(rests: boolean): Process<ProcessTypes> {
   return {
     timers: [],
@@ -53,7 +56,7 @@ const system = defineSystem({
   settings: { rests: { kind: 'flag', default: false, summary: 'Whether it takes time off.' } },
 });
 
-/** A client asks twice a second, for half a minute. */
+/** A client sends two requests a second for half a minute. */
 function inputWith(faults: readonly TimedFault[], node = 'server'): SystemInput {
   const requests = Array.from({ length: 60 }, (_, n) => {
     return { at: n * 500 * MILLISECOND, node, body: 'work' };
@@ -74,7 +77,7 @@ function outcomeOf({ input, branch }: Trial): TrialOutcome {
   return watch.outcome(world.view.now);
 }
 
-/** The search is left before a run that `isLast` picks. */
+/** The search is stopped before the trial that `isLast` selects. */
 function explain(input: SystemInput, isLast: (tried: SystemInput) => boolean = () => false): Explainer {
   const explainer = new Explainer({ input, variations: system.variations?.(input) ?? [] }, ANY_CLIENT);
   const search = explainer.search();
@@ -103,28 +106,28 @@ it('names both of two faults if either is enough', () => {
   expect(causesOf(inputWith(faults))).toEqual([{ because: 'parts', faults: [0, 2], left: 0 }]);
 });
 
-it('names a fault that lasts, though chance decides when clients wait for it', () => {
+it('names a long fault even if clients wait for it at random times', () => {
   const slow = { kind: 'diskSlow', node: 'careful', latency: [0, 6 * SECOND], for: 20 * SECOND } as const;
   const causes = causesOf(inputWith([pause('other', 4, 1), { at: 5 * SECOND, fault: slow }], 'careful'));
   expect(causes).not.toEqual([]);
   for (const cause of causes as object[]) expect(cause).toMatchObject({ because: 'parts', faults: [1] });
 });
 
-it('explains nothing of a run whose clients did not wait', () => {
+it('explains nothing if no client waited', () => {
   expect(causesOf(inputWith([]))).toEqual([]);
   expect(causesOf(inputWith([pause('other', 10, 5)]))).toEqual([]);
 });
 
-it('does not name more faults than anybody can read', () => {
+it('names no more than the maximum number of faults', () => {
   const faults = Array.from({ length: 6 }, (_, n) => pause('server', 10 + n / 10, 5));
   expect(causesOf(inputWith(faults))).toMatchObject([{ because: 'unknown' }]);
 });
 
-it('blames no fault for a wait that the same seed has without any', () => {
+it('blames no fault for a wait that the same seed also has without faults', () => {
   const input = inputWith([pause('other', 4, 1)], 'careful');
   const explainer = new Explainer({ input, variations: [] }, ANY_CLIENT);
   const search = explainer.search();
-  // Only the draws of the seed itself have one long wait.
+  // Only the original seed's draws produce one long wait.
   for (let next = search.next(); next.done !== true;) {
     const long = next.value.branch === null ? 9 * SECOND : 1;
     const waits = [1, 1, long].map((length, n) => {
@@ -136,13 +139,13 @@ it('blames no fault for a wait that the same seed has without any', () => {
   expect([...explainer.causes.values()]).toMatchObject([{ because: 'no-fault', parts: [] }]);
 });
 
-it('knows the cause before it has tried what would have prevented it', () => {
+it('reports the cause before it tries settings that would have prevented it', () => {
   const input = { ...inputWith([pause('server', 10, 3)]), settings: { rests: true } };
   const [cause] = explain(input, (tried) => tried.settings?.['rests'] === false).causes.values();
   expect(cause).toMatchObject({ because: 'parts', parts: [{ position: 0 }], remedies: [] });
 });
 
-it('names the setting whose default would have prevented it', () => {
+it('names the setting whose default value would have prevented the wait', () => {
   const input = { ...inputWith([pause('server', 10, 3)]), settings: { rests: true } };
   const [cause] = explain(input).causes.values();
   expect(cause).toMatchObject({ because: 'parts', remedies: [{ setting: 'rests', value: false }] });
@@ -153,7 +156,7 @@ it.each([
   ['somewhat longer', { actual: 3, without: 1, calm: 1 }, true, 4],
   ['as long as with other draws', { actual: 3, without: 1, calm: 3 }, false, 2],
   ['as long as the same seed without faults', { actual: 9, without: 9, calm: 1 }, false, 4],
-])('looks at a wait that is %s with no more runs than that takes', (_, seconds, isDisturbed, runs) => {
+])('checks a wait that is %s with as few runs as possible', (_, seconds, isDisturbed, runs) => {
   const waiting = (longest: number): TrialOutcome => {
     const waits = [1, 1, longest].map((length, n) => {
       const from = 3 * n * SECOND;

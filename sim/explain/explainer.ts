@@ -7,35 +7,38 @@ import {
   baselineOutageIn,
   hasOutageLike,
   disturbancesIn,
-  firstServed,
-  harmIn,
+  firstServedAt,
+  excessWaitIn,
   isFarBeyond,
 } from './baseline.ts';
 import type { Baseline, Disturbance } from './baseline.ts';
 import { CauseSearch } from './cause-search.ts';
 import type { Cause } from './cause-search.ts';
-import { Experiments, HALF, keptOf, trialWithout } from './experiments.ts';
-import type { Explained, Part, Search } from './experiments.ts';
+import { Experiments, REPRODUCED_FRACTION, keptOf, trialWithout } from './experiments.ts';
+import type { Explained, Part, TrialSearch } from './experiments.ts';
 import type { Trial, TrialOutcome } from './trial.ts';
 import { descriptorOf } from '../faults/fault-table.ts';
 
-/** Runs without a fault that show what is usual. */
-const CALM_RUNS = 3;
+/** The number of runs without faults that establish the baseline. */
+const BASELINE_RUNS = 3;
 
-/** So many disturbances are looked at, none of them shorter than this share of the longest. */
+/**
+ * At most `MAX_DISTURBANCES` disturbances are explained. Each must be at least `MIN_SHARE` times as long as
+ * the longest.
+ */
 const MAX_DISTURBANCES = 5;
 const MIN_SHARE = 0.2;
 
-/** So many runs a search may make before another one has its turn. */
+/** The number of trials that the search for one disturbance may run before the next search gets its turn. */
 const RUNS_IN_TURN = 60;
 
-/** Finds out by experiment why clients waited in a run. What it knows can be read at any time. */
+/** Determines by experiment why clients waited in a run. Its partial results can be read at any time. */
 export class Explainer {
-  /** What clients wait for without faults. Null: not known yet. */
+  /** The waiting times of clients without faults, or null if they have not been measured. */
   usual: Baseline | null = null;
-  /** The times that are to be explained, the longest first. */
+  /** The disturbances to explain, the longest first. */
   disturbances: readonly Disturbance[] = [];
-  /** What is known of them so far. */
+  /** The best explanation found so far for each disturbance. */
   readonly causes = new Map<Disturbance, Cause>();
   private readonly explained: Explained;
   private readonly terms: ClientTerms;
@@ -45,13 +48,16 @@ export class Explainer {
     this.terms = terms;
   }
 
-  /** Finds the times in which clients waited longer than without faults, or long in any case, and why they did. */
-  *search(): Search<void> {
+  /**
+   * Finds the periods in which clients waited longer than without faults, or long in absolute terms, and
+   * searches for their causes.
+   */
+  *search(): TrialSearch<void> {
     const { explained, causes } = this;
     const actual = yield { input: explained.input, branch: null };
     const parts = this.partsOf(actual);
     const calm: TrialOutcome[] = [];
-    if (parts.length > 0) for (const trial of calmTrials(explained.input, parts)) calm.push(yield trial);
+    if (parts.length > 0) for (const trial of baselineTrials(explained.input, parts)) calm.push(yield trial);
     const usual = (this.usual = calm.length === 0 ? null : baselineOf(calm));
     const outage = baselineOutageIn(actual, usual);
     this.disturbances = [
@@ -61,28 +67,31 @@ export class Explainer {
     const aboveUsual = new Experiments(explained, parts, actual, usual ?? ZERO_BASELINE);
     const inFull = new Experiments(explained, parts, actual, ZERO_BASELINE);
     const known: (readonly Part[])[] = [];
-    const open = this.disturbances.map((time): OpenSearch => {
-      const tell = (cause: Cause): void => {
-        if (cause.because === 'parts' && !causes.has(time)) known.push(cause.parts);
-        causes.set(time, cause);
+    const open = this.disturbances.map((disturbance): OpenSearch => {
+      const report = (cause: Cause): void => {
+        if (cause.because === 'parts' && !causes.has(disturbance)) known.push(cause.parts);
+        causes.set(disturbance, cause);
       };
-      const again = { times: calm.filter((each) => hasOutageLike(each, time)).length, of: calm.length };
+      const again = {
+        times: calm.filter((each) => hasOutageLike(each, disturbance)).length,
+        of: calm.length,
+      };
       const search =
-        time === outage
-          ? new CauseSearch(inFull, time, parts).causeWithinBaseline(again, known, tell)
-          : new CauseSearch(aboveUsual, time, parts).cause(known, tell);
+        disturbance === outage
+          ? new CauseSearch(inFull, disturbance, parts).causeWithinBaseline(again, known, report)
+          : new CauseSearch(aboveUsual, disturbance, parts).cause(known, report);
       return { search, next: null };
     });
-    // One that takes long must not keep the others waiting.
+    // Round robin, so that a long search does not starve the others.
     for (let next = open.shift(); next !== undefined; next = open.shift())
-      if (!(yield* inTurn(next))) open.push(next);
+      if (!(yield* takeTurn(next))) open.push(next);
   }
 
   /**
-   * Finds only whether faults made clients wait, with as few runs as that takes: nobody has asked for it. `known`: how the run itself
-   * came out; null: it has to be made again.
+   * Checks only whether faults made clients wait, with as few trials as possible, for runs whose explanation
+   * the user did not request. `known` is the outcome of the original run, or null if it must be rerun.
    */
-  *look(known: TrialOutcome | null): Search<boolean> {
+  *look(known: TrialOutcome | null): TrialSearch<boolean> {
     const { input } = this.explained;
     const actual = known ?? (yield { input, branch: null });
     const parts = this.partsOf(actual);
@@ -90,57 +99,59 @@ export class Explainer {
     const without = yield trialWithout(input, parts);
     if (isFarBeyond(actual, baselineOf([without]))) return true;
     const calm: TrialOutcome[] = [];
-    for (const trial of calmTrials(input, parts)) {
+    for (const trial of baselineTrials(input, parts)) {
       calm.push(yield trial);
-      // With further runs, only more is usual.
+      // Further runs can only raise the baseline.
       if (disturbancesIn(actual, baselineOf(calm)).length === 0) return false;
     }
     const usual = baselineOf(calm);
     return longestIn(actual, usual).some(
-      (time) => harmIn(without, time, usual) / harmIn(actual, time, usual) <= HALF,
+      (disturbance) =>
+        excessWaitIn(without, disturbance, usual) / excessWaitIn(actual, disturbance, usual) <=
+        REPRODUCED_FRACTION,
     );
   }
 
-  /** What may have disturbed clients, in its order. */
+  /** Returns the faults and operator requests that may have disturbed clients, in the order of time. */
   private partsOf(actual: TrialOutcome): readonly Part[] {
-    const served = firstServed(actual.waits);
+    const served = firstServedAt(actual.waits);
     const { faults, requests } = this.explained.input.plan;
-    const struck = faults.flatMap(({ at, fault }, position): Part[] =>
+    const faultParts = faults.flatMap(({ at, fault }, position): Part[] =>
       descriptorOf(fault).isRepair === true ? [] : [{ kind: 'fault', position, at }],
     );
-    // What is asked for before anybody is served sets the system up.
-    const asked = requests.flatMap(({ at, body }, position): Part[] =>
+    // Requests before the first client is served only set the system up.
+    const requestParts = requests.flatMap(({ at, body }, position): Part[] =>
       at < served || this.terms.asks(body) !== null ? [] : [{ kind: 'request', position, at }],
     );
-    return [...struck, ...asked].sort((a, b) => a.at - b.at);
+    return [...faultParts, ...requestParts].sort((a, b) => a.at - b.at);
   }
 }
 
-/** The runs without a fault that show what is usual. */
-function calmTrials(input: SystemInput, parts: readonly Part[]): readonly Trial[] {
+/** Returns the trials without faults that establish the baseline. */
+function baselineTrials(input: SystemInput, parts: readonly Part[]): readonly Trial[] {
   const kept = keptOf(input, parts, []);
-  return Array.from({ length: CALM_RUNS }, (_, n) => ({
+  return Array.from({ length: BASELINE_RUNS }, (_, n) => ({
     input,
     branch: { after: 0, seed: `calm ${n + 1}`, until: Infinity, kept },
   }));
 }
 
-/** The disturbances that are looked at. */
+/** Returns the disturbances to explain: the few longest ones. */
 function longestIn(actual: TrialOutcome, usual: Baseline): readonly Disturbance[] {
   const found = disturbancesIn(actual, usual);
-  const least = MIN_SHARE * (found[0] === undefined ? 0 : lengthOf(found[0]));
-  return found.filter((time) => lengthOf(time) >= least).slice(0, MAX_DISTURBANCES);
+  const minLength = MIN_SHARE * (found[0] === undefined ? 0 : lengthOf(found[0]));
+  return found.filter((disturbance) => lengthOf(disturbance) >= minLength).slice(0, MAX_DISTURBANCES);
 }
 
-/** A search that others take turns with. */
+/** A search in progress, which takes turns with others. */
 interface OpenSearch {
-  readonly search: Search<void>;
-  /** The run that it waits for. Null: it has not begun. */
+  readonly search: TrialSearch<void>;
+  /** The trial that the search is waiting for, or null if it has not started. */
   next: IteratorResult<Trial, void> | null;
 }
 
-/** Goes on with a search for some runs. Returns whether it has come to its end. */
-function* inTurn(open: OpenSearch): Search<boolean> {
+/** Continues a search for at most `RUNS_IN_TURN` trials. Returns whether it has finished. */
+function* takeTurn(open: OpenSearch): TrialSearch<boolean> {
   let next = open.next ?? open.search.next();
   for (let runs = 0; next.done !== true; runs += 1) {
     if (runs === RUNS_IN_TURN) {

@@ -6,18 +6,24 @@ import type { ClientTerms } from '../service/client-waits.ts';
 import type { SystemInput } from '../input/system-input.ts';
 import type { System } from '../world/spec/system.ts';
 import type { WorldView } from '../property/world-view.ts';
-import type { Strike, TrialOutcome } from './trial.ts';
+import type { InjectionState, TrialOutcome } from './trial.ts';
 
-/** Notes of a run what an explanation needs: how long clients waited, and how things stood when its faults struck. */
+/**
+ * Records what an explanation needs from a run: how long clients waited, and the event number and node roles
+ * just before each fault.
+ */
 export class TrialWatch {
   private waits: ClientWaits | null = null;
-  private readonly strikes = new Map<Micros, Strike>();
+  private readonly strikes = new Map<Micros, InjectionState>();
   private readonly input: SystemInput;
   private readonly terms: ClientTerms;
   private readonly system: System<ProcessTypes>;
   private readonly isWhole: boolean;
 
-  /** `isWhole`: the run is as it was, so that others can go their own way from the moments of its plan. */
+  /**
+   * `isWhole` is true for a run that does not branch. Only such a run records the points at which others can
+   * branch off.
+   */
   constructor(input: SystemInput, terms: ClientTerms, system: System<ProcessTypes>, isWhole: boolean) {
     this.input = input;
     this.terms = terms;
@@ -25,30 +31,31 @@ export class TrialWatch {
     this.isWhole = isWhole;
   }
 
-  /** To be given to the world. */
+  /** The watches to attach to the run's world. */
   get watches(): readonly Watch<ProcessTypes>[] {
     return [
       (view) => (this.waits = new ClientWaits(view, this.terms, this.input.plan.requests.length > 0)),
-      ...(this.isWhole ? [this.strikesOf] : []),
+      ...(this.isWhole ? [this.recordInjections] : []),
     ];
   }
 
-  /** `end`: when the run was over, or left. */
+  /** Returns the recorded outcome. `end` is the time at which the run ended or was stopped. */
   outcome(end: Micros): TrialOutcome {
     return { waits: this.waits?.all ?? [], end, strikes: this.strikes };
   }
 
-  private readonly strikesOf: Watch<ProcessTypes> = (view, report) => {
+  private readonly recordInjections: Watch<ProcessTypes> = (view, report) => {
     const { faults, requests } = this.input.plan;
-    const asked = requests.filter(({ body }) => this.terms.asks(body) === null);
-    // Just before, so that nothing of it has happened.
-    for (const at of new Set([...faults, ...asked].map((planned) => planned.at))) report.wakeAt(at - 1);
+    const operatorRequests = requests.filter(({ body }) => this.terms.asks(body) === null);
+    // Wake one microsecond early, before the fault or request has any effect.
+    for (const at of new Set([...faults, ...operatorRequests].map((planned) => planned.at)))
+      report.wakeAt(at - 1);
     return {
       onWake: () => this.strikes.set(view.now + 1, { after: view.events, roles: this.rolesIn(view) }),
     };
   };
 
-  private rolesIn(view: WorldView<ProcessTypes>): Strike['roles'] {
+  private rolesIn(view: WorldView<ProcessTypes>): InjectionState['roles'] {
     const { system } = this;
     const found = new Map<string, string>();
     for (const symbol of system.roles ?? [])

@@ -3,26 +3,29 @@ import type { Micros } from '../clock/micros.ts';
 import type { SystemInput } from '../input/system-input.ts';
 import type { ClientWait } from '../results/client-wait.ts';
 
-/** A run that is to be made. */
+/** A run that an experiment needs. */
 export interface Trial {
   readonly input: SystemInput;
-  /** Where it goes another way. Null: it is the run itself. */
+  /** The point at which the run branches off, or null if it does not branch. */
   readonly branch: Branch | null;
 }
 
-/** How it came out. */
+/** The result of a {@link Trial}. */
 export interface TrialOutcome {
   readonly waits: readonly ClientWait[];
-  /** When it was over, or left. */
+  /** The time at which the run ended or was stopped. */
   readonly end: Micros;
-  /** What was found where the faults of its plan strike, by time; empty: nobody has looked. */
-  readonly strikes: ReadonlyMap<Micros, Strike>;
+  /**
+   * The state just before each planned fault or operator request, keyed by its time. Empty for a run that
+   * branches.
+   */
+  readonly strikes: ReadonlyMap<Micros, InjectionState>;
 }
 
-/** The moment before something of the plan happens. */
-export interface Strike {
-  /** The number of the last event before it. */
+/** The state of a run just before a planned fault or operator request. */
+export interface InjectionState {
+  /** The number of the last event before the fault or request. */
   readonly after: number;
-  /** By name of a node: the symbol that stood for it alone then. */
+  /** Maps the name of a node to the symbol of the role that it held at that time. */
   readonly roles: ReadonlyMap<string, string>;
 }

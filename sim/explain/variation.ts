@@ -1,12 +1,14 @@
 import type { SystemInput } from '../input/system-input.ts';
 
-/** A run with another value for one of its settings, to see whether that would have helped. */
+/**
+ * A copy of a run's input with one setting changed, to test whether the change would have prevented a wait.
+ */
 export interface Variation {
   readonly setting: string;
   readonly value: number | string | boolean;
   /** Whether the value is a time in microseconds. */
   readonly isTime: boolean;
-  /** Whether it is what a run has where nothing is said. */
+  /** Whether the value is the setting's default. */
   readonly isDefault: boolean;
   readonly input: SystemInput;
 }

@@ -73,7 +73,7 @@ describe.each(FAULT_KEYS)('the fault %s', (key) => {
       for (const name of nodesOfFault(fault)) expect(formatFault(fault)).toContain(name);
   });
 
-  it('is read from a scenario file as it was written', () => {
+  it('survives a round trip through a scenario file', () => {
     const shape = VARIANTS.find(({ word }) => word === key)?.shape;
     for (const fault of samples) {
       const text = JSON.stringify(shape?.print({ at: SECOND, fault }));
@@ -83,7 +83,7 @@ describe.each(FAULT_KEYS)('the fault %s', (key) => {
     }
   });
 
-  it('shrinks to valid faults, and not for ever', () => {
+  it('shrinks to valid faults in finitely many steps', () => {
     const stream = streams(1).stream('walk');
     for (const fault of samples) {
       let steps = 0;

@@ -70,22 +70,24 @@ export function isFaultKey(name: string): name is FaultKey {
   return Object.hasOwn(FAULTS, name);
 }
 
-/** The descriptor of a fault's kind. */
+/** Returns the descriptor of a fault's kind. */
 export function descriptorOf(fault: Fault): Descriptor {
   return FAULTS[faultKey(fault)];
 }
 
-/** The fields of a kind with their names, in the order of its descriptor. */
+/** Returns the named fields of a kind of fault, in the order of its descriptor. */
 export function fieldsOf(key: FaultKey): readonly (readonly [name: string, field: FaultField])[] {
   return Object.entries(FAULTS[key].fields);
 }
 
-/** What a fault does. */
+/** Returns a fault's effect as data. */
 export function effectOf(fault: Fault): FaultEffect {
   return descriptorOf(fault).effect(fault);
 }
 
-/** The node that a fault takes down, now or at its next save; null if it takes none down. */
+/**
+ * Returns the node that a fault takes down, immediately or at its next save, or null if it takes none down.
+ */
 export function stoppedNode(fault: Fault): NodeRef | null {
   const effect = effectOf(fault);
   return effect.kind === 'crash' || effect.kind === 'fullDisk' || effect.kind === 'loseDisk'

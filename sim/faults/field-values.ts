@@ -13,7 +13,10 @@ export type FieldValue = {
   [T in FieldType]: { readonly type: T; readonly name: string; readonly value: FieldValues[T] };
 }[FieldType];
 
-/** For each type of field, a function that draws a value. Undefined omits the field, and null the whole fault. */
+/**
+ * A function for each type of field that draws a random value. A result of undefined omits the field, and
+ * null discards the whole fault.
+ */
 export type FieldDraws = { readonly [T in FieldType]: () => FieldValues[T] | undefined | null };
 
 /** Whether a field has one of the types that generators draw. */
@@ -21,12 +24,12 @@ export function isValueField(field: FaultField): field is ValueField {
   return !['choice', 'phase', 'selector', 'constant'].includes(field.type);
 }
 
-/** The properties of a fault by name. */
+/** Returns a fault as a record, so that its fields can be read by name. */
 export function propertiesOf(fault: Fault): Readonly<Record<string, unknown>> {
   return fault;
 }
 
-/** The value fields of a fault's stored kind, without the optional ones that it lacks. */
+/** Returns the value fields of a fault's stored kind, except for optional fields that are absent. */
 export function valuesOf(fault: Fault): readonly FieldValue[] {
   return fieldsOf(fault.kind).flatMap(([name, field]) => {
     const value = propertiesOf(fault)[name];

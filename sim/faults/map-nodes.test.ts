@@ -16,16 +16,19 @@ const faults: readonly (readonly [Fault, readonly string[]])[] = [
   [{ kind: 'partition', groups: [['a', 'b'], ['c']], oneWay: true }, ['a', 'b', 'c']],
 ];
 
-describe('the nodes of a fault', () => {
-  it.each(faults)('%j: are returned in order, and renamed without any other change', (fault, nodes) => {
-    expect(nodesOfFault(fault)).toEqual(nodes);
-    expect(mapNodes(fault, { node: (ref) => ref })).toEqual(fault);
-    const renamed = mapNodes(fault, { node: (ref) => `${ref}2` });
-    expect(renamed === null ? null : nodesOfFault(renamed)).toEqual(nodes.map((ref) => `${ref}2`));
-    expect(renamed?.kind).toBe(fault.kind);
-  });
+describe('mapNodes', () => {
+  it.each(faults)(
+    '%j: visits the nodes in order, and renames them without any other change',
+    (fault, nodes) => {
+      expect(nodesOfFault(fault)).toEqual(nodes);
+      expect(mapNodes(fault, { node: (ref) => ref })).toEqual(fault);
+      const renamed = mapNodes(fault, { node: (ref) => `${ref}2` });
+      expect(renamed === null ? null : nodesOfFault(renamed)).toEqual(nodes.map((ref) => `${ref}2`));
+      expect(renamed?.kind).toBe(fault.kind);
+    },
+  );
 
-  it('leave nothing behind that makes no sense without those that are gone', () => {
+  it('drops a fault that is meaningless without the removed nodes', () => {
     const without = (gone: string) => ({ node: (ref: string) => (ref === gone ? null : ref) });
     for (const [fault, nodes] of faults) {
       const left = mapNodes(fault, without('a'));
@@ -35,14 +38,14 @@ describe('the nodes of a fault', () => {
     expect(mapNodes({ kind: 'partition', groups: [['a', 'b'], ['c']] }, without('c'))).toBeNull();
   });
 
-  it('never let another group send in the place of the only one that could, when no node of it is left', () => {
+  it('makes a one-way partition two-way if its sending group becomes empty', () => {
     const groups = [['a'], ['b'], ['c']];
     const mapping = { node: (ref: string) => (ref === 'a' ? null : ref) };
     const left = mapNodes({ kind: 'partition', groups, oneWay: true, for: 5 }, mapping);
     expect(left).toEqual({ kind: 'partition', groups: [['b'], ['c']], for: 5 });
   });
 
-  it('are links as a whole if the mapping needs that', () => {
+  it('maps a link as a whole if the mapping has a function for links', () => {
     const never = { node: () => null, link: () => ({ from: 'x', to: 'y' }) };
     expect(mapNodes({ kind: 'cut', link }, never)).toEqual({ kind: 'cut', link: { from: 'x', to: 'y' } });
     expect(mapNodes({ kind: 'flap', target: link, up: 1, down: 1 }, never)).toMatchObject({

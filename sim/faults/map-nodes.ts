@@ -3,18 +3,21 @@ import { descriptorOf } from './fault-table.ts';
 import { valuesOf } from './field-values.ts';
 import type { FieldValue } from './field-values.ts';
 
-/** What a node of a fault, or a link, becomes; null where it becomes nothing. */
+/** Functions that replace the nodes and links of a fault. A result of null removes the node or link. */
 interface NodeMapping {
   node(ref: NodeRef): NodeRef | null;
-  /** Absent: as its two ends, the first one first. */
+  /** Replaces a link. By default, `node` is applied to `from` and then to `to`. */
   link?(ref: LinkRef): LinkRef | null;
 }
 
-/** The fault among other nodes, named in order; null where it makes no sense without those that become nothing. */
+/**
+ * Returns the fault with its nodes replaced, visiting them in order. Returns null if the fault is meaningless
+ * without the removed nodes.
+ */
 export function mapNodes(fault: Fault, mapping: NodeMapping): Fault | null {
   let mapped = fault;
   for (const field of valuesOf(fault)) {
-    const value = mappedValue(field, mapping);
+    const value = mapValue(field, mapping);
     if (value === null) return null;
     mapped = { ...mapped, [field.name]: value };
   }
@@ -22,7 +25,10 @@ export function mapNodes(fault: Fault, mapping: NodeMapping): Fault | null {
   return descriptor.normalize === undefined ? mapped : descriptor.normalize(mapped);
 }
 
-/** The nodes that a fault names, symbols included, as often as it names them; none for a general healing. */
+/**
+ * Returns the nodes and role symbols that a fault names, including repetitions. The list is empty for `heal:
+ * all`.
+ */
 export function nodesOfFault(fault: Fault): readonly NodeRef[] {
   const nodes: NodeRef[] = [];
   mapNodes(fault, {
@@ -34,14 +40,14 @@ export function nodesOfFault(fault: Fault): readonly NodeRef[] {
   return nodes;
 }
 
-function mappedValue({ type, value }: FieldValue, mapping: NodeMapping): FieldValue['value'] | null {
+function mapValue({ type, value }: FieldValue, mapping: NodeMapping): FieldValue['value'] | null {
   switch (type) {
     case 'node':
     case 'link':
     case 'target':
-      return targetUnder(value, mapping);
+      return mapTarget(value, mapping);
     case 'targetOrAll':
-      return value === 'all' ? value : targetUnder(value, mapping);
+      return value === 'all' ? value : mapTarget(value, mapping);
     case 'groups':
       return value.map((group) => group.map((ref) => mapping.node(ref)).filter((ref) => ref !== null));
     case 'duration':
@@ -55,11 +61,11 @@ function mappedValue({ type, value }: FieldValue, mapping: NodeMapping): FieldVa
   }
 }
 
-function targetUnder(target: NodeRef | LinkRef, mapping: NodeMapping): NodeRef | LinkRef | null {
-  return typeof target === 'string' ? mapping.node(target) : linkUnder(target, mapping);
+function mapTarget(target: NodeRef | LinkRef, mapping: NodeMapping): NodeRef | LinkRef | null {
+  return typeof target === 'string' ? mapping.node(target) : mapLink(target, mapping);
 }
 
-function linkUnder(link: LinkRef, mapping: NodeMapping): LinkRef | null {
+function mapLink(link: LinkRef, mapping: NodeMapping): LinkRef | null {
   if (mapping.link !== undefined) return mapping.link(link);
   const from = mapping.node(link.from);
   const to = mapping.node(link.to);

@@ -1,9 +1,7 @@
 import type { Fault } from '../plan/fault-plan.ts';
 import { faultKey } from './descriptor/fault-key.ts';
 
-/*
- * Subsets of `FaultKey` that the public interface has. They serve only its signatures: everything else uses `FaultKey`.
- */
+/* Subsets of `FaultKey` that appear in the signatures of the public API. All other code uses `FaultKey`. */
 
 /**
  * The name of a fault in reports and options: its kind, or `suspend` for a pause that also stops the clock.

@@ -5,17 +5,23 @@ interface Entry {
   readonly fault: ArmableFault;
   readonly on: StrikePoint['on'];
   readonly n: number;
-  /** How often it has happened since. */
+  /** The number of trigger events since the fault was armed. */
   seen: number;
 }
 
-/** The faults that wait for a node to do something, with a count of their own of what it does. */
+/**
+ * Tracks the faults that wait for a node to save or send. It counts these events independently of the world,
+ * to check that each fault is injected at the right one.
+ */
 export class ArmedFaultTracker {
   private entries: Entry[] = [];
-  /** What was armed when the node stopped. */
-  private spent: readonly Entry[] = [];
+  /** The faults that were armed when the node last stopped. */
+  private armedAtStop: readonly Entry[] = [];
 
-  /** A fault waits from now on. Those that wait for one kind of message or for a file are left out: these are the system's affair. */
+  /**
+   * Starts tracking an armed fault. Faults that wait for a specific kind of message or for a file change are
+   * ignored, because only the system can count those events.
+   */
   arm(fault: ArmableFault): void {
     if (fault.when === undefined) return;
     if (fault.when.on === 'send' && fault.when.message !== undefined) return;
@@ -23,8 +29,11 @@ export class ArmedFaultTracker {
     this.entries.push({ fault, on: fault.when.on, n: fault.when.n, seen: 0 });
   }
 
-  /** The node has done something. As it begins a save it would be down already, had its time come. */
-  did(on: StrikePoint['on']): Mismatch | null {
+  /**
+   * Counts a save or send of the node. Returns a mismatch if an armed fault should already have been
+   * injected. A fault that waits for the n-th save is due before that save starts.
+   */
+  onTrigger(on: StrikePoint['on']): Mismatch | null {
     if (this.entries.length === 0) return null;
     let missed: Entry | null = null;
     for (const entry of this.entries) {
@@ -41,19 +50,22 @@ export class ArmedFaultTracker {
     };
   }
 
-  /** The node has stopped: nothing waits any more. */
-  stopped(): void {
-    this.spent = this.entries;
+  /** Records that the node has stopped, which disarms all faults. */
+  onStop(): void {
+    this.armedAtStop = this.entries;
     if (this.entries.length > 0) this.entries = [];
   }
 
-  /** A fault has struck: a crash once the node has stopped, and then nothing else waits; any other while it goes on. */
-  struck(fault: ArmableFault): Mismatch | null {
-    const waiting = fault.kind === 'crash' ? this.spent : this.entries;
+  /**
+   * Checks that an armed fault was injected at the right event. A crash is reported after the node has
+   * stopped and its faults were disarmed; any other fault is reported while the node runs.
+   */
+  onInjected(fault: ArmableFault): Mismatch | null {
+    const waiting = fault.kind === 'crash' ? this.armedAtStop : this.entries;
     const entry = waiting.find((armed) => armed.fault === fault);
     if (entry === undefined) return null;
     if (fault.kind !== 'crash') this.entries = this.entries.filter((armed) => armed !== entry);
-    // The save at which it strikes has not begun yet, and a crash never lets it.
+    // The triggering save has not been counted: it has not started yet, and a crash prevents it.
     const seen = entry.seen + (entry.on === 'save' ? 1 : 0);
     if (seen === entry.n) return null;
     const expected = `${entry.on} ${entry.n}`;
@@ -61,7 +73,7 @@ export class ArmedFaultTracker {
     return { message, expected, seen: `${entry.on} ${seen}` };
   }
 
-  /** Whatever waits is called off. */
+  /** Cancels all armed faults. */
   disarm(): void {
     this.entries = [];
   }

@@ -1,26 +1,26 @@
 import type { Disk, ProcessTypes } from '../process/process.ts';
 import type { Mismatch } from './mismatch.ts';
 
-/** What a node's disk must hold, going by what became durable and by the faults. */
+/** Tracks the expected content of a node's disk, based on the saves that became durable and on the faults. */
 export class DiskTracker<T extends ProcessTypes> {
-  /** Null until the node's first start shows the initial content. */
+  /** The expected kind of content, or null until the node's first start reveals the initial content. */
   private kind: Disk<T>['kind'] | null = null;
   private image: T['Durable'] | undefined = undefined;
-  private full = false;
+  private isFull = false;
 
-  /** Faults may fill the disk, or leave room again. */
+  /** Records whether a fault currently keeps the disk full. */
   setFull(full: boolean): void {
-    this.full = full;
+    this.isFull = full;
   }
 
-  /** The node begins a save. */
-  begins(): Mismatch | null {
-    if (!this.full) return null;
+  /** Checks that a save does not start on a full disk. */
+  onSaving(): Mismatch | null {
+    if (!this.isFull) return null;
     return { message: 'A save started on a full disk.', expected: 'a crash of the node', seen: 'a save' };
   }
 
-  /** An image has taken the place of another. */
-  replaced(before: T['Durable'] | undefined, after: T['Durable']): Mismatch | null {
+  /** Records that a saved image became durable, and checks that it replaced the expected one. */
+  onDurable(before: T['Durable'] | undefined, after: T['Durable']): Mismatch | null {
     const known = this.kind === null || before === this.image;
     this.kind = 'durable';
     this.image = after;
@@ -29,8 +29,8 @@ export class DiskTracker<T extends ProcessTypes> {
     return { message: 'A save has replaced an image that was not there.', expected, seen: 'another image' };
   }
 
-  /** A fault has destroyed what the disk held. */
-  destroyed(kind: 'blank' | 'corrupt', up: boolean): Mismatch | null {
+  /** Records that a fault wiped or corrupted the disk, and checks that the node is down. */
+  onDestroyed(kind: 'blank' | 'corrupt', up: boolean): Mismatch | null {
     this.kind = kind;
     this.image = undefined;
     if (!up) return null;
@@ -41,8 +41,8 @@ export class DiskTracker<T extends ProcessTypes> {
     };
   }
 
-  /** The node starts, and finds this. */
-  found(disk: Disk<T>): Mismatch | null {
+  /** Checks that a starting node finds the expected content on its disk. */
+  onStart(disk: Disk<T>): Mismatch | null {
     const kind = this.kind ?? disk.kind;
     const image = disk.kind === 'durable' ? disk.durable : undefined;
     const same = kind === disk.kind && (this.kind === null || image === this.image);
@@ -54,9 +54,12 @@ export class DiskTracker<T extends ProcessTypes> {
     return { message: 'A node started with a disk that is not its own.', expected, seen };
   }
 
-  /** The node has stopped, for that reason of its own or, null, by the plan. */
-  stopped(reason: string | null): Mismatch | null {
-    if (reason !== 'disk full' || this.full) return null;
+  /**
+   * Checks that a node stops for a full disk only if a fault filled it. `reason` is null if the plan stopped
+   * the node.
+   */
+  onStop(reason: string | null): Mismatch | null {
+    if (reason !== 'disk full' || this.isFull) return null;
     return { message: 'A disk was full that no fault has filled.', expected: 'a save', seen: reason };
   }
 }

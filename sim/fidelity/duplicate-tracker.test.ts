@@ -5,16 +5,16 @@ import type { LinkRecord } from './link-record.ts';
 /** The tracker's verdict on `messages` messages of a link with that rate, of which the last `doubled` arrive twice. */
 function verdict(rate: number, messages: number, doubled: number): string | null {
   const tracker = new DuplicateTracker();
-  const followed = { sentAt: -1, until: 0, sends: 0, seen: 0, rate: 0 };
-  const link = { followed, duplicate: rate, everMax: 0, cutAt: -1, cloggedAt: -1 } as LinkRecord;
+  const sample = { sentAt: -1, until: 0, sends: 0, seen: 0, rate: 0 };
+  const link = { sample, duplicate: rate, everMax: 0, cutAt: -1, cloggedAt: -1 } as LinkRecord;
   for (let i = 0; i < messages; i += 1) {
     const now = i * 1_000_000;
-    tracker.sent(link, now, -1);
-    tracker.delivered(link, now);
-    if (i >= messages - doubled) tracker.delivered(link, now);
+    tracker.onSend(link, now, -1);
+    tracker.onDeliver(link, now);
+    if (i >= messages - doubled) tracker.onDeliver(link, now);
   }
   // The next message ends the wait for the last one.
-  return tracker.sent(link, messages * 1_000_000, -1)?.message ?? null;
+  return tracker.onSend(link, messages * 1_000_000, -1)?.message ?? null;
 }
 
 describe('the check of the duplication rate', () => {

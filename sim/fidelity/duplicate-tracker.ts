@@ -3,67 +3,75 @@ import type { Micros } from '../clock/micros.ts';
 import type { Mismatch } from './mismatch.ts';
 import type { LinkRecord } from './link-record.ts';
 
-/** A message is followed for this much longer than twice the longest delay. */
-const PATIENCE: Micros = 100 * MILLISECOND;
+/** The margin for which a sampled message is tracked beyond twice the link's longest delay. */
+const SAMPLE_MARGIN: Micros = 100 * MILLISECOND;
 
 /**
- * Follows one message of each link at a time, to see how often it arrives: never more often than it was sent where
- * nothing duplicates, twice at most where something does, and twice as often as the rate says.
+ * Samples one message at a time on each link, and counts its deliveries. A message may arrive at most once on
+ * a link without duplication, and at most twice on one with it. The fraction of duplicated messages must
+ * match the link's rate.
  */
 export class DuplicateTracker {
-  private doubled = 0;
+  private duplicates = 0;
   private expected = 0;
   private variance = 0;
-  private followed = 0;
+  private samples = 0;
 
-  /** A message leaves for a link; `stoppedAt` is when its receiver stopped last. */
-  sent(link: LinkRecord, now: Micros, stoppedAt: Micros): Mismatch | null {
-    const { followed } = link;
-    if (now === followed.sentAt) {
-      followed.sends += 1;
-      followed.rate = Math.max(followed.rate, link.duplicate);
+  /**
+   * Records a send on a link, and samples the message if the previous sample is complete. `stoppedAt` is the
+   * time at which the receiver last stopped.
+   */
+  onSend(link: LinkRecord, now: Micros, stoppedAt: Micros): Mismatch | null {
+    const { sample } = link;
+    if (now === sample.sentAt) {
+      sample.sends += 1;
+      sample.rate = Math.max(sample.rate, link.duplicate);
       return null;
     }
-    if (now < followed.until) return null;
-    const mismatch = this.settle(link, stoppedAt);
-    followed.sentAt = now;
-    followed.until = now + 2 * link.everMax + PATIENCE;
-    followed.sends = 1;
-    followed.seen = 0;
-    followed.rate = link.duplicate;
+    if (now < sample.until) return null;
+    const mismatch = this.completeSample(link, stoppedAt);
+    sample.sentAt = now;
+    sample.until = now + 2 * link.everMax + SAMPLE_MARGIN;
+    sample.sends = 1;
+    sample.seen = 0;
+    sample.rate = link.duplicate;
     return mismatch;
   }
 
-  /** A message is delivered. */
-  delivered(link: LinkRecord, sentAt: Micros): Mismatch | null {
-    const { followed } = link;
-    if (sentAt !== followed.sentAt) return null;
-    followed.seen += 1;
-    if (followed.seen <= followed.sends * (followed.rate > 0 ? 2 : 1)) return null;
-    const expected = `${followed.sends} of ${sentAt} µs, ${followed.rate > 0 ? 'each twice at most' : 'each once'}`;
-    return { message: 'A message was delivered too often.', expected, seen: `${followed.seen} deliveries` };
+  /** Counts a delivery of the sampled message, and checks that it did not arrive too often. */
+  onDeliver(link: LinkRecord, sentAt: Micros): Mismatch | null {
+    const { sample } = link;
+    if (sentAt !== sample.sentAt) return null;
+    sample.seen += 1;
+    if (sample.seen <= sample.sends * (sample.rate > 0 ? 2 : 1)) return null;
+    const expected = `${sample.sends} of ${sentAt} µs, ${sample.rate > 0 ? 'each twice at most' : 'each once'}`;
+    return { message: 'A message was delivered too often.', expected, seen: `${sample.seen} deliveries` };
   }
 
   /**
-   * Whether there were implausibly many or few duplicates so far. By Bernstein's inequality, one check of a correct run fails
-   * with a probability of at most 2 × exp(-18). Six standard deviations are too few for small counts, which have a longer tail.
+   * Checks that the number of duplicates so far is plausible. By Bernstein's inequality, one check of a
+   * correct run fails with a probability of at most 2 × exp(-18). Six standard deviations are too few for
+   * small counts, which have a longer tail.
    */
-  judge(): Mismatch | null {
-    const off = Math.abs(this.doubled - this.expected);
-    if (off * off <= 36 * this.variance + 12 * off) return null;
-    const expected = `about ${Math.round(this.expected)} of ${this.followed} messages twice`;
-    return { message: 'The duplication rate is implausible.', expected, seen: `${this.doubled}` };
+  checkRate(): Mismatch | null {
+    const deviation = Math.abs(this.duplicates - this.expected);
+    if (deviation * deviation <= 36 * this.variance + 12 * deviation) return null;
+    const expected = `about ${Math.round(this.expected)} of ${this.samples} messages twice`;
+    return { message: 'The duplication rate is implausible.', expected, seen: `${this.duplicates}` };
   }
 
-  /** Nothing more can come of the message that was followed. */
-  private settle(link: LinkRecord, stoppedAt: Micros): Mismatch | null {
-    const { sentAt, sends, seen, rate } = link.followed;
+  /**
+   * Adds a link's sampled message to the statistics once it can no longer arrive, unless a fault interfered
+   * with it.
+   */
+  private completeSample(link: LinkRecord, stoppedAt: Micros): Mismatch | null {
+    const { sentAt, sends, seen, rate } = link.sample;
     const disturbed = Math.max(stoppedAt, link.cutAt, link.cloggedAt) >= sentAt || link.cut || link.clogged;
     if (sends !== 1 || seen === 0 || rate === 0 || disturbed) return null;
-    this.followed += 1;
+    this.samples += 1;
     this.expected += rate;
     this.variance += rate * (1 - rate);
-    this.doubled += seen - 1;
-    return this.judge();
+    this.duplicates += seen - 1;
+    return this.checkRate();
   }
 }

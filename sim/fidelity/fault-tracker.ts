@@ -2,8 +2,8 @@ import type { Micros } from '../clock/micros.ts';
 import type { Fault, LinkRef, MicrosRange, NodeRef } from '../plan/fault-plan.ts';
 import type { NodeIndex } from '../process/process.ts';
 
-/** What a link ought to be like, going by the faults alone. */
-export interface Expected {
+/** The expected condition of a link, derived from the active faults alone. */
+export interface ExpectedCondition {
   readonly cut: boolean;
   readonly clogged: boolean;
   readonly loss: number;
@@ -13,8 +13,8 @@ export interface Expected {
 
 interface Entry {
   readonly fault: Fault;
-  readonly struckAt: Micros;
-  /** Order of striking among all faults, heals included. */
+  readonly injectedAt: Micros;
+  /** The sequence number of the injection among all faults, including heals. */
   readonly order: number;
 }
 
@@ -24,8 +24,8 @@ interface Heal {
 }
 
 /**
- * The faults in force by name, and what each link should be like under them. Written from the meaning of the faults,
- * without the network's own code, so that the two can be compared.
+ * Tracks the active faults, and computes the expected condition of each link. It deliberately shares no code
+ * with the network, so that the two can be compared.
  */
 export class FaultTracker {
   private entries: Entry[] = [];
@@ -39,19 +39,19 @@ export class FaultTracker {
     this.isMember = isMember;
   }
 
-  /** Whether any fault in force changes its effect with time. */
-  get flapping(): boolean {
+  /** Whether a `flap` is active, so that link conditions change over time. */
+  get isFlapping(): boolean {
     return this.entries.some(({ fault }) => fault.kind === 'flap');
   }
 
-  strike(fault: Fault, at: Micros): void {
+  inject(fault: Fault, at: Micros): void {
     this.order += 1;
     if (fault.kind === 'heal') {
       if (fault.target === 'all') this.clear();
       else this.heals.push({ target: fault.target, order: this.order });
       return;
     }
-    if (!actsOn(fault, 'node')) this.entries.push({ fault, struckAt: at, order: this.order });
+    if (!actsOn(fault, 'node')) this.entries.push({ fault, injectedAt: at, order: this.order });
   }
 
   end(fault: Fault): void {
@@ -64,28 +64,28 @@ export class FaultTracker {
     this.heals = [];
   }
 
-  /** The faults in force. */
-  inForce(): readonly Fault[] {
+  /** Returns the active faults. */
+  activeFaults(): readonly Fault[] {
     return this.entries.map(({ fault }) => fault);
   }
 
-  /** A fault that should have ended before `now`, if there is one. */
-  overdue(now: Micros): Fault | null {
+  /** Returns an active fault that should have ended before `now`, or null. */
+  findOverdue(now: Micros): Fault | null {
     const late = this.entries.find(
-      ({ fault, struckAt }) => 'for' in fault && fault.for !== undefined && struckAt + fault.for < now,
+      ({ fault, injectedAt }) => 'for' in fault && fault.for !== undefined && injectedAt + fault.for < now,
     );
     return late?.fault ?? null;
   }
 
-  expected(from: NodeIndex, to: NodeIndex, now: Micros): Expected {
+  expectedCondition(from: NodeIndex, to: NodeIndex, now: Micros): ExpectedCondition {
     let cut = false;
     let clogged = false;
     let loss = 0;
     let duplicate = 0;
     let latency: MicrosRange | null = null;
-    for (const { fault, struckAt, order } of this.entries) {
-      const effect = actsOn(fault, 'links') ? this.onLink(fault, from, to, now - struckAt) : null;
-      if (effect === null || this.healedSince(order, from, to)) continue;
+    for (const { fault, injectedAt, order } of this.entries) {
+      const effect = actsOn(fault, 'links') ? this.onLink(fault, from, to, now - injectedAt) : null;
+      if (effect === null || this.isHealedSince(order, from, to)) continue;
       cut ||= effect.cut === true;
       clogged ||= effect.clogged === true;
       loss = Math.max(loss, effect.loss ?? 0);
@@ -95,13 +95,16 @@ export class FaultTracker {
     return { cut, clogged, loss, duplicate, latency };
   }
 
-  /** What a fault does to a link when it has been in force for `elapsed`; null if it does not touch the link. */
+  /**
+   * Returns the effect on a link of a fault that has been active for `elapsed`, or null if the fault does not
+   * affect the link.
+   */
   private onLink(
     fault: FaultOn<'links'>,
     from: NodeIndex,
     to: NodeIndex,
     elapsed: Micros,
-  ): Partial<Expected> | null {
+  ): Partial<ExpectedCondition> | null {
     const sender = this.name(from);
     const receiver = this.name(to);
     switch (fault.kind) {
@@ -119,7 +122,9 @@ export class FaultTracker {
       case 'clog':
         return includes(fault.link, sender, receiver) ? { clogged: true } : null;
       case 'flap':
-        return includes(fault.target, sender, receiver) ? { cut: turnOf(fault, elapsed) < fault.down } : null;
+        return includes(fault.target, sender, receiver)
+          ? { cut: cyclePositionOf(fault, elapsed) < fault.down }
+          : null;
       case 'slow':
         return includes(fault.target, sender, receiver) ? { latency: fault.latency } : null;
       case 'lossy':
@@ -129,7 +134,7 @@ export class FaultTracker {
     }
   }
 
-  private healedSince(order: number, from: NodeIndex, to: NodeIndex): boolean {
+  private isHealedSince(order: number, from: NodeIndex, to: NodeIndex): boolean {
     const sender = this.name(from);
     const receiver = this.name(to);
     return this.heals.some((heal) => heal.order > order && includes(heal.target, sender, receiver));
@@ -137,8 +142,8 @@ export class FaultTracker {
 }
 
 /**
- * What each kind of fault acts on. Faults of links and disks stay in force until their `for` is over. The monitor follows the
- * others in its record of the node.
+ * The subject that each kind of fault acts on. Link and disk faults stay active until their `for` has
+ * elapsed. The monitor tracks node faults in its `NodeRecord`.
  */
 const SUBJECTS = {
   isolate: 'links',
@@ -161,13 +166,13 @@ const SUBJECTS = {
   diskCorrupt: 'node',
 } as const satisfies Record<Fault['kind'], 'links' | 'disk' | 'node'>;
 
-/** A fault that acts on this subject. */
+/** The faults that act on the given subject: `links`, `disk` or `node`. */
 export type FaultOn<Subject> = Extract<
   Fault,
   { readonly kind: { [K in Fault['kind']]: (typeof SUBJECTS)[K] extends Subject ? K : never }[Fault['kind']] }
 >;
 
-/** Whether a fault acts on this subject. */
+/** Whether a fault acts on the given subject. */
 export function actsOn<Subject extends 'links' | 'disk' | 'node'>(
   fault: Fault,
   subject: Subject,
@@ -180,10 +185,10 @@ function slower(a: MicrosRange | null, b: MicrosRange | null): MicrosRange | nul
 }
 
 /**
- * How far into its present phase a flapping fault is. If its time ends at the very moment of a change, it ends instead
- * of changing; until that event it stays as it was.
+ * Returns the position of a `flap` within its current cycle. If the fault ends exactly when the link would
+ * change state, the link keeps its state until the fault ends.
  */
-function turnOf(fault: Fault & { readonly kind: 'flap' }, elapsed: Micros): Micros {
+function cyclePositionOf(fault: Fault & { readonly kind: 'flap' }, elapsed: Micros): Micros {
   const last = fault.for === undefined ? elapsed : Math.min(elapsed, fault.for - 1);
   return last % (fault.down + fault.up);
 }

@@ -9,33 +9,36 @@ import type { Mismatch } from './mismatch.ts';
 import { DuplicateTracker } from './duplicate-tracker.ts';
 import { FaultTracker, actsOn } from './fault-tracker.ts';
 import type { FaultOn } from './fault-tracker.ts';
-import { isFree, outputOf, stepOf } from './idle-node.ts';
+import { isFree, illegalOutputMismatch, illegalStepMismatch } from './idle-node.ts';
 import { LinkRecords } from './link-records.ts';
 import { LossTracker } from './loss-tracker.ts';
 import { NodeRecord } from './node-record.ts';
-import { wrongPassage } from './passage.ts';
+import { checkLinkDelivery } from './passage.ts';
 
-/** How many events are counted before they are reported as exercised. */
-const BATCH = 1024;
+/** The number of deliveries that are reported together as exercises of the property. */
+const EXERCISE_BATCH_SIZE = 1024;
 
-/** A node's clock is looked at no more often than this. */
-const CLOCK_LOOK: Micros = 10 * MILLISECOND;
+/** The minimum interval between two checks of a node's clock. */
+const CLOCK_CHECK_INTERVAL: Micros = 10 * MILLISECOND;
 
-/** Holds what happens against the profile and the faults, with books of its own. */
+/**
+ * Checks the simulator itself: compares every event with the world profile and the active faults, using its
+ * own independent model of links, disks, clocks and timers.
+ */
 export class FidelityMonitor<T extends ProcessTypes> implements Monitor<T> {
   private readonly profile: WorldProfile;
   private readonly view: WorldView<T>;
   private readonly report: Reporter;
   private readonly property: string;
   private readonly faultTracker: FaultTracker;
-  /** Links deliver in the order of sending. */
+  /** Whether links deliver messages in FIFO order. */
   private readonly keepsOrder: boolean;
   private readonly duplicates = new DuplicateTracker();
   private readonly losses = new LossTracker();
   private readonly nodes: NodeRecord<T>[] = [];
   private readonly links: LinkRecords;
   private readonly byName = new Map<string, NodeRecord<T>>();
-  private recovered = false;
+  private isRecovering = false;
   private unreported = 0;
 
   constructor(profile: WorldProfile, view: WorldView<T>, report: Reporter, property: string) {
@@ -57,53 +60,53 @@ export class FidelityMonitor<T extends ProcessTypes> implements Monitor<T> {
   }
 
   onSend(from: NodeIndex, to: NodeIndex): void {
-    this.leaves(from, 'a message');
+    this.checkOutput(from, 'a message');
     const link = this.links.between(from, to);
-    this.losses.sent(link);
-    this.judge(from, this.duplicates.sent(link, this.view.now, this.node(to).stoppedAt));
-    this.acts(from, 'send');
+    this.losses.onSend(link);
+    this.reportIfMismatch(from, this.duplicates.onSend(link, this.view.now, this.node(to).stoppedAt));
+    this.countTrigger(from, 'send');
   }
 
   onLost(from: NodeIndex, to: NodeIndex): void {
-    this.judge(from, this.losses.lost(this.links.between(from, to)), to);
+    this.reportIfMismatch(from, this.losses.onLost(this.links.between(from, to)), to);
   }
 
   onDeliver(from: NodeIndex, to: NodeIndex, _payload: unknown, sentAt: Micros): void {
     this.unreported += 1;
-    if (this.unreported === BATCH) this.flush();
-    this.takesInput(to);
-    this.travelled(from, to, sentAt);
+    if (this.unreported === EXERCISE_BATCH_SIZE) this.flush();
+    this.checkInput(to);
+    this.checkDelivery(from, to, sentAt);
   }
 
   onRequest(node: NodeIndex, _id: number, _body: T['Request'], origin: NodeIndex, sentAt: Micros): void {
-    this.takesInput(node);
-    if (origin >= 0) this.travelled(origin, node, sentAt);
+    this.checkInput(node);
+    if (origin >= 0) this.checkDelivery(origin, node, sentAt);
   }
 
   onStep(node: NodeIndex): void {
-    this.takesInput(node);
+    this.checkInput(node);
     const record = this.node(node);
     const { now } = this.view;
     if (now < record.clockDueAt) return;
-    record.clockDueAt = now + CLOCK_LOOK;
-    const mismatch = record.judgeClock(now, this.view.localClock(node));
+    record.clockDueAt = now + CLOCK_CHECK_INTERVAL;
+    const mismatch = record.checkClock(now, this.view.localClock(node));
     if (mismatch !== null) {
       this.fail(node, 'A clock left its bounds.', `a rate within ${record.maxPpm} ppm`, mismatch);
     }
   }
 
   onSaving(node: NodeIndex): void {
-    this.leaves(node, 'a save');
-    this.acts(node, 'save');
+    this.checkOutput(node, 'a save');
+    this.countTrigger(node, 'save');
     const record = this.node(node);
-    this.judge(node, record.disk.begins());
+    this.reportIfMismatch(node, record.disk.onSaving());
     record.beginSave(this.view.now);
   }
 
   onDurable(node: NodeIndex, before: T['Durable'] | undefined, after: T['Durable']): void {
     const record = this.node(node);
-    this.judge(node, record.disk.replaced(before, after));
-    this.acts(node, 'saved');
+    this.reportIfMismatch(node, record.disk.onDurable(before, after));
+    this.countTrigger(node, 'saved');
     const mismatch = record.endSave(this.view.now);
     if (mismatch !== null) {
       const expected = 'the save in progress, in its time';
@@ -112,44 +115,44 @@ export class FidelityMonitor<T extends ProcessTypes> implements Monitor<T> {
   }
 
   onRespond(node: NodeIndex): void {
-    this.leaves(node, 'a response');
+    this.checkOutput(node, 'a response');
   }
 
   onNote(node: NodeIndex): void {
-    this.leaves(node, 'a note');
+    this.checkOutput(node, 'a note');
   }
 
   onTimerSet(node: NodeIndex, timer: number, min: Micros, max: Micros): void {
     const record = this.node(node);
-    const waited = record.freedJustNow(this.view.now);
-    this.judge(node, record.timers.sets(timer, this.view.localClock(node), min, max, waited));
+    const waited = record.wasJustUnblocked(this.view.now);
+    this.reportIfMismatch(node, record.timers.onSet(timer, this.view.localClock(node), min, max, waited));
   }
 
   onTimerClear(node: NodeIndex, timer: number): void {
-    this.node(node).timers.clears(timer);
+    this.node(node).timers.onClear(timer);
   }
 
   onTimer(node: NodeIndex, timer: number): void {
-    this.takesInput(node);
+    this.checkInput(node);
     const record = this.node(node);
-    const waited = record.freedJustNow(this.view.now);
-    this.judge(node, record.timers.fires(timer, this.view.localClock(node), waited));
+    const waited = record.wasJustUnblocked(this.view.now);
+    this.reportIfMismatch(node, record.timers.onFire(timer, this.view.localClock(node), waited));
   }
 
   onArmed(fault: ArmableFault): void {
-    this.named(fault.node)?.armed.arm(fault);
+    this.nodeByName(fault.node)?.armed.arm(fault);
   }
 
   onStart(node: NodeIndex, disk: Disk<T>): void {
     const record = this.node(node);
-    this.judge(node, record.disk.found(disk));
+    this.reportIfMismatch(node, record.disk.onStart(disk));
     if (record.up) this.fail(node, 'A node was started that was running.', 'it to be down', 'it was up');
     record.start();
   }
 
   onStop(node: NodeIndex, reason: string | null): void {
     const record = this.node(node);
-    this.judge(node, record.disk.stopped(reason));
+    this.reportIfMismatch(node, record.disk.onStop(reason));
     record.stop(this.view.now);
     this.flush();
   }
@@ -157,24 +160,24 @@ export class FidelityMonitor<T extends ProcessTypes> implements Monitor<T> {
   onFault(fault: Fault, ended: boolean): void {
     const { now } = this.view;
     if (ended) this.faultTracker.end(fault);
-    else this.faultTracker.strike(fault, now);
-    if (actsOn(fault, 'node')) this.followNodeFault(fault, ended);
-    else if ('when' in fault && !ended) this.armedStruck(fault);
+    else this.faultTracker.inject(fault, now);
+    if (actsOn(fault, 'node')) this.trackNodeFault(fault, ended);
+    else if ('when' in fault && !ended) this.checkArmedInjection(fault);
     this.refresh();
   }
 
   onConditions(): void {
     const { now } = this.view;
-    if (!this.recovered && now >= this.view.recoveryFrom) {
-      this.recovered = true;
+    if (!this.isRecovering && now >= this.view.recoveryFrom) {
+      this.isRecovering = true;
       this.faultTracker.clear();
       for (const node of this.nodes) node.armed.disarm();
-      this.allWell();
+      this.healAllNodes();
       this.refresh();
-    } else if (this.faultTracker.flapping) {
+    } else if (this.faultTracker.isFlapping) {
       this.refresh();
     }
-    const overdue = this.faultTracker.overdue(now);
+    const overdue = this.faultTracker.findOverdue(now);
     if (overdue !== null) {
       this.fail(
         null,
@@ -187,105 +190,107 @@ export class FidelityMonitor<T extends ProcessTypes> implements Monitor<T> {
 
   onEnd(): void {
     this.flush();
-    this.judge(null, this.losses.judge());
-    this.judge(null, this.duplicates.judge());
+    this.reportIfMismatch(null, this.losses.checkRate());
+    this.reportIfMismatch(null, this.duplicates.checkRate());
   }
 
-  private leaves(node: NodeIndex, what: string): void {
+  private checkOutput(node: NodeIndex, what: string): void {
     const record = this.node(node);
-    if (!isFree(record, this.view.now)) this.judge(node, outputOf(record, what));
+    if (!isFree(record, this.view.now)) this.reportIfMismatch(node, illegalOutputMismatch(record, what));
   }
 
-  /** A node does what a fault may wait for. Once chaos is over none does. */
-  private acts(node: NodeIndex, on: StrikePoint['on']): void {
-    if (!this.recovered && this.view.now < this.view.recoveryFrom) {
-      this.judge(node, this.node(node).armed.did(on));
+  /** Counts a save or send that may trigger an armed fault. No fault is armed after the chaos phase. */
+  private countTrigger(node: NodeIndex, on: StrikePoint['on']): void {
+    if (!this.isRecovering && this.view.now < this.view.recoveryFrom) {
+      this.reportIfMismatch(node, this.node(node).armed.onTrigger(on));
     }
   }
 
-  private followNodeFault(fault: FaultOn<'node'>, ended: boolean): void {
+  private trackNodeFault(fault: FaultOn<'node'>, ended: boolean): void {
     switch (fault.kind) {
       case 'pause':
-        return this.paused(fault, ended);
+        return this.trackPause(fault, ended);
       case 'drift':
-        return this.named(fault.node)?.setDrift(fault.ppm);
+        return this.nodeByName(fault.node)?.setDrift(fault.ppm);
       case 'crash':
       case 'diskWipe':
       case 'diskCorrupt':
-        return this.crashedByFault(fault);
+        return this.checkCrash(fault);
       case 'heal':
-        return fault.target === 'all' ? this.allWell() : undefined;
+        return fault.target === 'all' ? this.healAllNodes() : undefined;
       case 'start':
       case 'restart':
-        // The start of the node is an event of its own.
+        // The node's start is reported separately, through `onStart`.
         return;
       default:
         fault satisfies never;
     }
   }
 
-  /** A node sleeps, or wakes; in a suspended machine its clock stands still meanwhile. */
-  private paused(fault: Fault & { readonly kind: 'pause' }, ended: boolean): void {
-    const record = this.named(fault.node);
+  /** Records the start or end of a pause. The clock of a suspended machine stops during the pause. */
+  private trackPause(fault: Fault & { readonly kind: 'pause' }, ended: boolean): void {
+    const record = this.nodeByName(fault.node);
     const { now } = this.view;
     if (ended) record?.wake(now);
     else record?.pause(now, now + fault.for, fault.clock === 'stopped');
   }
 
-  /** A fault has brought a node down. */
-  private crashedByFault(fault: Fault & { readonly kind: 'crash' | 'diskWipe' | 'diskCorrupt' }): void {
-    const record = this.named(fault.node);
+  /** Checks a fault that has taken a node down. */
+  private checkCrash(fault: Fault & { readonly kind: 'crash' | 'diskWipe' | 'diskCorrupt' }): void {
+    const record = this.nodeByName(fault.node);
     if (record === undefined) return;
     const { node, up, disk, armed } = record;
-    if (fault.kind === 'crash') this.judge(node, armed.struck(fault));
-    else this.judge(node, disk.destroyed(fault.kind === 'diskWipe' ? 'blank' : 'corrupt', up));
+    if (fault.kind === 'crash') this.reportIfMismatch(node, armed.onInjected(fault));
+    else this.reportIfMismatch(node, disk.onDestroyed(fault.kind === 'diskWipe' ? 'blank' : 'corrupt', up));
   }
 
-  private armedStruck(fault: ArmableFault): void {
-    const record = this.named(fault.node);
-    if (record !== undefined) this.judge(record.node, record.armed.struck(fault));
+  private checkArmedInjection(fault: ArmableFault): void {
+    const record = this.nodeByName(fault.node);
+    if (record !== undefined) this.reportIfMismatch(record.node, record.armed.onInjected(fault));
   }
 
-  private takesInput(node: NodeIndex): void {
+  private checkInput(node: NodeIndex): void {
     const record = this.node(node);
-    if (!isFree(record, this.view.now)) this.judge(node, stepOf(record, this.view.now));
+    if (!isFree(record, this.view.now))
+      this.reportIfMismatch(node, illegalStepMismatch(record, this.view.now));
   }
 
-  private travelled(from: NodeIndex, to: NodeIndex, sentAt: Micros): void {
+  private checkDelivery(from: NodeIndex, to: NodeIndex, sentAt: Micros): void {
     const { now } = this.view;
     const link = this.links.between(from, to);
     const took = now - sentAt;
+    // Fast path: a message with an ordinary delay on an undisturbed link needs no further check.
     const usual = sentAt > link.quietSince && took >= link.min && took <= link.max && !this.keepsOrder;
-    if (usual && sentAt !== link.followed.sentAt) return;
-    this.judge(from, this.duplicates.delivered(link, sentAt), to);
+    if (usual && sentAt !== link.sample.sentAt) return;
+    this.reportIfMismatch(from, this.duplicates.onDeliver(link, sentAt), to);
     if (usual) return;
-    const passage = {
+    const delivery = {
       sentAt,
       now,
-      waited: this.node(to).freedJustNow(now),
+      waited: this.node(to).wasJustUnblocked(now),
       queued: this.profile.network.bandwidth !== undefined,
       keepsOrder: this.keepsOrder,
     };
-    this.judge(from, wrongPassage(link, passage), to);
+    this.reportIfMismatch(from, checkLinkDelivery(link, delivery), to);
     link.lastSentAt = Math.max(link.lastSentAt, sentAt);
   }
 
-  private allWell(): void {
+  private healAllNodes(): void {
     for (const node of this.nodes) node.heal(this.view.now);
   }
 
-  /** Works out anew what the faults in force mean. */
+  /** Recomputes the expected condition of all links and disks from the active faults. */
   private refresh(): void {
     const { now } = this.view;
     this.links.refresh(this.faultTracker, now);
     for (const node of this.nodes) {
-      node.usualDisk();
+      node.resetDiskLatency();
       node.disk.setFull(false);
     }
-    for (const fault of this.faultTracker.inForce()) {
+    for (const fault of this.faultTracker.activeFaults()) {
       if (!actsOn(fault, 'disk')) continue;
-      if (fault.kind === 'diskSlow') this.named(fault.node)?.slowDisk(fault.latency);
-      else if (fault.kind === 'diskFull') this.named(fault.node)?.disk.setFull(true);
+      if (fault.kind === 'diskSlow') this.nodeByName(fault.node)?.slowDisk(fault.latency);
+      else if (fault.kind === 'diskFull') this.nodeByName(fault.node)?.disk.setFull(true);
       else fault satisfies never;
     }
     for (const node of this.nodes) node.refreshSave(now);
@@ -302,11 +307,11 @@ export class FidelityMonitor<T extends ProcessTypes> implements Monitor<T> {
     return record;
   }
 
-  private named(name: string): NodeRecord<T> | undefined {
+  private nodeByName(name: string): NodeRecord<T> | undefined {
     return this.byName.get(name);
   }
 
-  private judge(node: NodeIndex | null, mismatch: Mismatch | null, other?: NodeIndex): void {
+  private reportIfMismatch(node: NodeIndex | null, mismatch: Mismatch | null, other?: NodeIndex): void {
     if (mismatch !== null) this.fail(node, mismatch.message, mismatch.expected, mismatch.seen, other);
   }
 

@@ -3,13 +3,16 @@ import type { ProcessTypes } from '../process/process.ts';
 import type { Mismatch } from './mismatch.ts';
 import type { NodeRecord } from './node-record.ts';
 
-/** Whether a node can take a step, and have its effects performed: it is up, awake, and does not wait for its disk. */
+/**
+ * Whether a node can take a step and have its effects performed: it is up, not paused, and not waiting for a
+ * save.
+ */
 export function isFree<T extends ProcessTypes>(record: NodeRecord<T>, now: Micros): boolean {
-  return record.up && !record.saving && record.pausedUntil <= now;
+  return record.up && !record.isSaving && record.pausedUntil <= now;
 }
 
-/** A node that is not free took a step. */
-export function stepOf<T extends ProcessTypes>(record: NodeRecord<T>, now: Micros): Mismatch {
+/** Returns the mismatch for a step of a node that is down, paused or waiting for a save. */
+export function illegalStepMismatch<T extends ProcessTypes>(record: NodeRecord<T>, now: Micros): Mismatch {
   const seen = 'a step';
   if (!record.up) return { message: 'A node that is down took a step.', expected: 'no step', seen };
   if (record.pausedUntil <= now)
@@ -17,11 +20,14 @@ export function stepOf<T extends ProcessTypes>(record: NodeRecord<T>, now: Micro
   return { message: 'A paused node took a step.', expected: `no step before ${record.pausedUntil} µs`, seen };
 }
 
-/** Something left a node that is not free. */
-export function outputOf<T extends ProcessTypes>(record: NodeRecord<T>, what: string): Mismatch {
+/**
+ * Returns the mismatch for an output of a node that is down, paused or waiting for a save. `what` names the
+ * output.
+ */
+export function illegalOutputMismatch<T extends ProcessTypes>(record: NodeRecord<T>, what: string): Mismatch {
   const nothing = { expected: 'nothing', seen: what };
   if (!record.up) return { message: `Something left a node that is down: ${what}.`, ...nothing };
-  if (!record.saving) return { message: `Something left a node that is paused: ${what}.`, ...nothing };
+  if (!record.isSaving) return { message: `Something left a node that is paused: ${what}.`, ...nothing };
   const message = `Something left a node before its save was durable: ${what}.`;
   return { message, expected: 'nothing yet', seen: what };
 }

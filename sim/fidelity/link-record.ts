@@ -1,8 +1,11 @@
 import type { Micros } from '../clock/micros.ts';
 import type { MicrosRange } from '../plan/fault-plan.ts';
-import type { Expected } from './fault-tracker.ts';
+import type { ExpectedCondition } from './fault-tracker.ts';
 
-/** What a monitor remembers of a link, to check a delivery by the time of its sending. */
+/**
+ * The fidelity monitor's record of a link's current and past conditions, against which a delivery is checked
+ * by its send time.
+ */
 export class LinkRecord {
   private readonly usual: MicrosRange;
   private readonly usualLoss: number;
@@ -12,27 +15,33 @@ export class LinkRecord {
   clogged = false;
   loss: number;
   duplicate: number;
-  /** When it was last cut, and when it was restored after that (infinite while it is cut). */
+  /** The times at which the link was last cut and then restored. `restoredAt` is Infinity while it is cut. */
   cutAt: Micros = -1;
   restoredAt: Micros = -1;
-  /** When it was last clogged, and when that ended (infinite while it is clogged). */
+  /**
+   * The times at which the link was last clogged and then unclogged. `unclogAt` is Infinity while it is
+   * clogged.
+   */
   cloggedAt: Micros = -1;
   unclogAt: Micros = -1;
-  /** The latency in force since `changedAt`, and the widest range of all that ever were. */
+  /**
+   * `min` and `max` bound the latency since `changedAt`. `everMin` and `everMax` bound all latencies that the
+   * link has had.
+   */
   min: Micros;
   max: Micros;
   changedAt: Micros = -1;
   everMin: Micros;
   everMax: Micros;
-  /** When the message delivered last was sent. */
+  /** The latest send time of any message that was delivered. */
   lastSentAt: Micros = -1;
   /**
-   * What was sent after this, by an ordinary delay, has met nothing that would have to be looked into; infinite while it is
-   * cut or clogged.
+   * The time of the last cut, clog or latency change, or Infinity while the link is cut or clogged. A message
+   * that was sent later and has an ordinary delay needs no further check.
    */
   quietSince: Micros = -1;
-  /** The message that is being followed: see {@link DuplicateTracker}. */
-  readonly followed = { sentAt: -1, until: -1, sends: 0, seen: 0, rate: 0 };
+  /** The message whose deliveries are being counted: see {@link DuplicateTracker}. */
+  readonly sample = { sentAt: -1, until: -1, sends: 0, seen: 0, rate: 0 };
 
   constructor(usual: MicrosRange, usualLoss: number, usualDuplicate: number) {
     this.usual = usual;
@@ -44,12 +53,15 @@ export class LinkRecord {
     [this.everMin, this.everMax] = usual;
   }
 
-  /** When at the latest a message arrives on a link that keeps order. What was slowed before a change is as fast as the rest. */
+  /**
+   * Returns the latest allowed arrival time of a message on a FIFO link. When the latency changes, a delayed
+   * message arrives no later than a new one would.
+   */
   latestInOrder(sentAt: Micros): Micros {
     return Math.max(sentAt, this.changedAt) + Math.max(this.max, this.usual[1]);
   }
 
-  update(expected: Expected, now: Micros): void {
+  update(expected: ExpectedCondition, now: Micros): void {
     if (expected.cut !== this.cut) {
       this.cut = expected.cut;
       if (this.cut) this.cutAt = now;

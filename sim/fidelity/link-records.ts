@@ -5,7 +5,7 @@ import type { WorldView } from '../property/world-view.ts';
 import type { FaultTracker } from './fault-tracker.ts';
 import { LinkRecord } from './link-record.ts';
 
-/** What a monitor remembers of each link. */
+/** The fidelity monitor's records of all links. */
 export class LinkRecords {
   private readonly nodeCount: number;
   private readonly links: LinkRecord[] = [];
@@ -27,10 +27,10 @@ export class LinkRecords {
     return link;
   }
 
-  /** Works out anew what the faults in force mean for them. */
+  /** Recomputes the expected condition of every link from the active faults. */
   refresh(faults: FaultTracker, now: Micros): void {
     for (let from = 0; from < this.nodeCount; from += 1)
       for (let to = 0; to < this.nodeCount; to += 1)
-        this.between(from, to).update(faults.expected(from, to, now), now);
+        this.between(from, to).update(faults.expectedCondition(from, to, now), now);
   }
 }

@@ -1,14 +1,14 @@
 import type { LinkRecord } from './link-record.ts';
 import type { Mismatch } from './mismatch.ts';
 
-/** Compares how many messages were lost with how many should have been. */
+/** Compares the number of lost messages with the number that the links' loss rates predict. */
 export class LossTracker {
   private sends = 0;
   private losses = 0;
   private expected = 0;
   private variance = 0;
 
-  sent({ loss, cut }: LinkRecord): void {
+  onSend({ loss, cut }: LinkRecord): void {
     this.sends += 1;
     if (loss > 0 && !cut) {
       this.expected += loss;
@@ -16,16 +16,19 @@ export class LossTracker {
     }
   }
 
-  lost({ loss }: LinkRecord): Mismatch | null {
+  onLost({ loss }: LinkRecord): Mismatch | null {
     this.losses += 1;
-    if (loss > 0) return this.judge();
+    if (loss > 0) return this.checkRate();
     return { message: 'A message was lost on a link that loses none.', expected: 'no loss', seen: 'a loss' };
   }
 
-  /** More or fewer losses than chance allows: beyond eight standard deviations and a few. */
-  judge(): Mismatch | null {
-    const off = this.losses - this.expected;
-    if (off * off <= 64 * this.variance + 100) return null;
+  /**
+   * Checks that the number of losses is plausible: within eight standard deviations of its mean, plus a small
+   * margin.
+   */
+  checkRate(): Mismatch | null {
+    const deviation = this.losses - this.expected;
+    if (deviation * deviation <= 64 * this.variance + 100) return null;
     const expected = `about ${Math.round(this.expected)} of ${this.sends} messages lost`;
     return { message: 'The loss rate is implausible.', expected, seen: `${this.losses}` };
   }

@@ -1,4 +1,4 @@
-/** What is wrong with the world, in the words of a violation. */
+/** A difference between the simulator's behaviour and its specification, with the texts for a violation. */
 export interface Mismatch {
   readonly message: string;
   readonly expected: string;

@@ -3,12 +3,12 @@ import type { MicrosRange } from '../plan/fault-plan.ts';
 import type { NodeIndex, ProcessTypes } from '../process/process.ts';
 import { ArmedFaultTracker } from './armed-fault-tracker.ts';
 import { DiskTracker } from './disk-tracker.ts';
-import { Standstill } from './standstill.ts';
+import { ClockStopTracker } from './standstill.ts';
 import { TimerTracker } from './timer-tracker.ts';
 
 const MILLION = 1_000_000;
 
-/** What a monitor remembers of a node. */
+/** The fidelity monitor's record of a node. */
 export class NodeRecord<T extends ProcessTypes> {
   readonly node: NodeIndex;
   up = false;
@@ -17,27 +17,27 @@ export class NodeRecord<T extends ProcessTypes> {
   readonly timers = new TimerTracker();
   readonly armed = new ArmedFaultTracker();
   pausedUntil: Micros = -1;
-  private readonly standstill = new Standstill();
-  /** A save has begun that is not durable yet. */
-  saving = false;
-  /** When its last save became durable. */
+  private readonly clockStops = new ClockStopTracker();
+  /** Whether a save has started and is not yet durable. */
+  isSaving = false;
+  /** The time at which the node's last save became durable. */
   private freedAt: Micros = -1;
-  /** The largest rate error, either way, that its clock may have had since it was last looked at. */
+  /** The largest absolute drift, in ppm, that the node's clock may have had since its last check. */
   maxPpm: number;
 
-  /** From when on its clock may be looked at again. */
+  /** The earliest time for the next check of the node's clock. */
   clockDueAt: Micros = 0;
 
   private readonly usualPpm: number;
   private ppm: number;
   private readonly usualLatency: MicrosRange;
   private slowest: MicrosRange | null = null;
-  /** How long the save under way may take, from its beginning. */
+  /** The minimum and maximum duration of the save in progress. */
   private saveMin: Micros = 0;
   private saveMax: Micros = 0;
   private saveBegan: Micros = -1;
-  private seenTrue: Micros = -1;
-  private seenLocal: Micros = 0;
+  private lastCheckAt: Micros = -1;
+  private lastReading: Micros = 0;
 
   constructor(node: NodeIndex, latency: MicrosRange, ppm: number) {
     this.node = node;
@@ -54,45 +54,48 @@ export class NodeRecord<T extends ProcessTypes> {
   stop(now: Micros): void {
     this.up = false;
     this.stoppedAt = now;
-    this.timers.forget();
-    this.armed.stopped();
-    this.saving = false;
+    this.timers.clearAll();
+    this.armed.onStop();
+    this.isSaving = false;
     this.pausedUntil = -1;
-    this.standstill.end(now);
+    this.clockStops.end(now);
   }
 
-  /** The node sleeps until then, and its clock too if `clockStops`. */
+  /** Records that the node is paused until `until`. Its clock stops too if `clockStops` is true. */
   pause(now: Micros, until: Micros, clockStops: boolean): void {
     this.pausedUntil = Math.max(this.pausedUntil, until);
-    if (clockStops) this.standstill.begin(now, until);
+    if (clockStops) this.clockStops.begin(now, until);
   }
 
-  /** The node goes on now. */
+  /** Records that the node resumes now. */
   wake(now: Micros): void {
     this.pausedUntil = now;
-    this.standstill.end(now);
+    this.clockStops.end(now);
   }
 
-  /** Whether it became free only now, so that what it takes may have arrived before. */
-  freedJustNow(now: Micros): boolean {
+  /** Whether the node's save or pause ended at this very instant, so that its inputs may have been queued. */
+  wasJustUnblocked(now: Micros): boolean {
     return this.freedAt === now || this.pausedUntil === now;
   }
 
-  /** Everything that a `heal: all` puts right. */
+  /** Applies a `heal: all`: ends a pause, and resets the clock's drift. */
   heal(now: Micros): void {
     if (this.pausedUntil > now) this.wake(now);
     this.setDrift(this.usualPpm);
   }
 
   beginSave(now: Micros): void {
-    this.saving = true;
+    this.isSaving = true;
     this.saveBegan = now;
     const [min, max] = this.latency;
     this.saveMin = min;
     this.saveMax = max;
   }
 
-  /** The faults in force have changed: where the disk is faster now, the save under way takes no longer than a new one. */
+  /**
+   * Updates the bounds of the save in progress after the active faults have changed. If the disk is faster
+   * now, the save takes no longer than a new one would.
+   */
   refreshSave(now: Micros): void {
     const [min, max] = this.latency;
     const elapsed = now - this.saveBegan;
@@ -100,11 +103,14 @@ export class NodeRecord<T extends ProcessTypes> {
     this.saveMax = Math.min(this.saveMax, elapsed + max);
   }
 
-  /** The save under way is durable. Returns what is wrong with that, or null. */
+  /**
+   * Records that the save in progress is durable. Returns a description of the mismatch, or null if there is
+   * none.
+   */
   endSave(now: Micros): string | null {
     if (!this.up) return 'the node is down';
-    if (!this.saving) return 'no save is in progress';
-    this.saving = false;
+    if (!this.isSaving) return 'no save is in progress';
+    this.isSaving = false;
     this.freedAt = now;
     const took = now - this.saveBegan;
     return took < this.saveMin || took > this.saveMax
@@ -116,7 +122,7 @@ export class NodeRecord<T extends ProcessTypes> {
     return this.slowest ?? this.usualLatency;
   }
 
-  usualDisk(): void {
+  resetDiskLatency(): void {
     this.slowest = null;
   }
 
@@ -130,18 +136,23 @@ export class NodeRecord<T extends ProcessTypes> {
     this.maxPpm = Math.max(this.maxPpm, this.ppm);
   }
 
-  /** Compares the node's clock with true time since the last look. Returns what is wrong, or null. */
-  judgeClock(now: Micros, local: Micros): string | null {
-    const elapsed = now - this.seenTrue - this.standstill.since(now);
-    const shown = local - this.seenLocal;
-    const first = this.seenTrue < 0;
-    this.seenTrue = now;
-    this.seenLocal = local;
+  /**
+   * Compares the progress of the node's clock with true time since the last check. Returns a description of
+   * the mismatch, or null if there is none.
+   */
+  checkClock(now: Micros, local: Micros): string | null {
+    const elapsed = now - this.lastCheckAt - this.clockStops.takeStoppedTime(now);
+    const localElapsed = local - this.lastReading;
+    const first = this.lastCheckAt < 0;
+    this.lastCheckAt = now;
+    this.lastReading = local;
     if (first) return null;
     // Two microseconds for rounding at either end.
     const slack = 2 + (elapsed * this.maxPpm) / MILLION;
-    const off = shown - elapsed;
+    const deviation = localElapsed - elapsed;
     this.maxPpm = Math.max(this.usualPpm, this.ppm);
-    return off > slack || off < -slack ? `${shown} µs shown while ${elapsed} µs passed` : null;
+    return deviation > slack || deviation < -slack
+      ? `${localElapsed} µs shown while ${elapsed} µs passed`
+      : null;
   }
 }

@@ -2,23 +2,29 @@ import type { Micros } from '../clock/micros.ts';
 import type { LinkRecord } from './link-record.ts';
 import type { Mismatch } from './mismatch.ts';
 
-/** A message that has been delivered, in an order or at a time that needs a closer look. */
-export interface Passage {
+/** A delivered message whose timing or order needs a detailed check. */
+export interface Delivery {
   readonly sentAt: Micros;
   readonly now: Micros;
-  /** The receiver became free at this very instant: the message may have arrived and waited before. */
+  /**
+   * Whether the receiver was unblocked at this very instant, so that the message may have arrived earlier and
+   * been queued.
+   */
   readonly waited: boolean;
-  /** The bandwidth is limited, so that a message may wait for others to leave. */
+  /** Whether the bandwidth is limited, so that the message may have waited behind others. */
   readonly queued: boolean;
   readonly keepsOrder: boolean;
 }
 
-/** What the link would not have done to the message; null if all is well. */
-export function wrongPassage(link: LinkRecord, passage: Passage): Mismatch | null {
-  return wrongDelay(link, passage) ?? wrongWay(link, passage);
+/** Checks a delivery against the conditions of its link. Returns the mismatch, or null if there is none. */
+export function checkLinkDelivery(link: LinkRecord, delivery: Delivery): Mismatch | null {
+  return checkDelay(link, delivery) ?? checkReachabilityAndOrder(link, delivery);
 }
 
-function wrongDelay(link: LinkRecord, { sentAt, now, waited, queued, keepsOrder }: Passage): Mismatch | null {
+function checkDelay(
+  link: LinkRecord,
+  { sentAt, now, waited, queued, keepsOrder }: Delivery,
+): Mismatch | null {
   const took = now - sentAt;
   const asSent = sentAt > link.changedAt;
   if (took < (asSent ? link.min : link.everMin)) {
@@ -38,8 +44,11 @@ function wrongDelay(link: LinkRecord, { sentAt, now, waited, queued, keepsOrder 
   };
 }
 
-/** A message came although its link was cut or clogged, or before one that was sent earlier. */
-function wrongWay(link: LinkRecord, { sentAt, now, waited, keepsOrder }: Passage): Mismatch | null {
+/** Checks that a message did not cross a cut or clogged link, and did not overtake another on a FIFO link. */
+function checkReachabilityAndOrder(
+  link: LinkRecord,
+  { sentAt, now, waited, keepsOrder }: Delivery,
+): Mismatch | null {
   const sentWhileCut = sentAt > link.cutAt && sentAt < link.restoredAt;
   const inFlight =
     sentAt < link.cutAt && link.cutAt < now && !(waited && sentAt + link.everMin <= link.cutAt);

@@ -1,13 +1,13 @@
 import type { Micros } from '../clock/micros.ts';
 
-/** How long a node's clock should have been stopped, going by the faults that suspend its machine. */
-export class Standstill {
+/** Tracks how long a node's clock should have been stopped by `suspend` faults. */
+export class ClockStopTracker {
   private from: Micros = 0;
   private until: Micros = 0;
-  /** Standstills that are over and were not asked for yet. */
+  /** The total length of the completed stops that `takeStoppedTime` has not yet returned. */
   private total: Micros = 0;
 
-  /** The clock stops now; a standstill that goes on already becomes longer. */
+  /** Records that the clock stops now, or extends a stop in progress. */
   begin(now: Micros, until: Micros): void {
     if (now < this.until) {
       this.until = Math.max(this.until, until);
@@ -18,13 +18,13 @@ export class Standstill {
     this.until = until;
   }
 
-  /** The clock goes on now, if it does not already. */
+  /** Records that the clock resumes now, if it is stopped. */
   end(now: Micros): void {
     this.until = Math.min(this.until, now);
   }
 
-  /** How long the clock has been stopped since the last call. */
-  since(now: Micros): Micros {
+  /** Returns how long the clock has been stopped since the last call. */
+  takeStoppedTime(now: Micros): Micros {
     const until = Math.min(this.until, now);
     const total = this.total + until - this.from;
     this.total = 0;

@@ -1,17 +1,23 @@
 import type { Micros } from '../clock/micros.ts';
 import type { Mismatch } from './mismatch.ts';
 
-/** Two microseconds for rounding. */
+/** The tolerance for rounding, in microseconds. */
 const SLACK = 2;
 
-/** The timers of a node, by position: which are set, and between which readings of its own clock they must fire. */
+/**
+ * Tracks which of a node's timers are set, and between which readings of its local clock each must fire.
+ * Timers are identified by index.
+ */
 export class TimerTracker {
   private readonly set: boolean[] = [];
   private readonly earliest: Micros[] = [];
   private readonly latest: Micros[] = [];
 
-  /** The node sets a timer. `local` is its own clock; `waited`: it has become free only now, so what was due may wait. */
-  sets(timer: number, local: Micros, min: Micros, max: Micros, waited: boolean): Mismatch | null {
+  /**
+   * Records that a timer is set, and checks that its previous deadline was not missed. `local` is the node's
+   * clock. `waited` is true if the node was just unblocked, so that due timers may still be queued.
+   */
+  onSet(timer: number, local: Micros, min: Micros, max: Micros, waited: boolean): Mismatch | null {
     const late = (this.set[timer] ?? false) && !waited && local > (this.latest[timer] ?? 0) + SLACK;
     const due = this.latest[timer] ?? 0;
     this.set[timer] = true;
@@ -21,12 +27,12 @@ export class TimerTracker {
     return { message: 'A timer never fired.', expected: `by ${due} µs of its clock`, seen: `${local} µs` };
   }
 
-  clears(timer: number): void {
+  onClear(timer: number): void {
     this.set[timer] = false;
   }
 
-  /** A timer fires. */
-  fires(timer: number, local: Micros, waited: boolean): Mismatch | null {
+  /** Checks that a firing timer was set, and is neither early nor late. */
+  onFire(timer: number, local: Micros, waited: boolean): Mismatch | null {
     if (this.set[timer] !== true) {
       return {
         message: 'A timer fired that was not set.',
@@ -43,8 +49,8 @@ export class TimerTracker {
     return { message, expected: `${earliest} to ${latest} µs of its clock`, seen: `${local} µs` };
   }
 
-  /** The node has stopped. */
-  forget(): void {
+  /** Clears all timers, because the node has stopped. */
+  clearAll(): void {
     this.set.fill(false);
   }
 }

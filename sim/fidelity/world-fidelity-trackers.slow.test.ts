@@ -23,19 +23,19 @@ import { worldFidelity } from './world-fidelity.ts';
 type Node = Machine<RegisterTypes>;
 type Event = WorldEvent<RegisterTypes>;
 
-/** What a part of the world keeps to itself. */
+/** The private members of a part of the world. */
 function worldStateOf(part: object): WorldState<RegisterTypes> {
   return Reflect.get(part, 'world') as WorldState<RegisterTypes>;
 }
 
-/** What the property says of a scripted run; null if nothing. */
+/** Returns the property's violation in a scripted run, or null if there is none. */
 function saidOf(setup: ScriptedRun): string | null {
   const spec = specOf({ recovery: SECOND, ...setup });
   const { violation } = run({ ...spec, families: [worldFidelity(spec.profile)] });
   return violation?.message ?? null;
 }
 
-/** Says something every 10 ms of its own clock, and saves it. */
+/** A process that sends a message and saves every 10 ms of its local clock. */
 const busy: Script = {
   timers: ['work'],
   start: (_self, out) => {
@@ -51,10 +51,10 @@ const busy: Script = {
 
 const once = (fault: Fault, at = 200 * MILLISECOND): NonNullable<ScriptedRun['faults']> => [[at, fault]];
 
-describe('world-fidelity keeps books', () => {
+describe('the trackers of world-fidelity', () => {
   afterEach(repair);
 
-  it('that are right about the world as it is', () => {
+  it('accept the unmodified simulator', () => {
     for (const fault of [
       { kind: 'diskWipe', node: 'a', for: 9_000 },
       { kind: 'diskCorrupt', node: 'a', for: 9_000 },
@@ -76,7 +76,7 @@ describe('world-fidelity keeps books', () => {
     }
   });
 
-  describe('of disks, which catch', () => {
+  describe('for disks detect', () => {
     it('a crash that keeps a save which was not durable', () => {
       sabotage<object, [Node, string | null], void>(
         NodePower.prototype,
@@ -95,7 +95,7 @@ describe('world-fidelity keeps books', () => {
       );
     });
 
-    it('a disk that is full and takes saves all the same', () => {
+    it('a full disk that accepts saves', () => {
       sabotage<object, [number, Fault, object, Node], void>(
         DiskFaults.prototype,
         'impose',
@@ -108,7 +108,7 @@ describe('world-fidelity keeps books', () => {
       expect(saidOf({ script: busy, faults: once(full) })).toBe('A save started on a full disk.');
     });
 
-    it('a disk that stays full when there is room again', () => {
+    it('a disk that stays full after the fault has ended', () => {
       sabotage<object, [{ readonly fault: Fault; readonly machine: Node }], void>(
         DiskFaults.prototype,
         'lift',
@@ -137,7 +137,7 @@ describe('world-fidelity keeps books', () => {
       expect(saidOf(setup)).toBe('A save became durable that should not have.');
     });
 
-    it.each(['diskWipe', 'diskCorrupt'] as const)('%s that leaves the disk as it was', (kind) => {
+    it.each(['diskWipe', 'diskCorrupt'] as const)('%s that leaves the disk unchanged', (kind) => {
       sabotage<object, [Fault], boolean>(FaultInjector.prototype, 'apply', (self, apply, fault) => {
         const machine = worldStateOf(self).machine(0);
         const { disk } = machine;
@@ -162,7 +162,7 @@ describe('world-fidelity keeps books', () => {
       );
     });
 
-    it('a wiped disk under a node that runs on', () => {
+    it('a wiped disk whose node keeps running', () => {
       sabotage(NodePower.prototype, 'crash', () => undefined);
       const wipe = { kind: 'diskWipe', node: 'a', for: 1_000 } as const;
       expect(saidOf({ script: busy, faults: once(wipe) })).toBe(
@@ -171,7 +171,7 @@ describe('world-fidelity keeps books', () => {
     });
   });
 
-  describe('of timers, which catch', () => {
+  describe('for timers detect', () => {
     const clockless = { script: busy, driftPpm: 0 };
     const shifted = (by: number): void => {
       sabotage<object, [Node, unknown, unknown], void>(
@@ -198,19 +198,19 @@ describe('world-fidelity keeps books', () => {
     it.each([
       ['early', -1_000, 'A timer fired too early.'],
       ['late', 1_000, 'A timer fired too late.'],
-    ])('one that fires too %s', (_name, by, message) => {
+    ])('a timer that fires too %s', (_name, by, message) => {
       shifted(by);
       expect(saidOf(clockless)).toBe(message);
     });
 
-    it('one that fires while it should wait for a suspended machine', () => {
-      // The machine sleeps, and its clock runs on.
+    it('a timer that ignores the stopped clock of a suspended machine', () => {
+      // The machine is suspended, but its clock keeps running.
       sabotage(NodeClock.prototype, 'stop', () => undefined);
       const faults = once({ kind: 'pause', node: 'a', for: 90_000, clock: 'stopped' });
       expect(saidOf({ ...clockless, faults })).toBe('A clock left its bounds.');
     });
 
-    it('one that fires although it was cleared', () => {
+    it('a timer that fires although it was cleared', () => {
       const script: Script = {
         timers: ['work', 'cleared'],
         start: (_self, out) => {
@@ -230,7 +230,7 @@ describe('world-fidelity keeps books', () => {
       expect(saidOf({ script })).toBe('A timer fired that was not set.');
     });
 
-    it('one that survives a restart of its node', () => {
+    it('a timer that survives a restart of its node', () => {
       const script: Script = {
         timers: ['work'],
         start: (_self, out, { disk }) => {
@@ -255,7 +255,7 @@ describe('world-fidelity keeps books', () => {
       expect(saidOf({ script, faults })).toBe('A timer fired that was not set.');
     });
 
-    it('one that never fires', () => {
+    it('a timer that never fires', () => {
       sabotage(EventDispatcher.prototype, 'timerDue', () => false);
       const script: Script = {
         timers: ['work'],
@@ -272,8 +272,8 @@ describe('world-fidelity keeps books', () => {
     });
   });
 
-  describe('of duplicates, which catch', () => {
-    /** Makes every link duplicate at another rate than it should. */
+  describe('for duplicates detect', () => {
+    /** Makes every link duplicate messages at the wrong rate. */
     const rated = (rate: (own: number) => number): void => {
       for (const method of ['recompute', 'impose']) {
         sabotage<Link<RegisterTypes>, [], void>(Link.prototype, method, (self, original, ...args) => {
@@ -285,28 +285,28 @@ describe('world-fidelity keeps books', () => {
     const duplicating = { kind: 'duplicate', target: 'a', rate: 0.2 } as const;
     const long: ScriptedRun = { script: busy, chaos: 100 * SECOND, faults: once(duplicating) };
 
-    it('none, where a rate is what it says', () => {
+    it('no mismatch if the duplication rate is correct', () => {
       expect(saidOf(long)).toBe(null);
     });
 
-    it('every message doubled on a link that duplicates some', () => {
+    it('a link that duplicates all messages instead of some', () => {
       rated((own) => (own > 0 ? 1 : 0));
       expect(saidOf(long)).toBe('The duplication rate is implausible.');
     });
 
-    it('no message doubled on a link that duplicates some', () => {
+    it('a link that duplicates no messages instead of some', () => {
       rated(() => 0);
       expect(saidOf(long)).toBe('The duplication rate is implausible.');
     });
 
-    it('a message doubled where nothing duplicates', () => {
+    it('a duplicate on a link without duplication', () => {
       rated(() => 0.1);
       const faults = once({ kind: 'lossy', target: 'a', loss: 0.01 });
       expect(saidOf({ ...long, faults })).toBe('A message was delivered too often.');
     });
   });
 
-  describe('of armed faults, which catch', () => {
+  describe('for armed faults detect', () => {
     it.each([
       ['crash', 'save'],
       ['crash', 'saved'],
@@ -314,7 +314,7 @@ describe('world-fidelity keeps books', () => {
       ['isolation', 'save'],
       ['isolation', 'saved'],
       ['isolation', 'send'],
-    ] as const)('an armed %s that strikes a %s late, or early', (what, on) => {
+    ] as const)('an armed %s that is injected one %s late or early', (what, on) => {
       const kind = what === 'crash' ? what : 'isolate';
       const faults = once({ kind, node: 'a', when: { on, n: 3 }, for: 9_000 });
       const armedAt = (change: number): void => {

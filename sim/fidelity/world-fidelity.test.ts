@@ -23,7 +23,7 @@ import { WORLD_FIDELITY, worldFidelity } from './world-fidelity.ts';
 type Node = Machine<RegisterTypes>;
 type Event = WorldEvent<RegisterTypes>;
 
-/** Runs seeds until the property is violated, and returns what it says; null if it never is. */
+/** Runs seeds until the property is violated. Returns the violation, or null if there is none. */
 function caught(): string | null {
   for (let seed = 0; seed < 40; seed += 1) {
     const { violation } = run({ ...registerRun(seed), properties: [WORLD_FIDELITY] });
@@ -32,7 +32,7 @@ function caught(): string | null {
   return null;
 }
 
-/** What a part of the world keeps to itself. */
+/** The private members of a part of the world. */
 function worldStateOf(part: object): WorldState<RegisterTypes> {
   return Reflect.get(part, 'world') as WorldState<RegisterTypes>;
 }
@@ -40,7 +40,7 @@ function worldStateOf(part: object): WorldState<RegisterTypes> {
 describe('world-fidelity', () => {
   afterEach(repair);
 
-  it('holds in the world as it is, and is exercised by every delivery', () => {
+  it('holds in the unmodified simulator, and is exercised by every delivery', () => {
     const result = run({ ...registerRun(1), properties: [WORLD_FIDELITY] });
     expect(result.violation).toBe(null);
     const fidelity = result.properties.find(({ id }) => id === WORLD_FIDELITY);
@@ -48,9 +48,9 @@ describe('world-fidelity', () => {
     expect(fidelity?.exercised).toBeGreaterThan(result.counts.delivered / 2);
   });
 
-  // Each of these plants a fault in the simulator itself.
+  // Each of the following tests plants a bug in the simulator itself.
 
-  it('catches a cut link that lets through what is in flight', () => {
+  it('catches a cut link that delivers messages in flight', () => {
     sabotage(Network.prototype, 'isLate', () => false);
     expect(caught()).toBe('A message was delivered over a cut link.');
   });
@@ -92,8 +92,8 @@ describe('world-fidelity', () => {
     expect(violation?.message).toBe('A node that is down took a step.');
   });
 
-  it('catches a crash that stops the node, and lets out what it had begun', () => {
-    // The node goes down in the middle of its effects, and the rest is performed all the same.
+  it('catches a crashed node whose remaining effects are still performed', () => {
+    // The node crashes in the middle of its effects, and the rest are still performed.
     sabotage<object, [Node, string | null], void>(
       NodePower.prototype,
       'off',
@@ -161,7 +161,7 @@ describe('world-fidelity', () => {
     expect(caught()).toBe(message);
   });
 
-  it('catches saves that take longer than the profile says', () => {
+  it('catches saves that take longer than the profile allows', () => {
     sabotage<object, [number, number], number>(Stream.prototype, 'int', (_self, int, min, max) => {
       const drawn = int(min, max);
       return min === 0 && max === 9_000 ? drawn * 3 : drawn;
@@ -172,7 +172,7 @@ describe('world-fidelity', () => {
   it.each([
     ['three times', 3],
     ['a third of', 1 / 3],
-  ])('catches a loss of %s what the profile says', (_name, factor) => {
+  ])('catches a loss rate that is %s that of the profile', (_name, factor) => {
     sabotage<object, [number], boolean>(Stream.prototype, 'chance', (_self, chance, p) => chance(p * factor));
     const calm = {
       ...registerRun(1),
@@ -198,7 +198,7 @@ describe('world-fidelity', () => {
     expect(violation?.message).toMatch(/implausible|loses none/);
   });
 
-  it('catches a clock that drifts more than the profile says', () => {
+  it('catches a clock that drifts more than the profile allows', () => {
     sabotage<object, [number], number>(NodeClock.prototype, 'read', (_self, read, at) =>
       Math.floor(read(at) * 1.01),
     );

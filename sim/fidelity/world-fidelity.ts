@@ -3,14 +3,16 @@ import type { WorldProfile } from '../world/spec/system.ts';
 import type { PropertyFamily } from '../property/property.ts';
 import { FidelityMonitor } from './fidelity-monitor.ts';
 
-/** Id of the one property of {@link worldFidelity}. */
+/** The id of the single property of {@link worldFidelity}. */
 export const WORLD_FIDELITY = 'world-fidelity';
 
 /**
- * The world does what it says: nothing is delivered over a cut link, no effect leaves a node after its crash, no
- * message follows a save that was lost, delays, loss and drift stay within the profile, a paused node takes no step.
- * The monitor keeps its own books from the hooks and knows the profile only from here. It is for pure processes: how ordinary
- * programs use their disks, and that they are sent signals, is not in its books.
+ * Returns a property that checks the simulator itself. No message crosses a cut link, no effect leaves a node
+ * after its crash, no message follows a lost save, a paused node takes no step, and delays, loss and drift
+ * stay within `profile`.
+ *
+ * The monitor builds its own model from the hooks and from `profile`. It supports only pure processes: it
+ * does not model signals, or how ordinary programs use their disks.
  */
 export function worldFidelity<T extends ProcessTypes>(profile: WorldProfile): PropertyFamily<T> {
   return {

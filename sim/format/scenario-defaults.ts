@@ -5,7 +5,7 @@ import type { Range } from './yaml/quantity.ts';
 const latency: Range = [1 * MILLISECOND, 10 * MILLISECOND];
 const diskLatency: Range = [0, 10 * MILLISECOND];
 
-/** What every scenario has whose file does not say otherwise, whatever system it is for. */
+/** The default settings that the scenarios of all systems share. */
 export const SCENARIO_DEFAULTS = {
   latency,
   diskLatency,
@@ -13,5 +13,5 @@ export const SCENARIO_DEFAULTS = {
   recovery: 60 * SECOND,
 } as const;
 
-/** The longest run, and the longest recovery: far above any practical length. */
+/** The maximum duration of a run, and of its recovery phase. It is far above any practical length. */
 export const MAX_RUN: Micros = 1000 * HOUR;

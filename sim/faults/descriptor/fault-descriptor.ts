@@ -6,19 +6,19 @@ import type { FaultKey, FaultOf, StoredKinds } from './fault-key.ts';
 
 /** Formatters for the parts of a fault's description. Those of optional parts return '' or start with their separator. */
 export interface FaultText {
-  /** `8 s` */
+  /** Formats a duration: `8 s`. */
   duration(micros: Micros): string;
-  /** `10 ms to 2 s` */
+  /** Formats a range of durations: `10 ms to 2 s`. */
   range(range: MicrosRange): string;
-  /** `5 %` */
+  /** Formats a fraction as a percentage: `5 %`. */
   share(fraction: number): string;
-  /** `a`, `a → b` or `everything` */
+  /** Formats a node, a link or `all`: `a`, `a → b` or `everything`. */
   target(target: NodeRef | LinkRef): string;
-  /** ` for 8 s` */
+  /** Formats a fault's optional duration: ` for 8 s`. */
   lasting(micros: Micros | undefined): string;
-  /** `, back after 8 s` */
+  /** Formats the optional time until a restart: `, back after 8 s`. */
   downtime(micros: Micros | undefined): string;
-  /** ` as it starts its next save` */
+  /** Formats a fault's optional trigger: ` as it starts its next save`. */
   trigger(when: StrikePoint | undefined): string;
 }
 
@@ -29,31 +29,40 @@ export type FaultProblem = readonly [path: string, problem: string];
 export interface Descriptor<F extends Fault = Fault, Fields = Readonly<Record<string, FaultField>>> {
   /** The `kind` that plans and traces store. */
   readonly kind: F['kind'];
-  /** Which systems can have it: any, those whose nodes have a next version, or those with ordinary programs. */
+  /**
+   * The systems that support the fault: all systems, those whose nodes have a next version, or those with
+   * ordinary programs.
+   */
   readonly scope: 'any' | 'versions' | 'programs';
-  /** Whether it ends a fault or powers a node on. Reports do not count a repair as a fault, and draw no span for it. */
+  /**
+   * Whether this kind ends a fault or powers a node on. Reports do not count a repair as a fault, and draw no
+   * span for it.
+   */
   readonly isRepair?: true;
-  /** The fields, from which follow the validation, the named nodes, the keys in scenario files and the generation. */
+  /**
+   * The fault's fields. Validation, the list of affected nodes, the keys in scenario files and random
+   * generation are all derived from them.
+   */
   readonly fields: Fields;
   /**
-   * How scenario files write it. `flat`: the kind's key holds the first field, and the others stand beside it, as in
-   * `{ crash: a, for: 1s }`. `nested`: the key holds all fields, as in `{ pause: { node: a, for: 1s } }`. `nestedLink`: the
-   * same, with the `from` and `to` of its link among them.
+   * The layout in scenario files. `flat`: the kind's key holds the first field, and the other fields are its
+   * siblings, as in `{ crash: a, for: 1s }`. `nested`: the key holds all fields, as in `{ pause: { node: a,
+   * for: 1s } }`. `nestedLink`: like `nested`, with the link's `from` and `to` among the fields.
    */
   readonly syntax: 'flat' | 'nested' | 'nestedLink';
-  /** What it does, for the JSON schema and the reference of scenario files. */
+  /** A description of the fault, for the JSON schema and the reference of scenario files. */
   readonly doc: string;
-  /** Its name in counts, as in `1 crash` and `3 crashes`. */
+  /** The fault's name in counts, as in `1 crash` and `3 crashes`. */
   readonly noun: readonly [singular: string, plural: string];
-  /** Its name on the timeline of a run's page. */
+  /** The fault's label on the timeline of the HTML report. */
   readonly label: string;
-  /** Describes a fault as an order: `isolate a for 8 s`. */
+  /** Describes a fault in the imperative: `isolate a for 8 s`. */
   describe(fault: F, text: FaultText): string;
-  /** Says what a fault does. */
+  /** Returns the fault's effect as data. */
   effect(fault: F): FaultEffect;
   /**
-   * Lists simpler faults for shrinking to try, the simplest first. Each must be simpler by a measure that cannot fall for
-   * ever. Shrinking shortens and removes `for` by itself.
+   * Lists simpler faults for the shrinker to try, the simplest first. Each must be strictly simpler by a
+   * well-founded measure, so that shrinking terminates. The shrinker itself shortens and removes `for`.
    */
   simpler(fault: F): Iterable<Fault>;
   /** Checks rules that span several fields. */

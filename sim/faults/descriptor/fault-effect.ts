@@ -8,9 +8,12 @@ export interface Endpoint {
   readonly member: boolean;
 }
 
-/** What a fault does to each of its links. Where several faults act on a link, the strongest of each part counts. */
+/**
+ * The effect of a fault on each of its links. If several faults affect a link, the most severe value of each
+ * field applies.
+ */
 export interface LinkCondition {
-  /** Nothing arrives, not even what is in flight. */
+  /** The link drops all messages, including those in flight. */
   readonly cut?: true;
   /** Messages are held back until the fault ends. */
   readonly clogged?: true;
@@ -28,7 +31,7 @@ export interface LinksEffect {
   /** Selects the affected links, given all nodes of the run. */
   readonly links: (nodes: readonly Endpoint[]) => readonly LinkRef[];
   readonly condition: LinkCondition;
-  /** If present, the condition holds for `down`, is lifted for `up`, and so on in turn. */
+  /** If present, the condition alternates: it holds for `down`, and is then lifted for `up`. */
   readonly cycle?: { readonly up: Micros; readonly down: Micros };
 }
 
@@ -58,10 +61,10 @@ export type FaultEffect =
       readonly disk: 'blank' | 'corrupt';
       readonly for: Micros;
     }
-  /** Makes the node's program end one connection. `signal` tells it how. */
+  /** Makes the node's program end one connection, in the way that `signal` specifies. */
   | { readonly kind: 'endConnection'; readonly node: NodeRef; readonly signal: string };
 
-/** The links between a node and each of the others, in both directions. */
+/** Returns the links between a node and each of the others, in both directions. */
 export function linksOfNode(node: NodeRef, others: readonly Endpoint[]): readonly LinkRef[] {
   return others.flatMap(({ name }) =>
     name === node
@@ -73,7 +76,7 @@ export function linksOfNode(node: NodeRef, others: readonly Endpoint[]): readonl
   );
 }
 
-/** Whether a link is the target, or has it at one end. */
+/** Whether a link is the target, or has the target node at one end. */
 export function isLinkOf(target: NodeRef | LinkRef, { from, to }: LinkRef): boolean {
   return typeof target === 'string'
     ? target === from || target === to

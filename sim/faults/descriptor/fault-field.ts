@@ -2,8 +2,8 @@ import type { Micros } from '../../clock/micros.ts';
 import type { LinkRef, MicrosRange, NodeRef, StrikePoint } from '../../plan/fault-plan.ts';
 
 /**
- * The types of field that faults have, each with its values. Validation, the file syntax, the generators and the
- * replacement of nodes handle each type once, for all kinds of fault.
+ * Maps each type of fault field to the type of its values. Validation, the file syntax, the generators and
+ * the replacement of nodes handle each type once, for all kinds of fault.
  */
 export interface FieldValues {
   /** A node that runs the system under test. */
@@ -12,7 +12,7 @@ export interface FieldValues {
   readonly link: LinkRef;
   /** A directed link, or a node that stands for all of its links. */
   readonly target: NodeRef | LinkRef;
-  /** A target, or `all`. */
+  /** A link, a node, or `all`. */
   readonly targetOrAll: NodeRef | LinkRef;
   /** Two or more groups of nodes. */
   readonly groups: readonly (readonly NodeRef[])[];
@@ -28,7 +28,7 @@ export interface FieldValues {
   readonly ppm: number;
   /** An option that is off unless it is present. */
   readonly flag: boolean;
-  /** A save or a send that the fault waits for. Only crashes and faults of links can have one. */
+  /** The save or send that triggers the fault. Only crashes and link faults can have a trigger. */
   readonly trigger: StrikePoint;
 }
 
@@ -45,13 +45,16 @@ export interface ValueField<T extends FieldType = FieldType> {
 
 /** A field that the generators do not draw by its type. */
 type SpecialField<V> =
-  /** An optional choice among words. */
+  /** An optional choice from a fixed set of strings. */
   | { readonly type: 'choice'; readonly values: readonly (V & string)[]; readonly doc: string }
   /** An optional trigger that waits for a phase of a session. */
   | { readonly type: 'phase' }
-  /** A field whose presence makes the fault one of another kind. It is validated, and otherwise left to that kind. */
+  /**
+   * A field whose presence turns the fault into another kind, such as `clock` in a `pause`. It is validated
+   * here, and otherwise handled by that kind.
+   */
   | { readonly type: 'selector'; readonly values: readonly (V & string)[] }
-  /** The value of such a field in that other kind. */
+  /** A field with a fixed value that identifies the kind, such as `clock: 'stopped'` in a `suspend`. */
   | { readonly type: 'constant'; readonly value: V & string };
 
 /** Any field of a fault. */
@@ -71,7 +74,7 @@ type FieldFor<V> =
 /** A field for each property of the fault `F`, in the order in which faults of that kind are built and drawn. */
 export type FieldsOf<F> = { readonly [P in Exclude<keyof F, 'kind'>]: FieldFor<F[P]> };
 
-/** The node that a fault hits. */
+/** The `node` field of a fault: its target node. */
 export const NODE = { type: 'node', doc: 'The target member.' } as const;
 
 /** The `for` of a fault that must have an end. */

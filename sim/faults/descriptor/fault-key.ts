@@ -1,8 +1,8 @@
 import type { Fault, SessionPhase } from '../../plan/fault-plan.ts';
 
 /**
- * The kinds that plans and traces store as a form of another kind, each with the `kind` that is stored. `kill` is a
- * SIGKILL that waits for a phase of a session.
+ * Maps each kind of fault that plans and traces store as a variant of another kind to the stored `kind`. For
+ * example, `kill` is stored as a `crash` with a SIGKILL that waits for a phase of a session.
  */
 export interface StoredKinds {
   readonly suspend: 'pause';
@@ -25,7 +25,7 @@ export type FaultOf<K extends FaultKey> = Extract<
 
 const KEY_OF_ONLY = { connection: 'reset', session: 'terminate', dns: 'dns' } as const;
 
-/** The kind of a stored fault. */
+/** Returns the key of a stored fault's kind, such as `suspend` for a `pause` that stops the clock. */
 export function faultKey(fault: Fault): FaultKey {
   if (fault.kind === 'isolate' && fault.only !== undefined) return KEY_OF_ONLY[fault.only];
   if (fault.kind === 'crash' && phaseOf(fault) !== undefined) return 'kill';
@@ -35,7 +35,7 @@ export function faultKey(fault: Fault): FaultKey {
   return fault.kind;
 }
 
-/** The phase of a session that a fault waits for, if any. */
+/** Returns the phase of a database session that triggers a fault, if any. */
 export function phaseOf(fault: Fault): SessionPhase | undefined {
   return 'when' in fault && fault.when?.on === 'send' ? fault.when.phase : undefined;
 }

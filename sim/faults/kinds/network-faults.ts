@@ -198,7 +198,10 @@ function onTarget(target: NodeRef | LinkRef, condition: LinkCondition): LinksEff
   };
 }
 
-/** Every link between nodes of different groups; with `oneWay`, not those on which the first group sends. */
+/**
+ * Returns every link between nodes of different groups. With `oneWay`, it omits the links on which the first
+ * group sends.
+ */
 function linksBetween({ groups, oneWay }: FaultOf<'partition'>): readonly LinkRef[] {
   return groups.flatMap((senders, a) =>
     groups
@@ -229,7 +232,7 @@ function* simplerPartitions(fault: FaultOf<'partition'>): Generator<Fault> {
   }
 }
 
-/** The fault that cuts the same target for the whole time. */
+/** Returns a fault that cuts the same target for the whole duration. */
 function cutOff(fault: FaultOf<'flap' | 'lossy'>): Fault {
   return typeof fault.target === 'string'
     ? { kind: 'isolate', node: fault.target, ...sameDuration(fault) }

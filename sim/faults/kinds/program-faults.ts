@@ -5,7 +5,7 @@ import type { FaultOf } from '../descriptor/fault-key.ts';
 import { simplerTriggers } from './simpler-fields.ts';
 import { crash } from './node-faults.ts';
 
-/** The problem of a fault that waits for a phase of a session, and cannot. */
+/** The validation error for a fault that specifies a session phase although its kind does not support one. */
 export const MISPLACED_PHASE: FaultProblem = [
   'when.phase',
   'is only for a SIGKILL, a reset or a terminated session',

@@ -2,7 +2,10 @@ import type { Micros } from '../../clock/micros.ts';
 import type { ArmableFault, Fault, MicrosRange } from '../../plan/fault-plan.ts';
 import { rounderTimes, smallerNumbers } from '../../plan/simpler-number.ts';
 
-/** The fault without its trigger, without a kind of message to wait for, and with earlier triggers. */
+/**
+ * Yields the fault without its trigger, then with a trigger for any kind of message, then with earlier
+ * triggers.
+ */
 export function* simplerTriggers(fault: ArmableFault): Generator<Fault> {
   const { when, ...now } = fault;
   if (when === undefined) return;
@@ -12,14 +15,14 @@ export function* simplerTriggers(fault: ArmableFault): Generator<Fault> {
   for (const n of smallerNumbers(when.n, 1)) yield { ...fault, when: { ...when, n } };
 }
 
-/** The fault with a constant latency instead of a range, or with a rounder constant. */
+/** Returns variants of the fault with a constant latency instead of a range, or with a rounder constant. */
 export function simplerLatencies<F extends Fault & { readonly latency: MicrosRange }>(fault: F): F[] {
   const [min, max] = fault.latency;
   const constants = min === max ? [...rounderTimes(min)] : [max, min, Math.floor((min + max) / 2)];
   return constants.map((micros) => ({ ...fault, latency: [micros, micros] }));
 }
 
-/** The `for` of a fault, to be spread into a simpler fault of another kind. */
+/** Returns a fault's `for` as an object, to be spread into a simpler fault of another kind. */
 export function sameDuration(fault: { readonly for?: Micros }): { readonly for?: Micros } {
   return fault.for === undefined ? {} : { for: fault.for };
 }

@@ -13,7 +13,9 @@ import { at } from './time-fields.ts';
 /** The syntax of a field, with the name of the fault's property that holds its value. */
 type NamedSyntax = FieldSyntax & { readonly name: string };
 
-/** The faults that a scenario can list, by the key that identifies them: those of the given scopes. */
+/**
+ * Returns the syntax of each fault of the given scopes, with the key that identifies it in a scenario file.
+ */
 export function faultVariants(
   names: FaultNames,
   scopes: readonly Descriptor['scope'][] = ['any'],
@@ -24,7 +26,7 @@ export function faultVariants(
   }));
 }
 
-/** `{ at: 1s, crash: a, for: 2s }` */
+/** Returns the schema of a fault with the flat layout: `{ at: 1s, crash: a, for: 2s }`. */
 function flatShape(key: FaultKey, names: FaultNames): Shape<TimedFault> {
   const fields = syntaxOf(key, names);
   return mapped(
@@ -34,7 +36,7 @@ function flatShape(key: FaultKey, names: FaultNames): Shape<TimedFault> {
   );
 }
 
-/** `{ at: 1s, pause: { node: a, for: 2s } }` */
+/** Returns the schema of a fault with the nested layout: `{ at: 1s, pause: { node: a, for: 2s } }`. */
 function nestedShape(key: FaultKey, names: FaultNames): Shape<TimedFault> {
   const fields = syntaxOf(key, names);
   const inner = mapping(`${key}: { ${fields.flatMap(({ outline }) => outline ?? []).join(', ')} }`, fields);
@@ -46,7 +48,10 @@ function nestedShape(key: FaultKey, names: FaultNames): Shape<TimedFault> {
   );
 }
 
-/** The written fields of a kind. The keys of a trigger come last. */
+/**
+ * Returns the syntax of each field that scenario files contain for a kind of fault. The keys of a trigger
+ * come last.
+ */
 function syntaxOf(key: FaultKey, names: FaultNames): readonly NamedSyntax[] {
   const { syntax: layout, doc } = FAULTS[key];
   return fieldsOf(key)
@@ -62,7 +67,7 @@ function syntaxOf(key: FaultKey, names: FaultNames): readonly NamedSyntax[] {
     });
 }
 
-/** A mapping with the keys of these fields, after those of `before`. */
+/** Returns the schema of a YAML mapping that has the keys of `before`, followed by those of `fields`. */
 function mapping(
   what: string,
   fields: readonly FieldSyntax[],

@@ -16,19 +16,22 @@ export type Written = Readonly<Record<string, unknown>>;
 /** How a scenario file writes one field of a fault: with one key, or with several. */
 export interface FieldSyntax<Value = unknown, Keys = Written> {
   readonly keys: readonly AnyField[];
-  /** The field in the outline of its fault, such as `for: DURATION`. An optional field has none. */
+  /** The field's text in the synopsis of its fault, such as `for: DURATION`. An optional field has none. */
   readonly outline?: string;
   /** Further rules of the JSON schema, for the mapping that has the keys. */
   readonly schema?: JsonSchema;
   read(written: Keys): Value | undefined;
   write(value: Value): Keys;
-  /** Checks that the keys fit together. */
+  /** Checks that the field's keys are consistent with each other. */
   check?(written: Keys): { readonly found: string; readonly expected: string } | null;
 }
 
 const COUNT = count(1, 1_000_000);
 
-/** The syntax of a field whose key is `key`. Null if files do not write it, because it follows from the kind. */
+/**
+ * Returns the syntax of the field `key`, or null if scenario files omit the field because the kind of fault
+ * implies it.
+ */
 export function fieldSyntax(key: string, field: FaultField, names: FaultNames): FieldSyntax | null {
   const plain = (shape: Shape<unknown>, placeholder: string): FieldSyntax => {
     const doc = 'doc' in field ? field.doc : '';
@@ -75,7 +78,7 @@ export function fieldSyntax(key: string, field: FaultField, names: FaultNames): 
   }
 }
 
-/** A link whose `from` and `to` stand among the other keys of its fault. */
+/** Returns the syntax of a link whose `from` and `to` are siblings of the fault's other keys. */
 export function inlineLinkSyntax({ anyNode }: FaultNames): FieldSyntax {
   return withKeys(linkEnds(anyNode), {
     outline: 'from: NODE, to: NODE',
@@ -84,7 +87,7 @@ export function inlineLinkSyntax({ anyNode }: FaultNames): FieldSyntax {
   });
 }
 
-/** Types the functions of a syntax by its keys. */
+/** Builds a field's syntax, and infers the parameter types of its functions from `keys`. */
 function withKeys<const F extends readonly AnyField[], Value>(
   keys: F,
   syntax: Omit<FieldSyntax<Value, RecordOf<F>>, 'keys'>,
@@ -92,7 +95,7 @@ function withKeys<const F extends readonly AnyField[], Value>(
   return { keys, ...syntax };
 }
 
-/** Exactly one of `link` and `node`. */
+/** Returns the syntax of a fault's target: exactly one of the keys `link` and `node`. */
 function targetSyntax({ anyNode }: FaultNames, docOfNode: string): FieldSyntax {
   const keys = [
     optional('link', linkOf(anyNode), 'The target link (directed); alternatively `node`.'),
@@ -124,7 +127,7 @@ function targetOrAll({ anyNode }: FaultNames): Shape<NodeRef | LinkRef> {
   };
 }
 
-/** At most one of four keys. */
+/** Returns the syntax of a trigger: at most one of `onSave`, `afterSave`, `afterChange` and `afterSend`. */
 function triggerSyntax({ message }: FaultNames): FieldSyntax {
   const send = record('{ message: KIND, n: COUNT }', [
     optional('message', message, 'The kind of message; without it, any kind.'),
@@ -167,7 +170,7 @@ function triggerSyntax({ message }: FaultNames): FieldSyntax {
   });
 }
 
-/** A count without a phase counts statements. */
+/** Returns the syntax of a session-phase trigger. If `n` is given without `phase`, it counts statements. */
 function phaseSyntax(): FieldSyntax {
   const keys = [
     optional('phase', oneOf(SESSION_PHASES), 'The phase of a database session that the fault waits for.'),

@@ -7,7 +7,7 @@ import { UNREADABLE } from '../yaml/shape.ts';
 import type { Shape } from '../yaml/shape.ts';
 import type { Field } from '../yaml/record.ts';
 
-/** How the files of a system's scenarios name what faults hit. */
+/** The schemas for the names of fault targets in a system's scenario files. */
 export interface FaultNames {
   /** A node that can crash or be paused. */
   readonly member: Shape<NodeRef>;
@@ -19,24 +19,27 @@ export interface FaultNames {
   readonly message: Shape<string>;
 }
 
-/** The groups of a partition. `example`: how two of them are written. */
+/** Returns the schema of a partition's groups. `example` shows two groups, for error messages. */
 export function groupsOf(member: Shape<NodeRef>, example: string): FaultNames['groups'] {
   return listOf(listOf(member, 'members', { min: 1 }), `groups of members, as in ${example}`, { min: 2 });
 }
 
-/** A directed link between two nodes. */
+/** Returns the schema of a directed link between two nodes. */
 export function linkOf(node: Shape<NodeRef>): Shape<LinkRef> {
   return record('a link, { from: NODE, to: NODE }', linkEnds(node));
 }
 
-/** The two keys of a link. */
+/** Returns the fields `from` and `to` of a link. */
 export function linkEnds(
   node: Shape<NodeRef>,
 ): readonly [Field<'from', NodeRef, false>, Field<'to', NodeRef, false>] {
   return [required('from', node, 'The sender.'), required('to', node, 'The receiver.')];
 }
 
-/** The name of a node: the whole file decides whether there is one. `pattern`: for the JSON schema alone. */
+/**
+ * Returns the schema of a node's name. Whether the node exists is checked once the whole file is parsed.
+ * `pattern` is used only in the JSON schema.
+ */
 export function nodeShape(of: Mention['of'], pattern: string, expected: string): Shape<NodeRef> {
   return {
     expected,
@@ -46,7 +49,7 @@ export function nodeShape(of: Mention['of'], pattern: string, expected: string):
         place.complain(node, { expected });
         return UNREADABLE;
       }
-      // Which nodes exist depends on the cluster, which may follow further down: checked at the end.
+      // The cluster may be defined later in the file, so the name is checked at the end.
       place.mention(of, name, node);
       return name;
     },

@@ -4,10 +4,10 @@ import { required } from '../yaml/record.ts';
 import type { Field } from '../yaml/record.ts';
 import type { Shape } from '../yaml/shape.ts';
 
-/** A duration above 0. */
+/** The schema of a positive duration. */
 export const span: Shape<Micros> = single(durations, [1, Infinity]);
 
-/** The time of a fault, a request or an operator's action. */
+/** The `at` field: the time of a fault, a request or an operator's action. */
 export const at: Field<'at', Micros, false> = required(
   'at',
   single(durations),
