@@ -16,15 +16,15 @@ describe('a program with a next version', () => {
   it('shuts down gracefully, and continues with the other version on the same disk', async () => {
     await simulate(1, async (world) => {
       await world.start('server', counter({ restart: false }));
-      const ask = async (): Promise<string> => (await world.fetch('http://server:8080')).text();
-      expect(await ask()).toBe('old 1');
+      const fetchCounter = async (): Promise<string> => (await world.fetch('http://server:8080')).text();
+      expect(await fetchCounter()).toBe('old 1');
       await world.upgrade('server');
       expect(world.now).toBeLessThan(3 * SECOND);
-      expect(await ask()).toBe('next 2');
+      expect(await fetchCounter()).toBe('next 2');
       await world.restart('server');
-      expect(await ask()).toMatch(/^next/);
+      expect(await fetchCounter()).toMatch(/^next/);
       await world.downgrade('server');
-      expect(await ask()).toMatch(/^old/);
+      expect(await fetchCounter()).toMatch(/^old/);
       expect(world.logs('server')).toEqual(['old is told to end', 'next is told to end']);
     });
   });
@@ -74,7 +74,7 @@ describe('a program as a migration', () => {
     });
   });
 
-  async function interrupted(again: string): Promise<RunResult> {
+  async function runInterrupted(again: string): Promise<RunResult> {
     const system = defineSystem({
       nodes: { job: migration('./testing/make-folder.ts', { env: { AGAIN: again } }), server: counter() },
       deployment: ['job', 'server'],
@@ -92,13 +92,13 @@ describe('a program as a migration', () => {
   }
 
   it("blocks the servers' deployment and fails the run if it is not idempotent", async () => {
-    const { violation } = await interrupted('no');
+    const { violation } = await runInterrupted('no');
     expect(violation).toMatchObject({
       property: 'migration-succeeds',
       versions: { job: 'migrating', server: 'old' },
     });
     expect(violation?.message).toMatch(/^job fails repeatedly: .*EEXIST/);
-    const { properties } = await interrupted('yes');
+    const { properties } = await runInterrupted('yes');
     expect(properties.find(({ id }) => id === 'deployment-completes')?.status).toBe('held');
   });
 });

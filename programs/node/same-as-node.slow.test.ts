@@ -30,7 +30,7 @@ function onRealMachine(file: string): Outcome {
   return { text: stdout.trim(), exitCode: status };
 }
 
-async function simulated(file: string): Promise<Outcome> {
+async function runSimulated(file: string): Promise<Outcome> {
   let outcome: Outcome = { text: '', exitCode: null };
   await simulate(1, async (world) => {
     await Promise.race([world.start('machine', program(file, { env, restart: false })), world.sleep('1s')]);
@@ -45,11 +45,11 @@ it.each(programs)('%s behaves the same in a simulation as on a real machine', as
   const file = fileURLToPath(new URL(name, FOLDER));
   const real = onRealMachine(file);
   expect(real.text).not.toBe('');
-  expect(await simulated(file)).toEqual(real);
+  expect(await runSimulated(file)).toEqual(real);
 });
 
 it("emits Node's once-per-process warnings again in each start of a program", async () => {
   const file = fileURLToPath(new URL('warnings.mjs', FOLDER));
-  const first = await simulated(file);
-  expect(await simulated(file)).toEqual(first);
+  const first = await runSimulated(file);
+  expect(await runSimulated(file)).toEqual(first);
 });

@@ -215,7 +215,7 @@ describe('a misconfigured program', () => {
   });
 
   it('proves nothing if every request goes to a host that does not exist', async () => {
-    const exercised = async (host: string): Promise<boolean> => {
+    const isExercised = async (host: string): Promise<boolean> => {
       const system = defineSystem({
         nodes: { server: program('../testing/echo-server.ts'), ann: httpClient() },
         properties: [nothing],
@@ -224,7 +224,7 @@ describe('a misconfigured program', () => {
       const { properties } = await runSystem(system, 1);
       return (properties.find(({ id }) => id === 'requests-answered')?.exercised ?? 0) > 0;
     };
-    expect([await exercised('server'), await exercised('servr')]).toEqual([true, false]);
+    expect([await isExercised('server'), await isExercised('servr')]).toEqual([true, false]);
   });
 });
 

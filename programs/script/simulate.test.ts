@@ -55,21 +55,21 @@ describe('a script', () => {
   it('injects node and network faults', async () => {
     const seen: string[] = [];
     await simulate(3, async (world) => {
-      const ask = async (): Promise<void> => {
+      const probeServer = async (): Promise<void> => {
         const response = world.fetch(ADDRESS, { timeout: '3s' });
         seen.push(await response.then(({ status }) => String(status), String));
       };
       await world.start('server', echo());
       await world.partition('server', 'test');
-      await ask();
+      await probeServer();
       await world.heal();
-      await ask();
+      await probeServer();
       await world.crash('server');
       seen.push(String(world.state('server')));
       await world.restart('server');
-      await ask();
+      await probeServer();
       await world.kill('server');
-      await ask();
+      await probeServer();
       await world.until(async () => (await world.fetch(ADDRESS)).ok);
     });
     const timeout = 'TimeoutError: The operation was aborted due to timeout';

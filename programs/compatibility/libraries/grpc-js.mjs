@@ -48,7 +48,7 @@ function answerOf(call) {
   return new Promise((resolve) => call((error, answer) => resolve(error?.code ?? answer)));
 }
 
-async function askOver(client) {
+async function callOver(client) {
   equal(await answerOf((done) => client.double('21', done)), '42');
   equal(await answerOf((done) => client.double('x', done)), grpc.status.INVALID_ARGUMENT);
   const deadline = Date.now() + 500;
@@ -87,8 +87,8 @@ await exchange({
   async runClient() {
     const Client = grpc.makeGenericClientConstructor(service, 'Numbers');
     await Promise.all([
-      askOver(new Client('server:80', grpc.credentials.createInsecure())),
-      askOver(new Client('server:443', grpc.credentials.createSsl(pem('authority')))),
+      callOver(new Client('server:80', grpc.credentials.createInsecure())),
+      callOver(new Client('server:443', grpc.credentials.createSsl(pem('authority')))),
     ]);
   },
 });

@@ -17,7 +17,7 @@ const byValibot = v.object({
 });
 
 /** Validates an order with each package, and returns their verdicts. */
-async function judged(order) {
+async function validateOrder(order) {
   return {
     joi: byJoi.validate(order).error?.details[0].path[0] ?? null,
     yup: await byYup.validate(order, { strict: true }).then(
@@ -32,7 +32,7 @@ async function judged(order) {
 await exchange({
   serve() {
     createServer(async (request, response) => {
-      response.end(JSON.stringify(await judged(await json(request))));
+      response.end(JSON.stringify(await validateOrder(await json(request))));
     }).listen(80);
   },
   async runClient() {

@@ -14,10 +14,10 @@ interface ThreadStreamOptions {
 const WORKER_SOURCE = `
 const { parentPort, workerData } = require('node:worker_threads');
 const { filename, input } = workerData;
-const tell = (code, more) => parentPort.postMessage({ code, ...more });
+const report = (code, more) => parentPort.postMessage({ code, ...more });
 const functionIn = (found) => (typeof found === 'object' ? functionIn(found.default) : found);
 
-async function flushed(output) {
+async function flushOutput(output) {
   if (typeof output.flush === 'function') await new Promise((done, fail) => {
     const result = output.flush((error) => (error ? fail(error) : done()));
     if (output.flush.length === 0) done(result);
@@ -27,16 +27,16 @@ async function flushed(output) {
 
 import(filename).then(async (found) => {
   const output = await functionIn(found)(workerData.workerData);
-  output.on('error', (err) => tell('ERROR', { err }));
+  output.on('error', (err) => report('ERROR', { err }));
   output.on('close', () => setImmediate(() => process.exit(0)));
   input.on('message', ({ lines, flush }) => {
     if (lines !== undefined) output.write(lines);
     else if (flush === undefined) output.end();
-    else flushed(output).then(() => tell('FLUSHED', { flush }), (err) => tell('ERROR', { err }));
+    else flushOutput(output).then(() => report('FLUSHED', { flush }), (err) => report('ERROR', { err }));
   });
-  tell('READY');
+  report('READY');
 }).catch((err) => {
-  tell('ERROR', { err });
+  report('ERROR', { err });
   process.exit(1);
 });
 `;

@@ -5,7 +5,7 @@ import { simulate } from '../../script/simulate.ts';
 
 const FILE = fileURLToPath(new URL('../../testing/make-keys.mjs', import.meta.url));
 
-async function printed(seed: number): Promise<readonly string[]> {
+async function outputOf(seed: number): Promise<readonly string[]> {
   let lines: readonly string[] = [];
   await simulate(seed, async (world) => {
     await world.start('machine', program(FILE));
@@ -15,8 +15,8 @@ async function printed(seed: number): Promise<readonly string[]> {
 }
 
 it("derives keys and signatures from the run's seed", async () => {
-  const first = await printed(1);
+  const first = await outputOf(1);
   expect(new Set(first).size).toBe(11);
-  expect(await printed(1)).toEqual(first);
-  expect(new Set([...first, ...(await printed(2))]).size).toBe(22);
+  expect(await outputOf(1)).toEqual(first);
+  expect(new Set([...first, ...(await outputOf(2))]).size).toBe(22);
 });

@@ -10,7 +10,7 @@ type Kind = string;
 
 type Compiled = (...values: unknown[]) => unknown;
 
-/** Libraries such as ajv generate the same code at each start. */
+/** The maximum size of the cache of compiled code. Libraries such as ajv generate the same code at each start. */
 const MAX_COMPILED = 5000;
 const compiled = new Map<string, { readonly globals: readonly string[]; readonly run: Compiled }>();
 
@@ -29,7 +29,7 @@ function runWithGlobals(body: string, ...args: unknown[]): unknown {
 }
 
 /** Compiles a function from strings, as `new Function` does. */
-function made(kind: Kind, given: readonly unknown[]): unknown {
+function compileGenerated(kind: Kind, given: readonly unknown[]): unknown {
   const parameters = given.slice(0, -1).map(String).join(',');
   const [body = ''] = given.slice(-1).map(String);
   return runWithGlobals(`return ${kind} anonymous(${parameters}\n) {\n${body}\n}`);
@@ -37,9 +37,9 @@ function made(kind: Kind, given: readonly unknown[]): unknown {
 
 function constructorFor(real: FunctionConstructor, kind: Kind): FunctionConstructor {
   const simulated: FunctionConstructor = new Proxy(real, {
-    apply: (_real, _self, given: unknown[]) => made(kind, given),
+    apply: (_real, _self, given: unknown[]) => compileGenerated(kind, given),
     construct(_real, given: unknown[], target) {
-      const result = made(kind, given) as object;
+      const result = compileGenerated(kind, given) as object;
       return target === simulated
         ? result
         : (Object.setPrototypeOf(result, target.prototype as object) as object);
@@ -48,10 +48,10 @@ function constructorFor(real: FunctionConstructor, kind: Kind): FunctionConstruc
   return simulated;
 }
 
-/** `Function`. */
+/** The `Function` constructor that programs see. The code that it compiles uses the program's globals. */
 export const SimulatedFunction = constructorFor(Function, 'function');
 
-/** An indirect `eval`: the code sees the globals, and no local variables. What it declares does not become global. */
+/** Implements an indirect `eval`: the code sees the program's globals, and its declarations stay local. */
 export function simulatedEval(code: unknown): unknown {
   return runWithGlobals('return eval(arguments[arguments.length - 1])', code);
 }
@@ -66,8 +66,8 @@ const CONSTRUCTORS = [
 let areGuarded = false;
 
 /**
- * Every function exposes its constructor: `(() => {}).constructor`. Patches that, so that programs get the simulated
- * one and all other code the real one.
+ * Patches the `constructor` property of all kinds of functions, as in `(() => {}).constructor`, so that programs get
+ * the simulated constructor and all other code the real one.
  */
 export function guardConstructors(): void {
   if (areGuarded) return;

@@ -41,7 +41,7 @@ describe('a crash that is triggered by a file change', () => {
       void world.call('app', 'writeLocked', 'data', PIECE + 1).then(answered, () => undefined);
       await world.sleep('3s');
       expect(isAnswered).toBe(false);
-      left = await world.call('app', 'look', 'data');
+      left = await world.call('app', 'inspectFile', 'data');
     });
     return left;
   }

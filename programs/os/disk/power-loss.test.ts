@@ -28,7 +28,7 @@ function outbox(keep: (durable: unknown) => void): HostOutbox<ProcessTypes> {
 }
 
 /** Returns the files of a machine that boots from this disk. */
-function started(
+function bootMachine(
   found: StoredDisk<ProcessTypes>,
   incarnation: number,
   out: HostOutbox<ProcessTypes>,
@@ -43,7 +43,7 @@ function machine(): { files: Files; kept: () => DiskImage; wait: () => void } {
   const out = outbox((durable) => {
     image = durable;
   });
-  const { files, kernel } = started({ kind: 'blank' }, 1, out);
+  const { files, kernel } = bootMachine({ kind: 'blank' }, 1, out);
   return {
     files,
     kept: () => {
@@ -69,7 +69,7 @@ function outcomes(image: DiskImage, path: string): readonly string[] {
   for (let seed = 1; seed <= 200; seed += 1) {
     const incarnation = streams(seed).stream('incarnation').int(1, 1e9);
     const out = outbox(() => {});
-    found.add(contentOf(started({ kind: 'durable', durable: image }, incarnation, out).files, path));
+    found.add(contentOf(bootMachine({ kind: 'durable', durable: image }, incarnation, out).files, path));
   }
   return [...found].sort();
 }
@@ -149,7 +149,7 @@ describe('after a power loss', () => {
     const notes = new Set<string>();
     for (let seed = 1; seed <= 50; seed += 1) {
       const out = { ...outbox(() => {}), note: (note: unknown) => notes.add(JSON.stringify(note)) };
-      started({ kind: 'durable', durable: kept() }, seed, out);
+      bootMachine({ kind: 'durable', durable: kept() }, seed, out);
     }
     expect([...notes]).toEqual(['{"kind":"lost","files":["/log"],"more":0}']);
   });
@@ -159,7 +159,7 @@ describe('after a power loss', () => {
     files.makeFolder('data', 0o755);
     syncFolder(files);
     const out = outbox(() => {});
-    const restarted = started({ kind: 'durable', durable: kept() }, 1, out).files;
+    const restarted = bootMachine({ kind: 'durable', durable: kept() }, 1, out).files;
     write(restarted, 'data/log', 'one');
     expect(contentOf(restarted, 'data/log')).toBe('one');
     expect(restarted.entriesOf('data').map(([name, { kind }]) => [name, kind])).toEqual([['log', 'file']]);

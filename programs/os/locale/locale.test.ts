@@ -8,7 +8,7 @@ import { runProgram } from '../../testing/run-program.ts';
 const PROBE = join(import.meta.dirname, '../../testing/use-region.mjs');
 
 /** Returns what the probe observes on a simulated machine with these environment variables. */
-async function simulated(env: Record<string, string>): Promise<unknown> {
+async function runSimulated(env: Record<string, string>): Promise<unknown> {
   const node = program(PROBE, { env, state: ({ found }: { found: object }) => found });
   const properties = [always('there are nodes', ({ nodes }) => nodes.length > 0)];
   const { view } = await runProgram(defineSystem({ nodes: { node }, properties }), 1);
@@ -26,5 +26,5 @@ it.each([
   [{ TZ: 'America/St_Johns', LANG: 'C.UTF-8', LC_ALL: 'tr_TR' }],
   [{ TZ: ':Australia/Lord_Howe', LANG: 'en_GB', LC_MESSAGES: 'sv_SE.UTF-8' }],
 ])('gives the same language and time zone as real Node with %j', async (env) => {
-  expect(await simulated(env)).toEqual(real(env));
+  expect(await runSimulated(env)).toEqual(real(env));
 });

@@ -14,7 +14,7 @@ interface Identity {
   readonly now: number;
 }
 
-const state = ({ heard }: { heard: string[] }): object => ({ heard });
+const state = ({ events }: { events: string[] }): object => ({ events });
 const neighbour = (options: ProgramOptions) => program('./testing/neighbour.ts', { state, ...options });
 const onHost = neighbour({ machine: 'host', files: { count: '0' } });
 const mounting = neighbour({ mounts: { '/shared': 'nas' } });
@@ -51,7 +51,7 @@ describe('programs on one machine', () => {
       await world.call('ann', 'call', 'writeFile', '/tmp/note', 'hello');
       expect(await world.call('bob', 'read', '/tmp/note')).toBe('hello');
       expect(await world.call('eve', 'call', 'exists', '/tmp/note')).toBe(false);
-      expect(world.state('bob')).toEqual({ heard: ['rename note', 'change note'] });
+      expect(world.state('bob')).toEqual({ events: ['rename note', 'change note'] });
       await world.inject({ kind: 'diskFull', node: 'ann' });
       expect(await world.call('bob', 'call', 'writeFile', 'more', 'x')).toBe('ENOSPC');
     }));
@@ -64,14 +64,14 @@ describe('programs on one machine', () => {
         expect(await world.call('ann', 'serve', where)).toBe('EADDRINUSE');
       }
       for (const name of ['host', 'ann', 'bob'])
-        expect(await world.call('eve', 'ask', 80, name)).toMatch(`${pid} `);
+        expect(await world.call('eve', 'readResponse', 80, name)).toMatch(`${pid} `);
       await world.partition('ann', 'bob');
-      expect(await world.call('ann', 'ask', 80)).toMatch(new RegExp(`^${pid} .*127\\.0\\.0\\.1$`));
-      expect(await world.call('ann', 'ask', '/tmp/socket')).toBe(String(pid));
+      expect(await world.call('ann', 'readResponse', 80)).toMatch(new RegExp(`^${pid} .*127\\.0\\.0\\.1$`));
+      expect(await world.call('ann', 'readResponse', '/tmp/socket')).toBe(String(pid));
       await world.call('bob', 'receive', 53);
       await world.call('ann', 'send', 53, 'a datagram');
       await world.sleep('10ms');
-      expect(world.state('bob')).toEqual({ heard: ['a datagram'] });
+      expect(world.state('bob')).toEqual({ events: ['a datagram'] });
     }));
 
   it('share its host name and process ids, and a kill affects only one of them', () =>
@@ -81,7 +81,7 @@ describe('programs on one machine', () => {
       expect(await world.call('eve', 'signal', bob.pid, 0)).toBe('ESRCH');
       expect(await world.call('ann', 'signal', bob.pid, 'SIGUSR2')).toBe(true);
       await world.sleep('1ms');
-      expect(world.state('bob')).toEqual({ heard: ['SIGUSR2'] });
+      expect(world.state('bob')).toEqual({ events: ['SIGUSR2'] });
       await world.kill('bob');
       await world.sleep('2s');
       expect(await world.call('ann', 'signal', bob.pid, 0)).toBe('ESRCH');
@@ -95,8 +95,8 @@ describe('programs on one machine', () => {
     onMachine(async (world) => {
       const { pid } = await identityOf(world, 'ann');
       await world.inject({ kind: 'diskSlow', node: 'ann', latency: [SECOND, SECOND] });
-      void world.call('ann', 'leave', 'count').catch(() => undefined);
-      expect(await world.call('bob', 'leftBy', pid, 'count')).toBe('last words');
+      void world.call('ann', 'writeAndExit', 'count').catch(() => undefined);
+      expect(await world.call('bob', 'readIfExited', pid, 'count')).toBe('last words');
     }));
 
   it('stop together when the machine is suspended, and individually when they are paused', () =>
@@ -156,8 +156,8 @@ describe.each([
   ['one machine', onMachine, '/'],
   ['a shared disk', overNetwork, '/shared/'],
 ] as const)('synchronous calls of two programs on %s', (_where, run, folder) => {
-  async function counted(...lock: string[]): Promise<{ counts: number[]; heard: Set<string> }> {
-    const found = { counts: [] as number[], heard: new Set<string>() };
+  async function runCounters(...lock: string[]): Promise<{ counts: number[]; events: Set<string> }> {
+    const found = { counts: [] as number[], events: new Set<string>() };
     for (const seed of [1, 2, 3])
       await run(async (world) => {
         await Promise.all(
@@ -165,19 +165,19 @@ describe.each([
         );
         found.counts.push(Number(await world.call('ann', 'read', `${folder}count`)));
         for (const node of ['ann', 'bob'])
-          for (const each of (world.state(node) as { heard: string[] }).heard) found.heard.add(each);
+          for (const each of (world.state(node) as { events: string[] }).events) found.events.add(each);
       }, seed);
     return found;
   }
 
   it('interleave', async () => {
-    const { counts, heard } = await counted();
+    const { counts, events } = await runCounters();
     expect(Math.min(...counts)).toBeLessThan(40);
-    expect([...heard]).toEqual(['an empty file']);
+    expect([...events]).toEqual(['an empty file']);
   });
 
   it('do not interleave under a lock', async () => {
-    expect(await counted(`${folder}lock`)).toEqual({ counts: [40, 40, 40], heard: new Set() });
+    expect(await runCounters(`${folder}lock`)).toEqual({ counts: [40, 40, 40], events: new Set() });
   });
 });
 
@@ -193,7 +193,7 @@ describe('a shared disk', () => {
       await world.call('bob', 'watch', '/shared');
       await world.call('ann', 'call', 'link', '/shared/lock', '/shared/other');
       await world.sleep('1s');
-      expect(world.state('bob')).toEqual({ heard: [] });
+      expect(world.state('bob')).toEqual({ events: [] });
     }));
 
   it('keeps written data when a client or the server loses power, until it is wiped', () =>
@@ -236,7 +236,7 @@ describe('a shared disk', () => {
 });
 
 describe('an SQLite database that two programs use', () => {
-  async function started(world: ScriptWorld, mode: string, options: ProgramOptions): Promise<void> {
+  async function startUsers(world: ScriptWorld, mode: string, options: ProgramOptions): Promise<void> {
     const path = options.mounts === undefined ? '/items.db' : '/shared/items.db';
     const user = program('./testing/database-user.mjs', { args: [path, mode], ...options });
     await world.start('nas', nas);
@@ -249,7 +249,7 @@ describe('an SQLite database that two programs use', () => {
     ['delete', { mounts: { '/shared': 'nas' } }],
   ])('has one writer, whose locks are released when it exits: %s, %j', async (mode, options) => {
     await simulate(1, async (world) => {
-      await started(world, mode, options);
+      await startUsers(world, mode, options);
       const insert = (node: string): Promise<unknown> =>
         world.call(node, 'run', 'insert into items default values returning id');
       expect([await insert('ann'), await insert('bob'), await insert('ann')].flat()).toEqual([
@@ -268,7 +268,7 @@ describe('an SQLite database that two programs use', () => {
   });
 
   it('does not support a write-ahead log across machines', async () => {
-    const run = simulate(1, (world) => started(world, 'wal', { mounts: { '/shared': 'nas' } }));
+    const run = simulate(1, (world) => startUsers(world, 'wal', { mounts: { '/shared': 'nas' } }));
     await expect(run).rejects.toThrow(/write-ahead log of SQLite together with another machine/);
   });
 });

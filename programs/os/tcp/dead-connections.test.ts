@@ -30,7 +30,7 @@ async function logsAfter(script: (world: World) => Promise<unknown>): Promise<re
   return logs;
 }
 
-const opened = async (world: World, options: object): Promise<void> => {
+const openConnection = async (world: World, options: object): Promise<void> => {
   await world.call('client', 'open', options);
   await world.sleep('200ms');
 };
@@ -39,12 +39,12 @@ describe('keep-alive', () => {
   const keepAlive = { keepAlive: true, keepAliveInitialDelay: 5000 };
 
   it('leaves a live connection open', async () => {
-    expect(await logsAfter((world) => opened(world, keepAlive))).toEqual(['connect 0']);
+    expect(await logsAfter((world) => openConnection(world, keepAlive))).toEqual(['connect 0']);
   });
 
   it('closes a connection after ten unacknowledged probes, one second apart', async () => {
     const logs = await logsAfter((world) =>
-      opened(world, keepAlive).then(() => world.partition('client', 'server')),
+      openConnection(world, keepAlive).then(() => world.partition('client', 'server')),
     );
     expect(logs).toEqual(['connect 0', 'ETIMEDOUT 15']);
   });
@@ -54,7 +54,7 @@ describe('keep-alive', () => {
     [{}, ['connect 0']],
   ])('detects that the peer has rebooted, with %j: %j', async (options, expected) => {
     const logs = await logsAfter(async (world) => {
-      await opened(world, options);
+      await openConnection(world, options);
       await world.crash('server');
       await world.restart('server');
     });
@@ -63,7 +63,7 @@ describe('keep-alive', () => {
 });
 
 it('reports a machine without power as unreachable after 3 s', async () => {
-  expect(await logsAfter((world) => world.crash('server').then(() => opened(world, {})))).toEqual([
+  expect(await logsAfter((world) => world.crash('server').then(() => openConnection(world, {})))).toEqual([
     'EHOSTUNREACH 3',
   ]);
 });
@@ -79,10 +79,10 @@ it('drops and retransmits connection requests beyond the backlog of a stalled se
 it('fails to resolve names during a DNS outage, while IP addresses still work', async () => {
   const logs = await logsAfter(async (world) => {
     await world.inject({ kind: 'isolate', node: 'client', only: 'dns', for: 1_000_000 });
-    await opened(world, {});
-    await opened(world, { host: '10.0.0.2' });
+    await openConnection(world, {});
+    await openConnection(world, { host: '10.0.0.2' });
     await world.sleep('1s');
-    await opened(world, {});
+    await openConnection(world, {});
   });
   expect(logs).toEqual(['EAI_AGAIN 0', 'connect 0', 'connect 0']);
 });
@@ -104,8 +104,8 @@ it('fails a lookup only after pending promises have run, since they may add the 
 
 it('resets only one connection', async () => {
   const logs = await logsAfter(async (world) => {
-    await opened(world, {});
-    await opened(world, {});
+    await openConnection(world, {});
+    await openConnection(world, {});
     await world.inject({ kind: 'isolate', node: 'server', only: 'connection' });
   });
   expect(logs).toEqual(['connect 0', 'connect 0', 'ECONNRESET 0']);

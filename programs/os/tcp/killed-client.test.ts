@@ -4,7 +4,7 @@ import { program } from '../../runtime/program.ts';
 import { runProgram } from '../../testing/run-program.ts';
 
 /** Returns the events that a server sees from a client that is killed while the server is unreachable. */
-async function heard(restart: '500ms' | false): Promise<unknown> {
+async function serverEvents(restart: '500ms' | false): Promise<unknown> {
   const system = defineSystem({
     nodes: {
       server: program('../../testing/patient-server.ts', { state: ({ seen }: { seen: string[] }) => seen }),
@@ -22,6 +22,6 @@ async function heard(restart: '500ms' | false): Promise<unknown> {
 }
 
 it('tells a server that its client was killed once the network recovers, even if the client has restarted by then', async () => {
-  expect(await heard(false)).toEqual(['hello', 'end']);
-  expect(await heard('500ms')).toEqual(['hello', 'end', 'hello']);
+  expect(await serverEvents(false)).toEqual(['hello', 'end']);
+  expect(await serverEvents('500ms')).toEqual(['hello', 'end', 'hello']);
 });

@@ -12,7 +12,7 @@ const folder = mkdtempSync(join(tmpdir(), 'lockstep-project-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 /** Runs a program with this source in the folder's `app/src`, and returns its export `seen`. */
-async function seen(
+async function observationsOf(
   text: string,
   faults: readonly TimedFault[] = [],
   options: ProgramOptions = {},
@@ -40,7 +40,7 @@ it("shows a machine the project's files, and nothing outside the project", async
   const text = `
     const paths = ['package.json', '/views/home.html', '/src/views/home.html', '../outside.txt', 'link.txt', ${JSON.stringify(join(folder, 'outside.txt'))}];
     export const seen = paths.map((path) => fs.existsSync(path));`;
-  expect(await seen(text)).toEqual([true, true, true, false, false, false]);
+  expect(await observationsOf(text)).toEqual([true, true, true, false, false, false]);
 });
 
 it("keeps a program's file changes across a power loss, and leaves the real project unchanged", async () => {
@@ -52,7 +52,7 @@ it("keeps a program's file changes across a power loss, and leaves the real proj
     }
     export const seen = [...there, fs.readdirSync('/views').length];`;
   const crash = { at: 5 * SECOND, fault: { kind: 'crash', node: 'server' } } as const;
-  expect(await seen(text, [crash])).toEqual([false, true, true, 0]);
+  expect(await observationsOf(text, [crash])).toEqual([false, true, true, 0]);
   expect(existsSync(join(folder, 'app/src/views/home.html'))).toBe(true);
   expect(existsSync(join(folder, 'app/new.txt'))).toBe(false);
 });
@@ -61,14 +61,17 @@ it('reads variables from an env file as --env-file does, without overriding thos
   mkdirSync(join(folder, 'app'), { recursive: true });
   writeFileSync(join(folder, 'app/.env'), 'COLOUR=blue\nSHAPE=round');
   const text = 'export const seen = [process.env.COLOUR, process.env.SHAPE];';
-  expect(await seen(text, [], { envFile: '.env', env: { SHAPE: 'square' } })).toEqual(['blue', 'square']);
+  expect(await observationsOf(text, [], { envFile: '.env', env: { SHAPE: 'square' } })).toEqual([
+    'blue',
+    'square',
+  ]);
   const files = { 'later.env': 'SHAPE=oval' };
-  expect(await seen(text, [], { envFile: ['.env', 'later.env'], files })).toEqual(['blue', 'oval']);
+  expect(await observationsOf(text, [], { envFile: ['.env', 'later.env'], files })).toEqual(['blue', 'oval']);
 });
 
 it('hides files that a real run has written from a simulated run', async () => {
   const text = `
     export const seen = fs.existsSync('count') ? Number(fs.readFileSync('count', 'utf8')) : 0;
     fs.writeFileSync('count', String(seen + 1));`;
-  expect(await seen(text)).toBe(0);
+  expect(await observationsOf(text)).toBe(0);
 });

@@ -1,12 +1,12 @@
 import { outsideProgram } from '../current.ts';
 import { transformGenerated } from './compile/transform.ts';
 
-/** Libraries such as ajv generate the same code at each start. */
+/** The maximum size of the cache of rewritten code. Libraries such as ajv generate the same code at each start. */
 const MAX_GENERATED = 5000;
 
 const generated = new Map<string, string>();
 
-/** The code of `eval` or `new Function`, rewritten as that of a module is. */
+/** Rewrites the code passed to `eval` or `new Function` in the same way as a module, with caching. */
 export function rewriteGeneratedCode(code: string): string {
   let rewritten = generated.get(code);
   if (rewritten === undefined) {

@@ -9,7 +9,7 @@ import { runToEnd } from '../settle.ts';
 const URL = 'http://server:8080';
 
 describe('a request that needs a field of an earlier response', () => {
-  const ask = async (
+  const sendRequests = async (
     bodies: readonly object[],
     later: readonly object[] = [],
   ): Promise<WorldView<ProcessTypes>> => {
@@ -29,7 +29,7 @@ describe('a request that needs a field of an earlier response', () => {
   };
 
   it("is sent with the field's latest value", async () => {
-    const view = await ask([
+    const view = await sendRequests([
       { url: `${URL}/new` },
       { url: `${URL}/new` },
       { url: `${URL}/{served}`, json: { last: '{served}', list: ['number {served}'], text: '{}' } },
@@ -40,7 +40,7 @@ describe('a request that needs a field of an earlier response', () => {
   });
 
   it('finds the field by the name of a response', async () => {
-    const view = await ask([
+    const view = await sendRequests([
       { url: `${URL}/new`, as: 'first' },
       { url: `${URL}/new` },
       { url: `${URL}/{first.served}/{served}` },
@@ -74,12 +74,12 @@ describe('a request that needs a field of an earlier response', () => {
   });
 
   it("finds a response to another node by that node's name", async () => {
-    const view = await ask([{ url: `${URL}/new` }], [{ url: `${URL}/{ann.served}` }]);
+    const view = await sendRequests([{ url: `${URL}/new` }], [{ url: `${URL}/{ann.served}` }]);
     expect(view.state(2)).toMatchObject({ answer: { body: { url: '/1' } } });
   });
 
   it('is not sent until a response has the field', async () => {
-    const view = await ask([{ url: `${URL}/first` }, { url: `${URL}/{id}` }]);
+    const view = await sendRequests([{ url: `${URL}/first` }, { url: `${URL}/{id}` }]);
     expect(view.state(1)).toMatchObject({ answer: { body: { url: '/first', served: 1 } } });
   });
 

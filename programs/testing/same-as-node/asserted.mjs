@@ -2,7 +2,7 @@
 import assert, { ok, strict } from 'node:assert';
 import other from 'node:assert/strict';
 
-const told = (action) => {
+const printFailure = (action) => {
   try {
     action();
   } catch ({ message, generatedMessage }) {
@@ -10,10 +10,10 @@ const told = (action) => {
   }
 };
 const text = 'a)';
-told(() => assert(text === 'b'));
-told(() => assert.ok(text.length > [1, 2, 3].length, undefined));
-told(() => ok(/[)"]/.test(')') && `${text})` === '('));
-told(() => strict(0));
-told(() => assert.ok());
-told(() => assert(0, 'its own words'));
+printFailure(() => assert(text === 'b'));
+printFailure(() => assert.ok(text.length > [1, 2, 3].length, undefined));
+printFailure(() => ok(/[)"]/.test(')') && `${text})` === '('));
+printFailure(() => strict(0));
+printFailure(() => assert.ok());
+printFailure(() => assert(0, 'its own words'));
 console.log(assert.ok === assert, assert.strict === other, strict.equal === assert.strictEqual);

@@ -3,7 +3,7 @@ import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { promisify } from 'node:util';
 
-async function said(code, input) {
+async function runChild(code, input) {
   const child = spawn(process.execPath, ['-e', code, 'word'], { argv0: 'own name' });
   let text = '';
   child.stdout.on('data', (chunk) => (text += chunk));
@@ -12,12 +12,15 @@ async function said(code, input) {
   return [text, typeof child.send, typeof child.disconnect];
 }
 
-console.log(await said('process.stdin.on("data", (data) => console.log("got", String(data)))', 'text'));
-console.log(await said('process.stdin.pipe(process.stdout)', 'through'));
+console.log(await runChild('process.stdin.on("data", (data) => console.log("got", String(data)))', 'text'));
+console.log(await runChild('process.stdin.pipe(process.stdout)', 'through'));
 console.log(
-  await said('(async () => { for await (const each of process.stdin) console.log(each.length); })()', 'four'),
+  await runChild(
+    '(async () => { for await (const each of process.stdin) console.log(each.length); })()',
+    'four',
+  ),
 );
-console.log(await said('console.log(process.argv0, process.argv.slice(1), process.execArgv.length)'));
+console.log(await runChild('console.log(process.argv0, process.argv.slice(1), process.execArgv.length)'));
 
 const long = ['-e', 'console.log("a".repeat(50)); console.error("b")'];
 for (const options of [{ maxBuffer: 10 }, { maxBuffer: 51, encoding: 'buffer' }])

@@ -2,7 +2,7 @@
 import cluster from 'node:cluster';
 import http from 'node:http';
 
-const ask = (port) =>
+const fetchFrom = (port) =>
   new Promise((done) => {
     http.get({ port, host: '127.0.0.1', agent: false }, async (response) =>
       done(String(await response.toArray())),
@@ -20,7 +20,7 @@ if (cluster.isPrimary) {
     worker.ready = true;
     if (workers.some((each) => !each.ready)) return;
     const answers = [];
-    for (let count = 0; count < 4; count += 1) answers.push(await ask(message.port));
+    for (let count = 0; count < 4; count += 1) answers.push(await fetchFrom(message.port));
     console.log(answers.sort().join(), online, ports.size);
     workers[1].process.kill('SIGKILL');
   });

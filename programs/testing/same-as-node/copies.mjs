@@ -33,7 +33,7 @@ const forms = {
   promise: fs.promises.cp,
 };
 
-function described(path) {
+function describePath(path) {
   const found = fs.lstatSync(path);
   const kind = found.isSymbolicLink()
     ? fs.readlinkSync(path)
@@ -53,7 +53,7 @@ for (const [form, copy] of Object.entries(forms))
     fs.symlinkSync('file', 'link');
     // The error messages of the synchronous form differ between versions of Node.
     const outcome = await copy(...given).catch(({ code, message }) => [code, form === 'cpSync' || message]);
-    const left = fs.readdirSync('.', { recursive }).sort().map(described).join(', ');
+    const left = fs.readdirSync('.', { recursive }).sort().map(describePath).join(', ');
     console.log(form, at, outcome, left.replaceAll(folder, ''));
   }
 process.chdir('/');

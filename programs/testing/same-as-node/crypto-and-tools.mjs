@@ -9,10 +9,10 @@ import { outcomeOf } from './outcomes.lib.mjs';
 
 const { subtle } = webcrypto;
 console.log(String(webcrypto), String(subtle), inspect(webcrypto), webcrypto === globalThis.crypto);
-const refused = ({ name, code, message }) => console.log(name, code, message);
-await subtle.generateKey().catch(refused);
-await subtle.digest('SHA-256').catch(refused);
-await subtle.digest.call({}, 'SHA-256', new Uint8Array(1)).catch(refused);
+const printError = ({ name, code, message }) => console.log(name, code, message);
+await subtle.generateKey().catch(printError);
+await subtle.digest('SHA-256').catch(printError);
+await subtle.digest.call({}, 'SHA-256', new Uint8Array(1)).catch(printError);
 console.log((await subtle.digest('SHA-256', new Uint8Array(1))).byteLength);
 crypto.randomInt(1, 2, (error, number) => console.log(error, number));
 crypto.checkPrime(7n, (error, isPrime) => console.log(error, isPrime));

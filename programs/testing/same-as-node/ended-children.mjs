@@ -15,24 +15,24 @@ writeFileSync(
 );
 const silent = true;
 
-function started(name, options) {
+function startChild(name, options) {
   const child = fork(file, { silent, ...options });
   for (const event of ['spawn', 'error', 'disconnect', 'exit'])
     child.on(event, (...given) => console.log(name, event, ...given.map((value) => value?.message ?? value)));
   return child;
 }
 
-await once(started('late', { timeout: 200, killSignal: 'SIGINT' }), 'exit');
+await once(startChild('late', { timeout: 200, killSignal: 'SIGINT' }), 'exit');
 
 const controller = new AbortController();
-const aborted = started('aborted', { signal: controller.signal, killSignal: 'SIGKILL' });
+const aborted = startChild('aborted', { signal: controller.signal, killSignal: 'SIGKILL' });
 await once(aborted, 'spawn');
 controller.abort(new Error('enough'));
 await new Promise((resolve) => aborted.once('exit', resolve));
-await new Promise((resolve) => started('never', { signal: AbortSignal.abort() }).once('exit', resolve));
+await new Promise((resolve) => startChild('never', { signal: AbortSignal.abort() }).once('exit', resolve));
 
 for (const serialization of ['json', 'advanced']) {
-  const child = started(serialization, { serialization });
+  const child = startChild(serialization, { serialization });
   child.send({ map: new Map([[1, 2]]), date: new Date(0) });
   console.log(await once(child, 'message'));
   for (const message of [undefined, 1n, Symbol('own')])
@@ -49,7 +49,7 @@ for (const serialization of ['json', 'advanced']) {
   );
   child.disconnect();
 }
-const leaving = started('left', {});
+const leaving = startChild('left', {});
 await once(leaving, 'spawn');
 leaving.disconnect();
 console.log(leaving.connected);

@@ -10,14 +10,14 @@ fs.mkdirSync('folder');
 fs.symlinkSync('one', 'link');
 const open = fs.openSync('one', 'r+');
 
-const told = (error) => {
+const formatError = (error) => {
   const { name, code, syscall, path, dest, message } = error;
   return [name, code, syscall, path, dest, message].join(' ').replaceAll(folder, '');
 };
-const shown = (value) => (value instanceof Error ? told(value) : typeof value);
+const shown = (value) => (value instanceof Error ? formatError(value) : typeof value);
 
 /** Calls an `fs` function in its synchronous, callback and promise forms. */
-async function say(name, ...given) {
+async function printAllForms(name, ...given) {
   const call = (work) => {
     try {
       return work();
@@ -48,7 +48,7 @@ const paths = {
 };
 for (const [name, others] of Object.entries(paths))
   for (const path of [...wrong, '', 'x'.repeat(256), 'one/', 'one/two', new URL('file:///a%00b')])
-    await say(name, path, ...others);
+    await printAllForms(name, path, ...others);
 const second = {
   access: 'one',
   chmod: 'one',
@@ -57,13 +57,14 @@ const second = {
   rmdir: 'none',
   truncate: 'one',
 };
-for (const [name, first] of Object.entries(second)) for (const value of wrong) await say(name, first, value);
+for (const [name, first] of Object.entries(second))
+  for (const value of wrong) await printAllForms(name, first, value);
 for (const value of wrong) {
-  await say('copyFile', 'one', 'two', value);
-  await say('symlink', 'one', value);
-  await say('utimes', 'one', value, 1);
-  await say('writeFile', 'one', value, value);
-  await say('writev', open, value);
+  await printAllForms('copyFile', 'one', 'two', value);
+  await printAllForms('symlink', 'one', value);
+  await printAllForms('utimes', 'one', value, 1);
+  await printAllForms('writeFile', 'one', value, value);
+  await printAllForms('writev', open, value);
 }
 
 // Operations that fail; the error names both paths where there are two.
@@ -75,10 +76,10 @@ for (const name of ['copyFile', 'link', 'rename'])
     ['one', 'none/two'],
     ['one', 'folder'],
   ])
-    await say(name, from, to);
-await say('link', 'folder', 'other');
-await say('symlink', 'one', 'third', 'nonsense');
-await say('realpath', 'none/inner');
+    await printAllForms(name, from, to);
+await printAllForms('link', 'folder', 'other');
+await printAllForms('symlink', 'one', 'third', 'nonsense');
+await printAllForms('realpath', 'none/inner');
 
 // Missing callbacks.
 for (const name of ['chmod', 'chown', 'link', 'mkdir', 'readFile', 'stat', 'unlink', 'writeFile'])
@@ -87,7 +88,7 @@ for (const name of ['chmod', 'chown', 'link', 'mkdir', 'readFile', 'stat', 'unli
     try {
       fs[name](...given);
     } catch (error) {
-      said = told(error);
+      said = formatError(error);
     }
     console.log(name, given.length, said);
   }
@@ -100,7 +101,7 @@ const closing = [handle.close(), handle.close()];
 await Promise.all([reading, ...closing.map((each) => each.then(() => order.push('closed')))]);
 console.log(order, handle.fd);
 for (const name of ['appendFile', 'chmod', 'datasync', 'read', 'stat', 'sync', 'truncate', 'utimes'])
-  console.log(name, told(await handle[name]().catch((error) => error)));
+  console.log(name, formatError(await handle[name]().catch((error) => error)));
 
 fs.closeSync(open);
 process.chdir('/');

@@ -8,7 +8,7 @@ const top = fs.mkdtempSync(join(tmpdir(), 'same-as-node-'));
 const later = fs.promises;
 const abort = AbortSignal.abort(new Error('no need'));
 const open = (flags = 'r+') => fs.openSync('one', flags);
-const called = (call) => new Promise((resolve) => call((...given) => resolve(given)));
+const callbackArgumentsOf = (call) => new Promise((resolve) => call((...given) => resolve(given)));
 
 const cases = {
   // Recursive creation of folders.
@@ -42,7 +42,7 @@ const cases = {
   below: () => fs.readdirSync('.', { recursive: true }).sort(),
   // Buffers.
   noBuffers: () => fs.readvSync(open(), []),
-  failedRead: () => called((done) => fs.read(open('a'), Buffer.alloc(2), done)),
+  failedRead: () => callbackArgumentsOf((done) => fs.read(open('a'), Buffer.alloc(2), done)),
   written: () => promisify(fs.writev)(open(), [Buffer.from('X')]),
   halfByte: () => fs.writeSync(open(), 'abc', 0, 'hex'),
   blob: async () => (await fs.openAsBlob('one', { type: 'text/plain' })).text(),
@@ -61,7 +61,9 @@ const cases = {
   watchNothing: () => fs.watch('none'),
   largeNumbers: async () => {
     setTimeout(() => fs.writeFileSync('one', 'longer text'), 60);
-    const [now] = await called((done) => fs.watchFile('one', { interval: 20, bigint: true }, done));
+    const [now] = await callbackArgumentsOf((done) =>
+      fs.watchFile('one', { interval: 20, bigint: true }, done),
+    );
     fs.unwatchFile('one');
     return now.size;
   },

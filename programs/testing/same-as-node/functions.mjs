@@ -11,19 +11,19 @@ import os from 'node:os';
 import path from 'node:path';
 import tls from 'node:tls';
 
-const described = (owner) =>
+const describeFunctions = (owner) =>
   Object.keys(owner)
     .filter((key) => typeof owner[key] === 'function')
     .map((key) => `${key}: ${owner[key].name}/${owner[key].length}`)
     .sort()
     .join(' ');
 
-for (const module of [child_process, dgram, fs.promises, https, os]) console.log(described(module));
+for (const module of [child_process, dgram, fs.promises, https, os]) console.log(describeFunctions(module));
 for (const name of ['access', 'open', 'read', 'readFile', 'readFileSync', 'stat', 'unlink', 'writeFile'])
   console.log(name, fs[name].name, fs[name].length);
 console.log(dns.lookup.length, dns.resolve4.length, tls.connect.length, tls.createServer.length);
 for (const { createServer, request = net.connect, Server } of [http, net])
-  console.log(described({ createServer, request, Server }));
+  console.log(describeFunctions({ createServer, request, Server }));
 for (const method of ['connect', 'end', 'setTimeout', 'write'])
   console.log(net.Socket.prototype[method].length);
 console.log(dns.TIMEOUT, dns.promises.SERVFAIL, dns.CANCELLED, dns.EOF);

@@ -6,7 +6,7 @@ import tls from 'node:tls';
 
 const shown = (value) => JSON.stringify(value) ?? String(value);
 
-function tried(name, action, ...given) {
+function tryCall(name, action, ...given) {
   const title = `${name} ${given.map(shown).join(', ')}`;
   try {
     const value = action(...given);
@@ -25,32 +25,32 @@ for (const options of [
   { unknownProtocolTimeout: 'x' },
   { remoteCustomSettings: 5 },
 ]) {
-  tried('createServer', http2.createServer, options);
-  tried('createSecureServer', http2.createSecureServer, options);
+  tryCall('createServer', http2.createServer, options);
+  tryCall('createSecureServer', http2.createSecureServer, options);
 }
 
 /** Creates and destroys a session on a socket that never connects. */
-const unconnected = (authority, options) => {
+const openUnconnected = (authority, options) => {
   const session = http2.connect(authority, { ...options, createConnection: () => new Socket() });
   session.on('error', () => {}).destroy();
   return session;
 };
-for (const authority of [5, null, 'x']) tried('connect', unconnected, authority);
-tried('connect', unconnected, 'http://x', { settings: { maxFrameSize: 1 } });
-tried('connect', unconnected, 'http://x', { remoteCustomSettings: 5 });
+for (const authority of [5, null, 'x']) tryCall('connect', openUnconnected, authority);
+tryCall('connect', openUnconnected, 'http://x', { settings: { maxFrameSize: 1 } });
+tryCall('connect', openUnconnected, 'http://x', { remoteCustomSettings: 5 });
 
 const server = http2.createServer({ settings: {} });
 server.on('stream', (stream) => {
   const respond = (headers) => stream.respond(headers);
   const add = (headers) => stream.additionalHeaders(headers);
-  tried('additionalHeaders', add, { ':status': 101 });
-  tried('additionalHeaders', add, { ':status': 200 });
-  tried('respond', respond, 5);
+  tryCall('additionalHeaders', add, { ':status': 101 });
+  tryCall('additionalHeaders', add, { ':status': 200 });
+  tryCall('respond', respond, 5);
   stream.end('x');
 });
 server.on('request', ({ socket }) => {
   console.log(typeof socket.destroy, socket.writable, socket.destroyed);
-  tried('socket.write', () => socket.write);
+  tryCall('socket.write', () => socket.write);
 });
 server.listen(0, '127.0.0.1');
 await once(server, 'listening');
@@ -63,23 +63,23 @@ for (const [headers, options] of [
   [{ ':method': 'CONNECT' }],
   [{ ':method': 'CONNECT', ':authority': 'a', ':path': '/' }],
 ])
-  tried('request', (...given) => session.request(...given), headers, options);
-tried('ping', () => session.ping(Buffer.alloc(3), () => {}));
-tried('ping', () => session.ping('x', () => {}));
-tried('ping', () => session.ping());
-tried('settings', () => session.settings(5));
-tried('goaway', () => session.goaway('x'));
-tried('goaway', () => session.goaway(0, 'x'));
-tried('goaway', () => session.goaway(0, 0, 5));
-tried('setLocalWindowSize', () => session.setLocalWindowSize(-1));
-tried('socket.destroy', () => session.socket.destroy);
+  tryCall('request', (...given) => session.request(...given), headers, options);
+tryCall('ping', () => session.ping(Buffer.alloc(3), () => {}));
+tryCall('ping', () => session.ping('x', () => {}));
+tryCall('ping', () => session.ping());
+tryCall('settings', () => session.settings(5));
+tryCall('goaway', () => session.goaway('x'));
+tryCall('goaway', () => session.goaway(0, 'x'));
+tryCall('goaway', () => session.goaway(0, 0, 5));
+tryCall('setLocalWindowSize', () => session.setLocalWindowSize(-1));
+tryCall('socket.destroy', () => session.socket.destroy);
 const stream = session.request();
 console.log(stream.headersSent);
 stream.resume();
 await once(stream, 'close');
 session.close(5);
-tried('request', () => session.request());
+tryCall('request', () => session.request());
 await once(session, 'close');
-tried('request', () => session.request());
+tryCall('request', () => session.request());
 server.close();
 console.log(server instanceof tls.Server, http2.createSecureServer() instanceof tls.Server);

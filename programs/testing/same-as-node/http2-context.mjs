@@ -13,7 +13,7 @@ server.listen(0);
 await once(server, 'listening');
 const session = http2.connect(`http://localhost:${server.address().port}`);
 await once(session, 'remoteSettings');
-const ask = (path) =>
+const sendRequest = (path) =>
   new Promise((done) => {
     const seen = [path];
     const request = session.request({ ':path': path });
@@ -21,8 +21,11 @@ const ask = (path) =>
       request.on(event, () => seen.push(event, context.getStore()));
     request.on('close', () => done(seen));
   });
-console.log(await context.run('first', () => ask('/1')));
+console.log(await context.run('first', () => sendRequest('/1')));
 console.log(
-  await Promise.all([context.run('second', () => ask('/2')), context.run('third', () => ask('/3'))]),
+  await Promise.all([
+    context.run('second', () => sendRequest('/2')),
+    context.run('third', () => sendRequest('/3')),
+  ]),
 );
 process.exit();

@@ -27,7 +27,7 @@ const connect = () => {
   session.on('error', ({ code }) => console.log('session error', code));
   return session;
 };
-const closed = async (stream, name) => {
+const waitForClose = async (stream, name) => {
   stream.on('error', ({ code, message }) => console.log('error', name, code, message));
   stream.resume();
   await new Promise((done) => stream.on('close', done));
@@ -38,24 +38,24 @@ const closed = async (stream, name) => {
 const session = connect();
 const canceled = session.request({ ':path': '/silent' });
 setTimeout(() => canceled.close(constants.NGHTTP2_CANCEL), 20);
-await closed(canceled, 'canceled');
-await closed(session.request({ ':path': '/silent' }, { signal: AbortSignal.timeout(20) }), 'signal');
-await closed(session.request({ ':path': '/broken' }), 'broken');
-await closed(session.request({ ':path': '/refused' }), 'refused');
+await waitForClose(canceled, 'canceled');
+await waitForClose(session.request({ ':path': '/silent' }, { signal: AbortSignal.timeout(20) }), 'signal');
+await waitForClose(session.request({ ':path': '/broken' }), 'broken');
+await waitForClose(session.request({ ':path': '/refused' }), 'refused');
 const slow = session.request({ ':path': '/silent' });
 slow.setTimeout(20, () => slow.close());
-await closed(slow, 'slow');
+await waitForClose(slow, 'slow');
 
 const late = session.request({ ':path': '/late' });
 await once(late, 'response');
 session.close(() => console.log('session closed'));
 console.log(session.closed, session.destroyed, await text(late));
 await once(session, 'close');
-await closed(connect().request({ ':path': '/gone' }), 'gone');
+await waitForClose(connect().request({ ':path': '/gone' }), 'gone');
 
 const none = http2.connect('http://localhost:1');
 none.on('error', ({ code }) => console.log('session error', code));
-await closed(none.request(), 'none');
+await waitForClose(none.request(), 'none');
 
 for (const headers of [{ connection: 'close' }, { ':unknown': 'x' }, { age: ['1', '2'] }])
   try {

@@ -19,7 +19,7 @@ const files = {
 };
 for (const [name, text] of Object.entries(files)) writeFileSync(`${FOLDER}/${name}`, text);
 const ask = Module.createRequire(`${FOLDER}/`);
-const tried = (call) => {
+const tryCall = (call) => {
   try {
     return call();
   } catch ({ name, code, message }) {
@@ -42,11 +42,11 @@ for (const name of [
 ])
   console.log(
     name,
-    tried(() => ask(name)),
+    tryCall(() => ask(name)),
   );
 console.log(
   ask.resolve('./a'),
-  tried(() => ask.resolve('./none')),
+  tryCall(() => ask.resolve('./none')),
   ask.resolve('fs'),
   ask.resolve.paths('fs'),
 );
@@ -73,7 +73,7 @@ made.filename = made.id;
 made._compile('module.exports = [require("package"), module.children.length]', made.filename);
 console.log(made.exports, made.loaded, Object.keys(new Module('new')).join());
 console.log(
-  tried(() => Module.createRequire('relative')),
+  tryCall(() => Module.createRequire('relative')),
   Module.isBuiltin('node:fs'),
   Module.wrap('text'),
 );

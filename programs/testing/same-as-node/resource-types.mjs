@@ -22,46 +22,46 @@ async function typesOf(name, action) {
   console.log(name, [...types].sort().join());
 }
 
-const called = (work) => () => new Promise((done) => work(done));
+const toPromiseAction = (work) => () => new Promise((done) => work(done));
 await typesOf(
   'stat',
-  called((done) => stat('.', done)),
+  toPromiseAction((done) => stat('.', done)),
 );
 await typesOf('promise', () => promises.stat('.'));
 await typesOf(
   'lookup',
-  called((done) => lookup('localhost', done)),
+  toPromiseAction((done) => lookup('localhost', done)),
 );
 await typesOf(
   'bytes',
-  called((done) => randomBytes(4, done)),
+  toPromiseAction((done) => randomBytes(4, done)),
 );
 await typesOf(
   'pbkdf2',
-  called((done) => pbkdf2('a', 'b', 1, 4, 'sha1', done)),
+  toPromiseAction((done) => pbkdf2('a', 'b', 1, 4, 'sha1', done)),
 );
 await typesOf(
   'scrypt',
-  called((done) => scrypt('a', 'b', 4, { N: 2 }, done)),
+  toPromiseAction((done) => scrypt('a', 'b', 4, { N: 2 }, done)),
 );
 await typesOf(
   'deflate',
-  called((done) => deflate('text', done)),
+  toPromiseAction((done) => deflate('text', done)),
 );
 await typesOf('gunzip', () => createGunzip().destroy());
 await typesOf(
   'immediate',
-  called((done) => setImmediate(done)),
+  toPromiseAction((done) => setImmediate(done)),
 );
 const server = createServer((socket) => socket.end());
 await typesOf(
   'listen',
-  called((done) => server.listen(0, '127.0.0.1', done)),
+  toPromiseAction((done) => server.listen(0, '127.0.0.1', done)),
 );
 const { port } = server.address();
 await typesOf(
   'connect',
-  called((done) => connect(port, '127.0.0.1').resume().on('close', done)),
+  toPromiseAction((done) => connect(port, '127.0.0.1').resume().on('close', done)),
 );
 server.close();
 

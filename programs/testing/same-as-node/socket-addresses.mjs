@@ -11,7 +11,7 @@ await once(server, 'listening');
 const { port } = server.address();
 
 /** Returns both ends of the connection that `open` makes. */
-async function connected(open) {
+async function connectPair(open) {
   const client = open();
   const [[accepted]] = await Promise.all([once(server, 'connection'), once(client, 'connect')]);
   return [client, accepted];
@@ -20,7 +20,7 @@ const close = (sockets) => sockets.forEach((socket) => socket.on('error', () => 
 
 const found = [host, host, '127.0.0.2'].map((address) => ({ address, family: 4 }));
 const lookup = (_name, _options, done) => setImmediate(done, null, found);
-const several = await connected(() => net.connect({ host: 'orders.internal', port, lookup }));
+const several = await connectPair(() => net.connect({ host: 'orders.internal', port, lookup }));
 console.log('tried', several[0].autoSelectFamilyAttemptedAddresses.join() === `${host}:${port}`);
 close(several);
 
@@ -29,7 +29,7 @@ dns.lookup = (name, _options, done) => {
   console.log('the replaced lookup is asked for', name);
   done(null, found.slice(0, 1));
 };
-close(await connected(() => net.connect(port, 'localhost')));
+close(await connectPair(() => net.connect(port, 'localhost')));
 dns.lookup = usual;
 
 const { connect } = net.Socket.prototype;
@@ -38,7 +38,7 @@ net.Socket.prototype.connect = function (...given) {
   console.log('a wrapper is given', given.length, given[0][0].host);
   return connect.apply(this, given);
 };
-close(await connected(() => net.connect(port, host)));
+close(await connectPair(() => net.connect(port, host)));
 
 const late = net.createServer().listen(0, host, () => console.log('listens although it is closed'));
 await once(late.close(), 'close');

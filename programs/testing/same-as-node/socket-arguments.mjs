@@ -5,7 +5,7 @@ import https from 'node:https';
 import net from 'node:net';
 import tls from 'node:tls';
 
-function tried(name, action, given) {
+function tryCall(name, action, given) {
   try {
     action(given);
     console.log(name, JSON.stringify(given), 'taken');
@@ -42,12 +42,12 @@ for (const options of [
   { keepAliveInitialDelay: 'x' },
   { fd: 'x' },
 ])
-  tried('connect', connect, options);
+  tryCall('connect', connect, options);
 
 for (const options of [null, { fd: -1 }, { keepAliveInitialDelay: 'x' }, { objectMode: true }])
-  tried('Socket', (given) => new net.Socket(given), options);
+  tryCall('Socket', (given) => new net.Socket(given), options);
 for (const options of [5, null, { highWaterMark: 'x' }, { keepAliveInitialDelay: 'x' }])
-  tried('createServer', net.createServer, options);
+  tryCall('createServer', net.createServer, options);
 
 for (const place of [
   -1,
@@ -62,7 +62,7 @@ for (const place of [
   { fd: 'x' },
   null,
 ])
-  tried('listen', (given) => net.createServer().listen(given).close(), place);
+  tryCall('listen', (given) => net.createServer().listen(given).close(), place);
 
 const { allowHalfOpen, noDelay, keepAlive, keepAliveInitialDelay } = net.createServer({ noDelay: 1 });
 console.log(allowHalfOpen, noDelay, keepAlive, keepAliveInitialDelay);

@@ -6,18 +6,18 @@ import { setTimeout as wait } from 'node:timers/promises';
 const HOST = '127.0.0.1';
 let chapter = '';
 
-function told(value) {
+function formatValue(value) {
   if (value instanceof Error) return `${value.code} ${value.message.replace(/\d{4,}/, 'PORT')}`;
   return typeof value === 'object' || value > 1000 ? typeof value : String(value);
 }
 
 /** Prints every event of an emitter. */
-function heard(name, emitter) {
+function printEvents(name, emitter) {
   const emit = emitter.emit.bind(emitter);
   emitter.emit = (event, ...values) => {
     // It is nondeterministic which end closes first, and how much has arrived at a server's first read.
     if (name !== 'accepted' || !['close', 'readable'].includes(event))
-      console.log(chapter, name, event, ...values.map(told));
+      console.log(chapter, name, event, ...values.map(formatValue));
     return emit(event, ...values);
   };
   return emitter;
@@ -32,16 +32,16 @@ const seen = (socket) =>
   );
 
 async function pair(options = {}) {
-  const server = heard('server', createServer(options)).listen(0, HOST);
+  const server = printEvents('server', createServer(options)).listen(0, HOST);
   await once(server, 'listening');
-  const client = heard('client', connect(server.address().port, HOST));
+  const client = printEvents('client', connect(server.address().port, HOST));
   const [accepted] = await once(server, 'connection');
-  return { server, client, accepted: heard('accepted', accepted) };
+  return { server, client, accepted: printEvents('accepted', accepted) };
 }
 
 const chapters = {
   async unconnected() {
-    const socket = heard('socket', new Socket());
+    const socket = printEvents('socket', new Socket());
     seen(socket);
     socket.end();
     await wait(5);
@@ -68,16 +68,18 @@ const chapters = {
     accepted.resume();
     await wait(20);
     server.close(() => console.log('closed'));
-    server.close((error) => console.log(told(error)));
+    server.close((error) => console.log(formatValue(error)));
   },
   async listening() {
-    const server = heard('server', createServer());
-    server.close((error) => console.log(told(error)));
+    const server = printEvents('server', createServer());
+    server.close((error) => console.log(formatValue(error)));
     await wait(5);
     server.listen(0, HOST);
     console.log(server.listening, server.address());
     await once(server, 'listening');
-    const other = heard('other', createServer()).on('error', (error) => console.log(Object.keys(error)));
+    const other = printEvents('other', createServer()).on('error', (error) =>
+      console.log(Object.keys(error)),
+    );
     other.listen(server.address().port, HOST);
     await wait(5);
     server.close();
@@ -87,7 +89,7 @@ const chapters = {
       console.log(host, options);
       done(new Error('nobody knows'));
     };
-    heard('client', connect({ host: 'somewhere', port: 1, lookup })).on('error', () => {});
+    printEvents('client', connect({ host: 'somewhere', port: 1, lookup })).on('error', () => {});
     await wait(5);
   },
 };

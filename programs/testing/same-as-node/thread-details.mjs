@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { SHARE_ENV, Worker } from 'node:worker_threads';
 import { outcomeOf } from './outcomes.lib.mjs';
 
-const started = (text, more) => new Worker(text, { eval: true, ...more });
+const startWorker = (text, more) => new Worker(text, { eval: true, ...more });
 for (const given of [
   [5],
   ['bare.js'],
@@ -23,16 +23,16 @@ missing.on('error', ({ code, message }) => console.log(code, message));
 missing.on('exit', (code) => console.log(code, missing.threadId));
 await once(missing, 'exit').catch(() => {});
 
-const ended = started('process.exit(5)');
+const ended = startWorker('process.exit(5)');
 console.log(ended.threadId > 0, ended.stdin, Object.keys(ended.resourceLimits).length);
 console.log(await once(ended, 'exit'), ended.threadId, await ended.terminate(), ended.resourceLimits);
 ended.postMessage('nobody');
 
-const long = started('setInterval(() => {}, 5)');
+const long = startWorker('setInterval(() => {}, 5)');
 await once(long, 'online');
 console.log(await Promise.all([long.terminate(), long.terminate()]));
 
-const streams = started(
+const streams = startWorker(
   `process.stdin.on('data', (data) => process.stdout.write('heard ' + data)).on('end', () => process.stderr.write('over'))`,
   { stdin: true, stdout: true, stderr: true },
 );
@@ -43,7 +43,7 @@ for (const name of ['stdout', 'stderr'])
 streams.stdin.end('words');
 await once(streams, 'exit');
 
-const inside = started(
+const inside = startWorker(
   `const { parentPort, resourceLimits } = require('worker_threads');
   const tried = (action) => { try { return action(); } catch ({ code, message }) { return [code, message]; } };
   process.env.FROM_THREAD = 'yes';
@@ -53,5 +53,5 @@ const inside = started(
 console.log(await once(inside, 'message'), process.env.FROM_THREAD);
 await once(inside, 'exit');
 
-const handled = started(`process.on('uncaughtException', () => {}); throw new Error('heard inside')`);
+const handled = startWorker(`process.on('uncaughtException', () => {}); throw new Error('heard inside')`);
 console.log(await once(handled, 'exit'));

@@ -8,7 +8,7 @@ const other = readFileSync(new URL('certificates/rsa.pem', import.meta.url));
 const own = { key: pem, cert: pem };
 const HOST = '127.0.0.1';
 
-const told = (value) => {
+const formatValue = (value) => {
   if (value instanceof Error) return value.code ?? value.message;
   return typeof value === 'object' && value !== null
     ? value.constructor.name
@@ -16,10 +16,10 @@ const told = (value) => {
 };
 
 /** Records the events of an emitter, except those about its listeners. */
-function heard(name, emitter, lines) {
+function recordEvents(name, emitter, lines) {
   const emit = emitter.emit.bind(emitter);
   emitter.emit = (event, ...values) => {
-    if (!String(event).endsWith('Listener')) lines.push([name, event, ...values.map(told)].join(' '));
+    if (!String(event).endsWith('Listener')) lines.push([name, event, ...values.map(formatValue)].join(' '));
     return emit(event, ...values);
   };
   return emitter;
@@ -31,12 +31,12 @@ const seen = (socket) =>
     .join(' ');
 
 /** Each end has its own log, because it is nondeterministic which one sees an event first. */
-async function meet(title, given, asked, connect = tls.connect) {
+async function runHandshake(title, given, asked, connect = tls.connect) {
   const [onServer, onClient] = [[], []];
-  const server = heard('server', tls.createServer({ ...own, ...given }), onServer);
+  const server = recordEvents('server', tls.createServer({ ...own, ...given }), onServer);
   server.on('secureConnection', (socket) => {
     onServer.push(seen(socket));
-    heard('socket', socket, onServer).on('error', () => {});
+    recordEvents('socket', socket, onServer).on('error', () => {});
     socket.resume();
   });
   server.on('tlsClientError', (_error, socket) => {
@@ -46,7 +46,7 @@ async function meet(title, given, asked, connect = tls.connect) {
   });
   await new Promise((done) => server.listen(0, HOST, done));
   const { port } = server.address();
-  const client = heard(
+  const client = recordEvents(
     'client',
     connect({ port, host: HOST, servername: 'server', ca: pem, ...asked }),
     onClient,
@@ -73,27 +73,35 @@ async function meet(title, given, asked, connect = tls.connect) {
 const later = (servername, done) =>
   setTimeout(done, 10, null, tls.createSecureContext({ key: other, cert: other }));
 
-await meet('trusted', {}, {});
-await meet('unknown', {}, { ca: other });
-await meet('unknown, accepted', {}, { ca: other, rejectUnauthorized: false });
-await meet('wrong name', {}, { servername: 'elsewhere' });
-await meet('asks for a certificate', { requestCert: true, ca: pem }, {});
-await meet('asks for another certificate', { requestCert: true, ca: pem }, { key: other, cert: other });
-await meet(
+await runHandshake('trusted', {}, {});
+await runHandshake('unknown', {}, { ca: other });
+await runHandshake('unknown, accepted', {}, { ca: other, rejectUnauthorized: false });
+await runHandshake('wrong name', {}, { servername: 'elsewhere' });
+await runHandshake('asks for a certificate', { requestCert: true, ca: pem }, {});
+await runHandshake(
+  'asks for another certificate',
+  { requestCert: true, ca: pem },
+  { key: other, cert: other },
+);
+await runHandshake(
   'asks in an older version',
   { requestCert: true, ca: pem, maxVersion: 'TLSv1.2' },
   { key: other, cert: other },
 );
-await meet('finds a certificate later', { SNICallback: later }, { ca: other });
-await meet('finds none', { SNICallback: (_name, done) => done(new Error('none')) }, {});
-await meet('finds what is none', { SNICallback: (_name, done) => done(null, {}) }, {});
-await meet('does not look', { SNICallback: () => { throw new Error('today not'); } }, {}); // prettier-ignore
-await meet('protocols', { ALPNCallback: ({ protocols }) => protocols[1] }, { ALPNProtocols: ['a', 'b'] });
-await meet('protocols nobody asked for', { ALPNCallback: () => 'z' }, { ALPNProtocols: ['a', 'b'] });
-await meet('no protocol in common', { ALPNProtocols: ['a'] }, { ALPNProtocols: ['b'] });
-await meet('no curve in common', { ecdhCurve: 'X25519' }, { ecdhCurve: 'prime256v1' });
-await meet('version forbidden', { secureOptions: 0x20000000 }, { minVersion: 'TLSv1.3' });
-await meet('silent client', { handshakeTimeout: 20 }, {}, net.connect);
+await runHandshake('finds a certificate later', { SNICallback: later }, { ca: other });
+await runHandshake('finds none', { SNICallback: (_name, done) => done(new Error('none')) }, {});
+await runHandshake('finds what is none', { SNICallback: (_name, done) => done(null, {}) }, {});
+await runHandshake('does not look', { SNICallback: () => { throw new Error('today not'); } }, {}); // prettier-ignore
+await runHandshake(
+  'protocols',
+  { ALPNCallback: ({ protocols }) => protocols[1] },
+  { ALPNProtocols: ['a', 'b'] },
+);
+await runHandshake('protocols nobody asked for', { ALPNCallback: () => 'z' }, { ALPNProtocols: ['a', 'b'] });
+await runHandshake('no protocol in common', { ALPNProtocols: ['a'] }, { ALPNProtocols: ['b'] });
+await runHandshake('no curve in common', { ecdhCurve: 'X25519' }, { ecdhCurve: 'prime256v1' });
+await runHandshake('version forbidden', { secureOptions: 0x20000000 }, { minVersion: 'TLSv1.3' });
+await runHandshake('silent client', { handshakeTimeout: 20 }, {}, net.connect);
 
 const problemOf = (action) => {
   try {

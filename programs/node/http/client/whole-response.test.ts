@@ -6,7 +6,7 @@ import { parseWholeResponse } from './whole-response.ts';
 HTTPParser.encoding = 'latin1';
 
 /** Returns the responses that the full HTTP parser finds in a text. */
-function parsed(text: string): readonly object[] {
+function parseFully(text: string): readonly object[] {
   const parser = new HTTPParser(HTTPParser.RESPONSE);
   const found: object[] = [];
   let head = {};
@@ -58,6 +58,7 @@ describe('the fast path for a response that arrives in one piece', () => {
     const texts = fc.sample(response, { seed: 1, numRuns: 10_000 });
     const read = texts.filter((text) => parseWholeResponse(text) !== null);
     expect(read.length).toBeGreaterThan(50);
-    for (const text of read) expect([parseWholeResponse(text)], JSON.stringify(text)).toEqual(parsed(text));
+    for (const text of read)
+      expect([parseWholeResponse(text)], JSON.stringify(text)).toEqual(parseFully(text));
   });
 });

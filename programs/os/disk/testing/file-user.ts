@@ -21,7 +21,7 @@ export function writeLocked(path: string, bytes: number): void {
 }
 
 /** Returns the size of a file that `writeLocked` wrote, and whether its lock is still held. */
-export function look(path: string): { size: number; isLocked: boolean } {
+export function inspectFile(path: string): { size: number; isLocked: boolean } {
   return { size: fs.statSync(path).size, isLocked: fs.existsSync(`${path}.lock`) };
 }
 

@@ -7,8 +7,8 @@ import { text } from 'node:stream/consumers';
 export * from '../../disk/testing/file-user.ts';
 
 /** The signals, datagrams and file events that the program has observed. */
-export const heard: string[] = [];
-process.on('SIGUSR2', () => heard.push('SIGUSR2'));
+export const events: string[] = [];
+process.on('SIGUSR2', () => events.push('SIGUSR2'));
 
 /**
  * Starts a server that responds to each connection with its process id and the client's address. Returns the
@@ -23,13 +23,13 @@ export async function serve(where: number | string): Promise<unknown> {
 }
 
 /** Connects to a server and returns its response. */
-export function ask(where: number | string, host = 'localhost'): Promise<string> {
+export function readResponse(where: number | string, host = 'localhost'): Promise<string> {
   return text(typeof where === 'string' ? connect(where) : connect(where, host));
 }
 
 /** Records the datagrams that arrive on a port. */
 export function receive(port: number): void {
-  createSocket('udp4', (message) => heard.push(String(message))).bind(port);
+  createSocket('udp4', (message) => events.push(String(message))).bind(port);
 }
 
 /** Sends a datagram to a port of the program's own machine. */
@@ -48,7 +48,7 @@ export function signal(pid: number, name: string | 0): unknown {
 
 /** Records the file events in a folder. */
 export function watch(folder: string): void {
-  fs.watch(folder, (event, name) => heard.push(`${event} ${name}`));
+  fs.watch(folder, (event, name) => events.push(`${event} ${name}`));
 }
 
 /**
@@ -64,7 +64,7 @@ export async function count(path: string, times: number, lock?: string): Promise
       continue;
     }
     const before = fs.readFileSync(path, 'utf8');
-    if (before === '') heard.push('an empty file');
+    if (before === '') events.push('an empty file');
     fs.writeFileSync(path, String(Number(before) + 1));
     if (lock !== undefined) fs.rmdirSync(lock);
     done += 1;
@@ -72,13 +72,13 @@ export async function count(path: string, times: number, lock?: string): Promise
 }
 
 /** Writes a file, and exits. */
-export function leave(path: string): void {
+export function writeAndExit(path: string): void {
   fs.writeFileSync(path, 'last words');
   process.exit();
 }
 
 /** Returns a file's content if the process has exited, and `it runs` otherwise. */
-export function leftBy(pid: number, path: string): string {
+export function readIfExited(pid: number, path: string): string {
   return signal(pid, 0) === true ? 'it runs' : fs.readFileSync(path, 'utf8');
 }
 
