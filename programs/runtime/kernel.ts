@@ -237,15 +237,19 @@ export class Kernel {
    */
   admit(input: ProgramInput): ProgramInput | null {
     const { postponed, time, held } = this;
+    // A blocked program stays busy, and checks its condition again later. Only SIGKILL interrupts the wait.
     if (this.blockedOn !== null && time >= this.busyUntil) {
       const isKilled = input.kind === 'timer' && input.name === 'SIGKILL';
       if (isKilled || this.blockedOn()) this.blockedOn = null;
       else this.busyUntil = time + RETRY_MICROS;
     }
+    // The common case: the program is idle and nothing is queued.
     if (time >= this.busyUntil && postponed.length === 0 && held === null) return input;
     // A wake-up means that one of the program's timers is due, or that its busy period has ended.
     const isWake = input.kind === 'timer' && !isFaultTimer(input.name);
     const since = this.event;
+    // Wake-ups are not queued, because the timer queue holds their work. Faults go ahead of all other queued
+    // inputs.
     if (isWake) this.wakeAt = null;
     else if (input.kind === 'timer') postponed.unshift({ input, at: 0, since });
     else postponed.push({ input, at: time, since });
@@ -256,6 +260,7 @@ export class Kernel {
       this.release();
       if (isWake) return null;
     }
+    // Keep the order of arrival: a timer that was due before the oldest queued input runs first.
     const [first] = postponed;
     if (first === undefined || (isWake && this.timers.due(first.at) !== null)) return input;
     postponed.shift();

@@ -186,10 +186,12 @@ export function createProgramProcess(
       const { kernel, files, childProcesses } = program;
       kernel.begin(now, out);
       for (const each of childProcesses.all) each.program.kernel.begin(now, out);
+      // The input may belong to one of the node's threads or child processes rather than to the main program.
       const active = childProcesses.programFor(program, input);
       if (active !== program) kernel.markWoken();
       files.disk.begin(active.kernel);
       files.disk.project = runningCode(kernel).project ?? null;
+      // A busy program queues the input, and may handle an earlier one instead, or none.
       const handled = active.kernel.admit(input);
       program.ranUserCode = handled !== null;
       const { version = null } = out;

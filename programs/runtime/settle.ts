@@ -66,6 +66,7 @@ export class RunDriver {
       const turn = (): void => {
         // An uncaught error interrupts the step's remaining ticks: they run before the next immediate.
         if (errors.takeAny()) return;
+        // The step is waiting for the real machine, so stop turning the event loop until that work is done.
         if (hasPendingRealWork()) {
           for (const each of turns) clearImmediate(each);
           onRealWorkDone(scheduleTurns);

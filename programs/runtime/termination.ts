@@ -100,6 +100,8 @@ export class Termination {
     if (error instanceof ExitError || this.exitCode !== null) return;
     const origin = promise === null ? 'uncaughtException' : 'unhandledRejection';
     try {
+      // Offer the error to the program's handlers in Node's order; the first one that takes it prevents the
+      // crash.
       if (promise !== null && process.emit(origin, error, promise)) return;
       const uncaughtError =
         promise === null || error instanceof Error ? error : unhandledRejectionError(error);
@@ -246,6 +248,7 @@ export class Termination {
     this.kernel.note({ kind: 'end', exitCode: code, signal, error: lastError } satisfies EndNote);
     this.kernel.end();
     this.files.disk.handOver(this.kernel, this.kernel);
+    // A program that is replaced by its other version must start again even if restarts are disabled.
     const restart = this.isReplaced && this.restart === false ? undefined : this.restart;
     const delay = code === 0 && signal === null ? null : restartDelay(restart);
     if (delay === null) return;

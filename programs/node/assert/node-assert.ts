@@ -58,9 +58,9 @@ function callOf(callee: Callee): string | null {
  * the source from the real file system.
  */
 function withSourceInMessage(own: Callee): Callee {
-  const made: Callee = (...given) => {
+  const wrapper: Callee = (...given) => {
     const [actual, message] = given;
-    const call = given.length === 0 || actual || (message ?? null) !== null ? null : callOf(made);
+    const call = given.length === 0 || actual || (message ?? null) !== null ? null : callOf(wrapper);
     if (call === null) {
       own(...given);
       return;
@@ -68,11 +68,11 @@ function withSourceInMessage(own: Callee): Callee {
     const text = `The expression evaluated to a falsy value:\n\n  ${call}\n`;
     const error = new real.AssertionError({
       ...{ actual, expected: true, operator: '==', message: text },
-      stackStartFn: made,
+      stackStartFn: wrapper,
     });
     throw Object.assign(error, { generatedMessage: true });
   };
-  return Object.defineProperties(made, Object.getOwnPropertyDescriptors(own));
+  return Object.defineProperties(wrapper, Object.getOwnPropertyDescriptors(own));
 }
 
 /** Creates a program's own copy of `node:assert`, so that changes to it do not affect other programs. */

@@ -94,6 +94,8 @@ export function randomPrime(random: Stream, bits: number, constraints: PrimeCons
   for (;;) {
     const any = randomNumber(random, bits) | first;
     const from = any - (any % factor) + (offset ?? 1n);
+    // Sieve the candidates by their remainders modulo small primes, and run the slow primality test only on
+    // the rest.
     const rests = small.map((prime) => Number(from % BigInt(prime)));
     const hasFactor = (count: number): boolean =>
       rests.some((rest, at) => {

@@ -41,6 +41,8 @@ export function callNow<R>(call: SystemCall<R>): R {
   expectProgress(store, kernel);
   kernel.spend(store.oneWayMicros() + callMicros(useOf(call), store.latency, kernel.diskRandom));
   kernel.spend(contentionDelay(call, store));
+  // Synchronous code cannot be suspended, so the call proceeds, and the program is blocked after this step
+  // instead.
   if (!store.isReachedBy(kernel)) kernel.waitUntil(() => store.isReachedBy(kernel));
   const outcome = outcomeOf(() => files.inCall(store, call));
   // The program crashed during the call. Its next call throws instead: a loop that retries this one on any error

@@ -171,16 +171,16 @@ export function requestWith(agent: http.Agent, given: readonly unknown[]): Clien
 const SimulatedRequest = new Proxy(http.ClientRequest, {
   apply: (real, self, given: unknown[]) =>
     Reflect.apply(real, self, withAgent(globalAgent.get(), given)) as unknown,
-  construct: (real, given: unknown[], made) =>
-    Reflect.construct(real, withAgent(globalAgent.get(), given), made) as ClientRequest,
+  construct: (real, given: unknown[], instance) =>
+    Reflect.construct(real, withAgent(globalAgent.get(), given), instance) as ClientRequest,
 });
 
 const request = (...given: unknown[]): ClientRequest => requestWith(globalAgent.get(), given);
 
 function get(...given: unknown[]): ClientRequest {
-  const made = request(...given);
-  made.end();
-  return made;
+  const instance = request(...given);
+  instance.end();
+  return instance;
 }
 
 /** Each program's own `http.globalAgent`. */

@@ -50,6 +50,8 @@ export class RequestLimits {
   watch(socket: ServedSocket): void {
     if (this.interval <= 0) return;
     const { kernel } = program();
+    // The timeout that currently applies: first for the headers, then for the whole request, and none between
+    // requests.
     let part: TimeoutKind | null = 'headersTimeout';
     let last: IncomingMessage | null = null;
     let startedAt = kernel.now;

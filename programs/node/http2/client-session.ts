@@ -22,11 +22,11 @@ export class ClientHttp2Session extends Http2Session {
 
   /** @param defaults the default `:authority` and `:scheme` of requests */
   constructor(
-    carrier: SessionSocket,
+    transport: SessionSocket,
     options: SessionOptions,
     defaults: { readonly authority: string; readonly scheme: string },
   ) {
-    super(carrier, options);
+    super(transport, options);
     this.defaults = defaults;
     this.initialMaxStreams = options.peerMaxConcurrentStreams ?? MAX_CONCURRENT;
     this.on('connect', () => this.openQueuedStreams());

@@ -41,9 +41,9 @@ function connect(to: string | URL, ...given: unknown[]): ClientHttp2Session {
   const protocol = authority.protocol || (options.protocol ?? 'https:');
   const port = Number(authority.port || (protocol === 'http:' ? 80 : 443));
   const host = (authority.hostname || authority.host || 'localhost').replace(/^\[(.*)\]$/, '$1');
-  const carrier =
+  const transport =
     options.createConnection?.(authority, options) ?? openConnection(protocol, host, port, options);
-  const session = new ClientHttp2Session(carrier, options, {
+  const session = new ClientHttp2Session(transport, options, {
     authority: `${options.servername ?? host}:${port}`,
     scheme: protocol.slice(0, -1),
   });
@@ -75,7 +75,7 @@ export function http2Module(): object {
     getDefaultSettings,
     getPackedSettings,
     getUnpackedSettings,
-    performServerHandshake: (carrier: SessionSocket, options: SessionOptions = {}) =>
-      new ServerHttp2Session(carrier, options),
+    performServerHandshake: (transport: SessionSocket, options: SessionOptions = {}) =>
+      new ServerHttp2Session(transport, options),
   });
 }

@@ -20,8 +20,8 @@ export class ServerHttp2Session extends Http2Session {
   /** The part of the client preface that is still expected. */
   private remainingPreface = PREFACE;
 
-  constructor(carrier: SessionSocket, options: SessionOptions, server?: EventEmitter) {
-    super(carrier, options);
+  constructor(transport: SessionSocket, options: SessionOptions, server?: EventEmitter) {
+    super(transport, options);
     this.server = server;
   }
 

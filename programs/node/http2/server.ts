@@ -75,13 +75,13 @@ class ServerSessions {
     this.settings = { ...this.settings, ...settings };
   }
 
-  accept(carrier: SessionSocket): void {
+  accept(transport: SessionSocket): void {
     const { server, options, settings } = this;
-    if (carrier.alpnProtocol === false || carrier.alpnProtocol === 'http/1.1') {
-      this.acceptHttp1(carrier);
+    if (transport.alpnProtocol === false || transport.alpnProtocol === 'http/1.1') {
+      this.acceptHttp1(transport);
       return;
     }
-    const session = new ServerHttp2Session(carrier, { ...options, settings }, server);
+    const session = new ServerHttp2Session(transport, { ...options, settings }, server);
     this.open.add(session);
     session.on('close', () => this.open.delete(session));
     session.on('error', (error) => server.emit('sessionError', error, session));
@@ -119,18 +119,18 @@ class ServerSessions {
     server.emit('request', request, response);
   }
 
-  private acceptHttp1(carrier: SessionSocket): void {
+  private acceptHttp1(transport: SessionSocket): void {
     const { server, options } = this;
     if (options.allowHTTP1 === true) {
       this.http1Server ??= new HttpServer((...given: unknown[]) => server.emit('request', ...given));
-      this.http1Server.emit('connection', carrier);
+      this.http1Server.emit('connection', transport);
       return;
     }
-    if (server.emit('unknownProtocol', carrier)) return;
+    if (server.emit('unknownProtocol', transport)) return;
     const { unknownProtocolTimeout = UNKNOWN_PROTOCOL_MS } = options;
-    const timer = new Timeout(() => carrier.destroy(), unknownProtocolTimeout, [], false).unref();
-    carrier.once('close', () => timer.close());
-    carrier.end(FORBIDDEN);
+    const timer = new Timeout(() => transport.destroy(), unknownProtocolTimeout, [], false).unref();
+    transport.once('close', () => timer.close());
+    transport.end(FORBIDDEN);
   }
 }
 
@@ -160,7 +160,7 @@ function createHttp2ServerClass(
       expectOptions(given[0]);
       super(optionsOf(given.find(isOptions) ?? {}));
       this.sessions = new ServerSessions(this, given);
-      this.on(event, (carrier: SessionSocket) => this.sessions.accept(carrier));
+      this.on(event, (transport: SessionSocket) => this.sessions.accept(transport));
     }
 
     setTimeout(ms: number, listener?: () => void): this {

@@ -73,7 +73,7 @@ export abstract class Http2Session extends EventEmitter {
   /** The connection-level send window, in bytes. */
   window = INITIAL_WINDOW_SIZE;
   protected readonly streams = new Map<number, Http2Stream>();
-  readonly carrier: SessionSocket;
+  readonly transport: SessionSocket;
   /** The id of the last stream that the peer opened. */
   protected lastStream = 0;
   private readonly options: SessionOptions;
@@ -91,21 +91,21 @@ export abstract class Http2Session extends EventEmitter {
   private destroyCode: number = CODE.none;
   private isCorked = false;
 
-  constructor(carrier: SessionSocket, options: SessionOptions) {
+  constructor(transport: SessionSocket, options: SessionOptions) {
     super();
     // Validates the settings before anything is sent.
     packSettings({ ...options.settings });
-    this.carrier = carrier;
+    this.transport = transport;
     this.options = options;
-    this.guardedSocket = createSessionSocketProxy(carrier, this);
-    carrier.on('error', (error: NodeJS.ErrnoException) => {
+    this.guardedSocket = createSessionSocketProxy(transport, this);
+    transport.on('error', (error: NodeJS.ErrnoException) => {
       // A reset is expected after the peer's GOAWAY.
       const isExpected = error.code === 'ECONNRESET' && this.goawayLastStreamID > 0;
       this.tasks.add(() => this.destroy(isExpected ? undefined : error));
     });
-    carrier.on('close', () => this.tasks.add(() => this.handleSocketClose()));
-    if (carrier.connecting === true || carrier.secureConnecting === true)
-      carrier.once(carrier.encrypted === true ? 'secureConnect' : 'connect', () => this.begin());
+    transport.on('close', () => this.tasks.add(() => this.handleSocketClose()));
+    if (transport.connecting === true || transport.secureConnecting === true)
+      transport.once(transport.encrypted === true ? 'secureConnect' : 'connect', () => this.begin());
     else this.begin();
   }
 
@@ -119,9 +119,9 @@ export abstract class Http2Session extends EventEmitter {
 
   /** The origins that this connection serves. */
   get originSet(): readonly string[] | undefined {
-    const { carrier } = this;
+    const { transport } = this;
     if (this.encrypted !== true || this.destroyed) return undefined;
-    const { servername, remoteAddress = '', remotePort = 443 } = carrier;
+    const { servername, remoteAddress = '', remotePort = 443 } = transport;
     return [new URL(`https://${servername || remoteAddress}:${remotePort}`).origin];
   }
 
@@ -226,11 +226,11 @@ export abstract class Http2Session extends EventEmitter {
   }
 
   ref(): void {
-    this.carrier.ref?.();
+    this.transport.ref?.();
   }
 
   unref(): void {
-    this.carrier.unref?.();
+    this.transport.unref?.();
   }
 
   send(type: number, flags: number, stream: number, payload: Buffer): void {
@@ -239,17 +239,17 @@ export abstract class Http2Session extends EventEmitter {
 
   /** Writes bytes to the socket. All writes within one tick are sent together. */
   protected write(bytes: Buffer): void {
-    const { carrier } = this;
-    if (this.destroyed || carrier.destroyed || carrier.writableEnded) return;
+    const { transport } = this;
+    if (this.destroyed || transport.destroyed || transport.writableEnded) return;
     if (!this.isCorked) {
       this.isCorked = true;
-      carrier.cork();
+      transport.cork();
       process.nextTick(() => {
         this.isCorked = false;
-        carrier.uncork();
+        transport.uncork();
       });
     }
-    carrier.write(bytes);
+    transport.write(bytes);
   }
 
   sendHeaders(id: number, fields: readonly Field[], isLast: boolean): void {
@@ -293,14 +293,14 @@ export abstract class Http2Session extends EventEmitter {
   protected abstract handleNewStream(id: number, fields: readonly Field[], flags: number): void;
 
   protected begin(): void {
-    const { carrier, options } = this;
+    const { transport, options } = this;
     if (this.destroyed) return;
     this.connecting = false;
-    this.encrypted = carrier.encrypted === true;
-    this.alpnProtocol = this.encrypted ? carrier.alpnProtocol : 'h2c';
+    this.encrypted = transport.encrypted === true;
+    this.alpnProtocol = this.encrypted ? transport.alpnProtocol : 'h2c';
     this.settings({ ...options.settings });
-    carrier.on('data', (data: Buffer) => this.handleData(data));
-    process.nextTick(() => this.emit('connect', this, carrier));
+    transport.on('data', (data: Buffer) => this.handleData(data));
+    process.nextTick(() => this.emit('connect', this, transport));
   }
 
   /** Handles received bytes. */
@@ -429,19 +429,19 @@ export abstract class Http2Session extends EventEmitter {
 
   /** Closes the connection, then emits any `error` and `close`. */
   private finish(error: Error | undefined): void {
-    const { carrier } = this;
+    const { transport } = this;
     const emitClose = (): void => {
       if (error !== undefined) this.emit('error', error);
       this.emit('close');
     };
-    if (carrier.destroyed) {
+    if (transport.destroyed) {
       process.nextTick(emitClose);
       return;
     }
-    carrier.once('close', emitClose);
-    carrier.resume();
-    carrier.end(() => {
-      if (!this.closed) setImmediate(() => carrier.destroy(error));
+    transport.once('close', emitClose);
+    transport.resume();
+    transport.end(() => {
+      if (!this.closed) setImmediate(() => transport.destroy(error));
     });
   }
 }

@@ -20,12 +20,12 @@ const FORBIDDEN: readonly PropertyKey[] = [
 ];
 
 /** The proxy for `session.socket`, which forbids reading and writing. */
-export function createSessionSocketProxy(carrier: SessionSocket, session: Http2Session): object {
+export function createSessionSocketProxy(transport: SessionSocket, session: Http2Session): object {
   const ownerOf = (name: PropertyKey): object => {
     if (FORBIDDEN.includes(name)) throw http2Error('ERR_HTTP2_NO_SOCKET_MANIPULATION');
-    return SESSION_METHODS.includes(name) ? session : carrier;
+    return SESSION_METHODS.includes(name) ? session : transport;
   };
-  return new Proxy(carrier, {
+  return new Proxy(transport, {
     get(_carrier, name) {
       const owner = ownerOf(name);
       const value: unknown = Reflect.get(owner, name);
@@ -54,7 +54,7 @@ export function createStreamSocketProxy(stream: Http2Stream): object {
     if (FORBIDDEN_FOR_STREAMS.includes(name)) throw http2Error('ERR_HTTP2_NO_SOCKET_MANIPULATION');
     const { session } = stream;
     if (session === undefined || STREAM_PROPERTIES.includes(name)) return stream;
-    return name === 'setTimeout' ? session : session.carrier;
+    return name === 'setTimeout' ? session : session.transport;
   };
   return new Proxy(stream, {
     get(_stream, name) {
@@ -62,8 +62,8 @@ export function createStreamSocketProxy(stream: Http2Stream): object {
       const value: unknown = Reflect.get(owner, name);
       return typeof value === 'function' ? (value.bind(owner) as unknown) : value;
     },
-    getPrototypeOf: () => Reflect.getPrototypeOf(stream.session?.carrier ?? stream),
-    has: (_stream, name) => name in stream || name in (stream.session?.carrier ?? stream),
+    getPrototypeOf: () => Reflect.getPrototypeOf(stream.session?.transport ?? stream),
+    has: (_stream, name) => name in stream || name in (stream.session?.transport ?? stream),
     set: (_stream, name, value) => Reflect.set(ownerOf(name), name, value),
   });
 }

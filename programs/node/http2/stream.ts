@@ -186,6 +186,7 @@ export abstract class Http2Stream extends Duplex {
     const { session, unsent } = this;
     const sessionCode = session?.endCode ?? CODE.none;
     const ownCode = error?.name === 'AbortError' ? CODE.cancel : CODE.internal;
+    // Choose the RST_STREAM code: a failing session's code takes precedence over the stream's own.
     const code = error !== null ? sessionCode || ownCode : this.closed ? this.rstCode : sessionCode;
     if (!this.closed) this.markClosed(code);
     this.sendReset(code);

@@ -30,7 +30,7 @@ export class ClientHandshake implements Negotiator {
   private readonly context: SecureContext;
   private readonly options: ClientOptions;
   /** The negotiated parameters, kept until the server's Finished message. */
-  private agreement: NegotiatedParameters | null = null;
+  private negotiated: NegotiatedParameters | null = null;
 
   constructor(end: HandshakeListener, context: SecureContext, options: ClientOptions) {
     this.end = end;
@@ -54,7 +54,7 @@ export class ClientHandshake implements Negotiator {
 
   receive(message: Handshake, channel: TlsChannel): void {
     if (message.kind === 'server-hello') {
-      const agreement = this.agreementOn(message);
+      const negotiated = this.negotiatedFrom(message);
       const shared = message.wantsShared ? (this.options.sharedKey?.(message.hint) ?? null) : null;
       if (this.end.destroyed) return;
       if (message.wantsShared && shared === null) {
@@ -64,18 +64,18 @@ export class ClientHandshake implements Negotiator {
       }
       const certificates = message.wantsCertificate ? chainToSend(this.context) : [];
       const sendFinished = (): void => channel.send({ kind: 'client-finished', certificates, shared });
-      this.agreement = agreement;
+      this.negotiated = negotiated;
       // In TLS 1.3 the client's handshake is complete here. A server rejects a client certificate only later.
-      if (message.version === 'TLSv1.3') this.secure(agreement, channel, sendFinished);
+      if (message.version === 'TLSv1.3') this.secure(negotiated, channel, sendFinished);
       else {
-        this.end.onServerHello?.(agreement);
+        this.end.onServerHello?.(negotiated);
         if (!this.end.destroyed) sendFinished();
       }
     } else if (message.kind === 'server-finished') {
       channel.open();
       this.end.onTickets?.(message.tickets);
-      if (this.agreement === null || this.agreement.version === 'TLSv1.3') return;
-      this.secure(this.agreement, channel, () => {});
+      if (this.negotiated === null || this.negotiated.version === 'TLSv1.3') return;
+      this.secure(this.negotiated, channel, () => {});
     } else if (message.kind === 'alert') {
       this.end.onHandshakeError(
         channel.hasPendingWrite ? writeError(message.alert) : sslError(message.alert),
@@ -92,19 +92,28 @@ export class ClientHandshake implements Negotiator {
    * Completes the handshake on the client. If the client rejects the server at this point, the server only
    * sees the connection close.
    */
-  private secure(agreement: NegotiatedParameters, channel: TlsChannel, sendFinished: () => void): void {
+  private secure(negotiated: NegotiatedParameters, channel: TlsChannel, sendFinished: () => void): void {
     channel.deferFinished(sendFinished);
-    this.end.onSecure(agreement);
+    this.end.onSecure(negotiated);
     if (!this.end.destroyed) channel.secure();
   }
 
-  private agreementOn(hello: ServerHello): NegotiatedParameters {
-    const { version, cipher, keyExchange, isContinued, text, protocol, status, wantsShared } = hello;
+  private negotiatedFrom(hello: ServerHello): NegotiatedParameters {
+    const {
+      version,
+      cipher,
+      keyExchange,
+      isContinued: isResumed,
+      text,
+      protocol,
+      status,
+      wantsShared,
+    } = hello;
     const certificates = hello.certificates.map(parseCertificate);
     const isProvided = hello.certificates[0] === PROVIDED_CERTIFICATE;
-    const isKnown = isProvided || wantsShared || (isContinued && certificates.length === 0);
+    const isKnown = isProvided || wantsShared || (isResumed && certificates.length === 0);
     return {
-      ...{ version, cipher, keyExchange, isContinued, text, certificates, isProvided },
+      ...{ version, cipher, keyExchange, isResumed, text, certificates, isProvided },
       servername: this.options.servername ?? false,
       protocol: protocol ?? false,
       status: status === null ? null : Buffer.from(status, 'base64'),

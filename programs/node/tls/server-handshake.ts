@@ -172,6 +172,7 @@ export class ServerHandshake implements Negotiator {
     const hasPskOffer = shared !== null && options.keyOf !== null && !isBeforeTls13;
     const key = hasPskOffer ? options.keyOf(shared.identity) : null;
     if (this.end.destroyed) return;
+    // The client proves that it knows the pre-shared key by sending the key's hash.
     const isProven = shared !== null && key !== null && proofOf(key) === shared.proof;
     if (key !== null && !isProven) {
       this.failWithAlert(['binder does not verify', 'sslv3 alert illegal parameter'], channel);

@@ -414,6 +414,7 @@ export class Files {
     const isFolder = path.endsWith('/');
     const last = isFolder ? 'target' : (how.last ?? 'target');
     let whole = this.absolutePath(path.includes('..') ? this.resolveDotDot(call, path, errorPaths) : path);
+    // Walk the path from the root. Each symlink rewrites the path and restarts the walk.
     for (let links = 0; links < MAX_LINKS; links += 1) {
       const names = whole.split('/').filter((name) => name !== '');
       const name = names.at(-1);
@@ -426,6 +427,8 @@ export class Files {
         const here = `/${names.slice(0, at + 1).join('/')}`;
         const mount = this.mounts.get(here);
         store = mount ?? store;
+        // A mount point takes precedence over the disk's own entry, which takes precedence over a project
+        // file.
         const found: Inode | undefined =
           mount?.volume.root ??
           store.volume.nodes.get(folder.entries.get(step) ?? 0) ??

@@ -17,6 +17,7 @@ export function afterPowerLoss(image: DiskImage, random: Stream): Volume {
   const first = (entries[0]?.position ?? 1) - 1;
   const last = first + entries.length;
   const synced = syncedIn(entries, volume);
+  // Choose the journal position up to which directory changes survive, at least as far as they were synced.
   const names = random.int(Math.max(first, synced.names), last);
   const contents = new SurvivingContent([first, last], synced.files, random);
   for (const { change, position, at } of entries) {
@@ -99,6 +100,7 @@ class SurvivingContent {
     const key = `${file}/${sector ?? ''}`;
     const known = this.drawn.get(key);
     if (known !== undefined) return known;
+    // Most sectors follow their file; one in four reaches the disk independently.
     const like = sector === undefined || this.random.chance(0.25) ? null : this.until(file);
     const [first, last] = this.positions;
     const until = like ?? this.random.int(Math.max(first, this.synced.get(file) ?? 0), last);

@@ -44,6 +44,7 @@ export class Timeline {
   callAt<R>(volume: Volume, time: Micros, present: Micros, call: () => R): R {
     this.horizon = Math.max(this.horizon, time);
     if ((this.ahead[0]?.at ?? Infinity) <= present) this.ahead = this.ahead.filter(({ at }) => at > present);
+    // Undo the changes that lie in this call's future, and redo them when the call is over.
     const later = this.ahead.splice(this.ahead.findLastIndex(({ at }) => at <= time) + 1);
     for (const { undo } of later.toReversed()) undo();
     if (later.length === 0) return call();

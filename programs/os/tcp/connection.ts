@@ -255,6 +255,7 @@ export class Connection implements Transport, SenderConnection {
     // The reader may belong to a program that has exited, whose code must not run in the next one.
     this.receiving.reader = null;
     if (this.phase === 'opening' && this.isLocal) this.establishLoopback();
+    // As on Linux, closing with unread data aborts the connection instead of sending a FIN.
     if (this.phase === 'opening' || this.receiving.hasUnread) {
       this.reset();
       return;

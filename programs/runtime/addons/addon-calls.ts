@@ -93,6 +93,8 @@ function callAddon(real: Call, given: readonly unknown[], callee: Callee): unkno
   const callback = typeof args.at(-1) === 'function' ? (args.at(-1) as Call) : null;
   const inputs = callback === null ? args : args.slice(0, -1);
   const key = rule.isExpensive ? cacheKeyOf(`${id} ${callback === null}`, inputs) : null;
+  // A cached result is delivered in the style that the function used before: directly, by promise, or by
+  // callback.
   const cached = cachedResult(key);
   const asyncStyle = asyncStyles.get(id);
   if (cached !== undefined && asyncStyle === undefined) return cached;
@@ -103,6 +105,8 @@ function callAddon(real: Call, given: readonly unknown[], callee: Callee): unkno
       callback(...values),
     );
 
+  // The callback is intercepted: a synchronous call passes through, and a later one completes the pending
+  // work.
   let complete: ((values: unknown[]) => void) | null = null;
   let wasCalled = false;
   const intercept = function (this: unknown, ...values: unknown[]): unknown {

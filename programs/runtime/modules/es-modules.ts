@@ -123,6 +123,8 @@ export class EsModules {
     const added: ModuleRecord[] = [];
     try {
       const root = this.recordAt(location, added, code);
+      // Link in phases, each over the whole graph, so that import cycles work. This loop also visits the
+      // records that it adds.
       for (const record of added) this.addEdges(record, added);
       for (const record of added)
         if (record.code !== null && !interfaceOf(record).isAsync) this.instantiate(record, null);
@@ -130,6 +132,7 @@ export class EsModules {
       for (const record of added) this.checkImports(record);
       return root;
     } catch (error) {
+      // Forget the partly linked modules, so that a later import fails in the same way.
       for (const { url } of added) this.records.delete(url);
       throw error;
     }

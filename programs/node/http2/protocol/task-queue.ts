@@ -9,11 +9,11 @@ const ROUNDS = 6;
  * way: a program has handled a response's headers before its data arrives.
  */
 export class TaskQueue {
-  private readonly waiting: (() => void)[] = [];
+  private readonly tasks: (() => void)[] = [];
   private isBusy = false;
 
   add(action: () => void): void {
-    this.waiting.push(action);
+    this.tasks.push(action);
     if (this.isBusy) return;
     this.isBusy = true;
     this.settle(ROUNDS);
@@ -25,7 +25,7 @@ export class TaskQueue {
   }
 
   private next(): void {
-    const action = this.waiting.shift();
+    const action = this.tasks.shift();
     if (action === undefined) {
       this.isBusy = false;
       return;
