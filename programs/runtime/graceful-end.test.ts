@@ -8,7 +8,7 @@ it("closes a server's idle connections in the same order in every run", async ()
   const system = defineSystem({
     nodes: {
       server: program('../testing/graceful-server.ts'),
-      client: program('../testing/patient-client.ts'),
+      client: program('../testing/keep-alive-client.ts'),
     },
     properties: [always('there are nodes', ({ nodes }) => nodes.length > 0)],
     chaos: 5_000_000,

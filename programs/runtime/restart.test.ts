@@ -28,7 +28,7 @@ async function outcome(
 ): Promise<Outcome> {
   const system = defineSystem({
     nodes: {
-      server: program('../testing/mortal-server.ts', {
+      server: program('../testing/exiting-server.ts', {
         ...options,
         env,
         state: ({ history }: { history: string[] }) => history,

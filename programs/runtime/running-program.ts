@@ -1,6 +1,6 @@
 import { inspect } from 'node:util';
 import { ChildProcesses } from '../os/processes/child-processes.ts';
-import type { ExitStatus } from '../os/processes/ending.ts';
+import type { ExitStatus } from '../os/processes/exit-status.ts';
 import type { Files } from '../os/disk/files.ts';
 import type { Admin } from './admin.ts';
 import type { Kernel } from './kernel.ts';

@@ -1,7 +1,7 @@
 import { format } from 'node:util';
 import type { ProgramRecord, Version } from '../../sim/index.ts';
 import { ExitError, currentProgramOrNull } from './current.ts';
-import type { ExitStatus } from '../os/processes/ending.ts';
+import type { ExitStatus } from '../os/processes/exit-status.ts';
 import type { Files } from '../os/disk/files.ts';
 import { isFailedStart } from './failed-start.ts';
 import type { Kernel } from './kernel.ts';

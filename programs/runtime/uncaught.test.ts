@@ -5,7 +5,7 @@ import { runProgram } from '../testing/run-program.ts';
 
 it('calls the handlers for uncaught errors, which may exit the program', async () => {
   const of = (way: string): ReturnType<typeof program> =>
-    program('../testing/last-words.mjs', {
+    program('../testing/uncaught-handlers.mjs', {
       args: [way],
       restart: '60s',
       state: ({ seen }: { seen: object }) => ({ seen }),

@@ -15,8 +15,8 @@ import type { ProgramProcess } from '../runtime/loadable-process.ts';
 import { ProgramError } from '../runtime/program-error.ts';
 import { createProgramProcess } from '../runtime/program-process.ts';
 import type { UnsettledRun } from '../runtime/settle.ts';
-import { PendingCalls } from './calls.ts';
-import type { CallOutcome } from './calls.ts';
+import { PendingCalls } from './pending-calls.ts';
+import type { CallOutcome } from './pending-calls.ts';
 import { LogCollector } from './logs.ts';
 
 /** The name of the node on which the script runs. */

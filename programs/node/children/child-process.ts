@@ -3,7 +3,7 @@ import { EventEmitter } from 'node:events';
 import { Duplex } from 'node:stream';
 import type { Readable, Writable } from 'node:stream';
 import { inspect, promisify } from 'node:util';
-import type { ExitStatus } from '../../os/processes/ending.ts';
+import type { ExitStatus } from '../../os/processes/exit-status.ts';
 import { startChild } from './start-child.ts';
 import { notify } from '../../os/processes/notify.ts';
 import type { ChildSource } from './start-child.ts';

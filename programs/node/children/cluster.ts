@@ -4,8 +4,8 @@ import { program } from '../../runtime/current.ts';
 import type { SimulatedProcess } from '../../runtime/simulated-process.ts';
 import type { ChildOptions, ChildProcess } from './child-process.ts';
 import { fork } from './child-process.ts';
-import { joinCluster, currentClusterWorker } from './cluster-member.ts';
-import type { ClusterWorkerState } from './cluster-member.ts';
+import { joinCluster, currentClusterWorker } from './cluster-worker-state.ts';
+import type { ClusterWorkerState } from './cluster-worker-state.ts';
 
 type Messenger = SimulatedProcess & {
   readonly connected?: boolean;

@@ -2,7 +2,7 @@ import { registerStarted, program } from '../../runtime/current.ts';
 import { Timeline } from '../../os/disk/timeline.ts';
 import type { Invocation } from '../../runtime/simulated-process.ts';
 import { RunningProgram } from '../../runtime/running-program.ts';
-import type { ExitStatus } from '../../os/processes/ending.ts';
+import type { ExitStatus } from '../../os/processes/exit-status.ts';
 import { notify } from '../../os/processes/notify.ts';
 import { processOf } from '../process/process.ts';
 

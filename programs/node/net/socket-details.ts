@@ -1,6 +1,6 @@
 import { Duplex } from 'node:stream';
-import { NO_ADDRESS } from './socket-ends.ts';
-import type { Endpoint, Endpoints } from './socket-ends.ts';
+import { NO_ADDRESS } from './socket-endpoints.ts';
+import type { Endpoint, Endpoints } from './socket-endpoints.ts';
 import type { Handle } from './socket-handle.ts';
 import type { SocketOptions } from './socket-options.ts';
 

@@ -14,7 +14,7 @@ import { inSocketContext } from './socket-context.ts';
 import { OnReadBuffer } from './onread-buffer.ts';
 import { ConnectionAttempts } from './socket-attempts.ts';
 import { SocketDetails } from './socket-details.ts';
-import { NO_ADDRESS, endpointAt, endpointsOf } from './socket-ends.ts';
+import { NO_ADDRESS, endpointAt, endpointsOf } from './socket-endpoints.ts';
 import { Handle } from './socket-handle.ts';
 import {
   brokenPipeError,

@@ -1,6 +1,6 @@
 import type { X509Certificate } from 'node:crypto';
 import { program } from '../../runtime/current.ts';
-import type { NegotiatedParameters, HandshakeListener } from './agreement.ts';
+import type { NegotiatedParameters, HandshakeListener } from './negotiated-parameters.ts';
 import { TRUST_HINT } from './authorities.ts';
 import { chainError, chainProblem, parseCertificate } from './certificate-chain.ts';
 import type { TlsChannel, Negotiator } from './channel.ts';

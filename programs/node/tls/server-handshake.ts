@@ -1,7 +1,7 @@
 import type { X509Certificate } from 'node:crypto';
 import type { SecureVersion } from 'node:tls';
 import { program } from '../../runtime/current.ts';
-import type { HandshakeListener } from './agreement.ts';
+import type { HandshakeListener } from './negotiated-parameters.ts';
 import { chainError, chainProblem, parseCertificate } from './certificate-chain.ts';
 import type { TlsChannel, Negotiator } from './channel.ts';
 import { commonCipher, supportsKeyType } from './ciphers.ts';

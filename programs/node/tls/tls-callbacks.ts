@@ -1,6 +1,6 @@
 import type { X509Certificate } from 'node:crypto';
 import type { EventEmitter } from 'node:events';
-import type { HandshakeListener } from './agreement.ts';
+import type { HandshakeListener } from './negotiated-parameters.ts';
 import type { PskProof } from './handshake.ts';
 import { toSecureContext } from './secure-context.ts';
 import type { SecureContext } from './secure-context.ts';

@@ -2,7 +2,7 @@ import type { X509Certificate } from 'node:crypto';
 import type { EventEmitter } from 'node:events';
 import type { Duplex } from 'node:stream';
 import type { PeerCertificate } from 'node:tls';
-import type { NegotiatedParameters, HandshakeListener } from './agreement.ts';
+import type { NegotiatedParameters, HandshakeListener } from './negotiated-parameters.ts';
 import { certificateOf, withIssuers } from './certificate-chain.ts';
 import { TlsChannel } from './channel.ts';
 import { describeCipher } from './ciphers.ts';

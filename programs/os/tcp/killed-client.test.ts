@@ -7,7 +7,7 @@ import { runProgram } from '../../testing/run-program.ts';
 async function serverEvents(restart: '500ms' | false): Promise<unknown> {
   const system = defineSystem({
     nodes: {
-      server: program('../../testing/patient-server.ts', { state: ({ seen }: { seen: string[] }) => seen }),
+      server: program('../../testing/recording-server.ts', { state: ({ seen }: { seen: string[] }) => seen }),
       client: program('../../testing/silent-client.ts', { restart }),
     },
     properties: [always('there are nodes', ({ nodes }) => nodes.length > 0)],

@@ -87,7 +87,7 @@ const without = (kinds: ReadonlySet<string>, ...allowed: string[]): string[] =>
 describe('a program', async () => {
   const state = ({ leaks, found }: { leaks: string[]; found: unknown[] }): object => ({ leaks, found });
   const system = defineSystem({
-    nodes: { server: program('../../testing/reach-out.mjs', { state }) },
+    nodes: { server: program('../../testing/isolation-probe.mjs', { state }) },
     properties: [always('there are nodes', ({ nodes }) => nodes.length > 0)],
   });
   // There is no warm-up run, because work that it left pending would end this run.
