@@ -103,7 +103,7 @@ export class ClientHandshake implements Negotiator {
       version,
       cipher,
       keyExchange,
-      isContinued: isResumed,
+      isContinued: isContinued,
       text,
       protocol,
       status,
@@ -111,9 +111,9 @@ export class ClientHandshake implements Negotiator {
     } = hello;
     const certificates = hello.certificates.map(parseCertificate);
     const isProvided = hello.certificates[0] === PROVIDED_CERTIFICATE;
-    const isKnown = isProvided || wantsShared || (isResumed && certificates.length === 0);
+    const isKnown = isProvided || wantsShared || (isContinued && certificates.length === 0);
     return {
-      ...{ version, cipher, keyExchange, isResumed, text, certificates, isProvided },
+      ...{ version, cipher, keyExchange, isContinued, text, certificates, isProvided },
       servername: this.options.servername ?? false,
       protocol: protocol ?? false,
       status: status === null ? null : Buffer.from(status, 'base64'),

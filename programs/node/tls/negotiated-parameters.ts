@@ -6,7 +6,7 @@ import type { KeyExchange } from './key-exchange.ts';
 export interface NegotiatedParameters {
   readonly version: SecureVersion;
   readonly cipher: string;
-  readonly isResumed: boolean;
+  readonly isContinued: boolean;
   /**
    * A value that is unique to the connection, from which both ends derive the same secrets (see
    * `secrets.ts`).

@@ -229,7 +229,7 @@ export class TLSSocket extends Socket implements HandshakeListener {
   onSecure(agreement: NegotiatedParameters): void {
     const { _tlsOptions: options } = this;
     this.#agreement = agreement;
-    if (!agreement.isResumed) this.#session = this.#ticket ?? null;
+    if (!agreement.isContinued) this.#session = this.#ticket ?? null;
     if (this.listenerCount('keylog') > 0)
       for (const line of keylogLines(agreement.text, agreement.version)) this.emit('keylog', line);
     if (options.requestOCSP === true) this.emit('OCSPResponse', agreement.status);
@@ -397,7 +397,7 @@ export class TLSSocket extends Socket implements HandshakeListener {
   }
 
   isSessionReused(): boolean | null {
-    return this._handle === null ? null : (this.#agreement?.isResumed ?? false);
+    return this._handle === null ? null : (this.#agreement?.isContinued ?? false);
   }
 
   enableTrace(): null | undefined {
