@@ -99,16 +99,7 @@ export class ClientHandshake implements Negotiator {
   }
 
   private negotiatedFrom(hello: ServerHello): NegotiatedParameters {
-    const {
-      version,
-      cipher,
-      keyExchange,
-      isContinued: isContinued,
-      text,
-      protocol,
-      status,
-      wantsShared,
-    } = hello;
+    const { version, cipher, keyExchange, isContinued, text, protocol, status, wantsShared } = hello;
     const certificates = hello.certificates.map(parseCertificate);
     const isProvided = hello.certificates[0] === PROVIDED_CERTIFICATE;
     const isKnown = isProvided || wantsShared || (isContinued && certificates.length === 0);
