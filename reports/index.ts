@@ -95,7 +95,7 @@ export type { Paint } from './terminal/paint.ts';
 export { colourPaint, paintFor, plainPaint } from './terminal/paint.ts';
 export { printable, printableFile, printableInColour } from './terminal/printable.ts';
 export { formatFault } from '../sim/format/text/fault.ts';
-export { count, counted, duration, moment, rough } from '../sim/format/text/number-format.ts';
+export { count, formatCount, duration, moment, formatApproximate } from '../sim/format/text/number-format.ts';
 export { runReport, runTables, verdictLine } from './terminal/run-tables.ts';
 export { windowLines } from './terminal/window-lines.ts';
 export { runSummary } from './terminal/run-summary.ts';

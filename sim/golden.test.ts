@@ -5,7 +5,9 @@ import type { Script } from './testing/scripted-process.ts';
 import { runScripted } from './testing/scripted-run.ts';
 import { traceLine } from './values/trace-line.ts';
 
-/** `a` pings `b` every 4 ms; `b` saves what it hears, notes it and answers; a client asks `b` once. */
+/**
+ * `a` pings `b` every 4 ms. `b` saves each ping, logs a note and responds. A client sends one request to `b`.
+ */
 const pingPong: Script = {
   timers: ['ping'],
   start(self, out, { disk }) {
@@ -28,7 +30,7 @@ const pingPong: Script = {
 };
 
 describe('a small run', () => {
-  it('goes as it always went', () => {
+  it('produces the golden trace', () => {
     const run = runScripted({
       seed: 42,
       members: ['a', 'b'],

@@ -10,7 +10,7 @@ export {
   parseDuration,
 } from './clock/duration.ts';
 
-// What a run is made from: processes, plans, systems.
+// The inputs of a run: processes, plans and systems.
 export { HiddenState, UnseenState } from './process/process.ts';
 export { isSettling } from './world/spec/settling-process.ts';
 export type {
@@ -94,7 +94,7 @@ export type { Violation } from './property/violation.ts';
 export type { LinkView, WorldView } from './property/world-view.ts';
 export { SpecError } from './world/spec/spec-check.ts';
 
-// Why clients waited.
+// Explanations of why clients waited.
 export { Explainer } from './explain/explainer.ts';
 export { MOST_PARTS } from './explain/cause-search.ts';
 export type { Disturbance } from './explain/baseline.ts';
@@ -104,7 +104,7 @@ export type { Trial, TrialOutcome } from './explain/trial.ts';
 export { TrialWatch } from './explain/trial-watch.ts';
 export type { Variation } from './explain/variation.ts';
 
-// What clients of a run got.
+// The service that clients received in a run.
 export {
   ANY_CLIENT,
   ClientWaits,
@@ -119,7 +119,7 @@ export { formatOutageFault } from './service/outage-fault.ts';
 export type { ClientTerms, Span } from './service/client-waits.ts';
 export type { ClientWait } from './results/client-wait.ts';
 
-// What clients are promised.
+// Service-level objectives.
 export { objectiveFamily } from './service/objective-family.ts';
 export {
   SHARE_EXPECTED,
@@ -132,7 +132,7 @@ export {
 } from './service/objectives.ts';
 export type { Objectives, StatedObjectives } from './service/objectives.ts';
 
-// Systems of one's own, defined in one go.
+// User-defined systems.
 export { always, propertyIdOf } from './invariants/always.ts';
 export type { ProgramHabits } from './input/calibration.ts';
 export type { FaultSelection } from './input/drawn-faults.ts';
@@ -258,20 +258,20 @@ export { traceLine } from './values/trace-line.ts';
 export { beginReplay, replayTrace } from './trace/replay.ts';
 export type { Divergence, Replay, ReplayInProgress } from './trace/replay.ts';
 
-// Another way from an event of a run on.
+// Runs that branch off from another run.
 export type { Branch } from './branch/branched-run.ts';
 export { BranchedRun } from './branch/branched-run.ts';
 export type { FailureShare } from './branch/decisive-event-search.ts';
 export { DecisiveEventSearch } from './branch/decisive-event-search.ts';
 
-// What a property has to see of a run to be violated.
+// The minimal part of a run that a property needs to see in order to be violated.
 export { RepeatedDraws } from './random/repeated-draws.ts';
 export { ChosenSteps } from './witness/chosen-steps.ts';
 export { fewestNeeded } from './witness/fewest-needed.ts';
 export { StateLog, VeiledTrial } from './witness/veiled-trial.ts';
 export { witnessSearch } from './witness/witness-search.ts';
 
-// Shrinking: something smaller that fails in the same way.
+// Shrinking: the search for a smaller input that fails in the same way.
 export type { Failing, Pass, Search } from './shrink/shrink-search.ts';
 export { eachTried, firstOf, followedBy, inTurn, redrawn, repeated } from './shrink/shrink-search.ts';
 export { calmerProfiles } from './shrink/calmer-profile.ts';
@@ -285,7 +285,7 @@ export { signatureOf, withCause } from './shrink/signature.ts';
 export { simplerFaults } from './shrink/simpler-fault.ts';
 export { rounderTimes, smallerNumbers } from './plan/simpler-number.ts';
 
-// Histories of operations, of any system.
+// Linearizability of operation histories.
 export { atOnce } from './slices/sliced.ts';
 export type { Sliced } from './slices/sliced.ts';
 export { checkInSlices, checkLinearizability } from './linearizability/check-linearizability.ts';
@@ -312,7 +312,7 @@ export type { KeyValueInput, KeyValueOutput } from './linearizability/models/key
 export { ANYTHING } from './linearizability/models/scalar.ts';
 export type { Scalar, ScalarState } from './linearizability/models/scalar.ts';
 
-// A search of every order of events.
+// The model checker, which searches every order of events.
 export { OrderSearch } from './search/order-search.ts';
 export { CoverageSet, missedBy } from './search/coverage.ts';
 export type { Coverage } from './search/coverage.ts';

@@ -7,7 +7,7 @@ import { inheritedEnv, runInSandbox } from '../../programs/databases/shared/migr
 import type { Launch, Outcome, Sandbox } from '../../programs/databases/shared/migration/sandbox.ts';
 import { ProgramError } from '../../programs/runtime/program-error.ts';
 import type { ProgramCall } from '../../programs/runtime/program.ts';
-import { counted, shellWord } from '../../reports/index.ts';
+import { formatCount, shellWord } from '../../reports/index.ts';
 import { writeFileWhole } from '../../runner/files/output-file.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import type { Host } from '../../runner/host/host.ts';
@@ -107,7 +107,7 @@ export async function recordTests(
         const recording = { command, exitCode: outcome.exitCode, startedService, notes, requests };
         writeTestRecording(path, recording);
         host.progress.notes([
-          `Recorded ${counted(requests.length, 'request')} in ${relative(directory, path)}`,
+          `Recorded ${formatCount(requests.length, 'request')} in ${relative(directory, path)}`,
           ...notes,
         ]);
         return recording;
@@ -186,7 +186,7 @@ function lastLines(output: string): readonly string[] {
 function notesOn(requests: readonly RecordedRequest[], refused: readonly number[]): string[] {
   const some = (matches: (request: RecordedRequest) => boolean, text: string): readonly string[] => {
     const { length } = requests.filter(matches);
-    return length === 0 ? [] : [`${counted(length, 'request')} ${text}`];
+    return length === 0 ? [] : [`${formatCount(length, 'request')} ${text}`];
   };
   return [
     ...(refused.length === 0

@@ -2,7 +2,7 @@ import type { Subject } from '../experiment/probes/probe.ts';
 import { userOf } from '../experiment/plan/variants.ts';
 import type { FindingKind } from '../experiment/verdict/finding.ts';
 import { shortenContent } from '../../programs/runtime/labels/short-text.ts';
-import { columns, count, counted, duration, replayCommand } from '../../reports/index.ts';
+import { columns, count, formatCount, duration, replayCommand } from '../../reports/index.ts';
 import type { Paint } from '../../reports/index.ts';
 import { OUT_OF_TIME, verdictOf } from '../check-report.ts';
 import type { CheckReport, ProvenFinding, ReportedFinding } from '../check-report.ts';
@@ -81,7 +81,7 @@ function requestText({ request: { method, path, body } }: Subject): string {
   const query = /"query":\s*"((?:mutation|query)\b(?:[^"\\]|\\.){0,300})/.exec(text)?.[1];
   const isBinary = /[\u0000-\u0008]/.test(body);
   const content = isBinary
-    ? `(${counted(body.length, 'byte')})`
+    ? `(${formatCount(body.length, 'byte')})`
     : shortenContent(query?.replace(/\\n/g, ' ').replace(/\\"/g, '"') ?? text);
   return `${method} ${path.length > MAX_PATH_LENGTH ? `${path.slice(0, MAX_PATH_LENGTH)}…` : path} ${content}`.trim();
 }
@@ -105,10 +105,10 @@ function whyVacuous({ unchecked }: CheckReport): string {
 /** The verdict in one line. */
 export function checkVerdictLine(report: CheckReport, paint: Paint): string {
   const { findings, checkedRoutes, unchecked } = report;
-  const routes = `${unchecked.length === 0 ? '' : `${count(checkedRoutes.length)} of `}${counted(checkedRoutes.length + unchecked.length, 'route')}`;
+  const routes = `${unchecked.length === 0 ? '' : `${count(checkedRoutes.length)} of `}${formatCount(checkedRoutes.length + unchecked.length, 'route')}`;
   switch (verdictOf(report)) {
     case 'violated':
-      return `${paint.bold(paint.red('FAILED'))}  ${counted(findings.length, 'finding')} in ${routes}`;
+      return `${paint.bold(paint.red('FAILED'))}  ${formatCount(findings.length, 'finding')} in ${routes}`;
     case 'interrupted':
       return `${paint.bold(paint.yellow('INTERRUPTED'))}  nothing was proven in ${routes}`;
     case 'vacuous':
@@ -126,7 +126,7 @@ export function checkSummary(report: CheckReport, paint: Paint, isVerbose: boole
   const notChecked = [
     ...listed.map(({ route, reason }) => `${route}: ${reason}`),
     ...(listed.length < unchecked.length
-      ? [`${counted(unchecked.length - listed.length, 'more route')} (--verbose)`]
+      ? [`${formatCount(unchecked.length - listed.length, 'more route')} (--verbose)`]
       : []),
     ...(probes.left === 0
       ? []
@@ -143,23 +143,23 @@ export function checkSummary(report: CheckReport, paint: Paint, isVerbose: boole
   const rows = [
     [
       'tried',
-      `${counted(report.experiments, 'experiment')} with the ${counted(report.requests, 'request')} ${SOURCES[report.source]}, in ${duration(report.realMs)}`,
+      `${formatCount(report.experiments, 'experiment')} with the ${formatCount(report.requests, 'request')} ${SOURCES[report.source]}, in ${duration(report.realMs)}`,
     ],
     ...named(
       'shard',
       shard === null
         ? []
         : [
-            `${shard.number}/${shard.of}; the others start with ${counted(shard.probesElsewhere, 'combination')}`,
+            `${shard.number}/${shard.of}; the others start with ${formatCount(shard.probesElsewhere, 'combination')}`,
           ],
     ),
     ...named(
       'minor',
-      minor.length === 0 ? [] : [`${counted(minor.length, 'finding')}${isVerbose ? '' : ' (--verbose)'}`],
+      minor.length === 0 ? [] : [`${formatCount(minor.length, 'finding')}${isVerbose ? '' : ' (--verbose)'}`],
     ),
     ...named(
       'accepted',
-      accepted.length === 0 ? [] : [`${counted(accepted.length, 'finding')} in ${acceptFile}`],
+      accepted.length === 0 ? [] : [`${formatCount(accepted.length, 'finding')} in ${acceptFile}`],
     ),
     ...named(
       'unproven',

@@ -1,5 +1,5 @@
 import { SingleBar } from 'cli-progress';
-import { count, counted, duration, fitted } from '../../reports/index.ts';
+import { count, formatCount, duration, fitted } from '../../reports/index.ts';
 import { NO_METER } from '../../runner/host/progress.ts';
 import type { Meter, ShrinkState } from '../../runner/host/progress.ts';
 import type { CommandHost } from '../command-host.ts';
@@ -59,5 +59,5 @@ export function shrinkProgress(
 }
 
 function sizeOf({ faults, nodes }: NonNullable<ShrinkState['best']>): string {
-  return `${counted(faults, 'fault')}, ${counted(nodes, 'node')}`;
+  return `${formatCount(faults, 'fault')}, ${formatCount(nodes, 'node')}`;
 }

@@ -1,5 +1,5 @@
 import { writeSync } from 'node:fs';
-import { counted } from '../../reports/index.ts';
+import { formatCount } from '../../reports/index.ts';
 import { PEERS, checkPeer } from '../../runner/host/peer-packages.ts';
 import type { ProcessTypes, RunSpec } from '../../sim/index.ts';
 import { Counterexample } from '../counterexample.ts';
@@ -86,7 +86,7 @@ export function arbitraryGate<D, T extends ProcessTypes>(
   if (runBudget.wasCut) {
     const wanted = bounds.runs === null ? '' : ` of ${bounds.runs}`;
     console.warn(
-      `${location.test}: the test's time limit left time for ${counted(runs, 'run')}${wanted}. ` +
+      `${location.test}: the test's time limit left time for ${formatCount(runs, 'run')}${wanted}. ` +
         'Raise its timeout: test(name, { timeout: 0 }, …).',
     );
   }

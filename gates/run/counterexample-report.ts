@@ -1,5 +1,5 @@
 import { dirname, resolve } from 'node:path';
-import { counted, printable, printableFile } from '../../reports/index.ts';
+import { formatCount, printable, printableFile } from '../../reports/index.ts';
 import { setAside } from '../../runner/files/earlier-output.ts';
 import { ProtectedFiles } from '../../runner/files/inputs.ts';
 import { OutputFile, writeFileWhole } from '../../runner/files/output-file.ts';
@@ -73,13 +73,13 @@ function leftOver<D, T extends ProcessTypes>(found: Found<D>, spec: (input: D) =
   const { run, runs, attempts, spent, first, best } = found;
   const { faults, requests } = spec(first.input).plan;
   const amounts = [
-    counted(faults.length, 'fault'),
-    ...(requests.length === 0 ? [] : [counted(requests.length, 'request')]),
+    formatCount(faults.length, 'fault'),
+    ...(requests.length === 0 ? [] : [formatCount(requests.length, 'request')]),
   ];
   const ending = spent ? ', the max allowed' : '';
   return [
     `Run ${run}${runs === null ? '' : ` of ${runs}`} was the first to fail, with ${amounts.join(' and ')}.`,
-    `After ${counted(attempts, 'run')} of shrinking${ending}, this remains:`,
+    `After ${formatCount(attempts, 'run')} of shrinking${ending}, this remains:`,
     '',
     ...formatJson(best.input),
   ];

@@ -1,4 +1,4 @@
-import { counted } from '../../reports/index.ts';
+import { formatCount } from '../../reports/index.ts';
 import type { ProcessTypes } from '../../sim/index.ts';
 import type { Trials } from './trial.ts';
 
@@ -10,6 +10,6 @@ export function unexercisedLines<D, T extends ProcessTypes>(
   const idle = ids.filter((id) => (exercised.get(id) ?? 0) === 0);
   if (idle.length === 0) return null;
   return [
-    `Nothing was violated in ${counted(hashes.length, 'run')}, but these properties were never exercised: ${idle.join(', ')}`,
+    `Nothing was violated in ${formatCount(hashes.length, 'run')}, but these properties were never exercised: ${idle.join(', ')}`,
   ];
 }

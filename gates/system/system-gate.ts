@@ -1,7 +1,7 @@
 import { CommandError } from '../../runner/host/command-error.ts';
 import { differenceOf, isSameRun } from '../../runner/run/nondeterminism.ts';
 import { withNeutralLocale } from '../../programs/node/globals/neutral-locale.ts';
-import { EvidenceTally, counted, neverRuns, nothingTested } from '../../reports/index.ts';
+import { EvidenceTally, formatCount, neverRuns, nothingTested } from '../../reports/index.ts';
 import { isDefinedSystem } from '../../sim/index.ts';
 import type { DefinedSystem } from '../../sim/index.ts';
 import { Counterexample } from '../counterexample.ts';
@@ -133,7 +133,7 @@ async function complaintAboutRuns(
   const vacuous = nothingTested(evidence.evidence);
   if (vacuous.length > 0) {
     const problem = [
-      `Nothing was violated in ${counted(done, 'run')}, and nothing was tested:`,
+      `Nothing was violated in ${formatCount(done, 'run')}, and nothing was tested:`,
       ...indented(vacuous),
     ].join('\n');
     // A plan that was made small may well ask in vain where nothing is wrong any more: that is said, and no failure.
@@ -142,7 +142,7 @@ async function complaintAboutRuns(
   }
   if (idle.length === 0) return null;
   const sentences = new Map(required.map(({ id, sentence }) => [id, `${id}: ${sentence}`]));
-  const title = `Nothing was violated in ${counted(done, 'run')}, but these properties were never exercised:`;
+  const title = `Nothing was violated in ${formatCount(done, 'run')}, but these properties were never exercised:`;
   return [title, ...indented(idle.map((id) => sentences.get(id) ?? id))].join('\n');
 }
 

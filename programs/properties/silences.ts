@@ -1,4 +1,4 @@
-import { counted, durationOfMicros } from '../../sim/format/text/number-format.ts';
+import { formatCount, durationOfMicros } from '../../sim/format/text/number-format.ts';
 import { SECOND } from '../../sim/index.ts';
 import type { Micros, NodeIndex, ProcessTypes, WorldView } from '../../sim/index.ts';
 import { sessionsOf } from '../databases/shared/client-sessions.ts';
@@ -79,10 +79,10 @@ export class Silences {
     const failed =
       failures === undefined
         ? ''
-        : `; before that, ${counted(failures.times, 'attempt')} to connect failed, the last with ${failures.reason}`;
+        : `; before that, ${formatCount(failures.times, 'attempt')} to connect failed, the last with ${failures.reason}`;
     return [
       `${name} receives requests, but has sent nothing to ${server} for ${durationOfMicros(silence)}`,
-      `it has ${counted(open.length, 'connection')} to ${server}${failed}`,
+      `it has ${formatCount(open.length, 'connection')} to ${server}${failed}`,
     ];
   }
 }

@@ -1,4 +1,4 @@
-import { counted } from '../../sim/format/text/number-format.ts';
+import { formatCount } from '../../sim/format/text/number-format.ts';
 import type { ProcessTypes, WorldView } from '../../sim/index.ts';
 import { shortStatements } from '../databases/shared/short-statement.ts';
 import { programOf } from '../runtime/program-states.ts';
@@ -61,7 +61,7 @@ function halfOpenSockets(view: View): readonly string[] {
       ({ peer, awaitsResponse }) => peer === socket.peer && awaitsResponse === socket.awaitsResponse,
     );
     return [
-      `a half-open socket: ${name} ${use} on ${counted(length, 'connection')} that ${view.name(socket.peer)}:${socket.port} no longer has; only a timeout or TCP keep-alive would end it`,
+      `a half-open socket: ${name} ${use} on ${formatCount(length, 'connection')} that ${view.name(socket.peer)}:${socket.port} no longer has; only a timeout or TCP keep-alive would end it`,
     ];
   });
 }
@@ -72,7 +72,7 @@ function emptyPools(view: View): readonly string[] {
       .filter(({ waiting }) => waiting > 0)
       .map(
         ({ name, checkedOut, waiting }) =>
-          `an empty pool: the ${name} pool of ${program.name} has ${counted(checkedOut.length, 'connection')} checked out, and ${counted(waiting, 'caller')} waiting`,
+          `an empty pool: the ${name} pool of ${program.name} has ${formatCount(checkedOut.length, 'connection')} checked out, and ${formatCount(waiting, 'caller')} waiting`,
       ),
   );
 }

@@ -1,4 +1,4 @@
-import { count, counted } from '../../sim/format/text/number-format.ts';
+import { count, formatCount } from '../../sim/format/text/number-format.ts';
 import type { PropertyKind, PropertyResult } from '../../sim/index.ts';
 
 /** How much of what a campaign should see it has seen. */
@@ -25,7 +25,7 @@ export function statesSeenIn(properties: readonly Pick<CampaignProperty, 'kind' 
 
 /** `15 of 27 states seen`. */
 export function formatStates({ states, seen }: StatesSeen): string {
-  return `${count(seen)} of ${counted(states, 'state')} seen`;
+  return `${count(seen)} of ${formatCount(states, 'state')} seen`;
 }
 
 /**

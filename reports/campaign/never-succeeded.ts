@@ -1,5 +1,5 @@
 import type { AlikeAttempts } from '../../sim/index.ts';
-import { count, counted } from '../../sim/format/text/number-format.ts';
+import { count, formatCount } from '../../sim/format/text/number-format.ts';
 import type { Evidence } from './evidence.ts';
 
 /** Fewer attempts than these fail by bad luck, as in a partition. */
@@ -25,7 +25,7 @@ export function neverSucceeded({ attempts }: Evidence): readonly string[] {
   const more = inVain.length - NAMED;
   return [
     ...inVain.slice(0, NAMED).map(inWords),
-    ...(more > 0 ? [`nor did ${counted(more, 'other request')}`] : []),
+    ...(more > 0 ? [`nor did ${formatCount(more, 'other request')}`] : []),
   ];
 }
 

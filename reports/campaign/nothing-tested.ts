@@ -1,5 +1,5 @@
 import type { AttemptKind, Attempts, Finding } from '../../sim/index.ts';
-import { count, counted } from '../../sim/format/text/number-format.ts';
+import { count, formatCount } from '../../sim/format/text/number-format.ts';
 import type { Evidence, ProgramEvidence } from './evidence.ts';
 
 /** Fewer attempts than these can fail by bad luck, as in a partition. */
@@ -12,9 +12,9 @@ const REASONS = 3;
 export const NOTHING_TESTED = 'nothing-tested';
 
 const NONE: Readonly<Record<AttemptKind, (tried: number) => string>> = {
-  requests: (tried) => `none of ${counted(tried, 'request')} succeeded`,
-  operations: (tried) => `none of ${counted(tried, 'client operation')} was served`,
-  connections: (tried) => `no program reached another in ${counted(tried, 'attempt')}`,
+  requests: (tried) => `none of ${formatCount(tried, 'request')} succeeded`,
+  operations: (tried) => `none of ${formatCount(tried, 'client operation')} was served`,
+  connections: (tried) => `no program reached another in ${formatCount(tried, 'attempt')}`,
 };
 
 /**
@@ -73,7 +73,7 @@ function inWords({ kind, tried, failures }: Attempts): string {
         `${count(times)} × ${reason}${i > 0 || first === reason ? '' : ` (${first})`}`,
     );
   const more = failures.length - reasons.length;
-  return `${NONE[kind](tried)}: ${reasons.join(', ')}${more > 0 ? ` and ${counted(more, 'other reason')}` : ''}`;
+  return `${NONE[kind](tried)}: ${reasons.join(', ')}${more > 0 ? ` and ${formatCount(more, 'other reason')}` : ''}`;
 }
 
 /** Requests that have got status 401 are protected. If none of them ever succeeded, what lies behind the login was not tested. */

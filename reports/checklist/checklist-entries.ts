@@ -1,4 +1,4 @@
-import { counted } from '../../sim/format/text/number-format.ts';
+import { formatCount } from '../../sim/format/text/number-format.ts';
 import type { Checklist, ChecklistRow } from './checklist.ts';
 
 /** A line of a checklist, as the terminal and the HTML reports show it. */
@@ -18,7 +18,7 @@ export function checklistEntries(
 ): readonly ChecklistEntry[] {
   const more = rows.length === 0 ? '' : 'more ';
   const others = (n: number, status: ChecklistEntry['status'], text: string): ChecklistEntry[] =>
-    n === 0 ? [] : [{ status, title: counted(n, `${more}property`, `${more}properties`), text }];
+    n === 0 ? [] : [{ status, title: formatCount(n, `${more}property`, `${more}properties`), text }];
   return [
     ...rows.map((row) => ({ status: row.status, title: row.title, text: textOf(row) })),
     ...others(held, 'held', hint),
@@ -29,7 +29,7 @@ export function checklistEntries(
 function textOf({ title, status, figure, violations }: ChecklistRow): string {
   if (status === 'held') return figure;
   if (status === 'not-exercised') return 'not exercised';
-  const runs = counted(
+  const runs = formatCount(
     violations.reduce((sum, each) => sum + each.runs, 0),
     'run',
   );

@@ -1,6 +1,6 @@
 import { BUILT_IN } from '../../sim/index.ts';
 import type { Measure, PropertyInfo, PropertyResult, Violation } from '../../sim/index.ts';
-import { counted } from '../../sim/format/text/number-format.ts';
+import { formatCount } from '../../sim/format/text/number-format.ts';
 import { formatFigure } from './format-figure.ts';
 
 /** The properties of a run or a campaign as a test runner lists tests: the important ones by name, the others as a count. */
@@ -117,7 +117,8 @@ function propertyRow(
   { id, kind, status, exercised }: Result,
   all: CheckedResults['violations'],
 ): ChecklistRow {
-  const checks = kind === 'sometimes' ? `seen ${counted(exercised, 'time')}` : counted(exercised, 'check');
+  const checks =
+    kind === 'sometimes' ? `seen ${formatCount(exercised, 'time')}` : formatCount(exercised, 'check');
   const violations = tallied(all.filter(({ property }) => property === id));
   return { title: id, property: id, status, figure: status === 'held' ? checks : '', violations };
 }

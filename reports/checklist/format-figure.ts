@@ -1,6 +1,6 @@
 import { isShare, parseFigure } from '../../sim/index.ts';
 import type { Measure, Summary } from '../../sim/index.ts';
-import { quantityNamed } from '../../sim/format/text/measure-name.ts';
+import { measureFormatOf } from '../../sim/format/text/measure-name.ts';
 import { count } from '../../sim/format/text/number-format.ts';
 
 /** The values of a figure's placeholders. */
@@ -25,7 +25,7 @@ export function formatFigure(
     else if (part.kind === 'statistic') text += statisticOf(part.measure, part.statistic, measures);
     else if (part.kind === 'checks') text += count(checks);
     else if (part.kind === 'limit')
-      text += limit === undefined ? NO_VALUE : quantityNamed(measure).show(limit);
+      text += limit === undefined ? NO_VALUE : measureFormatOf(measure).format(limit);
     else if (!/(?<![\d,.])1\D*$/.test(text)) text += 's';
   }
   return text;
@@ -34,5 +34,7 @@ export function formatFigure(
 function statisticOf(name: string, statistic: keyof Summary, measures: FigureValues['measures']): string {
   const measure = Object.hasOwn(measures, name) ? measures[name] : undefined;
   if (statistic === 'n') return count(measure?.n ?? 0);
-  return measure === undefined || isShare(measure) ? NO_VALUE : quantityNamed(name).show(measure[statistic]);
+  return measure === undefined || isShare(measure)
+    ? NO_VALUE
+    : measureFormatOf(name).format(measure[statistic]);
 }

@@ -1,6 +1,6 @@
 import { FAULTS, isFaultKey } from '../../sim/index.ts';
 import type { MicrosRange } from '../../sim/index.ts';
-import { counted, durationOfMicros } from '../../sim/format/text/number-format.ts';
+import { formatCount, durationOfMicros } from '../../sim/format/text/number-format.ts';
 import { faultsCounted } from '../text/fault-count.ts';
 
 /** What the simulator did to a run, or to all runs of a campaign. */
@@ -54,7 +54,9 @@ export function formatInjected({ latency, faults }: Injected, maxKinds = MAX_KIN
   return [
     ...(latency === undefined ? [] : [`latency ${formatRange(latency)}`]),
     ...(all.length === 0 ? ['no faults'] : faultsCounted(Object.fromEntries(named))),
-    ...(others === 0 ? [] : [named.length === 0 ? counted(others, 'fault') : counted(others, 'other')]),
+    ...(others === 0
+      ? []
+      : [named.length === 0 ? formatCount(others, 'fault') : formatCount(others, 'other')]),
   ].join(', ');
 }
 

@@ -1,4 +1,4 @@
-import { counted, moment } from '../../sim/format/text/number-format.ts';
+import { formatCount, moment } from '../../sim/format/text/number-format.ts';
 import type { DecodedRun } from '../page/decoded-run.ts';
 
 /** GitHub and GitLab draw no longer diagram. */
@@ -31,7 +31,7 @@ export function mermaidDiagram(run: DecodedRun): string {
     if (node < 0) return `  Note over ${all}: ${words}`;
     return from < 0 ? `  Note over n${node}: ${words}` : `  n${from}->>n${node}: ${words}`;
   });
-  const omitted = first === 0 ? [] : [`  Note over ${all}: after ${text(counted(first, 'other event'))}`];
+  const omitted = first === 0 ? [] : [`  Note over ${all}: after ${text(formatCount(first, 'other event'))}`];
   return [
     'sequenceDiagram',
     ...names.filter((_, node) => shown.includes(node)),

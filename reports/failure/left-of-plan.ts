@@ -1,6 +1,6 @@
 import { nodesOfFault } from '../../sim/index.ts';
 import type { Fault, TraceEvent } from '../../sim/index.ts';
-import { counted, durationOfMicros } from '../../sim/format/text/number-format.ts';
+import { formatCount, durationOfMicros } from '../../sim/format/text/number-format.ts';
 import type { Vocabulary } from '../text/vocabulary.ts';
 import { Causes } from './causes.ts';
 import type { ChainStep } from './chain-steps.ts';
@@ -57,7 +57,7 @@ export function leftSteps(
   const others = faults.filter((each) => !told.includes(each));
   return left.flatMap((event): readonly ChainStep[] => {
     const { n, t: at } = event;
-    if (event === others[0]) return [{ n, at, node: null, words: counted(others.length, 'more fault') }];
+    if (event === others[0]) return [{ n, at, node: null, words: formatCount(others.length, 'more fault') }];
     if (others.includes(event)) return [];
     if (event.e === 'fault') return chainSteps([event], vocabulary);
     const words = formatOperation(event, events, vocabulary);

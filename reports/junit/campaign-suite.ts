@@ -7,7 +7,7 @@ import type { Rerun } from '../rerun.ts';
 import { campaignReport, campaignVerdictLine } from '../terminal/campaign-report.ts';
 import { facts } from '../terminal/columns.ts';
 import { plainPaint } from '../terminal/paint.ts';
-import { count, counted } from '../../sim/format/text/number-format.ts';
+import { count, formatCount } from '../../sim/format/text/number-format.ts';
 import { shrunkFacts, violationFacts } from './failure-facts.ts';
 import type { JunitCase, JunitOutcome, JunitSuite } from './junit-suite.ts';
 import { COMPLETED } from './junit-suite.ts';
@@ -78,7 +78,7 @@ function outcomeOf(
       return violated(id, summary, rerun);
     case 'not-exercised': {
       const what = kind === 'sometimes' ? 'was never seen' : 'was never exercised';
-      const why = `${what} in ${counted(summary.seeds.done, 'run')}`;
+      const why = `${what} in ${formatCount(summary.seeds.done, 'run')}`;
       return required && summary.end === 'ended'
         ? neverExercised(`${why}, and is required`, summary.sentences.get(id))
         : { kind: 'skipped', why };
@@ -103,14 +103,16 @@ function violated(id: string, summary: CampaignSummary, rerun: Rerun): JunitOutc
   const [first] = kinds;
   const found =
     first === undefined ? '' : `seed ${first.first.seed}: ${violationTexts(first.first.violation).message} `;
-  const share = `${count(times)} of ${counted(summary.seeds.done, 'run')}`;
+  const share = `${count(times)} of ${formatCount(summary.seeds.done, 'run')}`;
   const sentence = summary.sentences.get(id);
   const shown = kinds.slice(0, KINDS_SHOWN);
   const text = [
     ...(sentence === undefined ? [] : [sentence]),
     `Violated in ${share}${kinds.length > 1 ? `, in ${kinds.length} kinds of failure` : ''}.`,
     ...shown.flatMap((kind) => ['', ...kindLines(kind, summary, rerun)]),
-    ...(kinds.length > shown.length ? ['', `And ${counted(kinds.length - shown.length, 'more kind')}.`] : []),
+    ...(kinds.length > shown.length
+      ? ['', `And ${formatCount(kinds.length - shown.length, 'more kind')}.`]
+      : []),
   ].join('\n');
   return { kind: 'failure', type: 'violated', message: `${found}(${share})`, text };
 }

@@ -1,4 +1,4 @@
-import { count, counted, duration, rough } from '../../sim/format/text/number-format.ts';
+import { count, formatCount, duration, formatApproximate } from '../../sim/format/text/number-format.ts';
 import type { Bound, BoundName, SearchBounds } from '../../sim/index.ts';
 import { chainLines } from '../terminal/chain-lines.ts';
 import { headed, wrapped } from '../terminal/columns.ts';
@@ -25,7 +25,7 @@ export function searchSummary(report: SearchReport, paint: Paint): string[] {
   const sentence = properties.find(({ id }) => id === violation.property)?.sentence;
   const { chain } = failure.context;
   const length = progress.found?.order.length ?? 0;
-  const steps = counted(length, 'step');
+  const steps = formatCount(length, 'step');
   return [
     ...headed(
       `${paint.bold(paint.red('VIOLATED'))}  ${paint.bold(violation.property)}`,
@@ -75,9 +75,9 @@ function verdictOf(report: SearchReport, paint: Paint): string {
   if (ending === 'complete') {
     const bounds = reachedBoundsOf(report);
     const scope = bounds === '' ? ', and no bound reached' : ` with ${bounds}`;
-    return `${title('COMPLETE')}  ${scenario}: ${counted(states, 'state')}, nothing found${scope}`;
+    return `${title('COMPLETE')}  ${scenario}: ${formatCount(states, 'state')}, nothing found${scope}`;
   }
-  const reach = states <= 1 && walks > 0 ? `in ${counted(walks, 'walk')}` : `up to depth ${depth}`;
+  const reach = states <= 1 && walks > 0 ? `in ${formatCount(walks, 'walk')}` : `up to depth ${depth}`;
   return `${title('INCOMPLETE')}  ${scenario}: nothing found ${reach}`;
 }
 
@@ -85,15 +85,16 @@ function factsOf(report: SearchReport): (readonly [string, string[]])[] {
   const { progress, checked, unchecked, realMs, threads } = report;
   const { states, transitions, depth, walks, alike, neverExercised, isComplete } = progress;
   const breadth = [
-    counted(states, 'state'),
-    counted(transitions, 'transition'),
+    formatCount(states, 'state'),
+    formatCount(transitions, 'transition'),
     ...(isComplete ? [`depth ${depth}`] : []),
   ];
   const searched = [
     ...(transitions === 0 && !isComplete ? [] : breadth),
-    ...(walks === 0 ? [] : [counted(walks, 'random walk')]),
+    ...(walks === 0 ? [] : [formatCount(walks, 'random walk')]),
   ];
-  const speed = realMs >= 1000 && transitions > 0 ? `, ${rough((1000 * states) / realMs)} states/s` : '';
+  const speed =
+    realMs >= 1000 && transitions > 0 ? `, ${formatApproximate((1000 * states) / realMs)} states/s` : '';
   const facts = [
     ['path', wayOf(report)],
     ['stopped', stopOf(report)],
@@ -108,7 +109,9 @@ function factsOf(report: SearchReport): (readonly [string, string[]])[] {
     ['symmetry', alike.map((nodes) => nodes.join(', ')).join('; ')],
     [
       'checked',
-      report.failure === null ? `${counted(checked.length, 'invariant')}, and that no process throws` : '',
+      report.failure === null
+        ? `${formatCount(checked.length, 'invariant')}, and that no process throws`
+        : '',
     ],
     [
       'vacuous',
@@ -119,7 +122,7 @@ function factsOf(report: SearchReport): (readonly [string, string[]])[] {
     ['skipped', unchecked.length === 0 ? '' : `only seeds check ${unchecked.join(', ')}`],
     [
       'time',
-      `${duration(realMs)} on ${counted(threads, 'thread')}${report.lacksMemoryForThreads ? ' (more need more --memory)' : ''}${speed}`,
+      `${duration(realMs)} on ${formatCount(threads, 'thread')}${report.lacksMemoryForThreads ? ' (more need more --memory)' : ''}${speed}`,
     ],
   ] as const;
   return facts.map(([name, text]) => [name, text === '' ? [] : wrapped(text, SUMMARY_WIDTH)]);
@@ -129,7 +132,7 @@ function factsOf(report: SearchReport): (readonly [string, string[]])[] {
 function reachedBoundsOf({ bounds, reached }: SearchReport): string {
   const { requests, crashes, timers, duplicates } = bounds;
   const limit = (name: BoundName, bound: Bound, one: string, many = `${one}s`): string[] =>
-    reached.bounds.includes(name) && bound !== 'any' ? [counted(bound, one, many)] : [];
+    reached.bounds.includes(name) && bound !== 'any' ? [formatCount(bound, one, many)] : [];
   const limits = [
     ...limit('requests', requests, 'request'),
     ...limit('crashes', crashes, 'crash', 'crashes'),
@@ -165,7 +168,7 @@ function neverReachedOf({ neverReached }: SearchReport): string[] {
 function wayOf({ progress: { found, depth, transitions } }: SearchReport): string {
   if (found === null) return '';
   if (found.isShortest) return 'the shortest within the bounds';
-  const shorter = transitions === 0 ? '' : `; there is none of ${counted(depth, 'step')} or fewer`;
+  const shorter = transitions === 0 ? '' : `; there is none of ${formatCount(depth, 'step')} or fewer`;
   return `from a random walk, minimized${shorter}`;
 }
 
@@ -183,7 +186,7 @@ function stopOf({ ending, progress, memoryBytes }: SearchReport): string {
 
 function formatBounds({ requests, crashes, timers, duplicates }: Required<SearchBounds>): string {
   const inWords = (bound: Bound, one: string, many = `${one}s`): string =>
-    bound === 'any' ? `any ${many}` : bound === 0 ? `no ${many}` : counted(bound, one, many);
+    bound === 'any' ? `any ${many}` : bound === 0 ? `no ${many}` : formatCount(bound, one, many);
   const ofTimers =
     typeof timers === 'object'
       ? Object.entries(timers).map(([name, bound]) => inWords(bound, `${name} timer`))

@@ -4,7 +4,7 @@ import type { RunReport } from '../run/run-report.ts';
 import { columns, wrapped } from './columns.ts';
 import type { Cell, Column } from './columns.ts';
 import type { Paint } from './paint.ts';
-import { count, counted, duration } from '../../sim/format/text/number-format.ts';
+import { count, formatCount, duration } from '../../sim/format/text/number-format.ts';
 
 /** Most entries of a list that are shown: some runs have many requests refused on purpose. */
 const SHOWN = 6;
@@ -38,7 +38,7 @@ function sectionsOf({ account, findings = [] }: RunReport): readonly FindingSect
   if (account !== undefined) return account().sections;
   if (findings.length === 0) return [];
   const title = 'Other operator-visible findings';
-  const inShort = counted(findings.length, 'remark');
+  const inShort = formatCount(findings.length, 'remark');
   return [{ title, inShort, entries: findings.map((finding) => ['', finding]) }];
 }
 
@@ -111,7 +111,7 @@ export function attentionTable(
   return [
     '',
     ...columns(layout, shown, paint.bold),
-    ...(more > 0 ? [`  and ${counted(more, 'more kind')} of refusals; --json lists all`] : []),
+    ...(more > 0 ? [`  and ${formatCount(more, 'more kind')} of refusals; --json lists all`] : []),
   ];
 }
 
@@ -119,7 +119,7 @@ export function attentionTable(
 export function remarkList({ remarks = [] }: AttentionSummary, paint: Paint): string[] {
   if (remarks.length === 0) return [];
   const entries = remarks.map(
-    (remark) => [`${counted(remark.runs, 'run')}, e.g. seed ${remark.firstSeed}`, remark] as const,
+    (remark) => [`${formatCount(remark.runs, 'run')}, e.g. seed ${remark.firstSeed}`, remark] as const,
   );
   return ['', ...sectionLines({ title: 'Findings', inShort: '', entries }, paint)];
 }

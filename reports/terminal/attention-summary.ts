@@ -1,7 +1,7 @@
 import type { AttentionSummary } from '../campaign/attention-tally.ts';
 import type { Finding } from '../../sim/index.ts';
 import { hanging } from './columns.ts';
-import { count, counted, duration } from '../../sim/format/text/number-format.ts';
+import { count, formatCount, duration } from '../../sim/format/text/number-format.ts';
 import { outcomeOf } from '../../sim/format/text/outcome.ts';
 import { SUMMARY_WIDTH } from './summary-facts.ts';
 import { outageFaultLines } from './client-lines.ts';
@@ -41,12 +41,12 @@ export function campaignClientLines({ unserved, outages }: AttentionSummary): st
     ...(unserved === undefined
       ? []
       : [
-          `${count(unserved.unserved)} of ${counted(unserved.asked, 'request')} not served in ${counted(unserved.runs, 'run')} (first: seed ${unserved.firstSeed})`,
+          `${count(unserved.unserved)} of ${formatCount(unserved.asked, 'request')} not served in ${formatCount(unserved.runs, 'run')} (first: seed ${unserved.firstSeed})`,
         ]),
     ...(outages === undefined
       ? []
       : [
-          `outages in ${counted(outages.runs, 'run')}, longest ${duration(outages.longest.length / 1000)} (seed ${outages.seed})`,
+          `outages in ${formatCount(outages.runs, 'run')}, longest ${duration(outages.longest.length / 1000)} (seed ${outages.seed})`,
           ...outageFaultLines(outages.longest),
         ]),
   ].flatMap((line) => hanging(line, SUMMARY_WIDTH));
@@ -56,7 +56,7 @@ export function campaignClientLines({ unserved, outages }: AttentionSummary): st
 export function campaignAttentionLines({ refused, nonMembers, remarks = [] }: AttentionSummary): string[] {
   const texts = [
     ...remarks.map(({ text, runs, firstSeed, remedy: hint }) => {
-      const what = `${text} (${runs > 1 ? `${counted(runs, 'run')}, e.g. ` : ''}seed ${firstSeed})`;
+      const what = `${text} (${runs > 1 ? `${formatCount(runs, 'run')}, e.g. ` : ''}seed ${firstSeed})`;
       return hint === undefined ? what : { what, details: [`→ ${hint}`] };
     }),
     ...nonMembers.map(({ status, nodes, firstSeed }) => {

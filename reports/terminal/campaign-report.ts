@@ -9,7 +9,7 @@ import { columns, facts } from './columns.ts';
 import type { Cell } from './columns.ts';
 import { measureTable } from './measure-table.ts';
 import type { Paint } from './paint.ts';
-import { count, counted, duration } from '../../sim/format/text/number-format.ts';
+import { count, formatCount, duration } from '../../sim/format/text/number-format.ts';
 import { requestTable } from './request-table.ts';
 import { untestedLines } from './summary-facts.ts';
 import { shrunkLine } from './shrunk-tables.ts';
@@ -58,8 +58,8 @@ function vacuousTables({ verdict, vacuous, properties, sentences }: CampaignSumm
 /** What the scenario asks for by name, and seeds did not have. */
 function skippedLines({ skipped: { items, runs } }: CampaignSummary): string[] {
   if (items === 0) return [];
-  const what = `${counted(items, 'fault or request', 'faults and requests')} of the scenario`;
-  const where = counted(runs, 'run');
+  const what = `${formatCount(items, 'fault or request', 'faults and requests')} of the scenario`;
+  const where = formatCount(runs, 'run');
   return ['', `Skipped in ${where}: ${what}, for a node that this run does not have, or after its end.`];
 }
 
@@ -67,13 +67,13 @@ function skippedLines({ skipped: { items, runs } }: CampaignSummary): string[] {
 export function campaignVerdictLine(summary: CampaignSummary, paint: Paint): string {
   const { seeds, failed, virtualMs } = summary;
   const scenario = scenarioTitle(summary);
-  const failures = failed === 0 ? 'no failure' : counted(failed, 'failure');
+  const failures = failed === 0 ? 'no failure' : formatCount(failed, 'failure');
   const seen = summary.untilCovered ? `, ${formatSeen(summary.coverage)}` : '';
   const shown = `${failures}, ${duration(virtualMs)} of virtual time${seen}`;
   const word = paint.bold(verdictWord(summary, paint));
   if (summary.end !== 'ended') return `${word}  ${scenario}: ${howFar(summary)}: ${shown}`;
   const last = seeds.from + Math.max(seeds.done - 1, 0);
-  return `${word}  ${scenario}: ${counted(seeds.done, 'run')} (seeds ${seeds.from}..${last}), ${shown}`;
+  return `${word}  ${scenario}: ${formatCount(seeds.done, 'run')} (seeds ${seeds.from}..${last}), ${shown}`;
 }
 
 function formatSeen({ seen, wanted }: Coverage): string {
@@ -84,8 +84,8 @@ function formatSeen({ seen, wanted }: Coverage): string {
 function howFar({ end, seeds, ranged, verdict }: CampaignSummary): string {
   const how = end === 'interrupted' ? 'interrupted' : 'aborted by an error';
   const of = ranged
-    ? `${count(seeds.done)} of ${counted(seeds.to - seeds.from + 1, 'seed')}`
-    : counted(seeds.done, 'seed');
+    ? `${count(seeds.done)} of ${formatCount(seeds.to - seeds.from + 1, 'seed')}`
+    : formatCount(seeds.done, 'seed');
   return `${how} after ${of}, ${seeds.done === 0 ? 'no results' : `${verdict} so far`}`;
 }
 
@@ -159,7 +159,7 @@ function failureLists(summary: CampaignSummary, rerun: Rerun, paint: Paint): str
     const which = ofProperty.length === 1 ? '' : ` (kind ${at} of ${ofProperty.length})`;
     return [
       '',
-      `${paint.red(paint.bold(property))}${which}: ${counted(times, 'failure')} in ${counted(summary.seeds.done, 'run')}`,
+      `${paint.red(paint.bold(property))}${which}: ${formatCount(times, 'failure')} in ${formatCount(summary.seeds.done, 'run')}`,
       ...(sentence === undefined ? [] : [paint.dim(`  ${sentence}`)]),
       ...failureTable(listed, paint),
       ...(more.length === 0 ? [] : [`  also seeds ${seedList(more)}`]),

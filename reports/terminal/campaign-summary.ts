@@ -20,7 +20,7 @@ import { checklistLines } from './checklist-lines.ts';
 import { clipped, folded, hanging, headed, wrapped } from './columns.ts';
 import { some, violationLines } from './failure-summary.ts';
 import type { Paint } from './paint.ts';
-import { count, counted, duration } from '../../sim/format/text/number-format.ts';
+import { count, formatCount, duration } from '../../sim/format/text/number-format.ts';
 import { robustnessLines, shrunkLine } from './shrunk-tables.ts';
 import {
   SUMMARY_WIDTH,
@@ -106,7 +106,7 @@ function missed(summary: CampaignSummary): string[] {
 function hardlyExercised({ properties, seeds: { done } }: CampaignSummary): string[] {
   if (done < RUNS_TO_JUDGE) return [];
   const rare = properties.filter(({ required, runs }) => required && runs < HARDLY * done);
-  const named = rare.map(({ id, runs }) => `${id} in ${counted(runs, 'run')}`);
+  const named = rare.map(({ id, runs }) => `${id} in ${formatCount(runs, 'run')}`);
   return missedLines('rarely exercised', named);
 }
 
@@ -122,7 +122,7 @@ function failedLines({ kinds, failures }: CampaignSummary, told?: CampaignFailur
     const clearest = clearestFailure(alike);
     return [
       ...hanging(
-        `${property} in ${counted(times, 'run')}: ${times === 1 ? 'seed' : 'seeds'} ${seeds.join(', ')}`,
+        `${property} in ${formatCount(times, 'run')}: ${times === 1 ? 'seed' : 'seeds'} ${seeds.join(', ')}`,
         SUMMARY_WIDTH,
       ),
       ...(clearest === undefined ? [] : [clipped(`  ${messageOf(clearest)}`, SUMMARY_WIDTH)]),
@@ -130,7 +130,7 @@ function failedLines({ kinds, failures }: CampaignSummary, told?: CampaignFailur
     ];
   });
   const more = kinds.length - KINDS;
-  return more > 0 ? [...shown, `and ${counted(more, 'more kind')} of failures`] : shown;
+  return more > 0 ? [...shown, `and ${formatCount(more, 'more kind')} of failures`] : shown;
 }
 
 function messageOf({ violation, shrunk }: CampaignFailure): string {
@@ -139,7 +139,7 @@ function messageOf({ violation, shrunk }: CampaignFailure): string {
 
 function shrunkLines({ shrunk }: CampaignFailure, withReport: boolean): string[] {
   if (shrunk === undefined) return [];
-  const left = counted(shrunk.after.requests, 'request');
+  const left = formatCount(shrunk.after.requests, 'request');
   return [
     `  ${shrunkLine(shrunk)}:`,
     `  ${shrunk.scenario}`,

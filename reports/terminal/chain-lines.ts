@@ -4,7 +4,7 @@ import type { Cell } from './columns.ts';
 import { TERMINAL_WIDTH, clipped, columns, wrapped, wrappedInto } from './columns.ts';
 import type { Paint } from './paint.ts';
 import { changeLines, stateLines } from './state-lines.ts';
-import { counted, moment } from '../../sim/format/text/number-format.ts';
+import { formatCount, moment } from '../../sim/format/text/number-format.ts';
 
 /** Most lines of a chain in a summary. */
 export const CHAIN_LINES = 16;
@@ -53,7 +53,7 @@ function stepLines(chain: readonly ChainStep[], paint: Paint, most: number, isNu
     left += 1;
   }
   const rows = steps.flatMap(({ name, time, isFault, lines }, i): Cell[][] => [
-    ...(i === gap && left > 0 ? [['', '', `… ${counted(left, 'more step')}`]] : []),
+    ...(i === gap && left > 0 ? [['', '', `… ${formatCount(left, 'more step')}`]] : []),
     ...lines.map((line, j): Cell[] => [
       j === 0 ? { text: time, paint: paint.dim } : '',
       j > 0 ? '' : isFault ? { text: name, paint: paint.yellow } : name,

@@ -1,6 +1,6 @@
 import {
   count,
-  counted,
+  formatCount,
   durationOfMicros,
   minuteAndSecond,
   percentage,
@@ -61,14 +61,14 @@ export function clientTable(service: ServiceLevel | undefined, paint: Paint): st
   return [
     '',
     ...columns(layout, rows, paint.bold),
-    ...(more > 0 ? [`  and ${counted(more, 'client')} more, which --json lists`] : []),
+    ...(more > 0 ? [`  and ${formatCount(more, 'client')} more, which --json lists`] : []),
   ];
 }
 
 /** Nothing is rounded up to all. */
 function formatShare({ asked, served }: ServedOperations): string {
-  if (served === asked) return `${asked === 1 ? '' : 'all '}${counted(asked, 'request')} served`;
-  return `${percentage(Math.floor((served * 1000) / asked) / 1000)} of ${counted(asked, 'request')} served`;
+  if (served === asked) return `${asked === 1 ? '' : 'all '}${formatCount(asked, 'request')} served`;
+  return `${percentage(Math.floor((served * 1000) / asked) / 1000)} of ${formatCount(asked, 'request')} served`;
 }
 
 /** The median and the p99, which is the maximum of fewer than a hundred. */

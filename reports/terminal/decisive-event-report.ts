@@ -1,4 +1,4 @@
-import { count, counted, duration, moment } from '../../sim/format/text/number-format.ts';
+import { count, formatCount, duration, moment } from '../../sim/format/text/number-format.ts';
 import type { FailureShare } from '../../sim/index.ts';
 import type { DescribedEvent } from '../failure/described-event.ts';
 import { seedText } from '../seed.ts';
@@ -43,7 +43,7 @@ export function decisiveEventReport(found: DecisiveEvent, paint: Paint): string[
   const tried: [string, string[]] = [
     'tried',
     [
-      `${counted(runs, 'continuation')} in ${duration(realMs)}`,
+      `${formatCount(runs, 'continuation')} in ${duration(realMs)}`,
       ...(isOne || isCertain ? [] : ['time limit reached: try --for 5m']),
     ],
   ];
@@ -75,5 +75,5 @@ function eventLines({ at, node, words }: DescribedEvent): string[] {
 
 function formatShare({ runs, failed }: FailureShare): string {
   if (runs === 0) return 'not tried';
-  return `violated in ${Math.round((100 * failed) / runs)} % of ${counted(runs, 'continuation')}`;
+  return `violated in ${Math.round((100 * failed) / runs)} % of ${formatCount(runs, 'continuation')}`;
 }

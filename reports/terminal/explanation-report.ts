@@ -1,6 +1,11 @@
-import { enumerated } from '../../sim/format/text/enumeration.ts';
+import { formatList } from '../../sim/format/text/enumeration.ts';
 import { MOST_PARTS, lengthOf } from '../../sim/index.ts';
-import { counted, duration, durationOfMicros, minuteAndSecond } from '../../sim/format/text/number-format.ts';
+import {
+  formatCount,
+  duration,
+  durationOfMicros,
+  minuteAndSecond,
+} from '../../sim/format/text/number-format.ts';
 import type { PageWait } from '../page/page-data.ts';
 import type { ExplainedPart, ExplainedWait, Explanation, OpenWait } from '../run/explanation.ts';
 import { seedText } from '../seed.ts';
@@ -30,7 +35,7 @@ function explanationFacts({
   realMs,
   ending,
 }: Explanation): (readonly [string, readonly string[]])[] {
-  const tried = `${counted(runs, 'run')} in ${duration(realMs)}`;
+  const tried = `${formatCount(runs, 'run')} in ${duration(realMs)}`;
   const left = ending === 'interrupted' ? 'interrupted' : 'time limit reached: raise it with explain --for';
   return [
     ...byCause(waits).map(
@@ -74,7 +79,7 @@ function verdictOf({ usual, waits, open, ending }: Explanation, paint: Paint): s
   const all = waits.length + open.length;
   if (all > 0) {
     const none = open.length > 0 ? 'UNDECIDED' : 'NOT EXPLAINED';
-    return `${paint.bold(found > 0 ? 'EXPLAINED' : none)}  ${paint.bold(`${found} of ${counted(all, 'wait')}`)}`;
+    return `${paint.bold(found > 0 ? 'EXPLAINED' : none)}  ${paint.bold(`${found} of ${formatCount(all, 'wait')}`)}`;
   }
   if (usual === null && ending !== 'complete') return `${paint.bold('UNDECIDED')}  no results yet`;
   return `${paint.bold('NO WAIT')}  no client waited longer than without faults`;
@@ -158,7 +163,7 @@ function formatHints(remedies: ExplainedWait['remedies']): string[] {
 function formatWait({ kind, clients, ...time }: OpenWait): string {
   const long = durationOfMicros(lengthOf(time));
   const others = clients.length > MAX_NAMES ? [`${clients.length - MAX_NAMES} more`] : [];
-  const whom = enumerated([...clients.slice(0, MAX_NAMES), ...others]);
+  const whom = formatList([...clients.slice(0, MAX_NAMES), ...others]);
   if (kind === 'late') return `slow responses for ${long} to ${whom}`;
   // Many short waits can add up to a time in which nobody was served.
   return clients.length === 0 ? `no client served for ${long}` : `${whom} not served for ${long}`;

@@ -11,7 +11,7 @@ import type { Cell } from './columns.ts';
 import { columns, facts } from './columns.ts';
 import { operatorReport } from './operator-section.ts';
 import type { Ink, Paint } from './paint.ts';
-import { capital, count, counted, moment } from '../../sim/format/text/number-format.ts';
+import { capitalize, count, formatCount, moment } from '../../sim/format/text/number-format.ts';
 import { speed } from './speed.ts';
 import { formatVersions } from '../text/versions.ts';
 import { violationTexts } from '../text/violation-texts.ts';
@@ -60,7 +60,7 @@ function matter(report: RunReport, violation: Violation, paint: Paint): string[]
   const { stalled, waitingFor } = report.result;
   const sentence = report.properties.find(({ id }) => id === violation.property)?.sentence;
   const skipped = formatSkipped(report.plan);
-  const where = `${scenarioTitle(report)}, seed ${seedText(report.seed)}, ${counted(report.nodes, 'node')}`;
+  const where = `${scenarioTitle(report)}, seed ${seedText(report.seed)}, ${formatCount(report.nodes, 'node')}`;
   const when = `${moment(violation.atMicros)}, event ${count(violation.event)}`;
   const nodes = [violation.node, ...violation.others].filter((node) => node !== null);
   const { message, expected, seen } = violationTexts(violation);
@@ -112,7 +112,7 @@ function paintOf({ weight }: DescribedEvent, paint: Paint): Ink {
 function nodeStateTable(nodeStates: readonly FinalNodeState[], paint: Paint): string[] {
   if (nodeStates.length === 0) return [];
   const facts = [...new Set(nodeStates.flatMap((state) => Object.keys(state.facts)))];
-  const layout = ['Node', 'Status', ...facts.map(capital)].map(
+  const layout = ['Node', 'Status', ...facts.map(capitalize)].map(
     (title) => ({ title, align: 'left' }) as const,
   );
   const rows = nodeStates.map(({ node, condition, facts: known }): Cell[] => [

@@ -1,6 +1,6 @@
 import { isShare } from '../../sim/index.ts';
 import type { Measure, Share, Summary } from '../../sim/index.ts';
-import { ANSWERS_WITH, quantityNamed } from '../../sim/format/text/measure-name.ts';
+import { ANSWERS_WITH, measureFormatOf } from '../../sim/format/text/measure-name.ts';
 import type { Cell } from './columns.ts';
 import { columns } from './columns.ts';
 import type { Paint } from './paint.ts';
@@ -30,10 +30,10 @@ function table(titles: readonly string[], rows: readonly Cell[][], paint: Paint)
 }
 
 function summaryRow(name: string, { n, min, p50, p99, max, mean }: Summary): Cell[] {
-  const { words, show } = quantityNamed(name);
-  return [words, count(n), show(min), show(p50), show(p99), show(max), show(mean)];
+  const { words, format } = measureFormatOf(name);
+  return [words, count(n), format(min), format(p50), format(p99), format(max), format(mean)];
 }
 
 function shareRow(name: string, { n, right }: Share): Cell[] {
-  return [quantityNamed(name).words, count(n), count(n - right), exactPercentage(right, n)];
+  return [measureFormatOf(name).words, count(n), count(n - right), exactPercentage(right, n)];
 }

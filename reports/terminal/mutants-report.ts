@@ -2,7 +2,7 @@ import { formatMiss } from '../mutants/mutants-summary.ts';
 import type { MutantFinding, MutantsSummary } from '../mutants/mutants-summary.ts';
 import type { Cell } from './columns.ts';
 import { columns } from './columns.ts';
-import { count, counted, duration } from '../../sim/format/text/number-format.ts';
+import { count, formatCount, duration } from '../../sim/format/text/number-format.ts';
 import type { Paint } from './paint.ts';
 
 const LAYOUT = [
@@ -52,7 +52,9 @@ function rowOf({ id, scenario, share, first }: MutantFinding, paint: Paint): Cel
     count(seed),
     `${String(Math.round(share * 1000) / 10)} %`,
     count(events),
-    shrunk === undefined ? '' : `${counted(shrunk.faults, 'fault')}, ${counted(shrunk.nodes, 'node')}`,
+    shrunk === undefined
+      ? ''
+      : `${formatCount(shrunk.faults, 'fault')}, ${formatCount(shrunk.nodes, 'node')}`,
     property,
   ];
 }

@@ -1,4 +1,4 @@
-import { counted } from '../../sim/format/text/number-format.ts';
+import { formatCount } from '../../sim/format/text/number-format.ts';
 import type { RecheckReport } from '../run/recheck-report.ts';
 import { wrapped } from './columns.ts';
 
@@ -17,6 +17,6 @@ export const STALE_CAMPAIGN_NOTE: readonly string[] = wrapped(
 export function recheckLines({ property, runs, reproduced }: RecheckReport): string[] {
   const result = reproduced
     ? `Its own run passes, but the bug is still there: run ${runs} with another seed and timing violates ${property}. --keep stores a newly shrunk scenario.`
-    : `It passes, and ${property} also holds in ${counted(runs, 'run')} with other seeds and timings.`;
+    : `It passes, and ${property} also holds in ${formatCount(runs, 'run')} with other seeds and timings.`;
   return [...wrapped(`${REASON} ${result}`, WIDTH), ''];
 }

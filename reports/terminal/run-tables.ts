@@ -10,7 +10,7 @@ import type { Cell, Column } from './columns.ts';
 import { measureTable } from './measure-table.ts';
 import { operatorReport } from './operator-section.ts';
 import type { Paint } from './paint.ts';
-import { count, counted, duration } from '../../sim/format/text/number-format.ts';
+import { count, formatCount, duration } from '../../sim/format/text/number-format.ts';
 import { requestTable } from './request-table.ts';
 import { untestedLines } from './summary-facts.ts';
 import { speed } from './speed.ts';
@@ -27,7 +27,10 @@ export function runReport(report: RunReport, paint: Paint): string[] {
 /** The verdict on a run that violated nothing. */
 export function passedLine(report: RunReport, paint: Paint): string {
   const { seed, nodes, clientNodes = 0, nodeNoun = 'node', clients, result } = report;
-  const size = [counted(nodes - clientNodes, nodeNoun), counted(clients + clientNodes, 'client')].join(', ');
+  const size = [
+    formatCount(nodes - clientNodes, nodeNoun),
+    formatCount(clients + clientNodes, 'client'),
+  ].join(', ');
   const length = `${duration(result.virtualMicros / 1000)} of virtual time`;
   const word = isVacuous(report) ? paint.yellow('VACUOUS') : paint.green('PASSED');
   return `${paint.bold(word)}  ${scenarioTitle(report)}, seed ${seedText(seed)}: ${size}, ${length}`;
@@ -110,15 +113,15 @@ function whatHappened(
   const faults = faultsCounted(counts.faults);
   const skipped = formatSkipped(plan);
   const lost = `${count(counts.lost)} lost, ${count(counts.dropped)} dropped, ${count(counts.duplicated)} duplicated`;
-  const sent = `${counted(counts.sent, 'message')} sent, ${count(counts.delivered)} delivered`;
-  const stops = `${counted(counts.crashes, 'crash', 'crashes')}, ${counted(counts.restarts, 'restart')}`;
-  const work = `${counted(counts.saves, 'save')}, ${counted(counts.timers, 'timer')} fired`;
+  const sent = `${formatCount(counts.sent, 'message')} sent, ${count(counts.delivered)} delivered`;
+  const stops = `${formatCount(counts.crashes, 'crash', 'crashes')}, ${formatCount(counts.restarts, 'restart')}`;
+  const work = `${formatCount(counts.saves, 'save')}, ${formatCount(counts.timers, 'timer')} fired`;
   const rows: [string, string][] = [
     ['faults', faults.length === 0 ? 'none' : faults.join(', ')],
     ...(skipped === null ? [] : [['skipped', skipped] satisfies [string, string]]),
     ['network', `${sent}, ${lost}`],
     ['nodes', `${stops}, ${work}`],
-    ['clients', `${counted(counts.requests, 'request')}, ${counted(counts.responses, 'response')}`],
+    ['clients', `${formatCount(counts.requests, 'request')}, ${formatCount(counts.responses, 'response')}`],
   ];
   // Otherwise the summary has them.
   if (isRoutine === true) {

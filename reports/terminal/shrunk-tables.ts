@@ -8,7 +8,7 @@ import { columns, facts, folded, wrappedInto } from './columns.ts';
 import type { Cell } from './columns.ts';
 import { some } from './failure-summary.ts';
 import type { Paint } from './paint.ts';
-import { capital, count, counted, duration, moment } from '../../sim/format/text/number-format.ts';
+import { capitalize, count, formatCount, duration, moment } from '../../sim/format/text/number-format.ts';
 import { SUMMARY_WIDTH, summaryFacts } from './summary-facts.ts';
 
 /** A longer file is opened rather than read here. */
@@ -18,7 +18,7 @@ const LINES_SHOWN = 60;
 export function shrunkSummary(shrunk: ShrunkReport, mutant: string | undefined, paint: Paint): string[] {
   const { chain, scenario, trace, page, rerun, replay, nearestPass } = shrunk;
   return [
-    ...folded(`${paint.bold(capital(shrunkLine(shrunk)))} ${effort(shrunk)}`),
+    ...folded(`${paint.bold(capitalize(shrunkLine(shrunk)))} ${effort(shrunk)}`),
     ...chainLines(chain, paint, CHAIN_LINES),
     '',
     ...summaryFacts(
@@ -71,14 +71,14 @@ export function robustnessLines({ robustness }: ShrunkReport): string[] {
 
 /** In one line, for --quiet. Nodes are named if there are fewer of them. */
 export function shrunkLine({ before, after }: ShrunkReport): string {
-  const of = (from: number, to: number, word: string): string => `${counted(to, word)} of ${count(from)}`;
+  const of = (from: number, to: number, word: string): string => `${formatCount(to, word)} of ${count(from)}`;
   const faults = `shrunk to ${of(before.faults, after.faults, 'fault')}`;
   return after.nodes === before.nodes ? faults : `${faults} and ${of(before.nodes, after.nodes, 'node')}`;
 }
 
 /** How many runs shrinking took, how long, and why it ended. */
 export function effort({ attempts, realMs, ending }: ShrunkReport): string {
-  const made = `in ${counted(attempts, 'run')}, ${duration(realMs)}`;
+  const made = `in ${formatCount(attempts, 'run')}, ${duration(realMs)}`;
   switch (ending) {
     case 'nothing-left':
       return made;

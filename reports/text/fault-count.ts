@@ -1,12 +1,12 @@
 import { FAULTS, FAULT_KEYS, isFaultKey } from '../../sim/index.ts';
-import { counted } from '../../sim/format/text/number-format.ts';
+import { formatCount } from '../../sim/format/text/number-format.ts';
 
 /** How many faults of each kind there were, in words: `8 partitions`, `1 crash`. Unknown kinds follow under their keys. */
 export function faultsCounted(faults: Readonly<Record<string, number>>): string[] {
   const named = FAULT_KEYS.flatMap((key) => {
     const times = faults[key] ?? 0;
-    return times === 0 ? [] : [counted(times, ...FAULTS[key].noun)];
+    return times === 0 ? [] : [formatCount(times, ...FAULTS[key].noun)];
   });
   const others = Object.keys(faults).filter((key) => !isFaultKey(key));
-  return [...named, ...others.sort().map((key) => counted(faults[key] ?? 0, key, key))];
+  return [...named, ...others.sort().map((key) => formatCount(faults[key] ?? 0, key, key))];
 }

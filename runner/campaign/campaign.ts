@@ -4,7 +4,7 @@ import {
   MAX_SEED,
   STALE_CAMPAIGN_NOTE,
   campaignSummary,
-  counted,
+  formatCount,
   plainPaint,
   substituteOf,
 } from '../../reports/index.ts';
@@ -213,7 +213,7 @@ function expectSomethingToCover(
 function resumption(record: CampaignRecord, tally: CampaignTally, from: number): string {
   return tally.runs === 0
     ? `nothing to resume at ${record.shown}: starting at seed ${from}`
-    : `resuming after ${counted(tally.runs, 'run')} with seed ${from + tally.runs} (${record.shown})`;
+    : `resuming after ${formatCount(tally.runs, 'run')} with seed ${from + tally.runs} (${record.shown})`;
 }
 
 function changesOf({ nodes, durationMicros, config, properties }: CampaignRequest): ScenarioChanges {

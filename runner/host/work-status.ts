@@ -1,4 +1,11 @@
-import { counted, duration, fitted, formatLeft, formatStates, rough } from '../../reports/index.ts';
+import {
+  formatCount,
+  duration,
+  fitted,
+  formatLeft,
+  formatStates,
+  formatApproximate,
+} from '../../reports/index.ts';
 import type { WorkDone, WorkPlan } from './progress.ts';
 
 /** How much of the work is done, from 0 to 1, by whichever bound comes first. */
@@ -31,8 +38,8 @@ export function workStatus(work: WorkDone, share: number, words: WorkLabels, wid
   return fitted(
     [
       { text: total === null ? `${done} ${what}` : `${done} of ${total} ${what}`, rank: 1 },
-      { text: `${rough(done / Math.max(elapsedMs / 1000, 0.001))}/s`, rank: 4 },
-      { text: workers === undefined ? '' : counted(workers, 'worker'), rank: 3 },
+      { text: `${formatApproximate(done / Math.max(elapsedMs / 1000, 0.001))}/s`, rank: 4 },
+      { text: workers === undefined ? '' : formatCount(workers, 'worker'), rank: 3 },
       { text: virtualMs > 0 ? `${duration(virtualMs)} of virtual time` : '', rank: 5 },
       { text: `${failed}${named(failuresBy)}`, short: failed, rank: 2 },
       { text: seen, rank: 3 },

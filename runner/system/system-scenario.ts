@@ -20,13 +20,13 @@ import type { Seed } from '../../sim/format/seed.ts';
 import { keyedUnion } from '../../sim/format/yaml/keyed-union.ts';
 import { listOf } from '../../sim/format/yaml/list-shape.ts';
 import { writtenText } from '../../sim/format/yaml/place.ts';
-import { printInLines } from '../../sim/format/yaml/print-in-lines.ts';
+import { formatYaml } from '../../sim/format/yaml/print-in-lines.ts';
 import type { Problem } from '../../sim/format/yaml/problem.ts';
 import { durationRange, durations, single } from '../../sim/format/yaml/quantity.ts';
 import type { Range } from '../../sim/format/yaml/quantity.ts';
 import { optional, record, required } from '../../sim/format/yaml/record.ts';
 import { oneOf, text } from '../../sim/format/yaml/scalars.ts';
-import type { Plain, Shape, ValueOf } from '../../sim/format/yaml/shape.ts';
+import type { Plain, Schema, ValueOf } from '../../sim/format/yaml/shape.ts';
 import { readYaml } from '../../sim/format/yaml/yaml-source.ts';
 import {
   SECOND,
@@ -53,11 +53,11 @@ const line = text('one line of text', '\\S.*', 300);
 const anyNode = nodeShape('node', '.{1,60}', 'the name of a node');
 
 /** Whatever JSON can say: only the system knows what it means. */
-const anything: Shape<Plain> = {
+const anything: Schema<Plain> = {
   expected: 'the body of the request',
   read: (node) => node.toJSON() as Plain,
   print: (value) => value,
-  schema: () => ({}),
+  jsonSchema: () => ({}),
 };
 
 /** The parts of a run that a seed can generate where a file does not state them. */
@@ -95,7 +95,7 @@ const FIELDS = [
           ['any', 'versions', 'programs'],
         ),
         common: ['at', 'for'],
-        wordOf: ({ fault }) => faultKey(fault),
+        keyOf: ({ fault }) => faultKey(fault),
       }),
       'faults',
     ),
@@ -132,7 +132,7 @@ const FIELDS = [
 export type SystemScenario = ValueOf<ReturnType<typeof record<typeof FIELDS>>>;
 
 /** The file of a scenario for a system with keys of its own. */
-function shapeWith(settings: Settings): Shape<SystemScenario> {
+function shapeWith(settings: Settings): Schema<SystemScenario> {
   const own = Object.entries(settings).map(([name, setting]) => settingField(name, setting));
   return record(DOCUMENT.expected, [...FIELDS, ...own]);
 }
@@ -168,23 +168,23 @@ export function parseSystemScenario(
   const { system, properties } = names;
   const shape = shapeWith(system.settings ?? {});
   return readScenario(file, content, DOCUMENT, shape, (scenario, { root }, top) => {
-    const { mentions } = top;
+    const { references } = top;
     const idle = scenario?.steps === undefined ? undefined : BESIDE_STEPS.find((key) => key in scenario);
     if (idle !== undefined)
-      top.complain(root, {
+      top.report(root, {
         found: `${idle} together with steps`,
         expected: 'steps alone: they define the whole run',
       });
     const nodes = scenario === null ? system.nodes : nodesOf(system, scenario);
     const promised = scenario === null ? undefined : { ...system.objectives, ...scenario.objectives };
     const checked = [...properties, ...objectiveProperties(promised).map(({ id }) => id)];
-    for (const mention of mentions) expectKnown(mention, mention.of === 'property' ? checked : nodes);
+    for (const mention of references) expectKnown(mention, mention.of === 'property' ? checked : nodes);
   });
 }
 
 /** Writes a scenario as a file that is read as the same scenario. */
 export function printSystemScenario(scenario: SystemScenario, { settings = {} }: DefinedSystem): string {
-  return printInLines(shapeWith(settings).print(scenario));
+  return formatYaml(shapeWith(settings).print(scenario));
 }
 
 /** What a scenario says for the keys that only this system has. */

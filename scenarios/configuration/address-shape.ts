@@ -1,6 +1,6 @@
 import { writtenText } from '../../sim/format/yaml/place.ts';
 import { UNREADABLE } from '../../sim/format/yaml/shape.ts';
-import type { Shape } from '../../sim/format/yaml/shape.ts';
+import type { Schema } from '../../sim/format/yaml/shape.ts';
 
 /** OpenZiti's transports. */
 export const SCHEMES = ['tls', 'tcp', 'dtls', 'udp', 'quic', 'ws', 'wss', 'transwarp', 'transwarptls'];
@@ -11,16 +11,16 @@ const ADDRESS = new RegExp(PATTERN);
 const PORT_MAX = 65_535;
 
 /** Where a controller can be reached, in OpenZiti's notation. */
-export const address: Shape<string> = {
+export const address: Schema<string> = {
   expected: `an address such as tls:ctrl1.example:1280 (the scheme is ${SCHEMES.slice(0, -1).join(', ')} or ${SCHEMES.at(-1) ?? ''})`,
   read(node, place) {
     const written = writtenText(node);
     if (written !== null && isAddress(written)) return written;
-    place.complain(node, { expected: this.expected, nearest: nearestAddress(written ?? '') });
+    place.report(node, { expected: this.expected, nearest: nearestAddress(written ?? '') });
     return UNREADABLE;
   },
   print: (value) => value,
-  schema: () => ({ type: 'string', pattern: PATTERN }),
+  jsonSchema: () => ({ type: 'string', pattern: PATTERN }),
 };
 
 /** What was meant without a scheme, or by a URL; null if neither is an address. */

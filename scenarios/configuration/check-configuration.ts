@@ -1,7 +1,7 @@
 import { isNode, isSeq } from 'yaml';
 import type { Node } from 'yaml';
 import { MILLISECOND, formatDuration } from '../../sim/index.ts';
-import type { Place } from '../../sim/format/yaml/place.ts';
+import type { YamlLocation } from '../../sim/format/yaml/place.ts';
 import type { Range } from '../../sim/format/yaml/quantity.ts';
 import { completed } from './defaults.ts';
 import type { CompleteConfiguration } from './defaults.ts';
@@ -82,7 +82,7 @@ const ORDERS: readonly Order[] = [
  * What no single value of a controller's own file can tell: whether its settings fit each other and what it leaves out.
  * Complains at the setting that is stated, where the other one is a default.
  */
-export function checkConfiguration(stated: ControllerConfiguration, root: Node, top: Place): void {
+export function checkConfiguration(stated: ControllerConfiguration, root: Node, top: YamlLocation): void {
   const complete = completed(stated);
   for (const { lower, upper, strict, ifStated, why } of ORDERS) {
     const low = valueAt(complete, lower);
@@ -96,12 +96,12 @@ export function checkConfiguration(stated: ControllerConfiguration, root: Node, 
     if (lowNode !== undefined) {
       const but = strict ? 'less than' : 'at most';
       const byDefault = highNode === undefined ? ' by default' : '';
-      placeOf(top, root, lower).complain(lowNode, {
+      placeOf(top, root, lower).report(lowNode, {
         expected: `${but} ${name(upper)}, ${formatDuration(high)}${byDefault}: ${why}`,
       });
     } else if (highNode !== undefined) {
       const but = strict ? 'more than' : 'at least';
-      placeOf(top, root, upper).complain(highNode, {
+      placeOf(top, root, upper).report(highNode, {
         expected: `${but} ${name(lower)}, ${formatDuration(low)} by default (state it too, if it is to be shorter): ${why}`,
       });
     }
@@ -112,14 +112,14 @@ export function checkConfiguration(stated: ControllerConfiguration, root: Node, 
   for (const key of ['electionTimeout', 'heartbeatTimeout', 'leaderLeaseTimeout'] as const) {
     const node = nodeAt(root, ['raft', key]);
     if (node === undefined || (stated.raft?.[key]?.[0] ?? Infinity) >= MIN_TIMEOUT) continue;
-    placeOf(top, root, ['raft', key]).complain(node, {
+    placeOf(top, root, ['raft', key]).report(node, {
       expected: `at least ${formatDuration(MIN_TIMEOUT)}: hashicorp/raft does not start otherwise`,
     });
   }
   const entries = ['raft', 'maxAppendEntries'] as const;
   const node = nodeAt(root, entries);
   if (node !== undefined && (valueAt(complete, entries) ?? 0) > MAX_APPEND_ENTRIES) {
-    placeOf(top, root, entries).complain(node, {
+    placeOf(top, root, entries).report(node, {
       expected: `at most ${MAX_APPEND_ENTRIES}: hashicorp/raft does not start otherwise`,
     });
   }
@@ -129,7 +129,7 @@ export function checkConfiguration(stated: ControllerConfiguration, root: Node, 
  * What proves that a controller is there is up to two intervals and a round trip old when the next proof arrives: the
  * heartbeat that it echoes waits for the next of its own, and the one after that was sent an interval later.
  */
-function checkHeartbeats(complete: CompleteConfiguration, root: Node, top: Place): void {
+function checkHeartbeats(complete: CompleteConfiguration, root: Node, top: YamlLocation): void {
   const intervalPath = ['controller', 'heartbeat', 'interval'] as const;
   const timeoutPath = ['controller', 'heartbeat', 'base_timeout'] as const;
   const interval = valueAt(complete, intervalPath) ?? 0;
@@ -141,19 +141,19 @@ function checkHeartbeats(complete: CompleteConfiguration, root: Node, top: Place
   if (intervalNode !== undefined && timeout > ROUND_TRIP + 2 * MILLISECOND) {
     const byDefault = timeoutNode === undefined ? ' by default' : '';
     const most = Math.floor((timeout - ROUND_TRIP) / 2);
-    placeOf(top, root, intervalPath).complain(intervalNode, {
+    placeOf(top, root, intervalPath).report(intervalNode, {
       expected: `less than ${formatDuration(most)}, base_timeout being ${formatDuration(timeout)}${byDefault}: ${why}`,
     });
   } else if (timeoutNode !== undefined) {
     const byDefault = intervalNode === undefined ? ' by default' : '';
-    placeOf(top, root, timeoutPath).complain(timeoutNode, {
+    placeOf(top, root, timeoutPath).report(timeoutNode, {
       expected: `more than ${formatDuration(oldest)}, interval being ${formatDuration(interval)}${byDefault}: ${why}`,
     });
   }
 }
 
 /** A node binds by its reservation, which it has before the entry is on its way: a step, and then the time to bind. */
-function checkReservation(complete: CompleteConfiguration, root: Node, top: Place): void {
+function checkReservation(complete: CompleteConfiguration, root: Node, top: YamlLocation): void {
   const keys = ['reservationTime', 'bindTimeout', 'stepTimeout'] as const;
   const paths = keys.map((key) => ['controller', 'join', key] as const);
   const [reserved = 0, bind = 0, step = 0] = paths.map((path) => valueAt(complete, path));
@@ -164,7 +164,7 @@ function checkReservation(complete: CompleteConfiguration, root: Node, top: Plac
   const why =
     'otherwise a node is no longer reserved when it may still be bound, and its join fails needlessly';
   const needs = `stepTimeout and bindTimeout together, ${formatDuration(step + bind)}`;
-  placeOf(top, root, path).complain(node, {
+  placeOf(top, root, path).report(node, {
     expected:
       path[2] === 'reservationTime'
         ? `at least ${needs}: ${why}`
@@ -173,7 +173,11 @@ function checkReservation(complete: CompleteConfiguration, root: Node, top: Plac
 }
 
 /** A controller that has itself as a seed learns nothing from it. */
-function checkSeeds({ address: own, discovery }: ControllerConfiguration, root: Node, top: Place): void {
+function checkSeeds(
+  { address: own, discovery }: ControllerConfiguration,
+  root: Node,
+  top: YamlLocation,
+): void {
   const at = discovery?.seeds?.findIndex((seed) => own !== undefined && seed === own) ?? -1;
   if (at < 0) return;
   const seeds = valueIn(root, 'discovery', 'seeds');
@@ -183,7 +187,7 @@ function checkSeeds({ address: own, discovery }: ControllerConfiguration, root: 
     .key('discovery')
     .key('seeds')
     .item(at)
-    .complain(node, {
+    .report(node, {
       found: `${own}, this controller's own advertiseAddress`,
       expected: 'the addresses of others: a controller learns nothing from itself',
     });
@@ -201,7 +205,7 @@ function nodeAt(root: Node, path: Path): Node | undefined {
   return valueIn(root, ...written(root, path));
 }
 
-function placeOf(top: Place, root: Node, path: Path): Place {
+function placeOf(top: YamlLocation, root: Node, path: Path): YamlLocation {
   return written(root, path).reduce((place, key) => place.key(key), top);
 }
 

@@ -1,10 +1,10 @@
-import { given } from '../../sim/format/yaml/given.ts';
+import { ifDefined } from '../../sim/format/yaml/given.ts';
 import { listOf } from '../../sim/format/yaml/list-shape.ts';
 import { partsPerMillion, single } from '../../sim/format/yaml/quantity.ts';
 import { optional, record } from '../../sim/format/yaml/record.ts';
 import { oneOf } from '../../sim/format/yaml/scalars.ts';
 import { UNREADABLE } from '../../sim/format/yaml/shape.ts';
-import type { Shape, ValueOf } from '../../sim/format/yaml/shape.ts';
+import type { Schema, ValueOf } from '../../sim/format/yaml/shape.ts';
 import { HOUR, MILLISECOND, SECOND } from '../../sim/index.ts';
 import { address } from './address-shape.ts';
 import { DRAWN, PLAIN } from './form.ts';
@@ -108,7 +108,7 @@ export type RaftSettings = ValueOf<ReturnType<typeof raftShape>>;
  * `controller:`. The articles' indentation is lost: `state_sync_interval` may stand beside `heartbeat:` or inside it, but
  * not in both places.
  */
-function controllerShape(form: Form): Shape<ControllerConfig> {
+function controllerShape(form: Form): Schema<ControllerConfig> {
   const timeout = form.duration(MILLISECOND, HOUR);
   const syncInterval = optional(
     'state_sync_interval',
@@ -168,14 +168,18 @@ function controllerShape(form: Form): Shape<ControllerConfig> {
       const { state_sync_interval: inside, ...rest } = heartbeat;
       if (beside !== undefined && inside !== undefined) {
         const key = keyIn(keyIn(node, 'heartbeat')?.value, 'state_sync_interval')?.key ?? node;
-        place.key('heartbeat').complain(key, {
+        place.key('heartbeat').report(key, {
           found: 'state_sync_interval a second time',
           expected: 'it once, next to heartbeat or inside it',
         });
         return UNREADABLE;
       }
 
-      return { heartbeat: rest, ...given('state_sync_interval', beside ?? inside), ...given('join', join) };
+      return {
+        heartbeat: rest,
+        ...ifDefined('state_sync_interval', beside ?? inside),
+        ...ifDefined('join', join),
+      };
     },
   };
 }
@@ -241,7 +245,7 @@ export const A_CONFIGURATION =
   'the configuration of a controller: { raft, controller, discovery, eviction, ctrl }';
 
 /** A controller's YAML. `cluster:` is OpenZiti's newer name for `raft:`; both at once is a mistake. */
-function configurationShape(form: Form): Shape<ControllerConfiguration> {
+function configurationShape(form: Form): Schema<ControllerConfiguration> {
   const raft = raftShape(form);
   const written = record(
     A_CONFIGURATION,
@@ -286,25 +290,25 @@ function configurationShape(form: Form): Shape<ControllerConfiguration> {
       if (value === UNREADABLE) return UNREADABLE;
       const { raft: older, cluster: newer, controller, discovery, eviction, ctrl } = value;
       if (older !== undefined && newer !== undefined && place.source.ignored === undefined) {
-        place.key('cluster').complain(keyIn(node, 'cluster')?.key ?? node, {
+        place.key('cluster').report(keyIn(node, 'cluster')?.key ?? node, {
           found: 'both cluster and raft',
           expected: 'one of the two: cluster is the newer name of raft',
         });
         return UNREADABLE;
       }
       return {
-        ...given('raft', newer ?? older),
-        ...given('controller', controller),
-        ...given('discovery', discovery),
-        ...given('eviction', eviction),
-        ...given('address', ctrl?.options?.advertiseAddress),
+        ...ifDefined('raft', newer ?? older),
+        ...ifDefined('controller', controller),
+        ...ifDefined('discovery', discovery),
+        ...ifDefined('eviction', eviction),
+        ...ifDefined('address', ctrl?.options?.advertiseAddress),
       };
     },
     print({ address: own, ...sections }) {
       const ctrl = own === undefined ? {} : { ctrl: { options: { advertiseAddress: own } } };
       return written.print({ ...sections, ...ctrl });
     },
-    schema: () => written.schema(),
+    jsonSchema: () => written.jsonSchema(),
   };
 }
 

@@ -1,15 +1,15 @@
 import { isMap, isScalar } from 'yaml';
 import type { YAMLMap, Pair, Scalar } from 'yaml';
-import type { Place } from '../../sim/format/yaml/place.ts';
+import type { YamlLocation } from '../../sim/format/yaml/place.ts';
 import { partsOf } from './key-in.ts';
 
 /** Leaves the last of the keys that a mapping has several times, as yaml.v2 does, and notes the others. */
-export function keepLastKeys(node: unknown, place: Place): void {
+export function keepLastKeys(node: unknown, place: YamlLocation): void {
   if (isMap(node)) dropEarlier(node, place);
   for (const [part, at] of partsOf(node, place)) keepLastKeys(part, at);
 }
 
-function dropEarlier(node: YAMLMap, place: Place): void {
+function dropEarlier(node: YAMLMap, place: YamlLocation): void {
   const last = new Map<string, { readonly key: Scalar; readonly pair: Pair }>();
   for (const pair of [...node.items]) {
     const { key } = pair;

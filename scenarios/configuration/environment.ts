@@ -1,7 +1,7 @@
 import { isMap, isScalar, isSeq } from 'yaml';
 import type { Scalar } from 'yaml';
 import type { Variables } from '../../sim/index.ts';
-import type { Place } from '../../sim/format/yaml/place.ts';
+import type { YamlLocation } from '../../sim/format/yaml/place.ts';
 import { partsOf } from './key-in.ts';
 
 /** What Go's `os.ExpandEnv` takes for a variable: `$NAME`, `${NAME}`, or one special sign. It drops `${}` and a lone `${`. */
@@ -14,10 +14,14 @@ const TEMPORARY = ['TEMP', 'TMP', 'TMPDIR'];
  * Puts the values of variables into the texts of a file, as OpenZiti does: in values, never in keys. Returns the values that
  * name a variable which is not set: nothing stands for it there, and the place notes it.
  */
-export function expandVariables(root: unknown, environment: Variables, top: Place): ReadonlySet<unknown> {
+export function expandVariables(
+  root: unknown,
+  environment: Variables,
+  top: YamlLocation,
+): ReadonlySet<unknown> {
   const seen = new Set<unknown>();
   const incomplete = new Set<unknown>();
-  const expand = (node: unknown, place: Place): void => {
+  const expand = (node: unknown, place: YamlLocation): void => {
     // The value of an anchor also stands in the place of its aliases.
     if (seen.has(node)) return;
     seen.add(node);
@@ -31,7 +35,7 @@ export function expandVariables(root: unknown, environment: Variables, top: Plac
 }
 
 /** Returns whether every variable of the text is set. */
-function expandText(node: Scalar<string>, environment: Variables, place: Place): boolean {
+function expandText(node: Scalar<string>, environment: Variables, place: YamlLocation): boolean {
   const unset = new Set<string>();
   node.value = node.value.replace(VARIABLE, (_, braced?: string, lone?: string, bare?: string) => {
     const name = braced ?? bare ?? '';

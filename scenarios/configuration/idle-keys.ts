@@ -3,7 +3,7 @@ import { durations, single } from '../../sim/format/yaml/quantity.ts';
 import { address } from './address-shape.ts';
 import { optional, record } from '../../sim/format/yaml/record.ts';
 import type { AnyField } from '../../sim/format/yaml/record.ts';
-import { count, text, truth } from '../../sim/format/yaml/scalars.ts';
+import { count, text, booleanSchema } from '../../sim/format/yaml/scalars.ts';
 import { anything } from './form.ts';
 
 /*
@@ -36,8 +36,8 @@ export const IDLE_RAFT_KEYS: readonly AnyField[] = [
     duration,
     'How often OpenZiti checks whether a snapshot is due. No effect: here that is checked whenever entries are applied. Default 2m.',
   ),
-  optional('restartSelfOnSnapshot', truth, 'No effect: nothing has to restart for a snapshot here.'),
-  optional('restartSelf', truth, 'The older name of restartSelfOnSnapshot. No effect.'),
+  optional('restartSelfOnSnapshot', booleanSchema, 'No effect: nothing has to restart for a snapshot here.'),
+  optional('restartSelf', booleanSchema, 'The older name of restartSelfOnSnapshot. No effect.'),
   optional(
     'nonMemberGrace',
     duration,

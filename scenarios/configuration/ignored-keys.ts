@@ -1,5 +1,5 @@
 import type { Node } from 'yaml';
-import type { Place } from '../../sim/format/yaml/place.ts';
+import type { YamlLocation } from '../../sim/format/yaml/place.ts';
 import { keyIn } from './key-in.ts';
 
 /** Keys of `cluster:` that OpenZiti does not have, and what was meant, if that is known. */
@@ -9,7 +9,7 @@ const MISTAKEN: Readonly<Record<string, string | null>> = { peerDialer: 'dialer'
 const ADDRESSES = ['advertiseAddress', 'bindAddress'];
 
 /** Notes the keys that Lockstep knows and OpenZiti ignores. */
-export function noteIgnoredKeys(root: Node, top: Place): void {
+export function noteIgnoredKeys(root: Node, top: YamlLocation): void {
   const [raft, cluster] = [keyIn(root, 'raft'), keyIn(root, 'cluster')];
   if (raft !== undefined && cluster !== undefined)
     top.ignore(raft.key, 'raft is ignored in favour of cluster, which is its newer name');

@@ -1,6 +1,6 @@
 import { isMap, isNode, isScalar, isSeq } from 'yaml';
 import type { Node, Scalar } from 'yaml';
-import type { Place } from '../../sim/format/yaml/place.ts';
+import type { YamlLocation } from '../../sim/format/yaml/place.ts';
 
 /** A key of a mapping with its value; undefined if the node is no mapping or has no such key. */
 export function keyIn(
@@ -20,7 +20,10 @@ export function valueIn(root: Node | undefined, ...path: readonly string[]): Nod
 }
 
 /** The values of a mapping or the items of a list, each with its place. */
-export function partsOf(node: unknown, place: Place): readonly (readonly [part: unknown, place: Place])[] {
+export function partsOf(
+  node: unknown,
+  place: YamlLocation,
+): readonly (readonly [part: unknown, place: YamlLocation])[] {
   if (isSeq(node)) return node.items.map((item, index) => [item, place.item(index)]);
   if (!isMap(node)) return [];
   return node.items.map(({ key, value }) => [value, place.key(isScalar(key) ? String(key.value) : '?')]);

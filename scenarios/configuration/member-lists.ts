@@ -1,5 +1,5 @@
 import { isMap, isScalar, isSeq } from 'yaml';
-import type { Place } from '../../sim/format/yaml/place.ts';
+import type { YamlLocation } from '../../sim/format/yaml/place.ts';
 
 const INSTEAD =
   'no list of members: who belongs to the cluster is agreed on at run time. Write where this controller is and where to ' +
@@ -10,7 +10,7 @@ const INSTEAD =
 const GONE = ['initialmembers', 'bootstrapmembers'];
 
 /** Complains of every list of members, wherever it stands below the node, and of nothing else at the same spot. */
-export function refuseMemberLists(node: unknown, place: Place): void {
+export function refuseMemberLists(node: unknown, place: YamlLocation): void {
   if (isSeq(node)) {
     node.items.forEach((item, index) => {
       refuseMemberLists(item, place.item(index));
@@ -22,7 +22,7 @@ export function refuseMemberLists(node: unknown, place: Place): void {
     const name = String(key.value);
     if (GONE.includes(name.toLowerCase())) {
       place.retract(key);
-      place.complain(key, { found: `${name}, which no longer exists`, expected: INSTEAD });
+      place.report(key, { found: `${name}, which no longer exists`, expected: INSTEAD });
     }
     refuseMemberLists(value, place.key(name));
   }

@@ -1,10 +1,10 @@
 import { isMap, isScalar } from 'yaml';
-import type { Place } from '../../sim/format/yaml/place.ts';
+import type { YamlLocation } from '../../sim/format/yaml/place.ts';
 import { optional, record } from '../../sim/format/yaml/record.ts';
-import { truth } from '../../sim/format/yaml/scalars.ts';
+import { booleanSchema } from '../../sim/format/yaml/scalars.ts';
 import { UNREADABLE } from '../../sim/format/yaml/shape.ts';
-import type { JsonSchema, Plain, Shape } from '../../sim/format/yaml/shape.ts';
-import type { Found } from '../../sim/format/yaml/yaml-source.ts';
+import type { JsonSchema, Plain, Schema } from '../../sim/format/yaml/shape.ts';
+import type { YamlValue } from '../../sim/format/yaml/yaml-source.ts';
 import { drawnConfiguration } from './configuration-shape.ts';
 import { DRAWN } from './form.ts';
 import { IDLE_RAFT_KEYS } from './idle-keys.ts';
@@ -12,7 +12,7 @@ import type { NodeConfiguration } from './configuration-shape.ts';
 
 /** What one node may have for itself. Leases, bounds and what the cluster agrees on rest on the rest being the same. */
 const OWN_KEYS = [
-  optional('preferredLeader', truth, 'Whether this node is a preferred leader.'),
+  optional('preferredLeader', booleanSchema, 'Whether this node is a preferred leader.'),
   optional('snapshotThreshold', DRAWN.count(1, 1_000_000), 'As in `config`.'),
   optional('trailingLogs', DRAWN.count(0, 1_000_000), 'As in `config`.'),
   optional('maxInflight', DRAWN.count(1, 1_000), 'As in `config`.'),
@@ -21,26 +21,26 @@ const OWN_KEYS = [
 
 const ownRaft = record('what one node has for itself of raft', OWN_KEYS, IDLE_RAFT_KEYS);
 
-const written: Shape<NodeConfiguration> = record("one node's own configuration: { raft: { … } }", [
+const written: Schema<NodeConfiguration> = record("one node's own configuration: { raft: { … } }", [
   optional('raft', ownRaft, 'Consensus.'),
 ]);
 
 /** A node's own part of the configuration. */
-const nodeConfiguration: Shape<NodeConfiguration> = {
+const nodeConfiguration: Schema<NodeConfiguration> = {
   ...written,
   read(node, place) {
     const value = written.read(node, place);
-    explainShared(node, place, drawnConfiguration.schema());
+    explainShared(node, place, drawnConfiguration.jsonSchema());
     return value;
   },
 };
 
 /** `perNode:`: nodes by name. */
-export const perNodeShape: Shape<Readonly<Record<string, NodeConfiguration>>> = {
+export const perNodeShape: Schema<Readonly<Record<string, NodeConfiguration>>> = {
   expected: 'nodes with their own configuration, as in { ctrl3: { raft: { preferredLeader: true } } }',
   read(node, place) {
     if (!isMap(node)) {
-      place.complain(node, { expected: this.expected });
+      place.report(node, { expected: this.expected });
       return UNREADABLE;
     }
     const values: Record<string, NodeConfiguration> = {};
@@ -48,17 +48,17 @@ export const perNodeShape: Shape<Readonly<Record<string, NodeConfiguration>>> = 
     for (const { key, value } of node.items) {
       const name = isScalar(key) ? String(key.value) : '';
       if (!isScalar(key) || !/^ctrl[1-9]\d{0,2}$/.test(name)) {
-        place.complain(key as Found, { expected: 'a node such as ctrl1' });
+        place.report(key as YamlValue, { expected: 'a node such as ctrl1' });
         sound = false;
         continue;
       }
       if (values[name] !== undefined) {
-        place.complain(key, { found: `the node ${name} a second time`, expected: 'it once' });
+        place.report(key, { found: `the node ${name} a second time`, expected: 'it once' });
         sound = false;
         continue;
       }
-      place.mention('member', name, key);
-      const read = nodeConfiguration.read(value as Found, place.key(name));
+      place.addReference('member', name, key);
+      const read = nodeConfiguration.read(value as YamlValue, place.key(name));
       if (read === UNREADABLE) sound = false;
       else values[name] = read;
     }
@@ -70,15 +70,15 @@ export const perNodeShape: Shape<Readonly<Record<string, NodeConfiguration>>> = 
         .sort()
         .map((name) => [name, nodeConfiguration.print(values[name] ?? {})]),
     ),
-  schema: () => ({
+  jsonSchema: () => ({
     type: 'object',
-    patternProperties: { '^ctrl[1-9][0-9]{0,2}$': nodeConfiguration.schema() },
+    patternProperties: { '^ctrl[1-9][0-9]{0,2}$': nodeConfiguration.jsonSchema() },
     additionalProperties: false,
   }),
 };
 
 /** A shared setting that is set for one node is reported as that, not as an unknown key. */
-function explainShared(node: Found, place: Place, schema: Plain): void {
+function explainShared(node: YamlValue, place: YamlLocation, schema: Plain): void {
   if (!isMap(node)) return;
   const shared = ((schema as JsonSchema)['properties'] ?? {}) as JsonSchema;
   for (const { key, value } of node.items) {
@@ -86,7 +86,7 @@ function explainShared(node: Found, place: Place, schema: Plain): void {
     const name = String(key.value);
     const known = Object.keys(shared).includes(name);
     if (known && place.retract(key)) {
-      place.complain(key, {
+      place.report(key, {
         found: `${name} for one node`,
         expected: `it in config, the same on all nodes; of its own a node may have raft: { ${OWN_KEYS.map((own) => own.key).join(', ')} }`,
       });

@@ -1,7 +1,7 @@
 import { isMap, isNode, isScalar, isSeq } from 'yaml';
 import type { Node } from 'yaml';
 import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
-import type { Place } from '../../sim/format/yaml/place.ts';
+import type { YamlLocation } from '../../sim/format/yaml/place.ts';
 import { nearestAddress, SCHEMES } from './address-shape.ts';
 import { goDuration, goValueOf } from './go-value.ts';
 import type { GoValue } from './go-value.ts';
@@ -59,7 +59,7 @@ export interface Verdicts {
 const NEVER_TEXT: readonly Rule['is'][] = ['number', 'decimal', 'truth'];
 
 /** Holds a value against its rule: complains at its place, and collects what is missing. */
-export function judge(rule: Rule, node: Node | undefined, place: Place, verdicts: Verdicts): void {
+export function judge(rule: Rule, node: Node | undefined, place: YamlLocation, verdicts: Verdicts): void {
   if (verdicts.unknown.has(node) && !NEVER_TEXT.includes(rule.is)) return;
   const { type } = goValueOf(node);
   if (rule.is === 'section') {
@@ -81,7 +81,7 @@ export function judge(rule: Rule, node: Node | undefined, place: Place, verdicts
   }
 }
 
-function judgeKeys(keys: readonly NamedKey[], node: Node, place: Place, verdicts: Verdicts): void {
+function judgeKeys(keys: readonly NamedKey[], node: Node, place: YamlLocation, verdicts: Verdicts): void {
   for (const [name, key] of keys) {
     if (key.overriddenBy !== undefined && keyIn(node, key.overriddenBy) !== undefined) continue;
     const found = keyIn(node, name);
@@ -98,9 +98,9 @@ interface Problem {
   readonly nearest?: string;
 }
 
-function complain(node: Node | undefined, place: Place, { expected, nearest }: Problem): void {
+function complain(node: Node | undefined, place: YamlLocation, { expected, nearest }: Problem): void {
   if (node === undefined) return;
-  place.complain(node, {
+  place.report(node, {
     expected: `${expected} (OpenZiti does not start otherwise)`,
     nearest: nearest ?? null,
   });

@@ -1,5 +1,5 @@
 import type { NamedKey, Rule } from './openziti-rule.ts';
-import { given } from '../../sim/format/yaml/given.ts';
+import { ifDefined } from '../../sim/format/yaml/given.ts';
 
 /*
  * What OpenZiti 2.0 requires of the sections that Lockstep has no use for, key by key, in the order in which it reads them.
@@ -19,9 +19,9 @@ const optional = (...keys: readonly NamedKey[]): Rule => ({ is: 'section', keys,
 /** A key without which OpenZiti does not start; `unless` another is beside it. */
 const needed = (name: string, rule: Rule, why: string, unless?: string): NamedKey => [
   name,
-  { ...rule, needed: why, ...given('unless', unless) },
+  { ...rule, needed: why, ...ifDefined('unless', unless) },
 ];
-const numberFrom = (from: number, to?: number): Rule => ({ is: 'number', from, ...given('to', to) });
+const numberFrom = (from: number, to?: number): Rule => ({ is: 'number', from, ...ifDefined('to', to) });
 /** A number that has its default if anything else stands there. */
 const bounded = (from: number, to: number): Rule => ({ is: 'number', from, to, elseDefault: true });
 const hostAndPort: Rule = { is: 'host and port' };

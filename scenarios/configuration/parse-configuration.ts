@@ -1,5 +1,5 @@
 import { isMap } from 'yaml';
-import { Place } from '../../sim/format/yaml/place.ts';
+import { YamlLocation } from '../../sim/format/yaml/place.ts';
 import type { Problem } from '../../sim/format/yaml/problem.ts';
 import { UNREADABLE } from '../../sim/format/yaml/shape.ts';
 import { readYaml } from '../../sim/format/yaml/yaml-source.ts';
@@ -53,13 +53,13 @@ export function parseConfiguration(
   const source = readYaml(file, content, kind);
   if (!('root' in source)) return { ok: false, problems: source };
   const { root, ignored = [] } = source;
-  const aside = new Place(source, '', [], []);
+  const aside = new YamlLocation(source, '', [], []);
   keepLastKeys(root, aside);
   countAsGo(root);
   const incomplete = expandVariables(root, environment, aside);
   const faults: Problem[] = [];
   const missing: string[] = [];
-  judge(OPENZITI, root, new Place(source, '', faults, []), { missing, unknown: incomplete });
+  judge(OPENZITI, root, new YamlLocation(source, '', faults, []), { missing, unknown: incomplete });
   const starts = { start: serverStart(root, missing), controllerStart: controllerStart(root) };
   leaveOut(incomplete, root);
   const server = serverKeys(root);
@@ -89,11 +89,11 @@ function settingsIn(source: YamlSource): {
   const { root } = source;
   const problems: Problem[] = [];
   const ignored: FileMistake[] = [];
-  const top = new Place({ ...source, ignored }, '', problems, []);
+  const top = new YamlLocation({ ...source, ignored }, '', problems, []);
   const configuration = plainConfiguration.read(root, top);
   if (configuration !== UNREADABLE) checkConfiguration(configuration, root, top);
   const lists: Problem[] = [];
-  refuseMemberLists(root, new Place(source, '', lists, []));
+  refuseMemberLists(root, new YamlLocation(source, '', lists, []));
   const others = problems.filter((each) => !lists.some((list) => isSamePlace(list, each)));
   return { configuration, problems: [...lists, ...others], ignored };
 }

@@ -9,7 +9,7 @@ const REFERENCE = readFileSync(new URL('../../docs/configuration.md', import.met
 const EXAMPLES = [...REFERENCE.matchAll(/^```yaml\n([\s\S]*?)^```$/gm)].map(([, text = '']) => text);
 
 describe('the reference of controllers’ files (docs/configuration.md)', () => {
-  it.each(keysOf(plainConfiguration.schema()))('has the key %s in a table', (key) => {
+  it.each(keysOf(plainConfiguration.jsonSchema()))('has the key %s in a table', (key) => {
     const rows = REFERENCE.split('\n').filter((line) => line.startsWith('|'));
     expect(rows.join('\n')).toMatch(new RegExp(`[\`.]${key}\\b`));
   });

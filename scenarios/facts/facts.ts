@@ -1,5 +1,5 @@
 import type { Finding, NodeIndex } from '../../sim/index.ts';
-import { enumerated } from '../../sim/format/text/enumeration.ts';
+import { formatList } from '../../sim/format/text/enumeration.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
 import { contextOf } from '../system/prepare.ts';
 import type { ClusterMonitor, View, ClusterContext } from '../properties/cluster.ts';
@@ -29,7 +29,7 @@ export class Facts {
 
   /** The names of nodes in a sentence. */
   names(nodes: readonly NodeIndex[]): string {
-    return enumerated(nodes.map(this.name));
+    return formatList(nodes.map(this.name));
   }
 
   /** `subjects`: the nodes that the text names. */

@@ -1,6 +1,6 @@
 import { BALANCER_MODES } from '../balancer/balancer-settings.ts';
 import { optional, record } from '../../sim/format/yaml/record.ts';
-import { countRange, oneOf, truth } from '../../sim/format/yaml/scalars.ts';
+import { countRange, oneOf, booleanSchema } from '../../sim/format/yaml/scalars.ts';
 import { BALANCER_PROFILE_WORDS } from './scenario-words.ts';
 import type { ValueOf } from '../../sim/format/yaml/shape.ts';
 import { balanceWord, checkWord, haproxyTime } from './haproxy-shapes.ts';
@@ -62,7 +62,7 @@ export const balancerShape = record(
     ),
     optional(
       'shutdownSessions',
-      truth,
+      booleanSchema,
       "HAProxy's `on-marked-down shutdown-sessions`: connections to a server are closed when it is marked down. Without it, in `tcp` mode, a client stays connected to an old leader, which refuses its requests, until an operation times out; the report says so under `warnings`. Default false.",
     ),
   ],

@@ -3,11 +3,11 @@ import type { Node } from 'yaml';
 import { formatDuration, objectiveProperties } from '../../sim/index.ts';
 import type { PropertyInfo } from '../../sim/index.ts';
 import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
-import { Place } from '../../sim/format/yaml/place.ts';
-import type { Mention } from '../../sim/format/yaml/place.ts';
+import { YamlLocation } from '../../sim/format/yaml/place.ts';
+import type { NameReference } from '../../sim/format/yaml/place.ts';
 import { UNREADABLE } from '../../sim/format/yaml/shape.ts';
-import type { Shape } from '../../sim/format/yaml/shape.ts';
-import type { Found, YamlSource } from '../../sim/format/yaml/yaml-source.ts';
+import type { Schema } from '../../sim/format/yaml/shape.ts';
+import type { YamlValue, YamlSource } from '../../sim/format/yaml/yaml-source.ts';
 import { FOREIGN } from '../raft-cluster/foreign-controller.ts';
 import { clientName, memberName, OPERATOR } from '../raft-cluster/system.ts';
 import type { ControllerConfiguration } from '../configuration/configuration-shape.ts';
@@ -29,16 +29,16 @@ type Path = readonly (string | number)[];
 export function checkScenario(
   scenario: Scenario | null,
   source: YamlSource,
-  top: Place,
+  top: YamlLocation,
   vocabulary: Vocabulary,
 ): void {
   // Where the file cannot be read as a whole, it may state any objective.
   const promised = objectiveProperties(scenario === null ? undefined : (scenario.objectives ?? {}));
-  checkMentions(top.mentions, knownNames(source, vocabulary, promised));
+  checkMentions(top.references, knownNames(source, vocabulary, promised));
   if (scenario === null) return;
   const complain = (path: Path, found: string, expected: string): void => {
     const node = nodeAt(source, path);
-    placeOf(top, path).complain(node, { found, expected });
+    placeOf(top, path).report(node, { found, expected });
   };
   checkTimes(scenario, complain);
   checkSize(scenario, complain);
@@ -75,9 +75,11 @@ function knownNames(source: YamlSource, vocabulary: Vocabulary, promised: readon
   };
 }
 
-function reread<T>(source: YamlSource, key: string, shape: Shape<T>): T | undefined | typeof UNREADABLE {
+function reread<T>(source: YamlSource, key: string, shape: Schema<T>): T | undefined | typeof UNREADABLE {
   const node = nodeAt(source, [key]);
-  return node === source.root ? undefined : shape.read(node as Found, new Place(source, key, [], []));
+  return node === source.root
+    ? undefined
+    : shape.read(node as YamlValue, new YamlLocation(source, key, [], []));
 }
 
 type ReportProblem = (path: Path, found: string, expected: string) => void;
@@ -91,11 +93,11 @@ interface Known {
   readonly foreign: readonly string[];
 }
 
-function checkMentions(mentions: readonly Mention[], known: Known): void {
+function checkMentions(mentions: readonly NameReference[], known: Known): void {
   for (const { of, name, node, place } of mentions) {
     if (of === 'property') {
       if (known.foreign.includes(name)) {
-        place.complain(node, {
+        place.report(node, {
           found: `${name}, a property of controllers`,
           expected: 'a property of plain Raft members, or system: controllers',
         });
@@ -103,7 +105,7 @@ function checkMentions(mentions: readonly Mention[], known: Known): void {
       }
       if (known.properties.includes(name)) continue;
       const nearest = nearestWord(name, known.properties);
-      place.complain(node, {
+      place.report(node, {
         found: `the unknown property ${name}`,
         expected: 'the id of a property (see list properties)',
         nearest,
@@ -115,7 +117,7 @@ function checkMentions(mentions: readonly Mention[], known: Known): void {
       const askers = [OPERATOR, ...known.clients];
       if (askers.includes(name)) continue;
       const expected = `operator${known.clients.length === 0 ? '' : `, or one of client1 to ${known.clients.at(-1) ?? ''}`}`;
-      place.complain(node, { found: name, expected, nearest: nearestWord(name, askers) });
+      place.report(node, { found: name, expected, nearest: nearestWord(name, askers) });
       continue;
     }
     const names = of === 'member' ? known.members : [...known.members, ...known.clients, OPERATOR];
@@ -124,7 +126,7 @@ function checkMentions(mentions: readonly Mention[], known: Known): void {
     const clients = known.clients.length === 0 ? '' : `, client1 to ${known.clients.at(-1) ?? ''}`;
     const others = of === 'member' ? '' : `${clients}, operator`;
     const expected = `one of this scenario's nodes: ctrl1 to ${last}${others}, or a symbol ("@leader", "@follower", "@learner", "@removed")`;
-    place.complain(node, {
+    place.report(node, {
       found: `the unknown node ${name}`,
       expected,
       nearest: nearestWord(name, [...SYMBOLS, ...names]),
@@ -310,7 +312,7 @@ function nodeAt(source: YamlSource, path: Path): Node {
   return node;
 }
 
-function placeOf(top: Place, path: Path): Place {
+function placeOf(top: YamlLocation, path: Path): YamlLocation {
   return path.reduce((place, step) => (typeof step === 'number' ? place.item(step) : place.key(step)), top);
 }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { sentenceOf } from '../../sim/format/yaml/problem.ts';
+import { problemMessageOf } from '../../sim/format/yaml/problem.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import { parseScenario } from './parse-scenario.ts';
 
@@ -7,7 +7,7 @@ import { parseScenario } from './parse-scenario.ts';
 function settingsOf(balancer: string): unknown {
   const text = `name: x\nsummary: y\nsystem: controllers\nbalancer: { profile: standard, mode: http, ${balancer} }`;
   const parsed = parseScenario('x.yaml', text, { properties: [] });
-  return parsed.ok ? generateRun(parsed.scenario, 1).balancer : parsed.problems.map(sentenceOf).join();
+  return parsed.ok ? generateRun(parsed.scenario, 1).balancer : parsed.problems.map(problemMessageOf).join();
 }
 
 it.each([

@@ -3,8 +3,8 @@ import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
 import { writtenText } from '../../sim/format/yaml/place.ts';
 import { durationRange } from '../../sim/format/yaml/quantity.ts';
 import type { Range } from '../../sim/format/yaml/quantity.ts';
-import { mapped, UNREADABLE } from '../../sim/format/yaml/shape.ts';
-import type { Shape } from '../../sim/format/yaml/shape.ts';
+import { mapSchema, UNREADABLE } from '../../sim/format/yaml/shape.ts';
+import type { Schema } from '../../sim/format/yaml/shape.ts';
 import { oneOf } from '../../sim/format/yaml/scalars.ts';
 import { BALANCE_WORDS, BALANCER_CHECKS, drawsOf } from '../balancer/balancer-settings.ts';
 import type { BalanceWord } from '../balancer/balancer-settings.ts';
@@ -13,7 +13,7 @@ import type { BalanceWord } from '../balancer/balancer-settings.ts';
 const withUnit = durationRange(MILLISECOND, HOUR);
 
 /** A time as HAProxy has it: a number without a unit counts milliseconds. */
-export const haproxyTime: Shape<Range> = {
+export const haproxyTime: Schema<Range> = {
   expected: `${withUnit.expected}; a single number counts milliseconds, as in HAProxy`,
   read(node, place) {
     const text = writtenText(node) ?? '';
@@ -21,8 +21,8 @@ export const haproxyTime: Shape<Range> = {
     return time >= MILLISECOND && time <= HOUR ? [time, time] : withUnit.read(node, place);
   },
   print: (time) => withUnit.print(time),
-  schema: () => ({
-    anyOf: [{ type: 'integer', minimum: 1, maximum: HOUR / MILLISECOND }, withUnit.schema()],
+  jsonSchema: () => ({
+    anyOf: [{ type: 'integer', minimum: 1, maximum: HOUR / MILLISECOND }, withUnit.jsonSchema()],
   }),
 };
 
@@ -30,7 +30,7 @@ export const haproxyTime: Shape<Range> = {
 const CHECK_OPTIONS = { httpchk: 'http', 'tcp-check': 'tcp' } as const;
 
 /** `check:` */
-export const checkWord = mapped(
+export const checkWord = mapSchema(
   oneOf([...BALANCER_CHECKS, 'httpchk', 'tcp-check']),
   (word) => (word === 'http' || word === 'tcp' ? word : CHECK_OPTIONS[word]),
   (check) => check,
@@ -40,7 +40,7 @@ export const checkWord = mapped(
 const BY_CONTENT = /^(?:uri|url_param|hdr|rdp-cookie|hash)\b/;
 
 /** `balance:` */
-export const balanceWord: Shape<BalanceWord> = {
+export const balanceWord: Schema<BalanceWord> = {
   expected: `one of ${BALANCE_WORDS.join(', ')}, random(1) to random(99)`,
   read(node, place) {
     const text = writtenText(node) ?? '';
@@ -54,11 +54,11 @@ export const balanceWord: Shape<BalanceWord> = {
           nearest: 'source',
         }
       : { expected: this.expected, nearest: nearestWord(text, BALANCE_WORDS) };
-    place.complain(node, problem);
+    place.report(node, problem);
     return UNREADABLE;
   },
   print: (word) => word,
-  schema: () => ({
+  jsonSchema: () => ({
     anyOf: [
       { enum: BALANCE_WORDS },
       { type: 'string', pattern: '^random\\([1-9]\\d?\\)$', examples: ['random(3)'] },

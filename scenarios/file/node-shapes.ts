@@ -3,7 +3,7 @@ import { groupsOf, nodeShape } from '../../sim/format/faults/node-name-shapes.ts
 import type { FaultNames } from '../../sim/format/faults/node-name-shapes.ts';
 import { writtenText } from '../../sim/format/yaml/place.ts';
 import { oneOf } from '../../sim/format/yaml/scalars.ts';
-import type { Shape } from '../../sim/format/yaml/shape.ts';
+import type { Schema } from '../../sim/format/yaml/shape.ts';
 import { FOREIGN } from '../raft-cluster/foreign-controller.ts';
 
 /** What a plan's symbols may be; the cluster resolves them when a fault strikes. */
@@ -30,7 +30,7 @@ const MEMBER_MESSAGES = [
 ] as const;
 
 /** A member of the cluster, a spare, or a symbol. */
-export const member: Shape<NodeRef> = nodeShape(
+export const member: Schema<NodeRef> = nodeShape(
   'member',
   MEMBER_PATTERN,
   'a member such as ctrl1, or "@leader"',
@@ -39,20 +39,20 @@ export const member: Shape<NodeRef> = nodeShape(
 const joiningMember = nodeShape('member', `${MEMBER_PATTERN}|${FOREIGN}`, member.expected);
 
 /** A node that can be asked to join: a member, a spare, or the controller of another cluster. */
-export const joiner: Shape<NodeRef> = {
+export const joiner: Schema<NodeRef> = {
   ...joiningMember,
   read: (node, place) => (writtenText(node) === FOREIGN ? FOREIGN : joiningMember.read(node, place)),
 };
 
 /** Any node: a member, a client or the operator. */
-export const anyNode: Shape<NodeRef> = nodeShape(
+export const anyNode: Schema<NodeRef> = nodeShape(
   'node',
   NODE_PATTERN,
   'a node such as ctrl1 or client1, or "@leader"',
 );
 
 /** Who can ask for what an operator does. */
-export const asker: Shape<NodeRef> = nodeShape(
+export const asker: Schema<NodeRef> = nodeShape(
   'asker',
   'client[1-9]\\d{0,2}|operator',
   'operator, or a client such as client1',

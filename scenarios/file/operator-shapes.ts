@@ -4,11 +4,11 @@ import type { Variant } from '../../sim/format/yaml/keyed-union.ts';
 import { asker, joiner, member } from './node-shapes.ts';
 import { optional, record, required } from '../../sim/format/yaml/record.ts';
 import { oneOf, text } from '../../sim/format/yaml/scalars.ts';
-import { mapped } from '../../sim/format/yaml/shape.ts';
-import type { Shape } from '../../sim/format/yaml/shape.ts';
+import { mapSchema } from '../../sim/format/yaml/shape.ts';
+import type { Schema } from '../../sim/format/yaml/shape.ts';
 import { isActionOf } from './scenario.ts';
 import { at, span } from '../../sim/format/faults/time-fields.ts';
-import { given } from '../../sim/format/yaml/given.ts';
+import { ifDefined } from '../../sim/format/yaml/given.ts';
 
 const by = optional('by', asker, 'Who sends the request; by default random, usually the operator.');
 
@@ -104,19 +104,19 @@ function ofNode(kind: 'init' | 'remove' | 'promote' | 'demote', doc: string): Va
 
 /** One kind of action: how it is written, and what it is in a plan. */
 function variant<K extends OperatorKind, R extends { readonly at: Micros; readonly by?: NodeRef }>(
-  word: K,
-  shape: Shape<R>,
+  key: K,
+  shape: Schema<R>,
   to: (record: R) => OperatorActionOf<K>,
   from: (action: OperatorActionOf<K>) => Omit<R, 'at' | 'by'>,
 ): Variant<ScenarioAction> {
   return {
-    word,
-    shape: mapped(
+    key,
+    shape: mapSchema(
       shape,
-      (record): ScenarioAction => ({ at: record.at, operator: to(record), ...given('by', record.by) }),
+      (record): ScenarioAction => ({ at: record.at, operator: to(record), ...ifDefined('by', record.by) }),
       (action) => {
-        if (!isActionOf(action, word)) throw new Error(`this is not a ${word}`);
-        return { at: action.at, ...from(action.operator), ...given('by', action.by) } as R;
+        if (!isActionOf(action, key)) throw new Error(`this is not a ${key}`);
+        return { at: action.at, ...from(action.operator), ...ifDefined('by', action.by) } as R;
       },
     ),
   };

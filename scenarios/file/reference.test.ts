@@ -27,12 +27,12 @@ describe('the manual of scenario files', () => {
   });
 
   it('has every key in a table or a heading, and every kind and shape of chaos', () => {
-    const words = [...keysOf(scenarioShape.schema()), ...CHAOS_KINDS, ...PARTITION_SHAPES];
+    const words = [...keysOf(scenarioShape.jsonSchema()), ...CHAOS_KINDS, ...PARTITION_SHAPES];
     const missing = words.filter((word) => !new RegExp(`(?:[\`.]|## )${word}\\b`).test(REFERENCE));
     expect(missing).toEqual([]);
   });
 
-  it.each(keysOf(actionShape.schema()))('shows the fault or setting %s in an example', (key) => {
+  it.each(keysOf(actionShape.jsonSchema()))('shows the fault or setting %s in an example', (key) => {
     expect(EXAMPLES.join('\n')).toMatch(new RegExp(`\\b${key}:`));
   });
 });

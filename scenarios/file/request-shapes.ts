@@ -3,11 +3,11 @@ import { anyNode } from './node-shapes.ts';
 import { optional, record, required } from '../../sim/format/yaml/record.ts';
 import { count } from '../../sim/format/yaml/scalars.ts';
 import type { ScenarioRequest } from './scenario.ts';
-import { mapped } from '../../sim/format/yaml/shape.ts';
-import type { Shape } from '../../sim/format/yaml/shape.ts';
+import { mapSchema } from '../../sim/format/yaml/shape.ts';
+import type { Schema } from '../../sim/format/yaml/shape.ts';
 import type { Variant } from '../../sim/format/yaml/keyed-union.ts';
 import { at } from '../../sim/format/faults/time-fields.ts';
-import { given } from '../../sim/format/yaml/given.ts';
+import { ifDefined } from '../../sim/format/yaml/given.ts';
 
 const client = required('client', anyNode, 'The client that sends it, such as `client1`.');
 const key = required('key', count(0, 1000), 'The key, a small number.');
@@ -44,10 +44,10 @@ const get = record('get', [
 ]);
 
 /** One client's operation: `{ at: 3s, client: client1, put: { key: 1, value: 5 } }`. */
-export const requestShape: Shape<ScenarioRequest> = keyedUnion<ScenarioRequest>({
+export const requestShape: Schema<ScenarioRequest> = keyedUnion<ScenarioRequest>({
   noun: 'operation',
   common: ['at', 'client'],
-  wordOf: (request) => request.operation.op,
+  keyOf: (request) => request.operation.op,
   variants: [
     variant(
       'put',
@@ -59,7 +59,9 @@ export const requestShape: Shape<ScenarioRequest> = keyedUnion<ScenarioRequest>(
       'cas',
       cas,
       ({ cas: { key, expected = null, value } }) => ({ kind: 'operation', op: 'cas', key, expected, value }),
-      ({ key, expected, value }) => ({ cas: { key, ...given('expected', expected ?? undefined), value } }),
+      ({ key, expected, value }) => ({
+        cas: { key, ...ifDefined('expected', expected ?? undefined), value },
+      }),
     ),
     variant(
       'get',
@@ -75,13 +77,13 @@ type Operation = ScenarioRequest['operation'];
 /** One kind of operation: how it is written, and what it is in a plan. */
 function variant<K extends Operation['op'], R extends Omit<ScenarioRequest, 'operation'>>(
   word: K,
-  shape: Shape<R>,
+  shape: Schema<R>,
   to: (record: R) => Operation,
   from: (operation: Operation & { readonly op: K }) => Omit<R, 'at' | 'client'>,
 ): Variant<ScenarioRequest> {
   return {
-    word,
-    shape: mapped(
+    key: word,
+    shape: mapSchema(
       shape,
       (r): ScenarioRequest => ({ at: r.at, client: r.client, operation: to(r) }),
       ({ operation, ...asked }) => {

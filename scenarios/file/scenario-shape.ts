@@ -15,9 +15,9 @@ import { OBJECTIVES } from '../../sim/format/scenario/objectives.ts';
 import { optional, record, required } from '../../sim/format/yaml/record.ts';
 import { oneOf, text } from '../../sim/format/yaml/scalars.ts';
 import { UNREADABLE } from '../../sim/format/yaml/shape.ts';
-import type { Shape } from '../../sim/format/yaml/shape.ts';
+import type { Schema } from '../../sim/format/yaml/shape.ts';
 import type { DocumentKind } from '../../sim/format/yaml/yaml-source.ts';
-import { printInLines } from '../../sim/format/yaml/print-in-lines.ts';
+import { formatYaml } from '../../sim/format/yaml/print-in-lines.ts';
 import { wordOf, SYSTEM_KINDS } from './scenario.ts';
 import type { ScenarioAction, Scenario, SystemKind } from './scenario.ts';
 import { balancerShape } from './balancer-shape.ts';
@@ -33,30 +33,30 @@ export const SCENARIO_DOCUMENT: DocumentKind = {
 };
 
 /** `system:` */
-export const systemShape: Shape<SystemKind> = oneOf(SYSTEM_KINDS);
+export const systemShape: Schema<SystemKind> = oneOf(SYSTEM_KINDS);
 
-const properties: Shape<'all' | readonly string[]> = {
+const properties: Schema<'all' | readonly string[]> = {
   expected: `all, or ${propertyList.expected}`,
   read(node, place) {
     if ('items' in node) return propertyList.read(node, place);
     if (node.value === 'all') return 'all';
-    place.complain(node, { expected: this.expected });
+    place.report(node, { expected: this.expected });
     return UNREADABLE;
   },
   print: (value) => (value === 'all' ? value : propertyList.print(value)),
-  schema: () => ({ anyOf: [{ const: 'all' }, propertyList.schema()] }),
+  jsonSchema: () => ({ anyOf: [{ const: 'all' }, propertyList.jsonSchema()] }),
 };
 
 /** One item of `faults:`. */
-export const actionShape: Shape<ScenarioAction> = keyedUnion<ScenarioAction>({
+export const actionShape: Schema<ScenarioAction> = keyedUnion<ScenarioAction>({
   noun: 'fault',
   variants: [...faultVariants(FAULT_NAMES), ...operatorVariants],
   common: ['at', 'for', 'by'],
-  wordOf,
+  keyOf: wordOf,
 });
 
 /** A whole scenario file. */
-export const scenarioShape: Shape<Scenario> = record(SCENARIO_DOCUMENT.expected, [
+export const scenarioShape: Schema<Scenario> = record(SCENARIO_DOCUMENT.expected, [
   required(
     'name',
     text(
@@ -131,5 +131,5 @@ export const scenarioShape: Shape<Scenario> = record(SCENARIO_DOCUMENT.expected,
 
 /** Writes a scenario as a file that {@link parseScenario} reads as the same scenario. */
 export function printScenario(scenario: Scenario): string {
-  return printInLines(scenarioShape.print(scenario));
+  return formatYaml(scenarioShape.print(scenario));
 }

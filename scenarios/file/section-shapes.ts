@@ -11,8 +11,8 @@ import {
 } from '../../sim/format/yaml/quantity.ts';
 import { NETWORK_FIELDS } from '../../sim/format/scenario/scenario-keys.ts';
 import { optional, record } from '../../sim/format/yaml/record.ts';
-import { count, countRange, oneOf, truth } from '../../sim/format/yaml/scalars.ts';
-import type { ValueOf, Shape } from '../../sim/format/yaml/shape.ts';
+import { count, countRange, oneOf, booleanSchema } from '../../sim/format/yaml/scalars.ts';
+import type { ValueOf, Schema } from '../../sim/format/yaml/shape.ts';
 import { drawnConfiguration } from '../configuration/configuration-shape.ts';
 import { perNodeShape } from '../configuration/node-configuration-shape.ts';
 import { CHAOS_KINDS, EPISODES, PARTITION_SHAPES, THROUGH, SEEDS_WORDS } from './scenario-words.ts';
@@ -167,7 +167,7 @@ export type WorkloadSettings = ValueOf<typeof workloadShape>;
 
 /** `chaos:` */
 export const chaosShape = record('chaos: { every, kinds, … }', [
-  optional('swarm', truth, 'Whether each seed draws whatever the file leaves out. Default false.'),
+  optional('swarm', booleanSchema, 'Whether each seed draws whatever the file leaves out. Default false.'),
   optional(
     'episodes',
     listOf(oneOf(EPISODES), 'episodes', { distinct: true }),
@@ -204,7 +204,7 @@ export type ChaosSettings = ValueOf<typeof chaosShape>;
 function weights<const W extends string>(
   expected: string,
   words: readonly W[],
-): Shape<Readonly<Partial<Record<W, number>>>> {
+): Schema<Readonly<Partial<Record<W, number>>>> {
   const fields: Field<W, number, true>[] = words.map((word) =>
     optional(word, count(0, 1000), `Weight of ${word}.`),
   );

@@ -1,7 +1,7 @@
-import { count, counted, durationOfMicros, moment } from '../../sim/format/text/number-format.ts';
+import { count, formatCount, durationOfMicros, moment } from '../../sim/format/text/number-format.ts';
 import { outcomeOf } from '../../sim/format/text/outcome.ts';
 import type { Absence, Finding, FindingSection, RunAccount, RunCounts, RunFacts } from '../../sim/index.ts';
-import { enumerated } from '../../sim/format/text/enumeration.ts';
+import { formatList } from '../../sim/format/text/enumeration.ts';
 import { formatNames } from './names-in-words.ts';
 import type { NonMember, RefusedRequest, UnservedOperations } from './attention.ts';
 
@@ -97,12 +97,12 @@ function sectionsOf({ refused, nonMembers, findings }: Found): readonly FindingS
   };
   add(
     'Other operator-visible findings',
-    counted(findings.length, 'remark'),
+    formatCount(findings.length, 'remark'),
     findings.map((finding) => ['', finding]),
   );
   add(
     'Refused operator requests',
-    counted(timesOf(refused), 'refused request'),
+    formatCount(timesOf(refused), 'refused request'),
     grouped(refused, ({ code, found, remedy }) => `${code}/${found}/${remedy}`).map((group) => {
       const [{ code, found, remedy, at }] = group;
       const named = group
@@ -114,7 +114,7 @@ function sectionsOf({ refused, nonMembers, findings }: Found): readonly FindingS
   );
   add(
     'Nodes that run, but are not members',
-    counted(nonMembers.length, 'running non-member'),
+    formatCount(nonMembers.length, 'running non-member'),
     nonMembers.map(({ node, found, remedy }: NonMember) => [node, { text: found, remedy }]),
   );
   return sections;
@@ -167,5 +167,5 @@ function listed(
     .slice(0, NAMED)
     .map((absence) => `${absence.server} for ${durationOfMicros(absence.length)}${often(absence)}`);
   const more = absences.length > NAMED ? [`${count(absences.length - NAMED)} more`] : [];
-  return [[`${what}: ${enumerated([...inWords, ...more])}`]];
+  return [[`${what}: ${formatList([...inWords, ...more])}`]];
 }

@@ -1,4 +1,4 @@
-import { counted, durationOfMicros, minuteAndSecond } from '../../sim/format/text/number-format.ts';
+import { formatCount, durationOfMicros, minuteAndSecond } from '../../sim/format/text/number-format.ts';
 import { SECOND, lengthOf } from '../../sim/index.ts';
 import type { Finding, Micros, NodeIndex, Reporter, Span } from '../../sim/index.ts';
 import { CHECK_TARGET, SHUTDOWN_SESSIONS } from '../balancer/balancer-settings.ts';
@@ -66,7 +66,7 @@ function connectedToDown(stays: readonly Stay[], facts: Facts): Finding {
   const nodes = stays.slice(0, 1).flatMap(({ client, server }) => [client, server]);
   const [client = '', server = ''] = nodes.map(facts.name);
   const [more, upTo] =
-    stays.length === 1 ? ['', ''] : [` and ${counted(stays.length - 1, 'other')}`, 'up to '];
+    stays.length === 1 ? ['', ''] : [` and ${formatCount(stays.length - 1, 'other')}`, 'up to '];
   const length = durationOfMicros(stays[0]?.length ?? 0);
   const text = `${client}${more} stayed connected to ${server} for ${upTo}${length} after it was marked down, for lack of \`${SHUTDOWN_SESSIONS}\``;
   const remedy = `Add \`default-server ${SHUTDOWN_SESSIONS}\` to HAProxy's backend, above its servers; in a scenario, \`shutdownSessions: true\`.`;

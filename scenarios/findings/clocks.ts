@@ -1,5 +1,5 @@
-import { enumerated } from '../../sim/format/text/enumeration.ts';
-import { capital, count, durationOfMicros } from '../../sim/format/text/number-format.ts';
+import { formatList } from '../../sim/format/text/enumeration.ts';
+import { capitalize, count, durationOfMicros } from '../../sim/format/text/number-format.ts';
 import type { Micros, NodeIndex } from '../../sim/index.ts';
 import type { Facts, Watcher } from '../facts/facts.ts';
 
@@ -37,7 +37,7 @@ export function watchClocks(facts: Facts): Watcher {
         ...drifted.map((text, i) => (i === drifted.length - 1 ? `${text}${bound}` : text)),
         ...[...stops].map(([name, length]) => `the clock of ${name} stopped for ${durationOfMicros(length)}`),
       ];
-      const text = `${enumerated(errors)}: a lease does not hold then, and ${enumerated(lost)}`;
+      const text = `${formatList(errors)}: a lease does not hold then, and ${formatList(lost)}`;
       // A clock that stands still is one of a suspended machine: no setting of clocks helps.
       const running = controller === undefined ? 'member' : 'controller';
       const steps = [
@@ -45,7 +45,12 @@ export function watchClocks(facts: Facts): Watcher {
         ...(drifts.size === 0 ? [] : ['synchronise the clocks, or raise `clockDriftBound`']),
         ...(options.reads === 'lease' ? ['set `reads: read-index` for reads that rely on no clock'] : []),
       ];
-      const finding = facts.finding('clock-error', [...drifts.keys()], text, `${capital(steps.join('; '))}.`);
+      const finding = facts.finding(
+        'clock-error',
+        [...drifts.keys()],
+        text,
+        `${capitalize(steps.join('; '))}.`,
+      );
       return [{ ...finding, subjects: [...finding.subjects, ...stops.keys()] }];
     },
   };

@@ -1,4 +1,4 @@
-import { duration, moment, often } from '../../sim/format/text/number-format.ts';
+import { duration, moment, formatTimes } from '../../sim/format/text/number-format.ts';
 import type { Finding, Micros, NodeIndex } from '../../sim/index.ts';
 import type { Facts, Watcher } from '../facts/facts.ts';
 import { clusterConfigurations } from '../facts/members.ts';
@@ -15,7 +15,7 @@ export function watchFullDisks(facts: Facts): Watcher {
     findings: () =>
       [...stops].map(([node, times]) => {
         const name = facts.name(node);
-        const text = `${name} stopped ${often(times)}: its disk was full`;
+        const text = `${name} stopped ${formatTimes(times)}: its disk was full`;
         return facts.finding('disk-full', [node], text, `Free space on the disk of ${name}.`);
       }),
   };

@@ -37,7 +37,7 @@ import type { Size } from './cluster-size.ts';
 import { generateTiming, generatesTimeouts, electionScale, leaderReturnsWithin } from './raft-timing.ts';
 import type { Timing } from './raft-timing.ts';
 import { generateWorkload } from './client-workload.ts';
-import { given } from '../../sim/format/yaml/given.ts';
+import { ifDefined } from '../../sim/format/yaml/given.ts';
 
 /** Where the network has no delay to speak of, clients still wait this long for an answer. */
 const MIN_ATTEMPT: Micros = SECOND / 10;
@@ -94,17 +94,17 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
     options,
     ...(generatesTimeouts(scenario) ? { drawnTimeouts: true as const } : {}),
     ...(perNode.length === 0 ? {} : { perNode }),
-    ...given('controller', controller),
-    ...given('balancer', balancer),
-    ...given('discovery', discovery?.shape),
+    ...ifDefined('controller', controller),
+    ...ifDefined('balancer', balancer),
+    ...ifDefined('discovery', discovery?.shape),
     ...(scenario.workload?.through === 'balancer' ? { through: 'balancer' as const } : {}),
     profile,
     span: { chaos, recovery },
     plan,
     ...(stated.length === 0 && drawn.length > 0 ? {} : { stated }),
     clientSettings: generateClientSettings(scenario, streams, timing, size.voters + size.spares),
-    ...given('objectives', scenario.objectives),
-    ...given('properties', scenario.properties === 'all' ? undefined : scenario.properties),
+    ...ifDefined('objectives', scenario.objectives),
+    ...ifDefined('properties', scenario.properties === 'all' ? undefined : scenario.properties),
   };
 }
 

@@ -4,7 +4,7 @@ import type { Scenario } from '../file/scenario.ts';
 import { memberName } from '../raft-cluster/system.ts';
 import type { NodeSettings } from '../raft-cluster/system.ts';
 import { intIn } from './random-values.ts';
-import { given } from '../../sim/format/yaml/given.ts';
+import { ifDefined } from '../../sim/format/yaml/given.ts';
 
 /** In the order in which they are drawn. */
 const OWN_OPTIONS = ['snapshotThreshold', 'trailingLogs', 'maxInflight', 'maxPending'] as const;
@@ -36,5 +36,5 @@ function settingsOf(
     const range = stated[key];
     if (range !== undefined) options[key] = intIn(stream, range);
   }
-  return { node, options, ...given('preferredLeader', stated.preferredLeader) };
+  return { node, options, ...ifDefined('preferredLeader', stated.preferredLeader) };
 }

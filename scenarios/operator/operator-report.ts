@@ -14,7 +14,7 @@ import type {
 import { formatMeasure } from '../../sim/format/text/measure-name.ts';
 import {
   count,
-  counted,
+  formatCount,
   duration,
   durationOfMicros,
   exactPercentage,
@@ -61,7 +61,7 @@ function momentLines(seen: ListMoment, text: ReportLayout): string[] {
   const told = wrapped(`${title}; ${rightness(seen)}`, TITLE_WIDTH).map((line) => `  ${line}`);
   const lines = ['', `  ${paint.bold(`list controllers at ${moment(at)}`)}`, ...told];
   for (const list of shown) lines.push(...listLines(list, text));
-  if (more > 0) lines.push(`  and ${counted(more, 'other list')}`);
+  if (more > 0) lines.push(`  and ${formatCount(more, 'other list')}`);
   return lines;
 }
 
@@ -70,8 +70,9 @@ function rightness({ wrong, unjudged, lists }: ListMoment): string {
   const all = lists.reduce((sum, { observers, rows }) => sum + observers.length * rows.length, 0);
   if (all === 0) return 'no running controller lists any other';
   if (unjudged === all) return 'no entry can be checked (marked with ?)';
-  const open = unjudged === 0 ? '' : `${counted(unjudged, 'entry', 'entries')} not checked (marked with ?)`;
-  const mistaken = wrong === 0 ? '' : `${counted(wrong, 'entry', 'entries')} wrong (marked with !)`;
+  const open =
+    unjudged === 0 ? '' : `${formatCount(unjudged, 'entry', 'entries')} not checked (marked with ?)`;
+  const mistaken = wrong === 0 ? '' : `${formatCount(wrong, 'entry', 'entries')} wrong (marked with !)`;
   if (open === '') return mistaken === '' ? 'every entry is correct' : mistaken;
   return mistaken === '' ? `${open}, every other is correct` : `${mistaken}, ${open}`;
 }
@@ -171,7 +172,7 @@ function auditLines({ audit, causes }: OperatorView, { paint, columns }: ReportL
     .map((cause) => `${cause} ${count(causes[cause] ?? 0)}`);
   return [
     '',
-    `  ${paint.bold('Audit trail')}: ${counted(audit.total, 'change')} (${by.join(', ')})${restOf(audit.shown.length, audit.total)}`,
+    `  ${paint.bold('Audit trail')}: ${formatCount(audit.total, 'change')} (${by.join(', ')})${restOf(audit.shown.length, audit.total)}`,
     ...columns(AUDIT, rows, paint.dim),
   ];
 }

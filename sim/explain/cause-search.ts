@@ -64,10 +64,10 @@ export class CauseSearch {
   /** The parts that were injected before the disturbance ended. */
   private readonly before: readonly Part[];
 
-  constructor(experiments: Experiments, time: Disturbance, parts: readonly Part[]) {
+  constructor(experiments: Experiments, disturbance: Disturbance, parts: readonly Part[]) {
     this.experiments = experiments;
-    this.disturbance = time;
-    this.before = parts.filter(({ at }) => at < time.until);
+    this.disturbance = disturbance;
+    this.before = parts.filter(({ at }) => at < disturbance.until);
   }
 
   /**

@@ -3,7 +3,7 @@ import { MILLISECOND, SECOND } from '../clock/micros.ts';
 import { faultVariants } from '../format/faults/fault-shapes.ts';
 import { groupsOf, nodeShape } from '../format/faults/node-name-shapes.ts';
 import { formatFault } from '../format/text/fault.ts';
-import { Place } from '../format/yaml/place.ts';
+import { YamlLocation } from '../format/yaml/place.ts';
 import { readYaml } from '../format/yaml/yaml-source.ts';
 import type { Fault } from '../plan/fault-plan.ts';
 import { streams } from '../random/streams.ts';
@@ -74,12 +74,12 @@ describe.each(FAULT_KEYS)('the fault %s', (key) => {
   });
 
   it('survives a round trip through a scenario file', () => {
-    const shape = VARIANTS.find(({ word }) => word === key)?.shape;
+    const shape = VARIANTS.find(({ key: word }) => word === key)?.shape;
     for (const fault of samples) {
       const text = JSON.stringify(shape?.print({ at: SECOND, fault }));
       const source = readYaml('', text, { noun: 'fault', expected: 'a fault' });
       if (!('root' in source)) throw new Error(`${text} is not YAML`);
-      expect(shape?.read(source.root, new Place(source, '', [], []))).toEqual({ at: SECOND, fault });
+      expect(shape?.read(source.root, new YamlLocation(source, '', [], []))).toEqual({ at: SECOND, fault });
     }
   });
 

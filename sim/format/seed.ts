@@ -1,31 +1,34 @@
 import { isShrunk } from '../index.ts';
 import { writtenText } from './yaml/place.ts';
 import { UNREADABLE } from './yaml/shape.ts';
-import type { Shape } from './yaml/shape.ts';
+import type { Schema } from './yaml/shape.ts';
 
-/** What decides a run: an integer from 0 to 2^53−1, or any other text that is not empty. */
+/** The seed that determines a run: an integer from 0 to 2^53−1, or any other non-empty string. */
 export type Seed = number | string;
 
-/** The greatest seed that is a number. */
+/** The largest numeric seed. */
 export const MAX_SEED = Number.MAX_SAFE_INTEGER;
 
-/** Reads a seed as given: canonical decimal within the range is a number, anything else is text (`042`, `-5`). */
+/**
+ * Parses a seed. A canonical decimal integer within the range becomes a number; anything else, such as `042`
+ * or `-5`, stays a string.
+ */
 export function parseSeed(text: string): Seed {
   const value = /^(0|[1-9]\d{0,15})$/.test(text) ? Number(text) : Infinity;
   return value <= MAX_SEED ? value : text;
 }
 
-/** `seed:` of a scenario's file, read as `--seed` is. */
-export const seedShape: Shape<Seed> = {
+/** The schema of a scenario file's `seed`, which is parsed like `--seed`. */
+export const seedShape: Schema<Seed> = {
   expected: `an integer from 0 to ${MAX_SEED}, or any string`,
   read(node, place) {
     const written = writtenText(node)?.trim() ?? '';
     if (written !== '') return parseSeed(written);
-    place.complain(node, { expected: this.expected });
+    place.report(node, { expected: this.expected });
     return UNREADABLE;
   },
   print: (value) => value,
-  schema: () => ({
+  jsonSchema: () => ({
     anyOf: [
       { type: 'integer', minimum: 0 },
       { type: 'string', pattern: '\\S' },
@@ -33,12 +36,13 @@ export const seedShape: Shape<Seed> = {
   }),
 };
 
-/** The last of the short seeds that the first release tried while it made a run smaller. */
+/** The highest of the small seeds that the first release tried while shrinking. */
 const LAST_SHORT_SEED = 60;
 
 /**
- * The seeds that a scenario asks for itself. What shrinking has left fails with its own seed and few others. Files of the first
- * release do not hold it: then it is the one of the run that was made smaller, which the summary names, or a short one.
+ * Returns the seeds that a scenario must be run with, or an empty list if any seed will do. A shrunk scenario
+ * fails with its own seed and few others. Shrunk files of the first release do not store that seed: it is
+ * either the original run's seed, which the summary names, or a small one.
  */
 export function seedsOfScenario(scenario: {
   readonly name: string;

@@ -1,29 +1,34 @@
 import type { Micros } from '../clock/micros.ts';
 import type { SessionPhase } from '../plan/fault-plan.ts';
 
-/** What is known of the ordinary programs of a system, so that its faults hit them where it matters. */
+/**
+ * The observed behaviour of a system's ordinary programs, which the generator uses to aim and time faults.
+ */
 export interface ProgramHabits {
-  /** How long the programs wait for something, as their timers say: timeouts, leases, delays before another try. */
+  /** The delays of the programs' timers, in microseconds: timeouts, leases and retry delays. */
   readonly delays: readonly Micros[];
-  /** The nodes whose programs have files synced to the disk. */
+  /** The nodes whose programs sync files to disk. */
   readonly syncing: readonly string[];
-  /** The nodes that send nothing: a fault that waits for their next message would never strike. Absent: none. */
+  /**
+   * The nodes that send no messages, so a fault that waits for their next send would never be injected.
+   * Default: none.
+   */
   readonly silent?: readonly string[];
-  /** By node, the functions that a plan can call, where that is known. Absent: nowhere. */
+  /** The functions that a plan can call, for each node whose functions are known. Default: none are known. */
   readonly functions?: ReadonlyMap<string, readonly string[]>;
-  /** The nodes whose programs change files. Absent: none. */
+  /** The nodes whose programs change files. Default: none. */
   readonly changing?: readonly string[];
 }
 
-/** What a fault-free run has shown of a service: a system with a database or an HTTP client. */
+/** Measurements from a fault-free run of a service, which is a system with a database or an HTTP client. */
 export interface Calibration {
-  /** When requests and faults start, in microseconds: the service is ready by then. */
+  /** The time at which requests and faults start, in microseconds. The service is ready by then. */
   readonly start: Micros;
-  /** How long one request keeps the service from serving others, in microseconds. */
+  /** The time for which one request keeps the service from serving others, in microseconds. */
   readonly serviceTime: Micros;
-  /** False if a program fails at every start: faults would only hide that. */
+  /** False if a program fails at every start. Injected faults would only obscure that failure. */
   readonly starts: boolean;
-  /** By database, the phases that its sessions have reached. */
+  /** The phases that each database's sessions reached, keyed by the database's name. */
   readonly phases: ReadonlyMap<string, readonly SessionPhase[]>;
   readonly habits: ProgramHabits;
 }

@@ -36,7 +36,10 @@ export interface FaultSelection {
 /** The kinds of fault of a system: a list, or changes to the default. */
 export type StatedFaults = readonly FaultOption[] | FaultSelection;
 
-/** The kinds of fault for connections and start-up. Services have them by default, and other programs on request. */
+/**
+ * Returns the kinds of fault for connections and startup that seeds draw from. Services have them by default,
+ * and other programs only on request.
+ */
 export function serviceFaults(stated: StatedFaults = {}, isService: boolean): readonly FaultOption[] {
   const { except = [], also = [] } = isList(stated) ? { also: stated } : stated;
   const byDefault = isService && !isList(stated);
@@ -47,13 +50,13 @@ export function serviceFaults(stated: StatedFaults = {}, isService: boolean): re
   );
 }
 
-/** The general kinds that seeds draw from. */
+/** Returns the general kinds of fault that seeds draw from, without those that are specific to services. */
 export function drawnFaults(
   stated: StatedFaults = {},
   { clientsDown = 0 }: FaultLimits = {},
 ): readonly FaultOption[] {
   const { except = [], also = [] } = isList(stated) ? {} : stated;
-  // A list that names the upgrade alone is one without the way back.
+  // Listing `upgrade` without `downgrade` disables rollbacks.
   const forward = except.includes('downgrade') ? (['upgrade'] as const) : [];
   const kinds = isList(stated)
     ? stated
@@ -63,7 +66,10 @@ export function drawnFaults(
   return addsClients ? [...general, 'clientCrash'] : general;
 }
 
-/** Whether crashes, and the faults of disks that lead to them, leave clients alone. The kinds of a list strike any node. */
+/**
+ * Whether crashes and disk faults exclude clients. They do by default, but kinds in an explicit list can
+ * target any node.
+ */
 export function sparesClients(stated: StatedFaults = {}): boolean {
   return !isList(stated);
 }

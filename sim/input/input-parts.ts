@@ -24,24 +24,27 @@ export interface InputParts<Body = unknown> {
   readonly settings?: SettingValues;
 }
 
-/** The names of the parts that can be changed. */
+/** The keys of {@link InputParts} that can be replaced, apart from the settings. */
 export const PARTS = ['network', 'disk', 'clocks', 'faults', 'requests'] as const;
 
-/** The parts of a whole input. */
+/** Returns the replaceable parts of a run's input. */
 export function partsOf({ profile, plan, span, settings }: SystemInput): InputParts {
   const { faults, requests } = plan;
   return { ...profile, faults, requests, chaos: span.chaos, ...(settings !== undefined && { settings }) };
 }
 
-/** The input with some parts replaced. */
+/** Returns the input with the given parts replaced. */
 export function withParts(input: SystemInput, parts: Partial<InputParts>): SystemInput {
   const { network, disk, clocks, faults, requests, settings } = { ...partsOf(input), ...parts };
   const changed = { ...input, profile: { network, disk, clocks }, plan: { faults, requests } };
   return settings === undefined ? changed : { ...changed, settings };
 }
 
-/** The input with faults and requests in order, and without those that come after the end. */
-export function inTime(input: SystemInput): SystemInput {
+/**
+ * Returns the input with its plan sorted by time, and without faults after the chaos phase or requests after
+ * the end of the run.
+ */
+export function normalizePlan(input: SystemInput): SystemInput {
   const { plan, span } = input;
   const faults = sortedUntil(span.chaos, plan.faults);
   return { ...input, plan: { faults, requests: sortedUntil(span.chaos + span.recovery, plan.requests) } };

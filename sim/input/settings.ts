@@ -5,35 +5,35 @@ import { entriesAsWritten } from '../values/as-written.ts';
 type Range = readonly [min: number, max: number];
 
 /** The field that all settings have. */
-interface Described {
+interface SettingBase {
   /** One sentence that documents the key. */
   readonly summary: string;
 }
 
 /** An integer, a duration in microseconds, or a fraction from 0 to 1. From a range, the seed chooses one value. */
-export interface NumberSetting extends Described {
+export interface NumberSetting extends SettingBase {
   readonly kind: 'count' | 'duration' | 'share';
   readonly default: number | Range;
-  /** Min value that a file may give; `to` is the max. Default: the limits of the kind. */
+  /** The minimum value that a file may specify; `to` is the maximum. Default: the limits of the kind. */
   readonly from?: number;
   readonly to?: number;
 }
 
 /** One of a fixed set of strings. */
-export interface ChoiceSetting<W extends string = string> extends Described {
+export interface ChoiceSetting<W extends string = string> extends SettingBase {
   readonly kind: 'choice';
   readonly of: readonly W[];
   readonly default: NoInfer<W>;
 }
 
-/** `true` or `false`. */
-export interface FlagSetting extends Described {
+/** A setting that is `true` or `false`. */
+export interface FlagSetting extends SettingBase {
   readonly kind: 'flag';
   readonly default: boolean;
 }
 
-/** One line of text. */
-export interface TextSetting extends Described {
+/** A setting that is one line of text. */
+export interface TextSetting extends SettingBase {
   readonly kind: 'text';
   readonly default: string;
 }
@@ -71,7 +71,10 @@ export type StatedSettings = Readonly<Record<string, number | string | boolean |
 /** Shares are drawn in steps of a thousandth. */
 const SHARE_STEPS = 1000;
 
-/** What a run has: what is stated, otherwise the default; of a range, the value that `streamFor` the key draws. */
+/**
+ * Returns the value of each setting for one run: the stated value, or else the default. A value is drawn from
+ * a range with the random stream that `streamFor` returns for the key.
+ */
 export function settingsOf(
   settings: Settings,
   stated: StatedSettings,
@@ -87,27 +90,33 @@ export function settingsOf(
   return values;
 }
 
-/** One value of a range. Nothing is drawn where there is no other. */
+/** Draws one value from a range. It consumes no randomness if the range has a single value. */
 export function drawnFrom([min, max]: Range, stream: Stream, kind?: Setting['kind']): number {
   if (min === max) return min;
   if (kind !== 'share') return stream.int(min, max);
   return stream.int(Math.ceil(min * SHARE_STEPS), Math.floor(max * SHARE_STEPS)) / SHARE_STEPS;
 }
 
-/** The values with one number closer to the least that it may be, the smallest first: fewer nodes, shorter times. */
+/**
+ * Yields copies of the values in which one count is reduced towards its minimum, the smallest first, for
+ * shrinking.
+ */
 export function* smallerSettings(settings: Settings, values: SettingValues): Generator<SettingValues> {
   for (const name of Object.keys(settings).sort()) {
     const setting = settings[name];
     const value = values[name];
     if (setting?.kind !== 'count' || typeof value !== 'number') continue;
-    const least = setting.from ?? 0;
-    for (const smaller of new Set([least, Math.floor((least + value) / 2), value - 1]))
-      if (smaller >= least && smaller < value) yield { ...values, [name]: smaller };
+    const min = setting.from ?? 0;
+    for (const smaller of new Set([min, Math.floor((min + value) / 2), value - 1]))
+      if (smaller >= min && smaller < value) yield { ...values, [name]: smaller };
   }
 }
 
-/** The defaults of those settings that have another value here. Of a range, any value is one. */
-export function defaultsBeside(
+/**
+ * Returns the default of each setting that has a different value in this run. Settings whose default is a
+ * range are skipped.
+ */
+export function differingDefaults(
   settings: Settings,
   values: SettingValues,
 ): readonly {
@@ -122,8 +131,11 @@ export function defaultsBeside(
   );
 }
 
-/** What is wrong with the declaration of the keys, as the end of a sentence; null if nothing is. */
-export function complaintAboutSettings(settings: unknown, taken: readonly string[]): string | null {
+/**
+ * Validates a system's `settings` option. Returns an error message, or null if it is valid. `taken` lists the
+ * reserved keys.
+ */
+export function validateSettings(settings: unknown, taken: readonly string[]): string | null {
   if (typeof settings !== 'object' || settings === null) return 'settings must be an object with keys';
   const declared = settings as Readonly<Record<string, Partial<Setting>>>;
   for (const [name, setting] of entriesAsWritten(declared)) {

@@ -7,40 +7,46 @@ import { streams } from '../random/streams.ts';
 import type { ProgramHabits } from './calibration.ts';
 import type { SystemInput } from './system-input.ts';
 
-/** What is known of a run when a workload draws its requests. */
+/** The information about a run that a workload can use to generate its requests. */
 export interface WorkloadRun {
   readonly nodes: readonly { readonly name: string; readonly process: Process<ProcessTypes> }[];
-  /** How long faults happen. */
+  /** The duration of fault injection, in microseconds. */
   readonly chaos: Micros;
-  /** What is known of the programs; nothing before they are loaded. */
+  /** The observed behaviour of the programs. It is empty until they are loaded. */
   readonly habits: ProgramHabits;
   /** The requests that the system and the workloads before this one have planned. */
   readonly planned: readonly TimedRequest[];
 }
 
-/** The requests that a property needs in order to judge a system. They become a part of the plan, and shrink with it. */
+/**
+ * A generator of the requests that a property needs in order to check a system. The requests become part of
+ * the plan, and are shrunk with it.
+ */
 export interface Workload {
   /** Properties whose workloads have the same key share one. */
   readonly key: string;
-  /** Whether it repeats what others have planned, and so is drawn after them. Absent: no. */
+  /**
+   * Whether the workload repeats other workloads' requests, and must therefore be generated after them.
+   * Default: false.
+   */
   readonly repeats?: boolean;
   requests(random: Stream, run: WorkloadRun): readonly TimedRequest[];
 }
 
 /** A property that brings its own workload. */
 export interface PropertyWithWorkload extends PropertyFamily<ProcessTypes> {
-  /** Default: it checks the system's own workload. */
+  /** The property's workload. By default, the property checks the system's own workload. */
   readonly workload?: Workload;
   /** Min duration of the recovery, in microseconds, during which only the workloads of properties send requests. */
   readonly recovery?: Micros;
 }
 
-/** The recovery that these properties need; 0: none. */
+/** Returns the longest recovery that any of the properties needs, or 0 if none needs one. */
 export function recoveryNeededBy(properties: readonly PropertyWithWorkload[]): Micros {
   return Math.max(0, ...properties.map(({ recovery = 0 }) => recovery));
 }
 
-/** The input with the requests of the properties. */
+/** Returns the input with the requests of the properties' workloads added to its plan. */
 export function withWorkloads(
   input: SystemInput,
   properties: readonly PropertyWithWorkload[],

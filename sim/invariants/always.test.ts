@@ -7,14 +7,14 @@ interface Echo extends ProcessTypes {
   readonly Request: string;
 }
 
-/** Remembers what it is asked. */
+/** A process that stores the requests that it receives. */
 const echo: Process<Echo> = {
   timers: [],
   start: () => ({ heard: [] }),
   step: (state, input) => (input.kind === 'request' ? { heard: [...state.heard, input.body] } : state),
 };
 
-it('an invariant can say what led to it, which shrinking keeps', () => {
+it('shrinking preserves the cause that an invariant reports', () => {
   const system = defineSystem({
     nodes: { a: echo },
     requests: { a: ['x'] },

@@ -6,7 +6,7 @@ import { patternOf } from '../property/message-pattern.ts';
 import { DeepFreeze } from '../values/deep-freeze.ts';
 import { neededParts } from '../values/needed-parts.ts';
 import type { StatePath } from '../values/needed-parts.ts';
-import { Responses } from './responses.ts';
+import { ResponseLog } from './responses.ts';
 import type { AnsweredRequest } from './responses.ts';
 import { stateViewOf } from './state-view.ts';
 import type { StateView } from './state-view.ts';
@@ -19,9 +19,9 @@ import type { StateView } from './state-view.ts';
  * ```
  */
 export interface InvariantDetails {
-  /** The actual state of affairs. */
+  /** A description of the actual state. */
   readonly seen: string;
-  /** The expected state of affairs. Default: the invariant's description. */
+  /** A description of the expected state. Default: the invariant's description. */
   readonly expected?: string;
   /**
    * The cause, if several can produce the same `seen`, such as a full queue or a lost message. Shrinking keeps only
@@ -58,18 +58,18 @@ export interface InvariantWithMemory<State, Memory, Response = Parsed> {
   /** Returns the memory after an event. Must be pure and idempotent: the same states again must not change it. */
   remember(this: void, world: InvariantView<State, Response>, memory: Memory): Memory;
   /** Checks the invariant. `memory` already includes the current states. */
-  holds(this: void, world: InvariantView<State, Response>, memory: Memory): InvariantAnswer;
+  holds(this: void, world: InvariantView<State, Response>, memory: Memory): InvariantResult;
 }
 
-type InvariantAnswer = boolean | InvariantDetails | null;
+type InvariantResult = boolean | InvariantDetails | null;
 
-/** An invariant of either form, as a search takes it. */
+/** An invariant with or without a history variable, in the form that the model checker uses. */
 export type Invariant = Pick<InvariantWithMemory<unknown, unknown, unknown>, 'holds'> &
   Partial<InvariantWithMemory<unknown, unknown, unknown>>;
 
 type InvariantFamily = PropertyFamily<ProcessTypes> & { readonly invariant: Invariant };
 
-/** Whether {@link always} has made it. */
+/** Whether a property family was created by {@link always}. */
 export function isInvariant(family: PropertyFamily<ProcessTypes>): family is InvariantFamily {
   return 'invariant' in family;
 }
@@ -103,67 +103,75 @@ export function always(sentence: string, stated: Invariant['holds'] | Invariant)
   const id = propertyIdOf(sentence);
   const invariant = invariantOf(sentence, stated);
   const { remember } = invariant;
-  // Made here, so that its stack leads to the invariant: a predicate that has returned is on no stack.
-  const mistake = new TypeError();
+  // The error is created here so that its stack trace points to the invariant's declaration. A predicate that
+  // has returned is on no stack.
+  const resultError = new TypeError();
   return {
     name: id,
     invariant,
     properties: [{ id, sentence, requirements: [], kind: 'always' }],
     monitor(view, report) {
-      const responses = new Responses(view);
-      const seen = observed(stateViewOf(view), responses.all);
+      const responses = new ResponseLog(view);
+      const seen = trackAccess(stateViewOf(view), responses.all);
       let memory = invariant.initial;
       const holds = (world: typeof seen.world): unknown => invariant.holds(world, memory);
       let nodeCount = -1;
-      let answer: unknown;
+      let result: unknown;
       const check = (node: NodeIndex, before?: unknown, after?: unknown): void => {
-        // A program keeps its state object, which is frozen, as long as what properties see of it stays the same.
+        // Reuse the last result if nothing has changed. A program keeps the same frozen state object while
+        // its visible state is unchanged.
         const isSame = before === after && Object.isFrozen(after) && after !== undefined;
-        if (!isSame || nodeCount !== view.nodeCount || seen.hasAskedTime()) {
+        if (!isSame || nodeCount !== view.nodeCount || seen.hasReadTime()) {
           if (remember !== undefined) memory = remember(seen.world, memory);
-          answer = holds(seen.world);
+          result = holds(seen.world);
         }
         nodeCount = view.nodeCount;
-        if (answer === null) return;
+        if (result === null) return;
         report.exercise(id);
-        if (answer === true) return;
-        if (answer !== false && !areDetails(answer)) {
-          mistake.message = `always('${sentence}', …) must return true, false, { seen: '…' } or null, and returned ${kindOf(answer)}`;
-          throw mistake;
+        if (result === true) return;
+        if (result !== false && !areDetails(result)) {
+          resultError.message = `always('${sentence}', …) must return true, false, { seen: '…' } or null, and returned ${kindOf(result)}`;
+          throw resultError;
         }
-        const details = answer === false ? null : answer;
-        /** Whether it is violated in the same way with something else in place of what the world has. */
-        const isWrongWith = (other: PropertyDescriptorMap): boolean => {
+        const details = result === false ? null : result;
+        /**
+         * Whether the invariant is violated in the same way if the given members of the view are overridden.
+         */
+        const isViolatedWith = (other: PropertyDescriptorMap): boolean => {
           const world = Object.create(seen.world, other) as typeof seen.world;
           try {
             const found: unknown = holds(world);
             return details === null ? found === false : areDetails(found) && found.seen === details.seen;
           } catch {
-            // It may need a response that is left out.
+            // The invariant may depend on a response that was omitted.
             return false;
           }
         };
         const partsOf = (of: NodeIndex): readonly StatePath[] => {
           const name = view.name(of);
           return neededParts(seen.world.state(name), (tried) => {
-            const state = (asked: string): unknown => (asked === name ? tried : seen.world.state(asked));
-            return isWrongWith({ state: { value: state } });
+            const state = (requested: string): unknown =>
+              requested === name ? tried : seen.world.state(requested);
+            return isViolatedWith({ state: { value: state } });
           });
         };
         const more = (): ReturnType<NonNullable<ViolationDetail['more']>> => {
-          const evidence = seen.hasAskedResponses()
-            ? responses.evidence((some) => isWrongWith({ responses: { value: some } }))
+          const evidence = seen.hasReadResponses()
+            ? responses.evidence((some) => isViolatedWith({ responses: { value: some } }))
             : [];
-          /** The nodes whose state it asks for although they are to show none. Those that make no difference need no word. */
+          /**
+           * The nodes whose state the invariant reads although they expose none. They get a hint only if they
+           * affect the result.
+           */
           const hidden = new Set<string>();
-          const asking = (name: string): unknown => {
+          const recordingState = (name: string): unknown => {
             if (view.state(seen.world.nodes.indexOf(name)) instanceof HiddenState) hidden.add(name);
             return seen.world.state(name);
           };
-          isWrongWith({ state: { value: asking } });
+          isViolatedWith({ state: { value: recordingState } });
           const withoutHidden = (name: string): unknown =>
             hidden.has(name) ? undefined : seen.world.state(name);
-          const isAboutHidden = hidden.size > 0 && !isWrongWith({ state: { value: withoutHidden } });
+          const isAboutHidden = hidden.size > 0 && !isViolatedWith({ state: { value: withoutHidden } });
           const { nodes } = seen.world;
           const data = {
             nodes,
@@ -172,7 +180,7 @@ export function always(sentence: string, stated: Invariant['holds'] | Invariant)
             unanswered: responses.unanswered,
             memory,
           };
-          const remedy = remedyFor(isAboutHidden ? [...hidden] : []);
+          const remedy = hiddenStateHint(isAboutHidden ? [...hidden] : []);
           return {
             ...(evidence.length > 0 && { evidence }),
             ...(details !== null && {
@@ -184,7 +192,7 @@ export function always(sentence: string, stated: Invariant['holds'] | Invariant)
         violate(report, id, sentence, { stepped: node, details, names: seen.world.nodes, partsOf, more });
       };
       const hooks = responses.hooks((node) => {
-        if (seen.hasAskedResponses()) check(node);
+        if (seen.hasReadResponses()) check(node);
       });
       return { onStep: check, onStop: check, ...hooks };
     },
@@ -196,47 +204,50 @@ function invariantOf(sentence: string, stated: Invariant['holds'] | Invariant): 
   const { holds, remember, initial } = { ...stated };
   if (typeof holds !== 'function' || typeof remember !== 'function')
     throw new TypeError(`always('${sentence}', …) takes a function, or { initial, remember, holds }`);
-  // All runs begin with this very value.
+  // All runs share this value, so it is frozen.
   return { holds, remember, initial: new DeepFreeze().of(initial) };
 }
 
-/** The view, and what of it was asked for: an answer that depends neither on a time nor on responses holds until a state changes. */
-function observed<State, Response>(
+/**
+ * Wraps a view to record whether the invariant reads a clock or the responses. If it reads neither, its
+ * result stays valid until a state changes.
+ */
+function trackAccess<State, Response>(
   world: StateView<State>,
   responses: readonly AnsweredRequest<Response>[],
 ): {
   readonly world: InvariantView<State, Response>;
-  readonly hasAskedTime: () => boolean;
-  readonly hasAskedResponses: () => boolean;
+  readonly hasReadTime: () => boolean;
+  readonly hasReadResponses: () => boolean;
 } {
-  let askedTime = false;
-  let askedResponses = false;
+  let didReadTime = false;
+  let didReadResponses = false;
   return {
     world: {
       get now() {
-        askedTime = true;
+        didReadTime = true;
         return world.now;
       },
       get nodes() {
         return world.nodes;
       },
       get responses() {
-        askedResponses = true;
+        didReadResponses = true;
         return responses;
       },
       state: (name) => world.state(name),
       clock(name) {
-        askedTime = true;
+        didReadTime = true;
         return world.clock(name);
       },
     },
-    hasAskedTime: () => askedTime,
-    hasAskedResponses: () => askedResponses,
+    hasReadTime: () => didReadTime,
+    hasReadResponses: () => didReadResponses,
   };
 }
 
-/** What is reported of a predicate that returns only `false`. */
-const NOT_SAID = "false (return { seen: '…' } instead to show what was seen)";
+/** The text that is reported for a predicate that returns `false` without details. */
+const NO_DETAILS = "false (return { seen: '…' } instead to show what was seen)";
 
 interface FoundViolation {
   /** The node that took the last step. */
@@ -258,35 +269,38 @@ function violate(
   report.violate(id, {
     node,
     others,
-    message: details?.seen ?? NOT_SAID,
+    message: details?.seen ?? NO_DETAILS,
     expected: details?.expected ?? sentence,
-    seen: details?.seen ?? NOT_SAID,
+    seen: details?.seen ?? NO_DETAILS,
     ...(details?.cause === undefined ? {} : { cause: details.cause }),
     partsOf,
     more,
   });
 }
 
-/** A program shows nothing of itself unless its node says what. */
-function remedyFor([name]: readonly string[]): string | undefined {
+/** Returns a hint for an invariant that reads the state of a program without a `state` option. */
+function hiddenStateHint([name]: readonly string[]): string | undefined {
   return name === undefined
     ? undefined
     : `world.state('${name}') is {}: properties see only what the option 'state' of its program() makes from the exports of the module`;
 }
 
-function areDetails(answer: unknown): answer is InvariantDetails {
-  return typeof answer === 'object' && answer !== null && 'seen' in answer && typeof answer.seen === 'string';
+function areDetails(result: unknown): result is InvariantDetails {
+  return typeof result === 'object' && result !== null && 'seen' in result && typeof result.seen === 'string';
 }
 
-function kindOf(answer: unknown): string {
-  if (typeof answer === 'object' && answer !== null && 'then' in answer) return 'a Promise';
-  return answer === undefined ? 'nothing' : typeof answer;
+function kindOf(result: unknown): string {
+  if (typeof result === 'object' && result !== null && 'then' in result) return 'a Promise';
+  return result === undefined ? 'nothing' : typeof result;
 }
 
-/** Ids are short enough for a command line. */
+/** The maximum length of a property id, which must be convenient on a command line. */
 const MAX_ID_LENGTH = 60;
 
-/** The id of a property that has only a sentence: its words, as far as ids can hold them. */
+/**
+ * Derives a property's id from its description, in kebab case. An id that is too long or does not start with
+ * a letter gets a hash suffix.
+ */
 export function propertyIdOf(sentence: string): string {
   const words = sentence
     .toLowerCase()
@@ -294,7 +308,7 @@ export function propertyIdOf(sentence: string): string {
     .replace(/^-+|-+$/g, '');
   const id = words.slice(0, MAX_ID_LENGTH).replace(/-+$/, '');
   if (/^[a-z]/.test(id) && words.length <= MAX_ID_LENGTH) return id;
-  // A digest of the sentence keeps ids apart that were cut off, or lost characters.
+  // The hash keeps ids distinct if they were truncated or lost characters.
   const digest = (digestOfText(sentence) >>> 0).toString(16);
   return `${/^[a-z]/.test(id) ? id.slice(0, MAX_ID_LENGTH - 9) : 'invariant'}-${digest}`;
 }

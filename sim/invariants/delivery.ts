@@ -1,10 +1,13 @@
 import type { ProcessTypes } from '../process/process.ts';
 import type { PropertyFamily } from '../property/property.ts';
 
-/** Id of the property that a system with requests has beside its own. */
+/** The id of the built-in property that is added to every system with requests. */
 export const REQUESTS_DELIVERED = 'requests-delivered';
 
-/** The plan asks in vain where no node that it names ever runs: then whatever holds has shown nothing. */
+/**
+ * Checks that some request of the plan reaches its node. If none ever does, the other properties hold
+ * vacuously.
+ */
 export const deliveryOfRequests: PropertyFamily<ProcessTypes> = {
   name: REQUESTS_DELIVERED,
   properties: [

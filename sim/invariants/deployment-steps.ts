@@ -5,8 +5,11 @@ import { complaintAboutFunction } from '../world/spec/pure-process.ts';
 /** The steps of a deployment, in order. Each is a node name, or a list of nodes that change in any order. */
 export type DeploymentSteps = readonly (string | readonly string[])[];
 
-/** What is wrong with the steps that a system states; null: nothing. They may come from JavaScript. */
-export function complaintAboutDeployment(steps: unknown, nodes: readonly string[]): string | null {
+/**
+ * Validates a system's `deployment` option, which may come from untyped JavaScript. Returns an error message,
+ * or null if it is valid.
+ */
+export function validateDeployment(steps: unknown, nodes: readonly string[]): string | null {
   if (steps === undefined) return null;
   const names: unknown[] = Array.isArray(steps) ? steps.flat() : [null];
   if (!names.every((name) => typeof name === 'string'))
@@ -14,12 +17,12 @@ export function complaintAboutDeployment(steps: unknown, nodes: readonly string[
   const unknown = names.find((name) => !nodes.includes(name));
   if (unknown !== undefined)
     return `deployment names '${unknown}', and there is no such node; available: ${nodes.join(', ')}`;
-  const again = names.find((name, at) => names.indexOf(name) < at);
-  return again === undefined ? null : `deployment names '${again}' twice: a node belongs to one step`;
+  const duplicate = names.find((name, at) => names.indexOf(name) < at);
+  return duplicate === undefined ? null : `deployment names '${duplicate}' twice: a node belongs to one step`;
 }
 
-/** What is wrong with the next version that the definition of a node names; null: nothing. */
-export function complaintAboutNext(name: string, node: Readonly<Record<string, unknown>>): string | null {
+/** Validates the `next` version in a node's definition. Returns an error message, or null if it is valid. */
+export function validateNextVersion(name: string, node: Readonly<Record<string, unknown>>): string | null {
   if (node['next'] === undefined || node['process'] === undefined) return null;
   const [old, next] = [node['process'], node['next']].map((each) => Object(each) as Record<string, unknown>);
   if ('settled' in (old ?? {}) || 'settled' in (next ?? {}))
@@ -31,10 +34,10 @@ export function complaintAboutNext(name: string, node: Readonly<Record<string, u
   );
 }
 
-/** Id of the property that a system with a next version has beside its own. */
+/** The id of the built-in property that is added to every system with a next version. */
 export const DEPLOYMENT_COMPLETES = 'deployment-completes';
 
-/** Runs in which no deployment comes to its end have not tested the next version. */
+/** Checks that some run completes the deployment. If none does, the next version has not been tested. */
 export const completionOfDeployment: PropertyFamily<ProcessTypes> = {
   name: DEPLOYMENT_COMPLETES,
   properties: [

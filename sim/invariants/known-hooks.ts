@@ -27,7 +27,10 @@ const HOOKS: Readonly<Record<Hook, true>> = {
   onEnd: true,
 };
 
-/** The same properties, whose monitor is refused if it has a hook that there is not: it would wait for its call in vain. */
+/**
+ * Wraps a property family so that creating its monitor throws if the monitor has an unknown hook, which would
+ * never be called.
+ */
 export function withKnownHooks(family: PropertyFamily<ProcessTypes>): PropertyFamily<ProcessTypes> {
   return {
     ...family,

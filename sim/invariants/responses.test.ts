@@ -8,7 +8,7 @@ interface Doubler extends ProcessTypes {
   readonly Response: number;
 }
 
-/** Answers requests, and its state says nothing of them. */
+/** A process that responds to requests without recording them in its state. */
 const doubler: Process<Doubler> = {
   timers: [],
   start: () => ({ isOn: true }),
@@ -18,7 +18,7 @@ const doubler: Process<Doubler> = {
   },
 };
 
-it('an invariant sees what was answered to the plan, also after the nodes have crashed', () => {
+it('an invariant sees the responses to the plan, even after the nodes have crashed', () => {
   const seen: (readonly AnsweredRequest<number>[])[] = [];
   const system = defineSystem({
     nodes: { a: doubler, b: doubler },
@@ -51,11 +51,11 @@ it('an invariant sees what was answered to the plan, also after the nodes have c
   ]);
   const { violation } = result;
   expect(violation).toMatchObject({ property: 'no-response-is-above-10', atMicros: 5 * SECOND });
-  // Only the last response is needed to see it.
+  // The last response alone is enough to show the violation.
   expect(violation?.evidence).toEqual([violation?.event]);
 });
 
-it('a violation is reported though the invariant throws an error without any response', () => {
+it('a violation is reported even if the invariant throws when there are no responses', () => {
   const system = defineSystem({
     nodes: { a: doubler },
     requests: { a: [1] },

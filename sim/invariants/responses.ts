@@ -18,42 +18,48 @@ export interface AnsweredRequest<Response = unknown> {
   readonly answeredAt: Micros;
 }
 
-/** Remembers what the nodes have answered: they may forget it themselves when they crash. */
-export class Responses {
+/** Records the responses to the plan's requests, because a node may forget them when it crashes. */
+export class ResponseLog {
   readonly all: AnsweredRequest[] = [];
   private readonly view: WorldView<ProcessTypes>;
-  private readonly open = new Map<number, Pick<AnsweredRequest, 'node' | 'request' | 'askedAt'>>();
+  private readonly pendingRequests = new Map<number, Pick<AnsweredRequest, 'node' | 'request' | 'askedAt'>>();
   private readonly events = new Map<AnsweredRequest, number>();
 
   constructor(view: WorldView<ProcessTypes>) {
     this.view = view;
   }
 
-  /** The requests that have had no answer yet. */
+  /** The bodies of the requests that have no response yet. */
   get unanswered(): readonly unknown[] {
-    return Array.from(this.open.values(), ({ request }) => request);
+    return Array.from(this.pendingRequests.values(), ({ request }) => request);
   }
 
-  /** The events of the fewest responses for which something is still `wrong`: the report shows them. */
-  evidence(wrong: (responses: readonly AnsweredRequest[]) => boolean): readonly number[] {
-    return fewest(this.all, wrong).flatMap((each) => this.events.get(each) ?? []);
+  /**
+   * Returns the event numbers of a minimal set of responses for which `isViolated` still holds, for the
+   * report.
+   */
+  evidence(isViolated: (responses: readonly AnsweredRequest[]) => boolean): readonly number[] {
+    return fewest(this.all, isViolated).flatMap((each) => this.events.get(each) ?? []);
   }
 
-  /** `changed` is called after each response to the plan, with the node that gave it. */
+  /**
+   * Returns the monitor hooks that record requests and responses. `changed` is called with the responding
+   * node after each response to the plan.
+   */
   hooks(changed: (node: number) => void): Pick<Monitor<ProcessTypes>, 'onRequest' | 'onRespond'> {
     return {
       onRequest: (node, id, body, origin) => {
         if (origin < 0)
-          this.open.set(id, { node: this.view.name(node), request: body, askedAt: this.view.now });
+          this.pendingRequests.set(id, { node: this.view.name(node), request: body, askedAt: this.view.now });
       },
       onRespond: (node, id, response, origin) => {
         if (origin >= 0) return;
-        const asked = this.open.get(id);
-        if (asked === undefined) return;
-        const answered = { ...asked, response, answeredAt: this.view.now };
+        const pending = this.pendingRequests.get(id);
+        if (pending === undefined) return;
+        const answered = { ...pending, response, answeredAt: this.view.now };
         this.all.push(answered);
         this.events.set(answered, this.view.events);
-        this.open.delete(id);
+        this.pendingRequests.delete(id);
         changed(node);
       },
     };

@@ -30,7 +30,7 @@ export interface StateView<State> {
 
 const NOTHING = Object.freeze({});
 
-/** The same for a running world. `State` is what the caller says that the nodes' states are. */
+/** Returns a {@link StateView} of a running world. */
 export function stateViewOf<T extends ProcessTypes>(view: WorldView<T>): StateView<T['State']> {
   const names = (): string[] => Array.from({ length: view.nodeCount }, (_, node) => view.name(node));
   let nodes = names();
@@ -45,7 +45,7 @@ export function stateViewOf<T extends ProcessTypes>(view: WorldView<T>): StateVi
       return view.now;
     },
     get nodes() {
-      // A script may add some.
+      // A script can add nodes during the run.
       if (nodes.length < view.nodeCount) nodes = names();
       return nodes;
     },

@@ -43,20 +43,20 @@ function diceOf(seed: string): Dice {
 }
 
 describe('a register (Herlihy and Wing, 1990, section 2)', () => {
-  it('is empty to begin with', () => {
+  it('is initially empty', () => {
     expect(verdictOf([])).toBe('linearizable');
     expect(verdictOf([asks(0, read), ok(0, null)])).toBe('linearizable');
     expect(verdictOf([asks(0, read), ok(0, 1)])).toBe('not-linearizable');
   });
 
-  it('lets a read that overlaps a write see it or not', () => {
+  it('allows a read that overlaps a write to see either value', () => {
     for (const seen of [null, 1]) {
       const history: Events = [asks(0, write(1)), asks(1, read), ok(1, seen), ok(0, null)];
       expect(verdictOf(history)).toBe('linearizable');
     }
   });
 
-  it('lets no read see less than a read that ended before it began', () => {
+  it('rejects a read that sees an older value than a read that ended before it began', () => {
     const history: Events = [
       asks(0, write(1)),
       asks(1, read),
@@ -69,7 +69,7 @@ describe('a register (Herlihy and Wing, 1990, section 2)', () => {
   });
 });
 
-describe('an outcome that is unknown', () => {
+describe('an operation with an unknown outcome', () => {
   const lost = (end: readonly HistoryEvent<never, never>[], ...seen: (number | null)[]): Events => [
     asks(0, write(1)),
     ...end,
@@ -85,15 +85,15 @@ describe('an outcome that is unknown', () => {
     expect(verdictOf(lost(end, 1, null))).toBe('not-linearizable');
   });
 
-  it('is none if the operation has certainly not happened', () => {
+  it('has no effect if it is reported as failed', () => {
     expect(verdictOf(lost([fail(0)], null))).toBe('linearizable');
     expect(verdictOf(lost([fail(0)], 1))).toBe('not-linearizable');
   });
 });
 
-describe('a comparison', () => {
+describe('a compare-and-set', () => {
   const cas = (from: number, to: number) => ({ kind: 'compare-and-set' as const, from, to });
-  it('that matched has set, and one that did not match has not', () => {
+  it('sets the value if and only if it matched', () => {
     const history = (matched: boolean, seen: number) => [
       asks(0, write(1)),
       ok(0, null),
@@ -109,7 +109,7 @@ describe('a comparison', () => {
 });
 
 describe('a key-value store', () => {
-  it('appends to what is there, in some order', () => {
+  it('applies concurrent appends in some order', () => {
     const append = (process: number, value: string) =>
       asks(process, { kind: 'append' as const, key: 'k', value });
     const both = (seen: string) => [
@@ -125,7 +125,7 @@ describe('a key-value store', () => {
     expect(checkLinearizability(keyValueStore, both('a')).verdict).toBe('not-linearizable');
   });
 
-  it('has keys that are independent of each other', () => {
+  it('treats its keys independently', () => {
     const history = [
       asks(0, { kind: 'put' as const, key: 'a', value: 1 }),
       ok(0, null),
@@ -140,7 +140,7 @@ describe('a key-value store', () => {
   });
 });
 
-describe('the answers equal those of trying every order, on random histories of up to 7 operations', () => {
+describe('the verdicts match brute force on random histories of up to 7 operations', () => {
   function compare<State, Input, Output>(
     make: (choice: { values: number; keys: number }) => Drawing<State, Input, Output>,
   ): { good: number; bad: number } {
@@ -174,7 +174,7 @@ describe('the answers equal those of trying every order, on random histories of 
     ['register', () => compare(drawnRegister)],
     ['compare-and-set register', () => compare(drawnCompareAndSet)],
     ['key-value store', () => compare(drawnKeyValue)],
-  ])('%s', (_, found) => {
+  ])('for the model %s', (_, found) => {
     const { good, bad } = found();
     expect(good + bad).toBe(10_000);
     expect(Math.min(good, bad)).toBeGreaterThan(1_500);
@@ -183,7 +183,7 @@ describe('the answers equal those of trying every order, on random histories of 
 
 describe('long histories', () => {
   it.each([1, 2, 3])(
-    'of 50 clients on one register, as Jepsen makes them, are decided within the steps: %i',
+    'of 50 clients on one register, as in Jepsen, are decided within the step limit: %i',
     (seed) => {
       const drawing = drawnCompareAndSet({ values: 5, keys: 1 });
       const history = randomHistory(drawing, FAIR, diceOf(`jepsen/${seed}`));
@@ -192,7 +192,7 @@ describe('long histories', () => {
     },
   );
 
-  it('in which every value is written once are decided by looking ahead', () => {
+  it('in which every value is written once are decided by lookahead', () => {
     const drawing = drawnRegister({ values: 1_000_000, keys: 1 });
     const history = randomHistory(drawing, FAIR, diceOf('unique'));
     expect(checkLinearizability(drawing.model, history, { steps: 5_000_000 }).verdict).toBe('linearizable');
@@ -207,7 +207,7 @@ describe('long histories', () => {
     });
   });
 
-  it('of a hundred keys name the wrong key although others reach the search limit', () => {
+  it('of a hundred keys report the violating key although other keys reach the search limit', () => {
     const drawing = drawnRegister({ values: 5, keys: 100 });
     const sound = randomHistory(drawing, { ...FAIR, operations: 5_000 }, diceOf('keys'));
     const history = [...sound, asks('late', { ...read, key: 7 }), ok('late', 'never written')];
@@ -216,7 +216,7 @@ describe('long histories', () => {
   });
 });
 
-/** The model, with its steps counted. */
+/** Wraps the model to count its steps. */
 function counted<State, Input, Output>(
   model: SequentialModel<State, Input, Output>,
 ): { readonly model: SequentialModel<State, Input, Output>; readonly steps: () => number } {
@@ -229,20 +229,20 @@ function counted<State, Input, Output>(
 }
 
 describe('the window of a history that is not linearizable', () => {
-  it('is found in few steps where operations can be put into very many orders', () => {
+  it('is found in few steps even if the operations have very many possible orders', () => {
     const { model, steps } = counted(keyValueStore);
     const { verdict, window } = checkLinearizability(model, manyOrders);
     expect([verdict, window?.culprit.answeredAt]).toEqual(['not-linearizable', 25]);
     expect(steps()).toBeLessThan(100_000);
   });
 
-  it('ends with the first bad answer, although a later one is seen to be bad much sooner', () => {
+  it('ends with the first violating result, even if a later one is much easier to detect', () => {
     const { window } = checkLinearizability(keyValueStore, twoWrongAnswers, { steps: 100_000 });
     expect(window).toMatchObject({ culprit: { answeredAt: 29 } });
     expect(window).not.toHaveProperty('mayBeSmaller');
   });
 
-  it('is bad however few steps there are, and says where a smaller one may be', () => {
+  it('is non-linearizable with any step limit, and reports whether a smaller one may exist', () => {
     let bounded = 0;
     for (let steps = 600; steps < 60_000; steps = Math.ceil(steps * 1.2)) {
       const { verdict, window } = checkLinearizability(keyValueStore, twoWrongAnswers, { steps });
@@ -264,8 +264,8 @@ describe('the window of a history that is not linearizable', () => {
   });
 });
 
-describe('the time that a check takes', () => {
-  it('grows with the length of the history, and not with its square', () => {
+describe('the running time of a check', () => {
+  it('grows linearly with the length of the history, not quadratically', () => {
     const stepsOf = (operations: number): number => {
       const drawing = drawnRegister({ values: 5, keys: 1 });
       const shape = { ...FAIR, operations, processes: 5, failed: 0, unknown: 0 };
@@ -282,12 +282,12 @@ describe('the time that a check takes', () => {
   });
 });
 
-describe('an impossible history', () => {
+describe('a malformed history', () => {
   it.each<[string, Events, number]>([
     ['in which a process asks twice at once', [asks(0, read), asks(0, read)], 1],
     ['in which an answer comes without a question', [asks(0, read), ok(0, null), ok(0, null)], 2],
     ['in which an outcome comes after it was unknown', [asks(0, write(1)), info(0), ok(0, null)], 2],
-  ])('is refused with its position: %s', (_, history, position) => {
+  ])('is rejected with the position of the error: %s', (_, history, position) => {
     expect(() => verdictOf(history)).toThrow(HistoryError);
     expect(() => verdictOf(history)).toThrow(expect.objectContaining({ position }) as Error);
   });

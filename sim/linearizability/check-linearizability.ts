@@ -1,20 +1,20 @@
 import type { Sliced } from '../slices/sliced.ts';
 import { atOnce } from '../slices/sliced.ts';
 import type { History } from './spec/history.ts';
-import { beginningWith, otherInitial } from './initial-state.ts';
+import { withInitialState, findOtherInitial } from './initial-state.ts';
 import { operationsOf } from './operations-of.ts';
 import type { ObjectHistory } from './search/object-history.ts';
-import { between, timelineOf } from './search/object-history.ts';
-import type { Budget } from './search/step-budget.ts';
-import { Search } from './search/order-search.ts';
-import { searched } from './search/searched.ts';
+import { sliceHistory, timelineOf } from './search/object-history.ts';
+import type { StepBudget } from './search/step-budget.ts';
+import { LinearizationSearch } from './search/order-search.ts';
+import { searchInSlices } from './search/searched.ts';
 import type { SequentialModel } from './spec/sequential-model.ts';
 import type { BadWindow } from './window.ts';
 import { badWindow, firstBadAnswer } from './window.ts';
 
 /** Options of {@link checkLinearizability}. */
 export interface LinearizabilityOptions<State = never> {
-  /** Max model steps: a time limit that is the same on every machine. */
+  /** The maximum number of model steps. It acts as a time limit that is the same on every machine. */
   readonly steps?: number;
   /** Initial state of each object. Default: {@link SequentialModel.initial}. */
   readonly initial?: State;
@@ -30,7 +30,7 @@ export interface LinearizabilityResult<Input, Output, State = unknown> {
   readonly operations: number;
   /** If not linearizable: the earliest-ending window of operations that cannot be linearized. */
   readonly window?: BadWindow<Input, Output>;
-  /** If not linearizable: an initial state with which it would be, if one is known. */
+  /** If the history is not linearizable: an initial state with which it would be, if one is known. */
   readonly otherInitial?: State;
   /**
    * If no initial state makes the whole history linearizable: one that explains `window`, if known. A later result then
@@ -39,7 +39,7 @@ export interface LinearizabilityResult<Input, Output, State = unknown> {
   readonly windowInitial?: State;
 }
 
-/** Some ten seconds, and a few hundred megabytes at most. */
+/** The default step limit, which takes about ten seconds and at most a few hundred megabytes. */
 const DEFAULT_STEPS = 50_000_000;
 
 /**
@@ -70,72 +70,76 @@ export function checkLinearizability<State, Input, Output>(
 }
 
 /**
- * {@link checkLinearizability} in pieces of some hundredths of a second, for a caller who has other things to do meanwhile.
- * It yields the verdict as soon as that is bad, and goes on looking for the window.
+ * Runs {@link checkLinearizability} in slices of a few tens of milliseconds, so that the caller can do other
+ * work in between. It yields `not-linearizable` as soon as that is known, and then continues to search for
+ * the window.
  *
- * @throws {HistoryError} as that does, when the first piece is asked for
+ * @throws {HistoryError} from the generator if the history is malformed
  */
 export function* checkInSlices<State, Input, Output>(
   of: SequentialModel<State, Input, Output>,
   history: History<Input, Output>,
   { initial, steps = DEFAULT_STEPS }: LinearizabilityOptions<NoInfer<State>> = {},
 ): Sliced<LinearizabilityResult<Input, Output, State>, LinearizabilityVerdict> {
-  const model = beginningWith(of, initial);
+  const model = withInitialState(of, initial);
   const { objects, operations } = yield* operationsOf(model, history);
-  const { bad, undecided } = yield* judge(model, objects, steps);
+  const { bad, undecided } = yield* checkObjects(model, objects, steps);
   const [one] = bad;
   if (one === undefined) return { verdict: undecided ? 'unknown' : 'linearizable', operations };
   yield 'not-linearizable';
-  const total: Budget = { left: steps };
+  const total: StepBudget = { left: steps };
   let first = { object: one.object, end: { position: Infinity, isFirst: false } };
-  for (const [at, { object, answers }] of bad.entries()) {
+  for (const [at, { object, resultCount }] of bad.entries()) {
     const share = { left: Math.ceil(total.left / (bad.length - at + 1)) };
     const before = share.left;
-    const end = yield* firstBadAnswer(model, object, answers, share);
+    const end = yield* firstBadAnswer(model, object, resultCount, share);
     total.left -= before - share.left;
     if (end.position < first.end.position) first = { object, end };
   }
   const window = yield* badWindow(model, first.object, first.end, total);
-  const other = yield* otherInitial(model, first.object, objects, { left: steps });
+  const other = yield* findOtherInitial(model, first.object, objects, { left: steps });
   if (other !== undefined) return { verdict: 'not-linearizable', operations, window, otherInitial: other };
-  const until = between(first.object, 0, first.end.position);
-  const earlier = window.fromStart ? yield* otherInitial(model, until, [], { left: steps }) : undefined;
+  const until = sliceHistory(first.object, 0, first.end.position);
+  const earlier = window.fromStart ? yield* findOtherInitial(model, until, [], { left: steps }) : undefined;
   const begun = earlier === undefined ? {} : { windowInitial: earlier };
   return { verdict: 'not-linearizable', operations, window, ...begun };
 }
 
-interface BadObject<Input, Output> {
+interface ViolatingObject<Input, Output> {
   readonly object: ObjectHistory<Input, Output>;
-  /** The number of answers that no way of the search got beyond, and one more. */
-  readonly answers: number;
+  /** The length, in results, of the shortest prefix that the search could not linearize. */
+  readonly resultCount: number;
 }
 
-/** Each object gets its share of the steps first; what the easy ones have left goes to the others. */
-function* judge<State, Input, Output>(
+/**
+ * Searches for a linearization of each object. Each first gets an equal share of the steps, and the undecided
+ * ones then get the steps that the others left.
+ */
+function* checkObjects<State, Input, Output>(
   model: SequentialModel<State, Input, Output>,
   objects: readonly ObjectHistory<Input, Output>[],
   steps: number,
-): Sliced<{ bad: BadObject<Input, Output>[]; undecided: boolean }> {
-  const bad: BadObject<Input, Output>[] = [];
+): Sliced<{ bad: ViolatingObject<Input, Output>[]; undecided: boolean }> {
+  const bad: ViolatingObject<Input, Output>[] = [];
   const hard: {
     readonly object: ObjectHistory<Input, Output>;
-    readonly search: Search<State, Input, Output>;
+    readonly search: LinearizationSearch<State, Input, Output>;
   }[] = [];
-  const total: Budget = { left: steps };
+  const total: StepBudget = { left: steps };
   const share = Math.ceil(steps / objects.length);
   for (const object of objects) {
-    const search = new Search(model, yield* timelineOf(model, object));
+    const search = new LinearizationSearch(model, yield* timelineOf(model, object));
     const budget = { left: share };
-    const covered = yield* searched(search, budget);
+    const isLinearizable = yield* searchInSlices(search, budget);
     total.left -= share - budget.left;
-    if (covered === false) bad.push({ object, answers: search.furthest + 1 });
-    if (covered === null) hard.push({ object, search });
+    if (isLinearizable === false) bad.push({ object, resultCount: search.furthest + 1 });
+    if (isLinearizable === null) hard.push({ object, search });
   }
   let undecided = false;
   for (const { object, search } of hard) {
-    const covered = yield* searched(search, total);
-    if (covered === false) bad.push({ object, answers: search.furthest + 1 });
-    if (covered === null) undecided = true;
+    const isLinearizable = yield* searchInSlices(search, total);
+    if (isLinearizable === false) bad.push({ object, resultCount: search.furthest + 1 });
+    if (isLinearizable === null) undecided = true;
   }
   return { bad, undecided };
 }

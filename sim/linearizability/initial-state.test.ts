@@ -22,7 +22,7 @@ const operation = fc.oneof(
 );
 type Event = HistoryEvent<CompareAndSetInput, Scalar>;
 
-/** Each process asks once; `overlap` says whether it is answered before the next asks. */
+/** Each process invokes one operation. `overlap` specifies whether it overlaps the next one. */
 const history = fc
   .array(fc.record({ operation, overlap: fc.boolean() }), { minLength: 1, maxLength: 5 })
   .map((operations) => {
@@ -38,15 +38,15 @@ const history = fc
     return [...events, ...late];
   });
 
-describe('what the objects begin with', () => {
-  it('can be stated, and is named if it alone is wrong', () => {
+describe('the initial state of objects', () => {
+  it('can be specified, and is suggested if it is the only error', () => {
     fc.assert(
       fc.property(history, fc.constantFrom(...VALUES), (events, initial) => {
         const { verdict, otherInitial } = checkLinearizability(compareAndSetRegister, events, { initial });
         const fitting = VALUES.filter((each) => bruteForce(compareAndSetRegister, events, each));
         expect(verdict).toBe(fitting.includes(initial) ? 'linearizable' : 'not-linearizable');
         if (otherInitial !== undefined) expect(fitting).toContain(otherInitial);
-        // A comparison that did not match tells only what was not there.
+        // A compare-and-set that did not match reveals only which value was absent.
         const tells = events.every((event) => event.kind !== 'ok' || event.output !== false);
         if (verdict === 'not-linearizable' && tells)
           expect(otherInitial === undefined).toBe(fitting.length === 0);
@@ -55,7 +55,7 @@ describe('what the objects begin with', () => {
     );
   });
 
-  it('holds for all of them: one that begins otherwise is not named', () => {
+  it('is not suggested unless it fits all objects', () => {
     const read = (key: string, output: Scalar): HistoryEvent<RegisterInput, Scalar>[] => [
       { kind: 'invoke', process: key, input: { kind: 'read', key } },
       { kind: 'ok', process: key, output },
@@ -67,7 +67,7 @@ describe('what the objects begin with', () => {
     expect(other.windowInitial).toBe(0);
   });
 
-  it('can be stated to a watch, and for a model that is an instance of a class', () => {
+  it('can be specified for a watch, and for a model that is a class instance', () => {
     class Once {
       readonly name = 'once';
       readonly initial: number = 0;

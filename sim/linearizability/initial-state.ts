@@ -1,59 +1,66 @@
 import type { Sliced } from '../slices/sliced.ts';
 import type { ObjectHistory } from './search/object-history.ts';
 import { timelineOf } from './search/object-history.ts';
-import { Search } from './search/order-search.ts';
-import { searched } from './search/searched.ts';
-import type { Budget } from './search/step-budget.ts';
+import { LinearizationSearch } from './search/order-search.ts';
+import { searchInSlices } from './search/searched.ts';
+import type { StepBudget } from './search/step-budget.ts';
 import type { SequentialModel } from './spec/sequential-model.ts';
 
-/** The same model, whose objects begin with another state. */
-export function beginningWith<State, Input, Output>(
+/** Returns the model with another initial state. */
+export function withInitialState<State, Input, Output>(
   model: SequentialModel<State, Input, Output>,
   initial: State | undefined,
 ): SequentialModel<State, Input, Output> {
   if (initial === undefined || initial === model.initial) return model;
-  // Not a spread: the model may be an instance of a class.
+  // A spread would lose the methods of a model that is a class instance.
   return Object.create(model, { initial: { value: initial, enumerable: true } }) as typeof model;
 }
 
 /**
- * A state to begin with that the operations of a bad object tell of, and from which there is an order of all objects;
- * undefined if there is none. It is found by search: the candidates are what operations have found that nothing can have
- * changed the object before.
+ * Searches for another initial state with which all objects are linearizable. Returns undefined if there is
+ * none. The candidates are the states that operations of the violating object observed before anything could
+ * have changed it.
  */
-export function* otherInitial<State, Input, Output>(
+export function* findOtherInitial<State, Input, Output>(
   model: SequentialModel<State, Input, Output>,
   bad: ObjectHistory<Input, Output>,
   objects: readonly ObjectHistory<Input, Output>[],
-  budget: Budget,
+  budget: StepBudget,
 ): Sliced<State | undefined> {
   const timeline = yield* timelineOf(model, bad);
-  for (const state of statesFoundFirst(model, bad)) {
-    const begun = beginningWith(model, state);
-    let fits = (yield* searched(new Search(begun, timeline), budget)) === true;
+  for (const state of initialStateCandidates(model, bad)) {
+    const candidateModel = withInitialState(model, state);
+    let fits = (yield* searchInSlices(new LinearizationSearch(candidateModel, timeline), budget)) === true;
     for (const object of objects) {
       if (!fits) break;
       if (object !== bad)
-        fits = (yield* searched(new Search(begun, yield* timelineOf(begun, object)), budget)) === true;
+        fits =
+          (yield* searchInSlices(
+            new LinearizationSearch(candidateModel, yield* timelineOf(candidateModel, object)),
+            budget,
+          )) === true;
     }
     if (fits) return state;
   }
   return undefined;
 }
 
-/** What operations have found that were invoked before anything that changes the object was answered. */
-function statesFoundFirst<State, Input, Output>(
+/**
+ * Returns the states observed by the operations that were invoked before the first modifying operation
+ * returned.
+ */
+function initialStateCandidates<State, Input, Output>(
   model: SequentialModel<State, Input, Output>,
   { operations, order }: ObjectHistory<Input, Output>,
 ): ReadonlySet<State> {
   const found = new Set<State>();
-  for (const moment of order) {
-    const operation = operations[moment >>> 1];
+  for (const event of order) {
+    const operation = operations[event >>> 1];
     if (operation?.output === undefined) continue;
     const { input, output } = operation;
-    const state = (moment & 1) === 0 ? model.finds?.(input, output) : undefined;
+    const state = (event & 1) === 0 ? model.finds?.(input, output) : undefined;
     if (state !== undefined && state !== model.initial) found.add(state);
-    if ((moment & 1) === 1 && model.observes?.(input, output) !== true) break;
+    if ((event & 1) === 1 && model.observes?.(input, output) !== true) break;
   }
   return found;
 }

@@ -14,7 +14,7 @@ import { bruteForce } from './testing/brute-force.ts';
 import { drawnCompareAndSet } from './testing/drawings.ts';
 import { randomHistory } from './testing/random-history.ts';
 
-/** One process does the next thing it can do: ask, or hear what became of it. */
+/** One move of a process: it invokes an operation, or receives its outcome. */
 interface Move<Input> {
   readonly process: number;
   readonly input: Input;
@@ -22,7 +22,7 @@ interface Move<Input> {
   readonly outcome: 'ok' | 'fail' | 'info';
 }
 
-/** The history of such moves. */
+/** Builds a history from a list of moves. */
 function historyOf<Input>(moves: readonly Move<Input>[]): HistoryEvent<Input, Scalar>[] {
   const asked = new Set<number>();
   return moves.map(({ process, input, answer, outcome }): HistoryEvent<Input, Scalar> => {
@@ -58,7 +58,7 @@ const kvInput: fc.Arbitrary<KeyValueInput> = fc.oneof(
   fc.record({ kind: fc.constant('append' as const), key: fc.constant('k'), value: letter }),
 );
 
-/** Tells a watch all of a history; returns its verdict after each event. */
+/** Feeds a whole history to a watch, and returns its verdict after each event. */
 function follow<Input>(
   model: SequentialModel<ScalarState, Input, Scalar>,
   history: History<Input, Scalar>,
@@ -85,7 +85,7 @@ function follow<Input>(
   return { watch, verdicts };
 }
 
-/** What is in the window, as a history of its own. */
+/** Extracts the operations of a window as a separate history. */
 function windowOf<Input>({
   operations,
 }: NonNullable<LinearizabilityWatch<ScalarState, Input, Scalar>['window']>): HistoryEvent<Input, Scalar>[] {
@@ -108,7 +108,7 @@ describe.each([
 ] as [string, SequentialModel<ScalarState, unknown, Scalar>, fc.Arbitrary<Move<unknown>[]>][])(
   'a watch over %s',
   (_, model, arbitrary) => {
-    it('tells the first bad prefix, and agrees with trying every order at every one', () => {
+    it('detects the first non-linearizable prefix, and agrees with brute force on every prefix', () => {
       fc.assert(
         fc.property(arbitrary, (drawn) => {
           const history = historyOf(drawn);
@@ -122,7 +122,7 @@ describe.each([
       );
     });
 
-    it('shows a window that is bad by itself, as does the check of the whole history', () => {
+    it('reports a window that is non-linearizable by itself, like the check of the whole history', () => {
       fc.assert(
         fc.property(arbitrary, (drawn) => {
           const history = historyOf(drawn);
@@ -144,14 +144,14 @@ describe.each([
 );
 
 describe('a watch', () => {
-  it('knows no outcome before it is reported', () => {
+  it('treats an outcome as unknown until it is reported', () => {
     const watch = new LinearizabilityWatch(compareAndSetRegister);
     const id = watch.invoke('a', { kind: 'read' });
     watch.info(id);
     expect(() => watch.ok(id, null)).toThrow(/not pending/);
   });
 
-  it('costs steps in proportion to the history, however long it is', () => {
+  it('takes a number of steps that is linear in the length of the history', () => {
     const stream = new Stream('long');
     const dice = (bound: number): number => stream.int(0, bound - 1);
     const drawing = drawnCompareAndSet({ values: 1_000, keys: 1 });
@@ -169,7 +169,7 @@ describe('a watch', () => {
     expect(steps).toBeLessThan(20_000 * 40);
   });
 
-  it('is undecided as long as its steps do not suffice, and no longer', () => {
+  it('is undecided only while its step limit is insufficient', () => {
     const watch = new LinearizabilityWatch(compareAndSetRegister, { stepsPerAnswer: 1 });
     const ids = [1, 2, 3].map((written) => watch.invoke(written, { kind: 'write', value: written }));
     expect(ids.map((id) => watch.ok(id, null))).toContain('unknown');

@@ -1,8 +1,8 @@
 import { atOnce } from '../slices/sliced.ts';
 import type { LinearizabilityVerdict } from './check-linearizability.ts';
 import type { Operation, ProcessName } from './spec/history.ts';
-import { beginningWith } from './initial-state.ts';
-import { Search } from './search/order-search.ts';
+import { withInitialState } from './initial-state.ts';
+import { LinearizationSearch } from './search/order-search.ts';
 import { Timeline } from './search/timeline.ts';
 import type { SequentialModel } from './spec/sequential-model.ts';
 import type { BadWindow } from './window.ts';
@@ -10,22 +10,22 @@ import { badWindow } from './window.ts';
 
 /** Options of {@link LinearizabilityWatch}. */
 export interface WatchOptions<State = never> {
-  /** Max model steps per result. */
+  /** The maximum number of model steps for each result. */
   readonly stepsPerAnswer?: number;
   /** Initial state of each object. Default: {@link SequentialModel.initial}. */
   readonly initial?: State;
 }
 
-const DEFAULT_STEPS_PER_ANSWER = 1_000_000;
+const DEFAULT_STEPS_PER_RESULT = 1_000_000;
 
-/** Steps to find the window with, once. */
+/** The step limit for the single search for the violating window. */
 const WINDOW_STEPS = 5_000_000;
 
 interface WatchedObject<State, Input, Output> {
   readonly key: string | number;
   readonly timeline: Timeline<State, Input, Output>;
-  readonly search: Search<State, Input, Output>;
-  /** By number in the timeline. */
+  readonly search: LinearizationSearch<State, Input, Output>;
+  /** The object's operations, indexed as in its timeline. */
   readonly operations: Operation<Input, Output>[];
   readonly order: number[];
 }
@@ -45,16 +45,16 @@ export class LinearizabilityWatch<State, Input, Output> {
   private readonly stepsPerAnswer: number;
   private readonly objects = new Map<string | number, WatchedObject<State, Input, Output>>();
   private readonly open = new Map<number, { object: WatchedObject<State, Input, Output>; index: number }>();
-  /** Objects of which it is not known at present. */
+  /** The keys of the objects whose last search reached the step limit. */
   private readonly undecided = new Set<string | number>();
   private bad: BadWindow<Input, Output> | null = null;
   private position = 0;
 
   constructor(
     model: SequentialModel<State, Input, Output>,
-    { initial, stepsPerAnswer = DEFAULT_STEPS_PER_ANSWER }: WatchOptions<NoInfer<State>> = {},
+    { initial, stepsPerAnswer = DEFAULT_STEPS_PER_RESULT }: WatchOptions<NoInfer<State>> = {},
   ) {
-    this.model = beginningWith(model, initial);
+    this.model = withInitialState(model, initial);
     this.stepsPerAnswer = stepsPerAnswer;
   }
 
@@ -75,7 +75,13 @@ export class LinearizabilityWatch<State, Input, Output> {
     let object = this.objects.get(key);
     if (object === undefined) {
       const timeline = new Timeline(this.model);
-      object = { key, timeline, search: new Search(this.model, timeline), operations: [], order: [] };
+      object = {
+        key,
+        timeline,
+        search: new LinearizationSearch(this.model, timeline),
+        operations: [],
+        order: [],
+      };
       this.objects.set(key, object);
     }
     const index = object.timeline.invoke(input);
@@ -88,51 +94,51 @@ export class LinearizabilityWatch<State, Input, Output> {
 
   /** Records that the operation took effect with this result. Returns the verdict so far. */
   ok(id: number, output: Output): LinearizabilityVerdict {
-    const { object, index } = this.settle(id);
+    const { object, index } = this.takePending(id);
     const { timeline, search, operations, order } = object;
     const answeredAt = this.position++;
     const operation = operations[index];
     if (operation !== undefined) {
-      // Field by field: a spread with new fields makes a hidden class each time.
+      // Copy the fields explicitly: a spread with new fields creates a V8 hidden class each time.
       const { process, input, invokedAt } = operation;
       operations[index] = { process, input, invokedAt, output, answeredAt };
     }
     order.push(2 * index + 1);
     search.reconsider(timeline.spanAt(index));
     timeline.complete(index, output);
-    return this.judge(object);
+    return this.checkObject(object);
   }
 
   /** Records that the operation definitely had no effect. Returns the verdict so far. */
   fail(id: number): LinearizabilityVerdict {
-    const { object, index } = this.settle(id);
+    const { object, index } = this.takePending(id);
     const { timeline, search, order } = object;
     order.splice(order.lastIndexOf(2 * index), 1);
     search.reconsider(timeline.spanAt(index));
     timeline.fail(index);
-    return this.judge(object);
+    return this.checkObject(object);
   }
 
   /** Records that the outcome will remain unknown. */
   info(id: number): void {
-    this.settle(id);
+    this.takePending(id);
   }
 
-  private judge(object: WatchedObject<State, Input, Output>): LinearizabilityVerdict {
+  private checkObject(object: WatchedObject<State, Input, Output>): LinearizabilityVerdict {
     if (this.bad !== null) return this.verdict;
     const { key, timeline, search, operations } = object;
     const isFirst = !this.undecided.has(key);
-    const covered = search.run({ left: this.stepsPerAnswer });
-    if (covered === null) this.undecided.add(key);
+    const isLinearizable = search.run({ left: this.stepsPerAnswer });
+    if (isLinearizable === null) this.undecided.add(key);
     else this.undecided.delete(key);
-    if (covered === false) {
+    if (isLinearizable === false) {
       const position = operations[timeline.returns.at(-1) ?? 0]?.answeredAt ?? 0;
       this.bad = atOnce(badWindow(this.model, object, { position, isFirst }, { left: WINDOW_STEPS }));
     }
     return this.verdict;
   }
 
-  private settle(id: number): { object: WatchedObject<State, Input, Output>; index: number } {
+  private takePending(id: number): { object: WatchedObject<State, Input, Output>; index: number } {
     const found = this.open.get(id);
     if (found === undefined) throw new Error(`linearizability watch: operation ${id} is not pending`);
     this.open.delete(id);

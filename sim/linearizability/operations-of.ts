@@ -4,40 +4,43 @@ import { HistoryError } from './spec/history.ts';
 import type { SequentialModel } from './spec/sequential-model.ts';
 import type { ObjectHistory } from './search/object-history.ts';
 
-/** Events sorted without a pause: some hundredths of a second. */
+/** The number of events that are processed in one slice, which takes a few tens of milliseconds. */
 const SLICE_EVENTS = 65_536;
 
-interface Growing<Input, Output> extends ObjectHistory<Input, Output> {
+interface MutableObjectHistory<Input, Output> extends ObjectHistory<Input, Output> {
   readonly operations: Operation<Input, Output>[];
   readonly order: number[];
 }
 
-/** A history sorted by object. */
-interface SortedHistory<Input, Output> {
-  /** In the order in which they were first asked. */
+/** A history whose operations are grouped by object. */
+interface PartitionedHistory<Input, Output> {
+  /** The objects, in the order of their first invocation. */
   readonly objects: readonly ObjectHistory<Input, Output>[];
   /** Number of invocations. */
   readonly operations: number;
 }
 
 /**
- * Joins invocations with their answers, and sorts them by object.
+ * Pairs invocations with their results, and groups the operations by object.
  *
- * @throws {HistoryError} if a process does two things at once, or answers what was not asked
+ * @throws {HistoryError} if a process has two pending operations, or an outcome without an invocation
  */
 export function* operationsOf<State, Input, Output>(
   { partition }: Pick<SequentialModel<State, Input, Output>, 'partition'>,
   history: History<Input, Output>,
-): Sliced<SortedHistory<Input, Output>> {
+): Sliced<PartitionedHistory<Input, Output>> {
   const { outcomes, invocations } = yield* outcomesOf(history);
-  const objects = new Map<string | number, Growing<Input, Output>>();
-  const open = new Map<ProcessName, { readonly object: Growing<Input, Output>; readonly index: number }>();
+  const objects = new Map<string | number, MutableObjectHistory<Input, Output>>();
+  const open = new Map<
+    ProcessName,
+    { readonly object: MutableObjectHistory<Input, Output>; readonly index: number }
+  >();
   for (const [position, event] of history.entries()) {
     if (position % SLICE_EVENTS === 0) yield;
     if (event.kind === 'invoke') {
       const outcome = outcomes[position];
-      const answer = outcome === undefined ? undefined : history[outcome];
-      if (answer?.kind === 'fail') continue;
+      const outcomeEvent = outcome === undefined ? undefined : history[outcome];
+      if (outcomeEvent?.kind === 'fail') continue;
       const { process, input } = event;
       const key = partition?.(input) ?? '';
       let object = objects.get(key);
@@ -47,21 +50,21 @@ export function* operationsOf<State, Input, Output>(
       }
       const index = object.operations.length;
       object.operations.push(
-        answer?.kind === 'ok'
-          ? { process, input, output: answer.output, invokedAt: position, answeredAt: outcome ?? 0 }
+        outcomeEvent?.kind === 'ok'
+          ? { process, input, output: outcomeEvent.output, invokedAt: position, answeredAt: outcome ?? 0 }
           : { process, input, invokedAt: position },
       );
       object.order.push(2 * index);
       open.set(process, { object, index });
     } else if (event.kind === 'ok') {
-      const asked = open.get(event.process);
-      if (asked !== undefined) asked.object.order.push(2 * asked.index + 1);
+      const pending = open.get(event.process);
+      if (pending !== undefined) pending.object.order.push(2 * pending.index + 1);
     }
   }
   return { objects: [...objects.values()], operations: invocations };
 }
 
-/** By position of an invocation, the event with its outcome. */
+/** Returns the position of each invocation's outcome, indexed by the position of the invocation. */
 function* outcomesOf(
   history: History<unknown, unknown>,
 ): Sliced<{ outcomes: number[]; invocations: number }> {
@@ -70,9 +73,9 @@ function* outcomesOf(
   let invocations = 0;
   for (const [position, { kind, process }] of history.entries()) {
     if (position % SLICE_EVENTS === 0) yield;
-    const asked = open.get(process);
+    const pending = open.get(process);
     if (kind === 'invoke') {
-      if (asked !== undefined) {
+      if (pending !== undefined) {
         throw new HistoryError(
           position,
           `process ${process} invokes an operation while its previous one is pending`,
@@ -82,10 +85,10 @@ function* outcomesOf(
       open.set(process, position);
       continue;
     }
-    if (asked === undefined) {
+    if (pending === undefined) {
       throw new HistoryError(position, `process ${process} has no pending operation for this outcome`);
     }
-    outcomes[asked] = position;
+    outcomes[pending] = position;
     open.delete(process);
   }
   return { outcomes, invocations };

@@ -1,11 +1,11 @@
 import type { Sliced } from '../slices/sliced.ts';
 import type { Operation } from './spec/history.ts';
-import { beginningWith } from './initial-state.ts';
+import { withInitialState } from './initial-state.ts';
 import type { ObjectHistory } from './search/object-history.ts';
-import { between, timelineOf } from './search/object-history.ts';
-import type { Budget } from './search/step-budget.ts';
-import { Search } from './search/order-search.ts';
-import { searched } from './search/searched.ts';
+import { sliceHistory, timelineOf } from './search/object-history.ts';
+import type { StepBudget } from './search/step-budget.ts';
+import { LinearizationSearch } from './search/order-search.ts';
+import { searchInSlices } from './search/searched.ts';
 import type { SequentialModel } from './spec/sequential-model.ts';
 
 /** The part of a history that cannot be linearized. */
@@ -46,7 +46,7 @@ export function* firstBadAnswer<State, Input, Output>(
   model: SequentialModel<State, Input, Output>,
   history: ObjectHistory<Input, Output>,
   near: number,
-  budget: Budget,
+  budget: StepBudget,
 ): Sliced<BadAnswer> {
   const { operations, order } = history;
   const answers = order.flatMap((moment) =>
@@ -61,11 +61,14 @@ export function* firstBadAnswer<State, Input, Output>(
   let at = near;
   while (bad - low > 1) {
     at = Math.min(Math.max(at, low + 1), bad - 1);
-    const part = between(history, 0, answers[at - 1] ?? 0);
+    const part = sliceHistory(history, 0, answers[at - 1] ?? 0);
     // An object that reaches the search limit must not take the steps of the others.
     const share = { left: Math.ceil(budget.left / 4) };
     const before = share.left;
-    const covered = yield* searched(new Search(model, yield* timelineOf(model, part)), share);
+    const covered = yield* searchInSlices(
+      new LinearizationSearch(model, yield* timelineOf(model, part)),
+      share,
+    );
     budget.left -= before - share.left;
     if (covered === false) bad = at;
     else low = at;
@@ -82,15 +85,18 @@ export function* badWindow<State, Input, Output>(
   model: SequentialModel<State, Input, Output>,
   history: ObjectHistory<Input, Output>,
   { position: end, isFirst }: BadAnswer,
-  budget: Budget,
+  budget: StepBudget,
 ): Sliced<BadWindow<Input, Output>> {
-  const whole = between(history, 0, end);
+  const whole = sliceHistory(history, 0, end);
   const culprit = whole.operations.find(({ answeredAt }) => answeredAt === end);
   if (culprit === undefined) throw new Error(`bad window: no operation completed at ${end}`);
   const isBadFrom = (initial: State): IsBad<Input, Output> => {
-    const begun = beginningWith(model, initial);
+    const begun = withInitialState(model, initial);
     return function* (part) {
-      return (yield* searched(new Search(begun, yield* timelineOf(begun, part)), budget)) === false;
+      return (
+        (yield* searchInSlices(new LinearizationSearch(begun, yield* timelineOf(begun, part)), budget)) ===
+        false
+      );
     };
   };
   const isBadAfterAny = model.anything === undefined ? null : isBadFrom(model.anything);
@@ -127,7 +133,7 @@ function* latestStart<Input, Output>(
   let high = answers.length;
   while (low < high) {
     const middle = Math.ceil((low + high) / 2);
-    const part = between(whole, (answers[middle - 1] ?? -1) + 1, end);
+    const part = sliceHistory(whole, (answers[middle - 1] ?? -1) + 1, end);
     if (yield* isBad(part)) {
       best = part;
       low = middle;

@@ -2,7 +2,7 @@ import { MINUTE, SECOND } from '../clock/micros.ts';
 import type { Micros } from '../clock/micros.ts';
 import { mapNodes } from '../faults/map-nodes.ts';
 import type { Calibration } from '../input/calibration.ts';
-import { defaultsBeside, settingsOf, smallerSettings } from '../input/settings.ts';
+import { differingDefaults, settingsOf, smallerSettings } from '../input/settings.ts';
 import type { Settings, StatedSettings } from '../input/settings.ts';
 import type { SystemInput } from '../input/system-input.ts';
 import { recoveryNeededBy, withWorkloads } from '../input/workload.ts';
@@ -189,7 +189,7 @@ export function defineSystem(
     }),
     ...(programs.length === 0 && { searchSubject: (input) => configured(input.settings).searchSubject() }),
     variations: (input) =>
-      defaultsBeside(settings, input.settings ?? {}).map((values) => ({
+      differingDefaults(settings, input.settings ?? {}).map((values) => ({
         ...values,
         isDefault: true,
         input: { ...input, settings: { ...input.settings, [values.setting]: values.value } },

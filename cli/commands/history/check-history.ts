@@ -1,4 +1,4 @@
-import { COMMAND, asCalled, counted, duration, shellWord } from '../../../reports/index.ts';
+import { COMMAND, asCalled, formatCount, duration, shellWord } from '../../../reports/index.ts';
 import { MAX_LINES_BYTES } from '../../../runner/files/input-file.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
 import { interruptible } from '../../../runner/host/interrupt.ts';
@@ -75,7 +75,7 @@ export async function checkHistory(
     show.document({ schema: 1, verdict, operations, ms, ...shown, ...bound, ...begun, ...explained });
     return EXIT_CODES[verdict];
   }
-  const about = `${file}: ${counted(operations, 'operation')} on a ${model}, checked in ${duration(ms)}`;
+  const about = `${file}: ${formatCount(operations, 'operation')} on a ${model}, checked in ${duration(ms)}`;
   const { paint } = show;
   switch (verdict) {
     case 'linearizable':

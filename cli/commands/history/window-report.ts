@@ -1,5 +1,5 @@
 import type { Paint } from '../../../reports/index.ts';
-import { columns, count, counted } from '../../../reports/index.ts';
+import { columns, count, formatCount } from '../../../reports/index.ts';
 import type { BadWindow, Operation, Scalar } from '../../../sim/index.ts';
 import type { HistoryInput } from './history-models.ts';
 
@@ -82,7 +82,7 @@ export function windowReport(
   return [
     `${title}${key} that no order explains, ${fromStart ? `starting with ${beginning}` : 'for any earlier state'}:`,
     '',
-    ...(hidden > 0 ? [`  ${counted(hidden, 'operation')} before these, not shown; --json has all`] : []),
+    ...(hidden > 0 ? [`  ${formatCount(hidden, 'operation')} before these, not shown; --json has all`] : []),
     ...columns(layout, rows, paint.dim),
     '',
     `Each may have taken effect at any moment between its two lines of ${file}; one without a response by then, at any`,

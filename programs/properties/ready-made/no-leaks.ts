@@ -1,4 +1,4 @@
-import { counted } from '../../../sim/format/text/number-format.ts';
+import { formatCount } from '../../../sim/format/text/number-format.ts';
 import type { PropertyWithWorkload } from '../../../sim/index.ts';
 import { expectKnown } from '../../runtime/expect-known.ts';
 import { poolsOf, socketOf } from '../../node/net/database-pools.ts';
@@ -78,8 +78,8 @@ export function noLeaks(options: Pick<QuietOptions, 'quiet'> = {}): PropertyWith
             if (closed.length === 0 && !isLeak) continue;
             const what =
               first !== undefined && isLeak
-                ? `${counted(unused.length, 'connection')} checked out, one ${formatIdle(first)}`
-                : `${counted(closed.length, 'closed connection')} checked out`;
+                ? `${formatCount(unused.length, 'connection')} checked out, one ${formatIdle(first)}`
+                : `${formatCount(closed.length, 'closed connection')} checked out`;
             report.violate(CONNECTION, {
               node,
               message: 'A connection is never released to its pool.',

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { unescape } from 'node:querystring';
-import { placeOfPath, readPlainData } from '../../../sim/format/yaml/plain-data.ts';
+import { positionOfPath, readPlainData } from '../../../sim/format/yaml/plain-data.ts';
 import { ProgramError } from '../../runtime/program-error.ts';
 import { decodeText } from '../../runtime/text-file.ts';
 
@@ -153,6 +153,6 @@ export class Part {
 
   programError(message: string): ProgramError {
     const { file, text } = this.source;
-    return new ProgramError(message, { file, ...placeOfPath(text, this.path) });
+    return new ProgramError(message, { file, ...positionOfPath(text, this.path) });
   }
 }

@@ -1,5 +1,5 @@
 import type { PropertyInfo } from '../../../sim/index.ts';
-import { capital, count, counted, duration } from '../../../sim/format/text/number-format.ts';
+import { capitalize, count, formatCount, duration } from '../../../sim/format/text/number-format.ts';
 import type { CampaignSummary } from '../../campaign/campaign-summary.ts';
 import { STATUS_MARKS, checklistEntries } from '../../checklist/checklist-entries.ts';
 import { formatInjected } from '../../checklist/injected.ts';
@@ -36,7 +36,7 @@ export interface CampaignPageParts {
 export function campaignPage(summary: CampaignSummary, parts: CampaignPageParts): string {
   const { scenario, verdict, seeds } = summary;
   return [
-    ...pageOpening(`${verdict} · ${scenario}, ${counted(seeds.done, 'seed')}`),
+    ...pageOpening(`${verdict} · ${scenario}, ${formatCount(seeds.done, 'seed')}`),
     `<style>${CAMPAIGN_STYLE}</style>`,
     '<main>',
     ...header(summary),
@@ -62,7 +62,7 @@ function header(summary: CampaignSummary): string[] {
   const [word = '', ...rest] = campaignVerdictLine(summary, plainPaint).split('  ');
   const isPassed = verdict === 'passed' && end === 'ended';
   const status = verdict === 'violated' ? 'violated' : isPassed ? 'held' : 'not-exercised';
-  const badge = `<strong class="${status}">${STATUS_MARKS[status]} ${escaped(capital(word.toLowerCase()))}</strong>`;
+  const badge = `<strong class="${status}">${STATUS_MARKS[status]} ${escaped(capitalize(word.toLowerCase()))}</strong>`;
   return [
     `<p class="about">${badge} ${escaped(`${count(events)} events in ${duration(realMs)}, hash ${hash}`)}</p>`,
     `<h1>${escaped(rest.join('  '))}</h1>`,

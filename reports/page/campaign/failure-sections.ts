@@ -1,6 +1,6 @@
 import { signatureOf } from '../../../sim/index.ts';
 import type { PropertyInfo } from '../../../sim/index.ts';
-import { count, counted } from '../../../sim/format/text/number-format.ts';
+import { count, formatCount } from '../../../sim/format/text/number-format.ts';
 import type { CampaignSummary } from '../../campaign/campaign-summary.ts';
 import type { CampaignFailure } from '../../campaign/failure-list.ts';
 import { headlineOf } from '../../checklist/checklist.ts';
@@ -38,7 +38,7 @@ export function failureCards(
     const title = headline === undefined ? property : `${headline} › ${property}`;
     return [
       '<article>',
-      `<h3>${escaped(title)} <small>${counted(times, 'failure')}</small></h3>`,
+      `<h3>${escaped(title)} <small>${formatCount(times, 'failure')}</small></h3>`,
       `<p>${escaped(violationTexts(first.violation).message)}</p>`,
       `<p class="soft">${escaped(summary.sentences.get(property) ?? '')}</p>`,
       ...(shrunk === undefined

@@ -1,7 +1,7 @@
 import { isShare } from '../../../sim/index.ts';
 import type { PropertyInfo, Summary } from '../../../sim/index.ts';
-import { quantityNamed } from '../../../sim/format/text/measure-name.ts';
-import { capital, count, counted, rough } from '../../../sim/format/text/number-format.ts';
+import { measureFormatOf } from '../../../sim/format/text/measure-name.ts';
+import { capitalize, count, formatCount, formatApproximate } from '../../../sim/format/text/number-format.ts';
 import type { CampaignSummary } from '../../campaign/campaign-summary.ts';
 import { roundStep } from '../../campaign/histogram.ts';
 import type { Histogram } from '../../campaign/histogram.ts';
@@ -39,17 +39,17 @@ export function limitCharts(
     const [histogram, statistics] = [histograms.get(measure), measures[measure]];
     if (histogram === undefined || limit === undefined || statistics === undefined || isShare(statistics))
       return [];
-    const { words, show } = quantityNamed(measure);
+    const { words, format } = measureFormatOf(measure);
     const keys = STATISTICS.map(
-      (name) => `<span><i class="${name}"></i> ${name} <b>${escaped(show(statistics[name]))}</b></span>`,
+      (name) => `<span><i class="${name}"></i> ${name} <b>${escaped(format(statistics[name]))}</b></span>`,
     );
     const isCutShort = status === 'violated' && statistics.max <= limit;
     return [
       '<figure>',
       `<figcaption><h2><span class="${status}">${STATUS_MARKS[status]}</span> ${escaped(title)}</h2>`,
-      `<p class="legend"><span>${counted(statistics.n, 'sample')}</span> ${keys.join(' ')}</p></figcaption>`,
-      ...plot({ histogram, statistics, limit, show }),
-      `<p class="axis-title">${escaped(descriptionOf(measure, properties) ?? capital(words))}</p>`,
+      `<p class="legend"><span>${formatCount(statistics.n, 'sample')}</span> ${keys.join(' ')}</p></figcaption>`,
+      ...plot({ histogram, statistics, limit, show: format }),
+      `<p class="axis-title">${escaped(descriptionOf(measure, properties) ?? capitalize(words))}</p>`,
       ...(isCutShort
         ? ['<p class="violated">No sample exceeds the limit, but failed runs stop at the violation.</p>']
         : []),
@@ -72,7 +72,7 @@ function plot({ histogram: { from, binWidth, counts }, statistics, limit, show }
     if (samples === 0) return [];
     const low = from + bin * binWidth;
     const top = Math.min(y(samples), BASELINE - MIN_BAR_HEIGHT);
-    const title = escaped(`${show(low)} to ${show(low + binWidth)}: ${counted(samples, 'sample')}`);
+    const title = escaped(`${show(low)} to ${show(low + binWidth)}: ${formatCount(samples, 'sample')}`);
     const place = `x="${x(low + binWidth * 0.05)}" width="${percent(binWidth * 0.9)}" y="${top}" height="${BASELINE - top}"`;
     return [
       `<rect class="${low >= limit && bin > 0 ? 'over' : 'bar'}" ${place}><title>${title}</title></rect>`,
@@ -86,7 +86,7 @@ function plot({ histogram: { from, binWidth, counts }, statistics, limit, show }
     `<text transform="translate(-48 ${(TOP + BASELINE) / 2}) rotate(-90)" text-anchor="middle">Samples</text>`,
     ...ticks(0, yMax, yStep).flatMap((samples) => [
       `<line class="grid" x2="100%" y1="${y(samples)}" y2="${y(samples)}"/>`,
-      `<text class="y" x="-8" y="${y(samples) + 4}" text-anchor="end">${samples < 10_000 ? count(samples) : rough(samples)}</text>`,
+      `<text class="y" x="-8" y="${y(samples) + 4}" text-anchor="end">${samples < 10_000 ? count(samples) : formatApproximate(samples)}</text>`,
     ]),
     ...ticks(from, from + range, roundStep(range / MAX_X_INTERVALS)).flatMap((value) => [
       vertical('tick', value, BASELINE, BASELINE + 4),

@@ -1,7 +1,7 @@
 import { isShare } from '../../../sim/index.ts';
 import type { PropertyInfo } from '../../../sim/index.ts';
-import { ANSWERS_WITH, quantityNamed } from '../../../sim/format/text/measure-name.ts';
-import { count, counted, exactPercentage } from '../../../sim/format/text/number-format.ts';
+import { ANSWERS_WITH, measureFormatOf } from '../../../sim/format/text/measure-name.ts';
+import { count, formatCount, exactPercentage } from '../../../sim/format/text/number-format.ts';
 import { formatStates, statesSeenIn } from '../../campaign/campaign-coverage.ts';
 import type { CampaignSummary } from '../../campaign/campaign-summary.ts';
 import { STATUS_MARKS } from '../../checklist/checklist-entries.ts';
@@ -45,13 +45,13 @@ export function measureTables(summary: CampaignSummary, properties: readonly Pro
       shares.push([title, count(n), count(n - right), exactPercentage(right, n)]);
       continue;
     }
-    const { show } = quantityNamed(name);
+    const { format } = measureFormatOf(name);
     const { n, min, p50, p99, max } = measure;
-    const row = [title, count(n), ...[min, p50, p99, max].map((value) => escaped(show(value)))];
+    const row = [title, count(n), ...[min, p50, p99, max].map((value) => escaped(format(value)))];
     const limit = limits.get(name);
     if (limit === undefined) unlimited.push([...row, '<span class="soft">none</span>']);
     else
-      limited.push([...row, `<b class="${max > limit ? 'violated' : 'held'}">${escaped(show(limit))}</b>`]);
+      limited.push([...row, `<b class="${max > limit ? 'violated' : 'held'}">${escaped(format(limit))}</b>`]);
   }
   return [
     ...(unlimited.length === 0
@@ -97,7 +97,7 @@ export function propertyTable({ properties }: CampaignSummary, infos: readonly P
       count(runs),
     ]);
   return collapsed(
-    counted(rows.length, 'property', 'properties'),
+    formatCount(rows.length, 'property', 'properties'),
     table(['property', 'checks', 'runs'], rows, 'numbers'),
   );
 }

@@ -1,4 +1,4 @@
-import { rough } from '../../../sim/format/text/number-format.ts';
+import { formatApproximate } from '../../../sim/format/text/number-format.ts';
 import { eventAt } from '../decoded-run.ts';
 import type { DecodedRun } from '../decoded-run.ts';
 import { changeAt, valueAt } from '../decoded-state.ts';
@@ -153,7 +153,11 @@ function drawActivity(
   context.fillRect(0, heightOf(run) - 13, BAR, 13);
   context.fillStyle = ink('soft');
   context.font = '12px system-ui, sans-serif';
-  context.fillText(`= ${rough(perSecond)} events/s. Zoom in to see messages.`, BAR + 4, heightOf(run) - 3);
+  context.fillText(
+    `= ${formatApproximate(perSecond)} events/s. Zoom in to see messages.`,
+    BAR + 4,
+    heightOf(run) - 3,
+  );
 }
 
 function drawMessages(

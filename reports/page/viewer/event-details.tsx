@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { count, counted, durationOfMicros, moment } from '../../../sim/format/text/number-format.ts';
+import { count, formatCount, durationOfMicros, moment } from '../../../sim/format/text/number-format.ts';
 import { simulatedEvents } from '../decoded-run.ts';
 import type { DecodedRun, PageEvent } from '../decoded-run.ts';
 import { factsAt } from '../decoded-state.ts';
@@ -100,7 +100,7 @@ export function EventDetails({
                   <EventLink key={effect} run={run} event={effect} select={select} from={event.at} />
                 ))}
                 {effects.length > EFFECTS_SHOWN && (
-                  <span class="more">and {counted(effects.length - EFFECTS_SHOWN, 'more event')}</span>
+                  <span class="more">and {formatCount(effects.length - EFFECTS_SHOWN, 'more event')}</span>
                 )}
               </dd>
             </>

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { counted, durationOfMicros, moment } from '../../../sim/format/text/number-format.ts';
+import { formatCount, durationOfMicros, moment } from '../../../sim/format/text/number-format.ts';
 import type { DecodedRun } from '../decoded-run.ts';
 import type { FaultSpan } from '../page-data.ts';
 import { LANE, lanesOf, xOf, yOf } from './draw-timeline.ts';
@@ -93,7 +93,7 @@ export function FaultList({ run, select }: Faults): JSX.Element | null {
     () =>
       run.faultSpans.length === 0 ? null : (
         <details class="fault-list">
-          <summary>{counted(run.faultSpans.length, 'fault')}</summary>
+          <summary>{formatCount(run.faultSpans.length, 'fault')}</summary>
           <ol>
             {run.faultSpans.map(({ plannedIn, event, from, until, description }) => (
               <li key={plannedIn}>

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { count, counted, duration, moment } from '../../../sim/format/text/number-format.ts';
+import { count, formatCount, duration, moment } from '../../../sim/format/text/number-format.ts';
 import { STATUS_MARKS } from '../../checklist/checklist-entries.ts';
 import { simulatedEvents } from '../decoded-run.ts';
 import type { DecodedRun } from '../decoded-run.ts';
@@ -23,7 +23,7 @@ export function Headline({
           <strong class="passed">✓ Passed</strong>
           <h1>{name}</h1>
           <span>
-            {counted(eventCount, 'event')} in {duration(run.virtualMicros / 1000)} of virtual time
+            {formatCount(eventCount, 'event')} in {duration(run.virtualMicros / 1000)} of virtual time
           </span>
         </div>
         <Checklist run={run} />
@@ -122,7 +122,7 @@ function Facts({ run: { injected, clients } }: { readonly run: PageRun }): JSX.E
 function Findings({ run: { findings = [] } }: { readonly run: PageRun }): JSX.Element | null {
   return findings.length === 0 ? null : (
     <details>
-      <summary>{counted(findings.length, 'finding')}</summary>
+      <summary>{formatCount(findings.length, 'finding')}</summary>
       <ul>
         {findings.map(({ text, remedy: hint }) => (
           <li key={text}>
@@ -136,11 +136,11 @@ function Findings({ run: { findings = [] } }: { readonly run: PageRun }): JSX.El
 }
 
 function shrunkWords(found: DecodedRun, shrunk: DecodedRun): string {
-  return `${counted(shrunk.run.faultCount, 'fault')} of ${count(found.run.faultCount)}`;
+  return `${formatCount(shrunk.run.faultCount, 'fault')} of ${count(found.run.faultCount)}`;
 }
 
 function whenFound(run: DecodedRun): string {
-  return `at ${moment(run.times[run.eventCount] ?? 0)}, after ${counted(simulatedEvents(run), 'event')}`;
+  return `at ${moment(run.times[run.eventCount] ?? 0)}, after ${formatCount(simulatedEvents(run), 'event')}`;
 }
 
 /** The command that makes the run again which the diagram shows. */

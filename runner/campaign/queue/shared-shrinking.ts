@@ -1,6 +1,6 @@
 import { isAbsolute, normalize } from 'node:path';
 import type { NewJob, Queue } from 'bullmq';
-import { counted, duration } from '../../../reports/index.ts';
+import { formatCount, duration } from '../../../reports/index.ts';
 import type { CampaignFailure, CampaignSummary } from '../../../reports/index.ts';
 import type { CampaignRequest } from '../../backend/run-request.ts';
 import type { OpenScenario, SimulationBackend } from '../../backend/simulation-backend.ts';
@@ -69,7 +69,7 @@ export class SharedShrinking {
     const chosen = (await patiently(() => this.server.insist(() => this.offer(summary.failures)))) ?? [];
     if (chosen.length === 0) return summary;
     const { request, say } = this.at;
-    say(`shrinking ${counted(chosen.length, 'failure')}, ${duration(request.shrinkMs)} at most for each`);
+    say(`shrinking ${formatCount(chosen.length, 'failure')}, ${duration(request.shrinkMs)} at most for each`);
     const shrunk = new Map<CampaignFailure, CampaignFailure>();
     for (const failure of chosen) shrunk.set(failure, (await patiently(() => this.made(failure))) ?? failure);
     return { ...summary, failures: summary.failures.map((failure) => shrunk.get(failure) ?? failure) };

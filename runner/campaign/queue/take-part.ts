@@ -1,5 +1,5 @@
 import type { Job, Queue } from 'bullmq';
-import { counted } from '../../../reports/index.ts';
+import { formatCount } from '../../../reports/index.ts';
 import { asCommandError } from '../../host/command-error.ts';
 import type { Host } from '../../host/host.ts';
 import type { Interrupt } from '../../host/interrupt.ts';
@@ -73,8 +73,8 @@ export async function takePart(campaign: QueuedCampaign, workplace: Workplace): 
   end();
   await briefly(() => worker.close());
   await Promise.all([server.release(worker), server.release(queue), pool.close()]);
-  const shrunk = made.shrunk === 0 ? '' : `, ${counted(made.shrunk, 'failure')} shrunk`;
-  say(`${counted(made.runs, 'run')} completed for ${campaign.title}${shrunk}`);
+  const shrunk = made.shrunk === 0 ? '' : `, ${formatCount(made.shrunk, 'failure')} shrunk`;
+  say(`${formatCount(made.runs, 'run')} completed for ${campaign.title}${shrunk}`);
   if (state.error !== null) throw asCommandError(state.error);
 }
 

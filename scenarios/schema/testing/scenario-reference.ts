@@ -46,13 +46,13 @@ const NOTATIONS = new Map([
       ['bandwidth', bandwidths],
     ] as const
   ).flatMap(([name, quantity]): [unknown, string][] => [
-    [single(quantity).schema()['pattern'], name],
-    [range(quantity).schema()['pattern'], `${name} or range`],
+    [single(quantity).jsonSchema()['pattern'], name],
+    [range(quantity).jsonSchema()['pattern'], `${name} or range`],
   ]),
   [`^${SHARE_PATTERN}$`, 'share'],
-  [member.schema()['pattern'], 'member'],
-  [anyNode.schema()['pattern'], 'node'],
-  [asker.schema()['pattern'], '`operator` or a client'],
+  [member.jsonSchema()['pattern'], 'member'],
+  [anyNode.jsonSchema()['pattern'], 'node'],
+  [asker.jsonSchema()['pattern'], '`operator` or a client'],
   ['^\\d+(\\.\\.\\d+)?$', 'a range'],
 ]);
 

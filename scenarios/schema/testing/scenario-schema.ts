@@ -7,6 +7,6 @@ export function scenarioSchema(): JsonSchema {
     $schema: 'http://json-schema.org/draft-07/schema#',
     title: 'A Lockstep scenario',
     description: 'See docs/scenario-reference.md.',
-    ...scenarioShape.schema(),
+    ...scenarioShape.jsonSchema(),
   };
 }

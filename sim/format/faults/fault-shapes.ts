@@ -3,8 +3,8 @@ import type { Descriptor, Fault, FaultKey, TimedFault } from '../../index.ts';
 import type { Variant } from '../yaml/keyed-union.ts';
 import { record, required } from '../yaml/record.ts';
 import type { AnyField } from '../yaml/record.ts';
-import { UNREADABLE, mapped } from '../yaml/shape.ts';
-import type { Shape } from '../yaml/shape.ts';
+import { UNREADABLE, mapSchema } from '../yaml/shape.ts';
+import type { Schema } from '../yaml/shape.ts';
 import { fieldSyntax, inlineLinkSyntax } from './field-syntax.ts';
 import type { FieldSyntax, Written } from './field-syntax.ts';
 import type { FaultNames } from './node-name-shapes.ts';
@@ -27,9 +27,9 @@ export function faultVariants(
 }
 
 /** Returns the schema of a fault with the flat layout: `{ at: 1s, crash: a, for: 2s }`. */
-function flatShape(key: FaultKey, names: FaultNames): Shape<TimedFault> {
+function flatShape(key: FaultKey, names: FaultNames): Schema<TimedFault> {
   const fields = syntaxOf(key, names);
-  return mapped(
+  return mapSchema(
     mapping(key, fields, [at]),
     (written) => ({ at: written['at'] as number, fault: readFault(key, fields, written) }),
     (timed) => ({ at: timed.at, ...writeFault(timed.fault, fields) }),
@@ -37,11 +37,11 @@ function flatShape(key: FaultKey, names: FaultNames): Shape<TimedFault> {
 }
 
 /** Returns the schema of a fault with the nested layout: `{ at: 1s, pause: { node: a, for: 2s } }`. */
-function nestedShape(key: FaultKey, names: FaultNames): Shape<TimedFault> {
+function nestedShape(key: FaultKey, names: FaultNames): Schema<TimedFault> {
   const fields = syntaxOf(key, names);
   const inner = mapping(`${key}: { ${fields.flatMap(({ outline }) => outline ?? []).join(', ')} }`, fields);
   const keys: readonly AnyField[] = [at, required(key, inner, FAULTS[key].doc)];
-  return mapped<Written, TimedFault>(
+  return mapSchema<Written, TimedFault>(
     record(key, keys),
     (written) => ({ at: written['at'] as number, fault: readFault(key, fields, written[key] as Written) }),
     (timed) => ({ at: timed.at, [key]: writeFault(timed.fault, fields) }),
@@ -72,18 +72,18 @@ function mapping(
   what: string,
   fields: readonly FieldSyntax[],
   before: readonly AnyField[] = [],
-): Shape<Written> {
-  const shape: Shape<Written> = record(what, [...before, ...fields.flatMap(({ keys }) => keys)]);
+): Schema<Written> {
+  const shape: Schema<Written> = record(what, [...before, ...fields.flatMap(({ keys }) => keys)]);
   return {
     ...shape,
     read(found, place) {
       const written = shape.read(found, place);
       if (written === UNREADABLE) return written;
       const problems = fields.flatMap((field) => field.check?.(written) ?? []);
-      for (const problem of problems) place.complain(found, problem);
+      for (const problem of problems) place.report(found, problem);
       return problems.length === 0 ? written : UNREADABLE;
     },
-    schema: () => fields.reduce((schema, field) => ({ ...schema, ...field.schema }), shape.schema()),
+    jsonSchema: () => fields.reduce((schema, field) => ({ ...schema, ...field.schema }), shape.jsonSchema()),
   };
 }
 

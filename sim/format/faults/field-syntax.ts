@@ -1,11 +1,11 @@
 import { MILLISECOND, SESSION_PHASES } from '../../index.ts';
 import type { FaultField, LinkRef, NodeRef, StrikePoint } from '../../index.ts';
-import { given } from '../yaml/given.ts';
+import { ifDefined } from '../yaml/given.ts';
 import { durationRange, durations, partsPerMillion, percentages, single } from '../yaml/quantity.ts';
 import { optional, record, required } from '../yaml/record.ts';
 import type { AnyField, RecordOf } from '../yaml/record.ts';
-import { count, oneOf, truth } from '../yaml/scalars.ts';
-import type { JsonSchema, Shape } from '../yaml/shape.ts';
+import { count, oneOf, booleanSchema } from '../yaml/scalars.ts';
+import type { JsonSchema, Schema } from '../yaml/shape.ts';
 import { linkEnds, linkOf } from './node-name-shapes.ts';
 import type { FaultNames } from './node-name-shapes.ts';
 import { span } from './time-fields.ts';
@@ -33,7 +33,7 @@ const COUNT = count(1, 1_000_000);
  * implies it.
  */
 export function fieldSyntax(key: string, field: FaultField, names: FaultNames): FieldSyntax | null {
-  const plain = (shape: Shape<unknown>, placeholder: string): FieldSyntax => {
+  const plain = (shape: Schema<unknown>, placeholder: string): FieldSyntax => {
     const doc = 'doc' in field ? field.doc : '';
     const isOptional = field.type === 'choice' || ('optional' in field && field.optional === true);
     return {
@@ -65,7 +65,7 @@ export function fieldSyntax(key: string, field: FaultField, names: FaultNames): 
     case 'ppm':
       return plain(single(partsPerMillion), 'ERROR');
     case 'flag':
-      return plain(truth, 'BOOLEAN');
+      return plain(booleanSchema, 'BOOLEAN');
     case 'choice':
       return plain(oneOf(field.values), 'WORD');
     case 'trigger':
@@ -114,7 +114,7 @@ function targetSyntax({ anyNode }: FaultNames, docOfNode: string): FieldSyntax {
   });
 }
 
-function targetOrAll({ anyNode }: FaultNames): Shape<NodeRef | LinkRef> {
+function targetOrAll({ anyNode }: FaultNames): Schema<NodeRef | LinkRef> {
   const link = linkOf(anyNode);
   return {
     expected: 'all, a node, or a link { from: NODE, to: NODE }',
@@ -123,7 +123,7 @@ function targetOrAll({ anyNode }: FaultNames): Shape<NodeRef | LinkRef> {
       return found.value === 'all' ? 'all' : anyNode.read(found, place);
     },
     print: (value) => (typeof value === 'string' ? value : link.print(value)),
-    schema: () => ({ anyOf: [{ const: 'all' }, anyNode.schema(), link.schema()] }),
+    jsonSchema: () => ({ anyOf: [{ const: 'all' }, anyNode.jsonSchema(), link.jsonSchema()] }),
   };
 }
 
@@ -156,10 +156,10 @@ function triggerSyntax({ message }: FaultNames): FieldSyntax {
       if (onSave !== undefined) return { on: 'save', n: onSave };
       if (afterSave !== undefined) return { on: 'saved', n: afterSave };
       if (afterChange !== undefined) return { on: 'save', of: 'change', n: afterChange };
-      return afterSend && { on: 'send', n: afterSend.n ?? 1, ...given('message', afterSend.message) };
+      return afterSend && { on: 'send', n: afterSend.n ?? 1, ...ifDefined('message', afterSend.message) };
     },
     write(when: StrikePoint) {
-      if (when.on === 'send') return { afterSend: { ...given('message', when.message), n: when.n } };
+      if (when.on === 'send') return { afterSend: { ...ifDefined('message', when.message), n: when.n } };
       if (when.on === 'saved') return { afterSave: when.n };
       return when.of === 'change' ? { afterChange: when.n } : { onSave: when.n };
     },
@@ -182,6 +182,6 @@ function phaseSyntax(): FieldSyntax {
         ? undefined
         : { on: 'send', n: n ?? 1, phase: phase ?? 'statement' },
     write: (when: StrikePoint) =>
-      when.on === 'send' ? { ...given('phase', when.phase), ...(when.n > 1 && { n: when.n }) } : {},
+      when.on === 'send' ? { ...ifDefined('phase', when.phase), ...(when.n > 1 && { n: when.n }) } : {},
   });
 }

@@ -2,10 +2,10 @@ import type { Micros } from '../../index.ts';
 import { durations, single } from '../yaml/quantity.ts';
 import { required } from '../yaml/record.ts';
 import type { Field } from '../yaml/record.ts';
-import type { Shape } from '../yaml/shape.ts';
+import type { Schema } from '../yaml/shape.ts';
 
 /** The schema of a positive duration. */
-export const span: Shape<Micros> = single(durations, [1, Infinity]);
+export const span: Schema<Micros> = single(durations, [1, Infinity]);
 
 /** The `at` field: the time of a fault, a request or an operator's action. */
 export const at: Field<'at', Micros, false> = required(

@@ -8,10 +8,10 @@ import {
 import type { Objectives } from '../../index.ts';
 import { durations, percentages, single } from '../yaml/quantity.ts';
 import { optional, record } from '../yaml/record.ts';
-import type { Shape } from '../yaml/shape.ts';
+import type { Schema } from '../yaml/shape.ts';
 
-/** A share that people write as they are used to. */
-const anyShare: Shape<number> = {
+/** The schema of a fraction, written as a percentage or as a number from 0 to 1. */
+const anyShare: Schema<number> = {
   ...single({
     expected: SHARE_EXPECTED,
     parse: parseShare,
@@ -19,7 +19,7 @@ const anyShare: Shape<number> = {
     pattern: SHARE_PATTERN,
     unit: '%',
   }),
-  schema: () => ({
+  jsonSchema: () => ({
     anyOf: [
       { type: 'string', pattern: `^${SHARE_PATTERN}$` },
       { type: 'number', minimum: 0, maximum: 1 },
@@ -29,7 +29,7 @@ const anyShare: Shape<number> = {
 
 const wait = single(durations, [1, LONGEST_DURATION]);
 
-/** `objectives:` */
+/** The `objectives` key of a scenario file. */
 export const OBJECTIVES = optional(
   'objectives',
   record('the objectives: { served, outage, p50, p95, p99 }', [
@@ -42,14 +42,17 @@ export const OBJECTIVES = optional(
   'Service-level objectives: a run that misses one fails. They are checked regardless of `properties`.',
 );
 
-/** What a scenario says of the properties that are checked. */
+/** The keys of a scenario that select the properties to check. */
 export interface Checks {
-  /** Ids; absent: all. */
+  /** The ids of the properties to check. Default: all. */
   readonly properties?: 'all' | readonly string[];
   readonly objectives?: Objectives;
 }
 
-/** The scenario with the objectives that it states among the properties that it names: nobody states one that is not to be checked. */
+/**
+ * Returns the scenario with the properties of its objectives added to `properties`, because a stated
+ * objective is always checked.
+ */
 export function withObjectives<S extends Checks>(scenario: S): S {
   const { properties = 'all', objectives = {} } = scenario;
   if (properties === 'all') return scenario;

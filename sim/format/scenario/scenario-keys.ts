@@ -1,27 +1,27 @@
 import { seedShape } from '../seed.ts';
 import { listOf } from '../yaml/list-shape.ts';
 import { nearestWord } from '../yaml/nearest-word.ts';
-import { Place } from '../yaml/place.ts';
-import type { Mention } from '../yaml/place.ts';
+import { YamlLocation } from '../yaml/place.ts';
+import type { NameReference } from '../yaml/place.ts';
 import type { Problem } from '../yaml/problem.ts';
 import { durationRange, partsPerMillion, percentages, range } from '../yaml/quantity.ts';
 import { optional, record, required } from '../yaml/record.ts';
 import { oneOf, text } from '../yaml/scalars.ts';
 import { UNREADABLE } from '../yaml/shape.ts';
-import type { Shape } from '../yaml/shape.ts';
+import type { Schema } from '../yaml/shape.ts';
 import { readYaml } from '../yaml/yaml-source.ts';
 import type { DocumentKind, YamlSource } from '../yaml/yaml-source.ts';
 import { withObjectives } from './objectives.ts';
 import type { Checks } from './objectives.ts';
 
 /*
- * What the scenario files of every system have: the keys, and the way in which they are read. A range is drawn from once for each
- * seed, unless it is a latency: then the world draws from it for each message or save.
+ * The keys that the scenario files of all systems share, and the function that parses such a file. A value is
+ * drawn from a range once per seed, except for latencies, which are drawn for each message or save.
  */
 
 const anyTime = durationRange(0, Infinity);
 
-/** `summary:` and `seed:` */
+/** The `summary` key of a scenario file. */
 export const SUMMARY = required(
   'summary',
   text('one line of text', '\\S.*', 300),
@@ -33,7 +33,7 @@ export const SEED = optional(
   'The default seed: `--seed`, `--seeds` and the `seed` of a gate override it. Shrinking writes it, because the smallest run may pass with other seeds. Default: random.',
 );
 
-/** The keys of `network:` */
+/** The keys of a scenario file's `network` section. */
 export const NETWORK_FIELDS = [
   optional(
     'latency',
@@ -50,10 +50,10 @@ export const NETWORK_FIELDS = [
   ),
 ] as const;
 
-/** What `network:` is for. */
+/** The description of the `network` section, for the JSON schema. */
 export const NETWORK_DOC = 'The network in the absence of faults.';
 
-/** `disk:` and `clocks:` */
+/** The `disk` and `clocks` sections of a scenario file. */
 export const MACHINE_FIELDS = [
   optional(
     'disk',
@@ -77,40 +77,43 @@ export const MACHINE_FIELDS = [
 
 const id = text('the id of a property', '[a-z][a-z0-9-]*', 100);
 
-/** The id of a property. */
-export const propertyShape: Shape<string> = {
+/** The schema of a property id. Whether the property exists is checked once the whole file is parsed. */
+export const propertyShape: Schema<string> = {
   ...id,
   read(node, place) {
     const read = id.read(node, place);
-    if (read !== UNREADABLE) place.mention('property', read, node);
+    if (read !== UNREADABLE) place.addReference('property', read, node);
     return read;
   },
 };
 
-/** Ids of properties. */
+/** The schema of a list of distinct property ids. */
 export const propertyList = listOf(propertyShape, 'ids of properties', { distinct: true });
 
-/** Reads a file, and finds all that is wrong with it, in the order of the file. `check`: what no single value can tell. */
+/**
+ * Parses a scenario file. Returns the scenario, or all its problems in file order. `check` validates the
+ * rules that span several values.
+ */
 export function readScenario<S extends Checks>(
   file: string,
   content: string,
   document: DocumentKind,
-  shape: Shape<S>,
-  check: (scenario: S | null, source: YamlSource, top: Place) => void,
+  shape: Schema<S>,
+  check: (scenario: S | null, source: YamlSource, top: YamlLocation) => void,
 ): S | { readonly problems: readonly Problem[] } {
   const source = readYaml(file, content, document);
   if (!('root' in source)) return { problems: source };
   const problems: Problem[] = [];
-  const mentions: Mention[] = [];
-  const top = new Place(source, '', problems, mentions);
+  const mentions: NameReference[] = [];
+  const top = new YamlLocation(source, '', problems, mentions);
   const scenario = shape.read(source.root, top);
   check(scenario === UNREADABLE ? null : scenario, source, top);
   if (scenario !== UNREADABLE && problems.length === 0) return withObjectives(scenario);
   return { problems: problems.toSorted((a, b) => a.line - b.line || a.column - b.column) };
 }
 
-/** Complains of a name that is none of those known. */
-export function expectKnown({ name, node, place }: Mention, known: readonly string[]): void {
+/** Reports a problem if a referenced name is not one of the known names. */
+export function expectKnown({ name, node, place }: NameReference, known: readonly string[]): void {
   if (!known.includes(name))
-    place.complain(node, { expected: `one of ${known.join(', ')}`, nearest: nearestWord(name, known) });
+    place.report(node, { expected: `one of ${known.join(', ')}`, nearest: nearestWord(name, known) });
 }

@@ -3,14 +3,14 @@ import { durationRange, percentages, range } from '../yaml/quantity.ts';
 import type { Range } from '../yaml/quantity.ts';
 import { optional } from '../yaml/record.ts';
 import type { Field } from '../yaml/record.ts';
-import { countRange, oneOf, text, truth } from '../yaml/scalars.ts';
-import type { Shape } from '../yaml/shape.ts';
+import { countRange, oneOf, text, booleanSchema } from '../yaml/scalars.ts';
+import type { Schema } from '../yaml/shape.ts';
 
-/** Greatest count where a system does not say how many make sense. */
+/** The upper bound of a count setting that declares none. */
 const MAX_VALUE = 1_000_000;
 
-/** How a file writes what a system declares for one of its own keys. */
-function shapeOf(setting: Setting): Shape<unknown> {
+/** Returns the schema for the value of a system's custom setting. */
+function shapeOf(setting: Setting): Schema<unknown> {
   switch (setting.kind) {
     case 'count':
       return countRange(setting.from ?? 0, setting.to ?? MAX_VALUE);
@@ -21,28 +21,31 @@ function shapeOf(setting: Setting): Shape<unknown> {
     case 'choice':
       return oneOf(setting.of);
     case 'flag':
-      return truth;
+      return booleanSchema;
     case 'text':
       return text('one line of text', '\\S.*', 300);
   }
 }
 
-/** A key of a system's scenario files, as the reader takes it. */
+/** Returns the scenario file field for a system's custom setting. */
 export function settingField(name: string, setting: Setting): Field<string, unknown, true> {
   const shape = shapeOf(setting);
   const usual = defaultOf(setting, shape);
   return optional(name, shape, `${setting.summary.replace(/\.?$/, '.')} Default ${usual}.`);
 }
 
-/** The default, as a file would write it. */
-function defaultOf({ default: usual }: Setting, shape: Shape<unknown>): string {
+/** Formats a setting's default in the syntax of a scenario file. */
+function defaultOf({ default: usual }: Setting, shape: Schema<unknown>): string {
   return JSON.stringify(shape.print(typeof usual === 'object' ? usual : statedValue(usual))).replaceAll(
     '"',
     '',
   );
 }
 
-/** The value of a run, as a file states it. */
+/**
+ * Converts a setting's value in one run to its form in a scenario file, where a number is a range with equal
+ * ends.
+ */
 export function statedValue(value: number | string | boolean): Range | string | boolean {
   return typeof value === 'number' ? [value, value] : value;
 }

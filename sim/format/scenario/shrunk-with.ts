@@ -4,7 +4,7 @@ import { optional, record, required } from '../yaml/record.ts';
 import { text } from '../yaml/scalars.ts';
 import { propertyShape } from './scenario-keys.ts';
 
-/** `shrunkWith:` */
+/** The `shrunkWith` key of a scenario file. */
 export const SHRUNK_WITH = optional(
   'shrunkWith',
   record('what shrinking recorded: { simulator, property }', [
@@ -20,14 +20,15 @@ export const SHRUNK_WITH = optional(
 
 /** The failure that a scenario was shrunk from. */
 export interface StoredFailure {
-  /** Null: the file does not record it. */
+  /** The digest of the simulator that shrank the scenario, or null if the file does not record it. */
   readonly simulator: string | null;
   readonly property: string;
 }
 
 /**
- * The failure that a scenario stores; null if shrinking has not written it. A file without `shrunkWith` is recognized by the
- * summary that shrinking writes, or by its name and its single property.
+ * Returns the failure that a scenario was shrunk from, or null if the shrinker did not write the scenario. A
+ * file without `shrunkWith` is recognized by the summary that the shrinker writes, or by its name and its
+ * single property.
  */
 export function storedFailure({
   name,

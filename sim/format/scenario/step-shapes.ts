@@ -3,8 +3,8 @@ import { keyedUnion } from '../yaml/keyed-union.ts';
 import type { Variant } from '../yaml/keyed-union.ts';
 import { optional, record, required } from '../yaml/record.ts';
 import { count, text } from '../yaml/scalars.ts';
-import { mapped } from '../yaml/shape.ts';
-import type { Plain, Shape } from '../yaml/shape.ts';
+import { mapSchema } from '../yaml/shape.ts';
+import type { Plain, Schema } from '../yaml/shape.ts';
 
 const MAX_STEPS = 1_000_000;
 
@@ -18,16 +18,19 @@ const crashAtSave = optional(
 type StepOf<K> = Extract<OrderedStep, { readonly kind: K }>;
 
 function variant<K extends OrderedStep['kind'], R>(
-  word: K,
-  shape: Shape<R>,
+  key: K,
+  shape: Schema<R>,
   to: (record: R) => StepOf<K>,
   from: (step: StepOf<K>) => R,
 ): Variant<OrderedStep> {
-  return { word, shape: mapped<R, OrderedStep>(shape, to, (step) => from(step as StepOf<K>)) };
+  return { key, shape: mapSchema<R, OrderedStep>(shape, to, (step) => from(step as StepOf<K>)) };
 }
 
-/** One step of a given order of events. `anyNode`: the name of a node. `body`: what a node is asked for. */
-export function stepShape(anyNode: Shape<string>, body: Shape<Plain>): Shape<OrderedStep> {
+/**
+ * Returns the schema of one step in an explicit order of events. `anyNode` is the schema of a node's name,
+ * and `body` that of a request body.
+ */
+export function stepShape(anyNode: Schema<string>, body: Schema<Plain>): Schema<OrderedStep> {
   const node = required('node', anyNode, 'The node that takes the step.');
   const variants = [
     variant(
@@ -39,9 +42,13 @@ export function stepShape(anyNode: Shape<string>, body: Shape<Plain>): Shape<Ord
         optional(
           'sent',
           count(0, MAX_STEPS),
-          'The step that has sent it; 0: the start. Default: the last that has sent one.',
+          'The number of the step that sent the message, or 0 for the start. Default: the last step that sent one.',
         ),
-        optional('n', count(1, MAX_STEPS), 'Which of those that this step has sent. Default: the first.'),
+        optional(
+          'n',
+          count(1, MAX_STEPS),
+          'Which of the matching messages of that step, counted from 1. Default: the first.',
+        ),
         crashAtSave,
       ]),
       ({ deliver, to, ...rest }) => ({ kind: 'deliver', message: deliver, node: to, ...rest }),
@@ -87,6 +94,6 @@ export function stepShape(anyNode: Shape<string>, body: Shape<Plain>): Shape<Ord
     noun: 'step',
     variants,
     common: ['node', 'from', 'to', 'sent', 'n', 'crashAtSave'],
-    wordOf: ({ kind }) => kind,
+    keyOf: ({ kind }) => kind,
   });
 }

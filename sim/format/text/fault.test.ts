@@ -6,7 +6,7 @@ import { nodesOfFault } from '../../index.ts';
 
 const link = { from: 'a', to: 'b' };
 
-describe('a fault in words', () => {
+describe('formatFault', () => {
   it.each<[Fault, string, string[]]>([
     [{ kind: 'isolate', node: 'a' }, 'isolate a', ['a']],
     [
@@ -73,14 +73,14 @@ describe('a fault in words', () => {
     [{ kind: 'diskFull', node: 'a', for: 1_000_000 }, 'fill the disk of a for 1 s', ['a']],
     [{ kind: 'diskWipe', node: 'a', for: 1_000_000 }, 'wipe the disk of a, back after 1 s', ['a']],
     [{ kind: 'diskCorrupt', node: 'a', for: 1_000_000 }, 'corrupt the disk of a, back after 1 s', ['a']],
-  ])('%j', (fault, words, nodes) => {
+  ])('describes %j', (fault, words, nodes) => {
     expect(formatFault(fault)).toBe(words);
     expect(nodesOfFault(fault)).toEqual(nodes);
   });
 });
 
-describe('faults counted', () => {
-  it('in their order, with their nouns; unknown kinds last, by name; none left out', () => {
+describe('the summary of fault counts', () => {
+  it('lists all kinds in table order with their nouns, and unknown kinds last by name', () => {
     expect(faultsCounted({ zap: 3, suspend: 1, crash: 1, partition: 2, ask: 1, isolate: 0 })).toEqual([
       '2 partitions',
       '1 crash',

@@ -20,12 +20,12 @@ const TEXT: FaultText = {
   trigger: formatWhen,
 };
 
-/** A fault in words, as an order: `isolate ctrl3 for 8 s`. */
+/** Describes a fault in the imperative: `isolate ctrl3 for 8 s`. */
 export function formatFault(fault: Fault): string {
   return descriptorOf(fault).describe(fault, TEXT);
 }
 
-/** An armed fault in words, at the time when it fires: `reset a connection of db at COMMIT`. */
+/** Describes an armed fault at the time of its injection: `reset a connection of db at a COMMIT`. */
 export function formatFired(fault: ArmableFault): string {
   const { when, ...now } = fault;
   const phase = when?.on === 'send' ? when.phase : undefined;
@@ -76,7 +76,7 @@ function downTime(micros: number | undefined): string {
   return micros === undefined ? '' : `, back after ${durationOfMicros(micros)}`;
 }
 
-/** Counted from the fault on: `next save`, `3rd save from then on`. */
+/** Formats the n-th event after a fault is armed: `next save`, `3rd save from then on`. */
 function nth(n: number, what: string): string {
   if (n === 1) return `next ${what}`;
   const tens = n % 100;

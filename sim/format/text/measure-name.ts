@@ -1,23 +1,32 @@
-import { duration, rough } from './number-format.ts';
+import { duration, formatApproximate } from './number-format.ts';
 
-/** Measures with names that begin like this count the answers to requests of the plan, each kind of answer by its own name. */
+/**
+ * The name prefix of the measures that count responses to the plan's requests. The rest of the name is the
+ * kind of response.
+ */
 export const ANSWERS_WITH = 'answers with ';
 
-/** What they call a request that was not made, because no earlier answer had what it needs. */
+/**
+ * The kind of response that is counted for a request that was not sent, because no earlier response supplied
+ * a value that it needs.
+ */
 export const NOT_MADE = 'not made';
 
-/** A measure's name in words: `status convergence` for `statusConvergenceMs`. */
+/** Returns the label of a measure: `status convergence` for `statusConvergenceMs`. */
 export function formatMeasure(name: string): string {
-  return quantityNamed(name).words;
+  return measureFormatOf(name).words;
 }
 
-/** A measure's name in words and how its values read: the unit stands at the end of the name, as in `failoverMs`. */
-export function quantityNamed(name: string): { words: string; show: (value: number) => string } {
+/**
+ * Returns a measure's label and a formatter for its values. The unit is taken from the end of the name, as in
+ * `failoverMs`.
+ */
+export function measureFormatOf(name: string): { words: string; format: (value: number) => string } {
   const unit = /(?:Ms|Micros)$/.exec(name)?.[0];
-  const words = (unit === undefined ? name : name.slice(0, -unit.length)).replace(
+  const label = (unit === undefined ? name : name.slice(0, -unit.length)).replace(
     /[A-Z]/g,
     (letter) => ` ${letter.toLowerCase()}`,
   );
-  if (unit === undefined) return { words, show: rough };
-  return { words, show: unit === 'Ms' ? duration : (micros) => duration(micros / 1000) };
+  if (unit === undefined) return { words: label, format: formatApproximate };
+  return { words: label, format: unit === 'Ms' ? duration : (micros) => duration(micros / 1000) };
 }

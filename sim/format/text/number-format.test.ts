@@ -2,18 +2,18 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   count,
-  counted,
+  formatCount,
   duration,
   durationOfMicros,
   exactPercentage,
   moment,
-  often,
+  formatTimes,
   percentage,
-  rough,
+  formatApproximate,
 } from './number-format.ts';
 
-describe('numbers for people', () => {
-  it('counts with thousands apart', () => {
+describe('number formatting', () => {
+  it('separates thousands with commas', () => {
     expect([0, 7, 999, 1_000, 1_234_567].map(count)).toEqual(['0', '7', '999', '1,000', '1,234,567']);
     fc.assert(
       fc.property(fc.nat(), (n) => count(n).replaceAll(',', '') === String(n)),
@@ -21,17 +21,17 @@ describe('numbers for people', () => {
     );
   });
 
-  it('counts with the noun in the right number', () => {
-    expect([0, 1, 2].map((n) => counted(n, 'crash', 'crashes'))).toEqual([
+  it('uses the singular or plural noun with a count', () => {
+    expect([0, 1, 2].map((n) => formatCount(n, 'crash', 'crashes'))).toEqual([
       '0 crashes',
       '1 crash',
       '2 crashes',
     ]);
-    expect(counted(1_000, 'node')).toBe('1,000 nodes');
+    expect(formatCount(1_000, 'node')).toBe('1,000 nodes');
   });
 
-  it('says how often', () => {
-    expect([1, 2, 1_000].map(often)).toEqual(['once', '2 times', '1,000 times']);
+  it('formats a number of occurrences', () => {
+    expect([1, 2, 1_000].map(formatTimes)).toEqual(['once', '2 times', '1,000 times']);
   });
 
   it.each([
@@ -49,7 +49,7 @@ describe('numbers for people', () => {
     [1_234_567, '1.23 M'],
     [2_500_000_000, '2.50 G'],
   ])('rounds %d to %s', (value, text) => {
-    expect(rough(value)).toBe(text);
+    expect(formatApproximate(value)).toBe(text);
   });
 
   it.each([
@@ -67,11 +67,11 @@ describe('numbers for people', () => {
     [3_599_600, '1 h'],
     [7_500_000, '2 h 5 min'],
     [36_000_000, '10 h'],
-  ])('tells %d ms as %s', (milliseconds, text) => {
+  ])('formats %d ms as %s', (milliseconds, text) => {
     expect(duration(milliseconds)).toBe(text);
   });
 
-  it('shows every length of time with a unit, and never sixty of a smaller one', () => {
+  it('formats every duration with a unit, and never as 60 seconds or 60 minutes', () => {
     fc.assert(
       fc.property(fc.double({ min: 0, max: 1e9, noNaN: true }), (milliseconds) => {
         const text = duration(milliseconds);
@@ -82,13 +82,13 @@ describe('numbers for people', () => {
     );
   });
 
-  it('shows microseconds, moments and shares', () => {
+  it('formats microseconds, run times and percentages', () => {
     expect(durationOfMicros(1_500)).toBe('1.5 ms');
     expect([0, 20_000_000, 723_050_001].map(moment)).toEqual(['0:00.000000', '0:20.000000', '12:03.050001']);
     expect([0, 0.005, 0.05, 0.3333, 1].map(percentage)).toEqual(['0 %', '0.5 %', '5 %', '33.3 %', '100 %']);
   });
 
-  it('says 100 % of all of them only', () => {
+  it('never rounds a partial share up to 100 %', () => {
     expect([0, 11_997, 11_999, 12_000].map((some) => exactPercentage(some, 12_000))).toEqual([
       '0 %',
       '99.975 %',

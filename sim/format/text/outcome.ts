@@ -1,6 +1,9 @@
-/** What became of a request that did not succeed. Without an answer, it may have been carried out all the same. */
+/**
+ * Returns the label for the error code of an unsuccessful request. A request without a response may still
+ * have been executed.
+ */
 export function outcomeOf(code: string): string {
-  // It never left its client, so nobody has refused it.
+  // The request never left its client, so no server refused it.
   if (code === 'CLIENT_QUEUE_FULL') return 'not sent';
   return code === 'TIMEOUT' || code === 'NO_ANSWER' ? 'without a response' : 'refused';
 }

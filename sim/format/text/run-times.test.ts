@@ -9,6 +9,6 @@ it.each([
   ['order 917672688075081', 'order 917672688075081'],
   ['at 2026-01-01T11:59:59.999Z', 'at 2026-01-01T11:59:59.999Z'],
   ['at 1767299999999999', 'at 1767299999999999'],
-])('shows times of day as times of the run, and nothing else: %s', (text, expected) => {
+])('replaces only wall-clock timestamps with run times: %s', (text, expected) => {
   expect(withRunTimes(text)).toBe(expected);
 });

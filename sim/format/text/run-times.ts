@@ -1,17 +1,24 @@
 import { moment } from './number-format.ts';
 
-/** What every machine's clock has shown at the start of a run with programs, in milliseconds since 1970: 2026-01-01, 12:00 UTC. */
+/**
+ * The wall-clock time on every machine at the start of a run with programs, in milliseconds since the Unix
+ * epoch: 2026-01-01, 12:00 UTC.
+ */
 export const START_OF_RUN = 1_767_268_800_000;
 
-/** Later times of day do not come from a clock of the run. */
+/**
+ * A timestamp that is this many milliseconds or more after the start is assumed not to come from a simulated
+ * clock.
+ */
 const MAX_RUN = 24 * 60 * 60_000;
 
 const MILLISECONDS = /(?<![\d.])17672\d{8}(?:\.\d+)?(?![\d.]*\d)/g;
 const DATES = /2026-01-0([12])T(\d\d):(\d\d):(\d\d(?:\.\d+)?)Z/g;
 
 /**
- * A text in which times of day that programs have read from their clocks are times of the run: `0:07.508000`. A clock hardly ever shows
- * a whole second: those are dates that people have written, such as that of a booking.
+ * Replaces the wall-clock timestamps in a text with times of the run, such as `0:07.508000`. Timestamps on a
+ * whole second are kept, because they are almost always literal dates, such as that of a booking, and not
+ * clock readings.
  */
 export function withRunTimes(text: string): string {
   if (!text.includes('17672') && !text.includes('2026-01-0')) return text;

@@ -1,69 +1,69 @@
 import { isMap, isScalar } from 'yaml';
 import { nearestWord } from './nearest-word.ts';
 import { UNREADABLE } from './shape.ts';
-import type { Shape } from './shape.ts';
+import type { Schema } from './shape.ts';
 
-/** One of the forms that a mapping may have, identified by the key `word`. */
+/** One variant of a keyed union: a form of YAML mapping that is identified by the presence of `key`. */
 export interface Variant<T> {
-  readonly word: string;
-  readonly shape: Shape<T>;
+  readonly key: string;
+  readonly shape: Schema<T>;
 }
 
-/** What the variants of a union have in common. */
+/** The definition of a keyed union. */
 interface Union<T> {
-  /** What one of them is called: `fault`. */
+  /** The noun for a value of the union in error messages, such as `fault`. */
   readonly noun: string;
   readonly variants: readonly Variant<T>[];
   /** Keys that all variants share, such as `at`. */
   readonly common: readonly string[];
-  /** The word of the variant that a value belongs to. */
-  wordOf(value: T): string;
+  /** Returns the identifying key of the variant that a value belongs to. */
+  keyOf(value: T): string;
 }
 
 /**
- * A mapping that has one of several forms, identified by a key that only that form has, as in `{ at: 20s, crash: ctrl1
- * }`. That key is looked for first, so that an error message speaks of the form that was meant.
+ * Returns the schema of a mapping with several variants, each identified by a key that only it has, as in `{
+ * at: 20s, crash: ctrl1 }`. The variant is selected first, so that error messages refer to the intended one.
  */
-export function keyedUnion<T>(union: Union<T>): Shape<T> {
-  const words = union.variants.map((variant) => variant.word);
-  const expected = `a mapping with one of ${words.join(', ')}`;
+export function keyedUnion<T>(union: Union<T>): Schema<T> {
+  const variantKeys = union.variants.map((variant) => variant.key);
+  const expected = `a mapping with one of ${variantKeys.join(', ')}`;
   return {
     expected,
     read(node, place) {
       if (!isMap(node)) {
-        place.complain(node, { expected });
+        place.report(node, { expected });
         return UNREADABLE;
       }
       const keys = node.items.flatMap((pair) => (isScalar(pair.key) ? [pair.key] : []));
-      const meant = keys.filter((key) => words.includes(String(key.value)));
-      const [first] = meant;
+      const presentKeys = keys.filter((key) => variantKeys.includes(String(key.value)));
+      const [first] = presentKeys;
       if (first === undefined) {
         const stray = keys.find((key) => !union.common.includes(String(key.value)));
         if (stray === undefined) {
-          place.complain(node, { found: `no ${union.noun}`, expected });
+          place.report(node, { found: `no ${union.noun}`, expected });
         } else {
           const name = String(stray.value);
-          const nearest = nearestWord(name, words) ?? nearestWord(name, union.common);
+          const nearest = nearestWord(name, variantKeys) ?? nearestWord(name, union.common);
           const found = `the unknown ${union.noun} ${name}`;
-          place.complain(stray, { found, expected: `one of ${words.join(', ')}`, nearest });
+          place.report(stray, { found, expected: `one of ${variantKeys.join(', ')}`, nearest });
         }
         return UNREADABLE;
       }
-      const other = meant.find((key) => key.value !== first.value);
+      const other = presentKeys.find((key) => key.value !== first.value);
       if (other !== undefined) {
         const found = `${String(other.value)} together with ${String(first.value)}`;
-        place.complain(other, { found, expected: `one ${union.noun} per list item` });
+        place.report(other, { found, expected: `one ${union.noun} per list item` });
         return UNREADABLE;
       }
-      const variant = union.variants.find(({ word }) => word === first.value);
+      const variant = union.variants.find(({ key }) => key === first.value);
       return variant === undefined ? UNREADABLE : variant.shape.read(node, place);
     },
     print(value) {
-      const word = union.wordOf(value);
-      const variant = union.variants.find((each) => each.word === word);
+      const word = union.keyOf(value);
+      const variant = union.variants.find((each) => each.key === word);
       if (variant === undefined) throw new Error(`no form of a ${union.noun} is called ${word}`);
       return variant.shape.print(value);
     },
-    schema: () => ({ anyOf: union.variants.map(({ shape }) => shape.schema()) }),
+    jsonSchema: () => ({ anyOf: union.variants.map(({ shape }) => shape.jsonSchema()) }),
   };
 }

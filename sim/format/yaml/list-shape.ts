@@ -1,17 +1,17 @@
 import { isSeq } from 'yaml';
-import type { Found } from './yaml-source.ts';
+import type { YamlValue } from './yaml-source.ts';
 import { UNREADABLE } from './shape.ts';
-import type { Shape } from './shape.ts';
+import type { Schema } from './shape.ts';
 
-/** How long a list may be, and whether an item may stand in it twice. */
+/** The length limits of a list, and whether its items must be distinct. */
 interface ListLimits {
   readonly min?: number;
   readonly max?: number;
   readonly distinct?: boolean;
 }
 
-/** A list of values of one shape. A bad item does not keep the others from being checked. */
-export function listOf<T>(item: Shape<T>, plural: string, limits: ListLimits = {}): Shape<readonly T[]> {
+/** Returns the schema of a list of items. All items are validated, even after an invalid one. */
+export function listOf<T>(item: Schema<T>, plural: string, limits: ListLimits = {}): Schema<readonly T[]> {
   const min = limits.min ?? 0;
   const max = limits.max ?? 100_000;
   const expected = min > 0 ? `a list of at least ${min} ${plural}` : `a list of ${plural}`;
@@ -19,37 +19,37 @@ export function listOf<T>(item: Shape<T>, plural: string, limits: ListLimits = {
     expected,
     read(node, place) {
       if (!isSeq(node)) {
-        place.complain(node, { expected });
+        place.report(node, { expected });
         return UNREADABLE;
       }
       if (node.items.length < min || node.items.length > max) {
         const found = `a list of ${node.items.length}`;
-        place.complain(node, {
+        place.report(node, {
           found,
           expected: node.items.length < min ? expected : `at most ${max} ${plural}`,
         });
         return UNREADABLE;
       }
       const values: T[] = [];
-      let sound = true;
+      let isValid = true;
       node.items.forEach((each, index) => {
-        const value = item.read(each as Found, place.item(index));
+        const value = item.read(each as YamlValue, place.item(index));
         if (value === UNREADABLE) {
-          sound = false;
+          isValid = false;
         } else if (limits.distinct === true && values.includes(value)) {
-          const found = `${place.quote(each as Found)} a second time`;
-          place.item(index).complain(each as Found, { found, expected: `each of the ${plural} once` });
-          sound = false;
+          const found = `${place.quote(each as YamlValue)} a second time`;
+          place.item(index).report(each as YamlValue, { found, expected: `each of the ${plural} once` });
+          isValid = false;
         } else {
           values.push(value);
         }
       });
-      return sound ? values : UNREADABLE;
+      return isValid ? values : UNREADABLE;
     },
     print: (values) => values.map((value) => item.print(value)),
-    schema: () => ({
+    jsonSchema: () => ({
       type: 'array',
-      items: item.schema(),
+      items: item.jsonSchema(),
       ...(min > 0 ? { minItems: min } : {}),
       ...(limits.distinct === true ? { uniqueItems: true } : {}),
     }),

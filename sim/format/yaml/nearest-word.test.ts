@@ -4,7 +4,7 @@ import { editDistance, nearestWord } from './nearest-word.ts';
 
 const WORDS = ['isolate', 'partition', 'crash', 'join'];
 
-describe('the nearest word', () => {
+describe('nearestWord', () => {
   it.each([
     ['isolat', 'isolate'],
     ['isolaet', 'isolate'],
@@ -13,15 +13,15 @@ describe('the nearest word', () => {
     ['jon', 'join'],
     ['xyz', null],
     ['', null],
-  ])('to %j is %j', (written, nearest) => {
+  ])('corrects %j to %j', (written, nearest) => {
     expect(nearestWord(written, WORDS)).toBe(nearest);
   });
 
-  it('is the first of two that are equally near', () => {
+  it('returns the first of two equally close words', () => {
     expect(nearestWord('ab', ['aa', 'bb'])).toBe('aa');
   });
 
-  it('is the word itself when it is right', () => {
+  it('returns the word itself if it is correct', () => {
     fc.assert(
       fc.property(fc.array(fc.stringMatching(/^[a-z]{1,9}$/), { minLength: 1 }), fc.nat(), (words, n) => {
         const word = words[n % words.length] ?? '';

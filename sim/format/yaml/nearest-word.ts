@@ -1,6 +1,7 @@
 /**
- * The word nearest to what was written, or null if none is near: at most a third of the longer one's letters (and at
- * least one) may differ. The case of letters does not count. Of equally near words the first wins.
+ * Returns the word that is closest to `written`, for a "did you mean" hint, or null if none is close. The
+ * edit distance may be a third of the longer word's length, but at least 1. The comparison ignores case, and
+ * the first of equally close words wins.
  */
 export function nearestWord(written: string, words: readonly string[]): string | null {
   let best: string | null = null;
@@ -19,8 +20,8 @@ export function nearestWord(written: string, words: readonly string[]): string |
 }
 
 /**
- * How many letters must be inserted, removed, replaced or swapped with their neighbour to get from one word to the
- * other (optimal string alignment).
+ * Returns the optimal string alignment distance of two words: the number of insertions, deletions,
+ * substitutions and swaps of adjacent letters that turn one into the other.
  */
 export function editDistance(a: string, b: string): number {
   let beforeLast: number[] = [];

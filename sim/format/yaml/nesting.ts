@@ -1,8 +1,14 @@
-/** No file nests deeper; the parser's own stack, and its regular expressions, give up far above. */
+/**
+ * The nesting limits of a file. They are far below the depth at which the YAML parser's stack or regular
+ * expressions overflow.
+ */
 const MAX_BRACKETS = 40;
 const MAX_INDENTATION = 80;
 
-/** Where a text begins to nest far deeper than any such file does, as an offset; -1 if it does not. Quick and rough. */
+/**
+ * Returns the offset at which a text exceeds the nesting limits, or -1 if it does not. This is a fast
+ * approximation that runs before the parser.
+ */
 export function tooDeepAt(text: string): number {
   let depth = 0;
   for (let lineStart = 0; lineStart <= text.length;) {
@@ -11,7 +17,7 @@ export function tooDeepAt(text: string): number {
     let indented = true;
     for (let i = lineStart; i < lineEnd; i++) {
       const letter = text[i];
-      // Blanks, and the signs of lists and keys with a blank behind them, nest what follows.
+      // Leading spaces and the indicators `-`, `?` and `:` all count as indentation.
       if (indented && letter !== ' ' && !'-?:'.includes(letter ?? '')) {
         indented = false;
         if (letter === '#') break;

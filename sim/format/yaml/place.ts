@@ -2,47 +2,52 @@ import { isMap, isScalar, isSeq } from 'yaml';
 import type { Node } from 'yaml';
 import type { Problem } from './problem.ts';
 import { lookAlikeBetween } from './yaml-source.ts';
-import type { Found, YamlSource } from './yaml-source.ts';
+import type { YamlValue, YamlSource } from './yaml-source.ts';
 
-/** A name in the file that must exist: it can be checked only once the whole file has been read. */
-export interface Mention {
+/**
+ * A reference to a node or property in a file. It can be resolved only after the whole file has been parsed.
+ */
+export interface NameReference {
   readonly of: 'member' | 'node' | 'asker' | 'property';
   readonly name: string;
   readonly node: Node;
-  readonly place: Place;
+  readonly place: YamlLocation;
 }
 
-/** Longest piece of the source that is quoted in a message. */
+/** The maximum number of source characters that an error message quotes. */
 const QUOTED_LENGTH = 40;
 
-/** Where the reader stands in a document, and where it puts its complaints. */
-export class Place {
+/**
+ * A location in a YAML document during parsing, with the shared lists that collect the document's problems
+ * and references.
+ */
+export class YamlLocation {
   readonly source: YamlSource;
-  /** `faults[2].isolate`; empty at the top. */
+  /** The path from the root, such as `faults[2].isolate`. It is empty at the root. */
   readonly path: string;
   readonly problems: Problem[];
-  readonly mentions: Mention[];
+  readonly references: NameReference[];
 
-  constructor(source: YamlSource, path: string, problems: Problem[], mentions: Mention[]) {
+  constructor(source: YamlSource, path: string, problems: Problem[], references: NameReference[]) {
     this.source = source;
     this.path = path;
     this.problems = problems;
-    this.mentions = mentions;
+    this.references = references;
   }
 
-  /** The place of a key's value in the mapping here. */
-  key(key: string): Place {
+  /** Returns the location of a key's value in the mapping at this location. */
+  key(key: string): YamlLocation {
     const path = this.path === '' ? key : `${this.path}.${key}`;
-    return new Place(this.source, path, this.problems, this.mentions);
+    return new YamlLocation(this.source, path, this.problems, this.references);
   }
 
-  /** The place of an item in the list here. */
-  item(index: number): Place {
-    return new Place(this.source, `${this.path}[${index}]`, this.problems, this.mentions);
+  /** Returns the location of an item in the list at this location. */
+  item(index: number): YamlLocation {
+    return new YamlLocation(this.source, `${this.path}[${index}]`, this.problems, this.references);
   }
 
-  /** Adds a problem at the node; without `found` what stands there is quoted. */
-  complain(node: Node, problem: { found?: string; expected: string; nearest?: string | null }): void {
+  /** Records a problem at a YAML node. `found` defaults to a quotation of the node's source. */
+  report(node: Node, problem: { found?: string; expected: string; nearest?: string | null }): void {
     const offset = node.range?.[0] ?? 0;
     const { line, col } = this.source.lines.linePos(offset);
     this.problems.push({
@@ -56,14 +61,17 @@ export class Place {
     });
   }
 
-  /** Notes that the program which the file is for ignores something there. */
+  /** Records a warning that the program which owns the file format ignores this node. */
   ignore(node: Node, message: string): void {
     const { line, col } = this.source.lines.linePos(node.range?.[0] ?? 0);
     const where = this.path === '' ? '' : `${this.path}: `;
     this.source.ignored?.push({ message: `${where}${message}${this.lookAlikes(node)}`, line, column: col });
   }
 
-  /** Takes back what was said of the node's first letter, for something better to be said. Returns whether there was anything. */
+  /**
+   * Removes the problems recorded at a node's position, so that a more specific one can replace them. Returns
+   * whether there were any.
+   */
   retract(node: Node): boolean {
     const { line, col } = this.source.lines.linePos(node.range?.[0] ?? 0);
     const before = this.problems.length;
@@ -74,19 +82,22 @@ export class Place {
     return this.problems.length < before;
   }
 
-  /** Notes a name to be looked up once everything has been read. */
-  mention(of: Mention['of'], name: string, node: Node): void {
-    this.mentions.push({ of, name, node, place: this });
+  /** Records a name to resolve after the whole file has been parsed. */
+  addReference(of: NameReference['of'], name: string, node: Node): void {
+    this.references.push({ of, name, node, place: this });
   }
 
-  /** What looks like a plain character in a text or a key and is another one, with its column. */
+  /**
+   * Returns a hint about a Unicode look-alike of an ASCII character in a scalar, with its position, or an
+   * empty string.
+   */
   private lookAlikes(node: Node): string {
     if (!isScalar(node) || node.range === null || node.range === undefined) return '';
     const [from, to] = node.range;
     return lookAlikeBetween(this.source.text, from, to, this.source.lines);
   }
 
-  /** What stands there, in a few words. */
+  /** Describes a node briefly for an error message: its kind, or its truncated source text. */
   quote(node: Node): string {
     if (isMap(node)) return node.items.length === 0 ? 'an empty mapping' : 'a mapping';
     if (isSeq(node)) return node.items.length === 0 ? 'an empty list' : 'a list';
@@ -98,8 +109,8 @@ export class Place {
   }
 }
 
-/** What a plain scalar says, as it was written; null for anything else. */
-export function writtenText(node: Found): string | null {
+/** Returns the text of a scalar as it was written, or null if the node is not a scalar. */
+export function writtenText(node: YamlValue): string | null {
   if (!isScalar(node)) return null;
   if (typeof node.value === 'string') return node.value;
   return node.source ?? null;

@@ -1,48 +1,51 @@
 import { LineCounter, isAlias, isMap, isNode, isScalar, isSeq, parseDocument, visit } from 'yaml';
 import type { Document } from 'yaml';
 
-/** A place in a text. Both count from 1. */
-export interface TextPlace {
+/** A position in a text. Lines and columns count from 1. */
+export interface TextPosition {
   readonly line: number;
   readonly column: number;
 }
 
-/** What a text holds, or its first mistake. */
-export type PlainData = { readonly value: unknown } | ({ readonly mistake: string } & TextPlace);
+/** The parsed value of a document, or its first syntax error with the position. */
+export type PlainData = { readonly value: unknown } | ({ readonly mistake: string } & TextPosition);
 
-/** Reads a document that others have written, as YAML or JSON, of any size and depth. */
+/** Parses a third-party YAML or JSON document, without limits on size or depth. */
 export function readPlainData(text: string): PlainData {
   try {
-    // It is far quicker.
+    // Try JSON first, because its parser is much faster.
     return { value: JSON.parse(text) as unknown };
   } catch {
-    // JSON is YAML, too, whose reader knows the place.
+    // JSON is a subset of YAML, and the YAML parser reports the position of an error.
   }
-  const { document, placeAt } = parsed(text);
+  const { document, positionAt } = parseWithPositions(text);
   const [error] = document.errors;
   if (error !== undefined) {
     const mistake = error.code === 'MULTIPLE_DOCS' ? 'a second document starts here' : error.message;
-    return { mistake, ...placeAt(error.pos[0]) };
+    return { mistake, ...positionAt(error.pos[0]) };
   }
-  const wrong: PlainData[] = [];
+  const aliasErrors: PlainData[] = [];
   visit(document, {
     Alias(_key, alias, path) {
       const target = alias.resolve(document);
       if (target !== undefined && !path.includes(target)) return;
       const mistake = `*${alias.source} ${target === undefined ? 'has no anchor before it' : 'is a part of its own value'}`;
-      wrong.push({ mistake, ...placeAt(alias.range?.[0] ?? 0) });
+      aliasErrors.push({ mistake, ...positionAt(alias.range?.[0] ?? 0) });
     },
   });
   try {
-    return wrong[0] ?? { value: document.toJS({ maxAliasCount: 100_000 }) as unknown };
+    return aliasErrors[0] ?? { value: document.toJS({ maxAliasCount: 100_000 }) as unknown };
   } catch (thrown) {
     return { mistake: (thrown as Error).message, line: 1, column: 1 };
   }
 }
 
-/** Where the key or the item stands that a path leads to; if there is none, the last one on the way. */
-export function placeOfPath(text: string, path: readonly string[]): TextPlace {
-  const { document, placeAt } = parsed(text);
+/**
+ * Returns the position of the key or list item at `path`. If the path does not exist, returns the position of
+ * its longest existing prefix.
+ */
+export function positionOfPath(text: string, path: readonly string[]): TextPosition {
+  const { document, positionAt } = parseWithPositions(text);
   let node: unknown = document.contents;
   let offset = 0;
   for (const step of path) {
@@ -51,18 +54,21 @@ export function placeOfPath(text: string, path: readonly string[]): TextPlace {
       ? node.items.find(({ key }) => isScalar(key) && String(key.value) === step)
       : undefined;
     node = isSeq(node) ? node.items[Number(step)] : pair?.value;
-    const shown = pair?.key ?? node;
-    if (isNode(shown)) offset = shown.range?.[0] ?? offset;
+    const anchorNode = pair?.key ?? node;
+    if (isNode(anchorNode)) offset = anchorNode.range?.[0] ?? offset;
   }
-  return placeAt(offset);
+  return positionAt(offset);
 }
 
-function parsed(text: string): { document: Document; placeAt: (offset: number) => TextPlace } {
+function parseWithPositions(text: string): {
+  document: Document;
+  positionAt: (offset: number) => TextPosition;
+} {
   const lineCounter = new LineCounter();
   const document = parseDocument(text, { prettyErrors: false, merge: true, logLevel: 'error', lineCounter });
-  const placeAt = (offset: number): TextPlace => {
+  const positionAt = (offset: number): TextPosition => {
     const { line, col } = lineCounter.linePos(offset);
     return { line, column: col };
   };
-  return { document, placeAt };
+  return { document, positionAt };
 }

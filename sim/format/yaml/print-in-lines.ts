@@ -1,15 +1,18 @@
 import { Document, isCollection, isMap, isPair, isSeq } from 'yaml';
 import type { Plain } from './shape.ts';
 
-/** Writes plain data as people write a scenario's file. */
-export function printInLines(plain: Plain): string {
+/** Formats plain data as YAML in the style of a handwritten scenario file. */
+export function formatYaml(plain: Plain): string {
   const document = new Document(plain, { aliasDuplicateObjects: false });
-  if (isMap(document.contents)) for (const { value } of document.contents.items) inLines(value);
+  if (isMap(document.contents)) for (const { value } of document.contents.items) applyFlowStyle(value);
   return document.toString({ lineWidth: 110 });
 }
 
-/** Puts in one line what people write in one: each fault, each request, the settings of the network. */
-function inLines(node: unknown): void {
+/**
+ * Applies flow style to the collections that people write on one line, such as a fault, a request or the
+ * network settings.
+ */
+function applyFlowStyle(node: unknown): void {
   if (!isCollection(node)) return;
   const inside: readonly unknown[] = node.items.map((item: unknown) => (isPair(item) ? item.value : item));
   if (!inside.some(isCollection)) {
@@ -18,6 +21,6 @@ function inLines(node: unknown): void {
   }
   for (const item of inside) {
     if (isSeq(node) && isCollection(item)) item.flow = true;
-    else inLines(item);
+    else applyFlowStyle(item);
   }
 }

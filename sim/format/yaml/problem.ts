@@ -5,29 +5,32 @@ export interface Problem {
   readonly file: string;
   readonly line: number;
   readonly column: number;
-  /** Where it stands in the document, such as `faults[2].isolate`; empty for the file as a whole. */
+  /**
+   * The path of the value in the document, such as `faults[2].isolate`. It is empty for a problem of the
+   * whole file.
+   */
   readonly path: string;
-  /** What stands there, as written. */
+  /** A description of the invalid value, usually its source text. */
   readonly found: string;
-  /** What may stand there. */
+  /** A description of the valid values. */
   readonly expected: string;
-  /** What was probably meant, or null. */
+  /** A suggested correction, or null. */
   readonly nearest: string | null;
 }
 
-/** The problem in one sentence, without its position. */
-export function sentenceOf(problem: Problem): string {
+/** Formats a problem as one sentence, without its line and column. */
+export function problemMessageOf(problem: Problem): string {
   const where = problem.path === '' ? '' : `${problem.path}: `;
   const hint = problem.nearest === null ? '' : `; did you mean ${problem.nearest}?`;
   return `${where}found ${problem.found}, expected ${problem.expected}${hint}`;
 }
 
-/** The problem as a line that editors and terminals can follow: `file:line:column: …`. */
+/** Formats a problem with a position that editors and terminals can follow: `file:line:column: …`. */
 export function describeProblem(problem: Problem): string {
-  return `${problem.file}:${problem.line}:${problem.column}: ${sentenceOf(problem)}`;
+  return `${problem.file}:${problem.line}:${problem.column}: ${problemMessageOf(problem)}`;
 }
 
-/** The problems as a system reports them to the command. */
+/** Converts problems to the form in which a system reports errors in a file. */
 export function mistakesOf(problems: readonly Problem[]): readonly FileMistake[] {
-  return problems.map((each) => ({ message: sentenceOf(each), line: each.line, column: each.column }));
+  return problems.map((each) => ({ message: problemMessageOf(each), line: each.line, column: each.column }));
 }

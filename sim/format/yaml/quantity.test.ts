@@ -26,7 +26,7 @@ describe('a duration in Go notation', () => {
     ['1.00000000000000s', 1_000_000],
     ['00000000000000001s', 1_000_000],
     ['0.000000000000h', 0],
-  ])('reads %s', (text, micros) => {
+  ])('parses %s', (text, micros) => {
     expect(parseDuration(text)).toBe(micros);
   });
 
@@ -66,17 +66,17 @@ describe('a duration in Go notation', () => {
     '9999999h',
     'Infinitys',
     '1S',
-  ])('refuses %j', (text) => {
+  ])('rejects %j', (text) => {
     expect(parseDuration(text)).toBeNull();
   });
 
-  it('is written as Go writes it', () => {
+  it('is formatted as Go formats it', () => {
     expect(
       [0, 1, 1_250, 200_000, 1_500_000, 90_000_000, 3_600_000_000, 5_400_000_001].map(formatDuration),
     ).toEqual(['0s', '1us', '1.25ms', '200ms', '1.5s', '1m30s', '1h', '1h30m0.000001s']);
   });
 
-  it('keeps every microsecond when it is written and read', () => {
+  it('survives a round trip to the microsecond', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: LONGEST_DURATION }), (micros) => {
         expect(parseDuration(formatDuration(micros))).toBe(micros);
@@ -85,7 +85,7 @@ describe('a duration in Go notation', () => {
     );
   });
 
-  it('adds up exactly, however it is cut into pieces', () => {
+  it('sums exactly, however it is split into components', () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 0, max: 99 }),
@@ -112,7 +112,7 @@ describe('quantities', () => {
     ['a rate', rates, '30/m', 0.5],
     ['a bandwidth', bandwidths, '64kB/s', 64_000],
     ['a bandwidth', bandwidths, '10MB/s', 10_000_000],
-  ])('reads %s', (_what, quantity, text, value) => {
+  ])('parse %s', (_what, quantity, text, value) => {
     expect(quantity.parse(text)).toBe(value);
   });
 
@@ -126,7 +126,7 @@ describe('quantities', () => {
     ['5/h', rates],
     ['0B/s', bandwidths],
     ['1KB/s', bandwidths],
-  ])('refuse %s', (text, quantity) => {
+  ])('reject %s', (text, quantity) => {
     expect(quantity.parse(text)).toBeNull();
   });
 
@@ -142,7 +142,7 @@ describe('quantities', () => {
     ['bandwidths', bandwidths, fc.integer({ min: 1, max: 100_000_000_000 })],
   ];
 
-  it.each(samples)('%s are read as they were written, and match their pattern', (_what, quantity, values) => {
+  it.each(samples)('%s survive a round trip, and match their pattern', (_what, quantity, values) => {
     fc.assert(
       fc.property(values, (value) => {
         const text = quantity.print(value);

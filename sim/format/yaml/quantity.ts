@@ -2,27 +2,30 @@ import { DURATION_PATTERN, formatDuration, parseDuration } from '../../index.ts'
 import type { Micros } from '../../index.ts';
 import { writtenText } from './place.ts';
 import { UNREADABLE } from './shape.ts';
-import type { Shape } from './shape.ts';
+import type { Schema } from './shape.ts';
 
-/** A value with its unit, read from what was written. */
+/** The syntax of a number with a unit, such as a duration or a percentage. */
 export interface Quantity {
-  /** For messages: `a duration such as 200ms`. */
+  /** A description of the valid values for error messages, such as `a duration such as 200ms`. */
   readonly expected: string;
-  /** The value, or null if the text is none. */
+  /** Parses a text. Returns null if it is invalid. */
   parse(text: string): number | null;
   print(value: number): string;
-  /** Regular expression (without anchors) of what is accepted. */
+  /** A regular expression, without anchors, for the accepted texts. */
   readonly pattern: string;
-  /** What to write instead of a bare number, if the unit was forgotten. */
+  /** The unit to suggest if a number is written without one. */
   readonly unit: string;
-  /** What a bare number means that is written in another way; null if it lacks the unit only. */
-  readonly meant?: (text: string) => string | null;
+  /**
+   * Suggests a correction for a bare number in another notation, such as `5%` for `0.05`. Returns null if
+   * only the unit is missing.
+   */
+  readonly suggest?: (text: string) => string | null;
 }
 
 /** An inclusive range; both ends are equal where a single value was written. */
 export type Range = readonly [min: number, max: number];
 
-/** Durations: Go's notation, exact microseconds from 0 up. */
+/** The syntax of durations: Go's notation, parsed to a non-negative integer of microseconds. */
 export const durations: Quantity = {
   expected: 'a duration with its unit, not negative, such as 200ms, 1.5s or 1m30s',
   parse: parseDuration,
@@ -31,24 +34,25 @@ export const durations: Quantity = {
   unit: 's',
 };
 
-/** Shares, as fractions from 0 to 1. */
+/** The syntax of percentages, which are parsed to fractions from 0 to 1. */
 export const percentages: Quantity = {
   expected: 'a share from 0% to 100%',
   parse(text) {
     const match = /^(\d{1,3}(?:\.\d{1,6})?)%$/.exec(text);
-    // `2.5e-2`, not 2.5 / 100, which may miss the nearest number.
+    // Parse `2.5e-2` instead of dividing 2.5 by 100, which may not give the nearest double.
     const value = match === null ? null : Number(`${match[1] ?? ''}e-2`);
     return value === null || value > 1 ? null : value;
   },
-  // A fraction such as 0.07 times 100 is not quite 7: twelve digits are more than were ever written.
+  // 0.07 * 100 is not exactly 7. Twelve significant digits remove that error, and exceed what a file can
+  // state.
   print: (value) => `${Number((value * 100).toPrecision(12))}%`,
   pattern: '\\d{1,3}(\\.\\d{1,6})?%',
   unit: '%',
-  /** `0.05` is a fraction. */
-  meant: (text) => (/^0?\.\d*[1-9]\d*$/.test(text) ? percentages.print(Number(text)) : null),
+  /** A bare number such as `0.05` is taken to be a fraction. */
+  suggest: (text) => (/^0?\.\d*[1-9]\d*$/.test(text) ? percentages.print(Number(text)) : null),
 };
 
-/** Clock errors in parts per million; negative ones are slow. */
+/** The syntax of clock drift in parts per million. A negative value is a slow clock. */
 export const partsPerMillion: Quantity = {
   expected: 'a clock error of at most 100000ppm, in whole parts per million, such as 500ppm',
   parse(text) {
@@ -62,7 +66,7 @@ export const partsPerMillion: Quantity = {
   unit: 'ppm',
 };
 
-/** How often something happens, per second. */
+/** The syntax of event rates, which are parsed to events per second. */
 export const rates: Quantity = {
   expected: 'a rate of at most 1000/s, such as 5/s, 0.5/s or 30/m',
   parse(text) {
@@ -87,7 +91,7 @@ const BYTES: readonly (readonly [name: string, bytes: number])[] = [
   ['B/s', 1],
 ];
 
-/** Bytes per second. */
+/** The syntax of bandwidths, which are parsed to bytes per second. */
 export const bandwidths: Quantity = {
   expected: 'a bandwidth from 1B/s to 100GB/s, such as 64kB/s or 10MB/s',
   parse(text) {
@@ -105,8 +109,8 @@ export const bandwidths: Quantity = {
   unit: 'B/s',
 };
 
-/** One value of a quantity, within bounds. */
-export function single(quantity: Quantity, bounds: Range = [-Infinity, Infinity]): Shape<number> {
+/** Returns the schema of a single value of a quantity, within inclusive bounds. */
+export function single(quantity: Quantity, bounds: Range = [-Infinity, Infinity]): Schema<number> {
   const expected = `${quantity.expected}${formatBounds(quantity, bounds)}`;
   return {
     expected,
@@ -114,16 +118,16 @@ export function single(quantity: Quantity, bounds: Range = [-Infinity, Infinity]
       const text = writtenText(node);
       const value = text === null ? null : quantity.parse(text);
       if (value !== null && value >= bounds[0] && value <= bounds[1]) return value;
-      place.complain(node, { expected, nearest: text === null ? null : withUnit(quantity, bounds, text) });
+      place.report(node, { expected, nearest: text === null ? null : withUnit(quantity, bounds, text) });
       return UNREADABLE;
     },
     print: (value) => quantity.print(value),
-    schema: () => ({ type: 'string', pattern: `^${quantity.pattern}$` }),
+    jsonSchema: () => ({ type: 'string', pattern: `^${quantity.pattern}$` }),
   };
 }
 
-/** A range of a quantity, `a..b`, or a single value for both ends. */
-export function range(quantity: Quantity, bounds: Range = [-Infinity, Infinity]): Shape<Range> {
+/** Returns the schema of a range `a..b` of a quantity. A single value stands for both ends. */
+export function range(quantity: Quantity, bounds: Range = [-Infinity, Infinity]): Schema<Range> {
   const example = `${quantity.print(1)}..${quantity.print(1)}`;
   const expected = `${quantity.expected}${formatBounds(quantity, bounds)}, or a range a..b of these`;
   return {
@@ -133,11 +137,11 @@ export function range(quantity: Quantity, bounds: Range = [-Infinity, Infinity])
       const ends = text === null ? null : parseRange(quantity, text);
       if (ends !== null && ends[0] > ends[1]) {
         const nearest = `${quantity.print(ends[1])}..${quantity.print(ends[0])}`;
-        place.complain(node, { expected: 'a range with min at most max', nearest });
+        place.report(node, { expected: 'a range with min at most max', nearest });
         return UNREADABLE;
       }
       if (ends !== null && ends[0] >= bounds[0] && ends[1] <= bounds[1]) return ends;
-      place.complain(node, {
+      place.report(node, {
         expected,
         nearest: text === null ? null : rangeWithUnit(quantity, bounds, text),
       });
@@ -145,7 +149,7 @@ export function range(quantity: Quantity, bounds: Range = [-Infinity, Infinity])
     },
     print: ([min, max]) =>
       min === max ? quantity.print(min) : `${quantity.print(min)}..${quantity.print(max)}`,
-    schema: () => ({
+    jsonSchema: () => ({
       type: 'string',
       pattern: `^${quantity.pattern}(\\.\\.${quantity.pattern})?$`,
       examples: [example],
@@ -153,8 +157,8 @@ export function range(quantity: Quantity, bounds: Range = [-Infinity, Infinity])
   };
 }
 
-/** A range of durations in microseconds. */
-export function durationRange(min: Micros, max: Micros): Shape<Range> {
+/** Returns the schema of a range of durations, with bounds in microseconds. */
+export function durationRange(min: Micros, max: Micros): Schema<Range> {
   return range(durations, [min, max]);
 }
 
@@ -165,7 +169,7 @@ function parseRange(quantity: Quantity, text: string): Range | null {
   return min === null || max === null ? null : [min, max];
 }
 
-/** The bounds, where they are tighter than what can be written at all. */
+/** Formats the bounds for an error message, if they are tighter than the quantity's own limits. */
 function formatBounds(quantity: Quantity, [min, max]: Range): string {
   if (max < Infinity && quantity !== partsPerMillion) {
     return ` (from ${quantity.print(Math.max(min, 0))} to ${quantity.print(max)})`;
@@ -174,9 +178,12 @@ function formatBounds(quantity: Quantity, [min, max]: Range): string {
   return min === 1 ? ' (above 0)' : ` (at least ${quantity.print(min)})`;
 }
 
-/** The text with the unit that it lacks; null if that is not what is wrong, or would be out of bounds too. */
+/**
+ * Suggests the text with its missing unit added. Returns null if the result would still be invalid or out of
+ * bounds.
+ */
 function withUnit(quantity: Quantity, bounds: Range, text: string): string | null {
-  const candidate = quantity.meant?.(text) ?? `${text}${quantity.unit}`;
+  const candidate = quantity.suggest?.(text) ?? `${text}${quantity.unit}`;
   const value = quantity.parse(text) === null ? quantity.parse(candidate) : null;
   return value !== null && value >= bounds[0] && value <= bounds[1] ? candidate : null;
 }
@@ -185,10 +192,10 @@ function rangeWithUnit(quantity: Quantity, bounds: Range, text: string): string 
   const cut = text.indexOf('..');
   if (cut < 0) return withUnit(quantity, bounds, text);
   const last = text.slice(cut + 2);
-  // `50..200ms` lacks the unit of its second end at its first.
+  // In `50..200ms`, the first number takes the unit of the second.
   const unit = /^[\d.]*(\D.*)$/.exec(last)?.[1] ?? quantity.unit;
   const completed = [text.slice(0, cut), last]
-    .map((end) => (/^[\d.]+$/.test(end) ? (quantity.meant?.(end) ?? `${end}${unit}`) : end))
+    .map((end) => (/^[\d.]+$/.test(end) ? (quantity.suggest?.(end) ?? `${end}${unit}`) : end))
     .join('..');
   const ends = completed === text ? null : parseRange(quantity, completed);
   return ends !== null && ends[0] >= bounds[0] && ends[1] <= bounds[1] ? completed : null;

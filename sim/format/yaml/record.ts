@@ -1,24 +1,24 @@
 import { Scalar, isMap, isScalar } from 'yaml';
 import type { YAMLMap } from 'yaml';
 import { nearestWord } from './nearest-word.ts';
-import type { Place } from './place.ts';
+import type { YamlLocation } from './place.ts';
 import { UNREADABLE } from './shape.ts';
-import type { JsonSchema, Plain, Shape } from './shape.ts';
-import type { Found } from './yaml-source.ts';
+import type { JsonSchema, Plain, Schema } from './shape.ts';
+import type { YamlValue } from './yaml-source.ts';
 
-/** One key of a mapping. */
+/** The definition of one key of a YAML mapping. */
 export interface Field<K extends string, T, O extends boolean> {
   readonly key: K;
-  readonly shape: Shape<T>;
+  readonly shape: Schema<T>;
   readonly optional: O;
   /** One sentence for editors and for the reference. */
   readonly doc: string;
 }
 
-/** A field of whatever key and value. */
+/** A field with any key and any type of value. */
 export type AnyField = Field<string, unknown, boolean>;
 
-/** The value of a mapping with these fields. */
+/** The type of the object that a mapping with the fields `F` is parsed to. */
 export type RecordOf<F extends readonly AnyField[]> = {
   readonly [E in Extract<F[number], { readonly optional: false }> as E['key']]: FieldValue<E>;
 } & {
@@ -27,26 +27,26 @@ export type RecordOf<F extends readonly AnyField[]> = {
 
 type FieldValue<E> = E extends Field<string, infer T, boolean> ? T : never;
 
-/** A key that must be there. */
-export function required<K extends string, T>(key: K, shape: Shape<T>, doc: string): Field<K, T, false> {
+/** Defines a required key of a mapping. */
+export function required<K extends string, T>(key: K, shape: Schema<T>, doc: string): Field<K, T, false> {
   return { key, shape, optional: false, doc };
 }
 
-/** A key that may be left out. */
-export function optional<K extends string, T>(key: K, shape: Shape<T>, doc: string): Field<K, T, true> {
+/** Defines an optional key of a mapping. */
+export function optional<K extends string, T>(key: K, shape: Schema<T>, doc: string): Field<K, T, true> {
   return { key, shape, optional: true, doc };
 }
 
 /**
- * A mapping with these keys and no others, read in this order. The values of `idle` keys are checked too, and then
- * dropped: other readers of the file use them.
+ * Returns the schema of a mapping that has the given keys and no others. They are parsed in the given order.
+ * The `unused` keys are validated and then dropped, because only other readers of the file need them.
  */
 export function record<const F extends readonly AnyField[]>(
   what: string,
   fields: F,
-  idle: readonly AnyField[] = [],
-): Shape<RecordOf<F>> {
-  const all = [...fields, ...idle];
+  unused: readonly AnyField[] = [],
+): Schema<RecordOf<F>> {
+  const all = [...fields, ...unused];
   return {
     expected: what,
     read(node, place) {
@@ -54,24 +54,24 @@ export function record<const F extends readonly AnyField[]>(
       if (keys === null) return UNREADABLE;
       const { items } = keys;
       const value: Record<string, unknown> = {};
-      let { sound } = keys;
+      let { isValid } = keys;
       for (const field of all) {
         const item = items.get(field.key);
         if (item === undefined) {
           if (field.optional) continue;
-          place.complain(node, {
+          place.report(node, {
             found: `no ${field.key}`,
             expected: `${field.key}: ${field.shape.expected}`,
           });
-          sound = false;
+          isValid = false;
           continue;
         }
         const read = field.shape.read(item.value, place.key(field.key));
-        if (read === UNREADABLE) sound = false;
-        else if (!idle.includes(field)) value[field.key] = read;
+        if (read === UNREADABLE) isValid = false;
+        else if (!unused.includes(field)) value[field.key] = read;
       }
-      // Every required key is there and of its type, every other one absent or of its type.
-      return sound ? (value as RecordOf<F>) : UNREADABLE;
+      // The cast is safe: all required keys are present, and every value has passed its schema.
+      return isValid ? (value as RecordOf<F>) : UNREADABLE;
     },
     print(value) {
       const from: { readonly [key: string]: unknown } = value;
@@ -82,13 +82,13 @@ export function record<const F extends readonly AnyField[]>(
       }
       return plain;
     },
-    schema: () => recordSchema(all),
+    jsonSchema: () => recordSchema(all),
   };
 }
 
 function recordSchema(fields: readonly AnyField[]): JsonSchema {
   const properties: Record<string, Plain> = {};
-  for (const field of fields) properties[field.key] = { description: field.doc, ...field.shape.schema() };
+  for (const field of fields) properties[field.key] = { description: field.doc, ...field.shape.jsonSchema() };
   const needed = fields.filter((field) => !field.optional).map((field) => field.key);
   return {
     type: 'object',
@@ -101,80 +101,89 @@ function recordSchema(fields: readonly AnyField[]): JsonSchema {
 /** A key of a mapping with its value. */
 interface Item {
   readonly key: Scalar;
-  readonly value: Found;
+  readonly value: YamlValue;
 }
 
-/** The known keys of a mapping with their values, and whether it has no others. */
+/** The known keys of a mapping with their values, and whether all its keys are valid. */
 interface Keys {
   readonly items: ReadonlyMap<string, Item>;
-  readonly sound: boolean;
+  readonly isValid: boolean;
 }
 
 /**
- * The known keys of a mapping; null if it is none. Complains of keys that are unknown or occur twice, and leaves them out. In
- * another program's file, unknown keys are ignored, and a section may be empty.
+ * Returns the known keys of a mapping, or null if the node is not a mapping. Unknown and duplicate keys are
+ * reported and omitted. In another program's file format, unknown keys only cause a warning, and a section
+ * may be empty.
  */
-function readKeys(node: Found, what: string, fields: readonly AnyField[], place: Place): Keys | null {
+function readKeys(
+  node: YamlValue,
+  what: string,
+  fields: readonly AnyField[],
+  place: YamlLocation,
+): Keys | null {
   const known = fields.map((field) => field.key);
   const { ignored } = place.source;
   const items = new Map<string, Item>();
-  if (ignored !== undefined && isScalar(node) && node.value === null) return { items, sound: true };
+  if (ignored !== undefined && isScalar(node) && node.value === null) return { items, isValid: true };
   if (!isMap(node)) {
-    place.complain(node, { expected: what });
+    place.report(node, { expected: what });
     return null;
   }
-  let sound = true;
+  let isValid = true;
   for (const pair of node.items) {
-    const key = pair.key as Found;
+    const key = pair.key as YamlValue;
     if (!isScalar(key)) {
-      place.complain(key, {
+      place.report(key, {
         found: `${place.quote(key)} as a key`,
         expected: `one of the keys ${known.join(', ')}`,
       });
-      sound = false;
+      isValid = false;
       continue;
     }
     const name = String(key.value);
     const first = items.get(name);
     if (first !== undefined) {
       const { line } = place.source.lines.linePos(first.key.range?.[0] ?? 0);
-      place.complain(key, {
+      place.report(key, {
         found: `the key ${name} a second time`,
         expected: `it once (first on line ${line})`,
       });
-      sound = false;
+      isValid = false;
     } else if (known.includes(name)) {
       items.set(name, { key, value: valueOf(pair.value, key) });
     } else {
       const expected = `one of the keys ${known.join(', ')}`;
-      const nearest = nearestWord(name, known) ?? oneLevelDown(name, fields, node);
+      const nearest = nearestWord(name, known) ?? suggestNestedKey(name, fields, node);
       if (ignored === undefined) {
-        place.complain(key, { found: `the unknown key ${name}`, expected, nearest });
-        sound = false;
+        place.report(key, { found: `the unknown key ${name}`, expected, nearest });
+        isValid = false;
       } else {
         const hint = nearest === null ? '' : `; did you mean ${nearest}?`;
         place.ignore(key, `the unknown key ${name} is ignored${hint}`);
       }
     }
   }
-  return { items, sound };
+  return { items, isValid };
 }
 
 /**
- * Where a key belongs that stands beside the mapping that it should be in; null if there is no such mapping. Of several, the
- * one that the file has.
+ * Suggests the nested section that a misplaced key belongs in, or returns null if no section has that key. A
+ * section that the file already has is preferred.
  */
-function oneLevelDown(name: string, fields: readonly AnyField[], beside: YAMLMap): string | null {
+function suggestNestedKey(name: string, fields: readonly AnyField[], beside: YAMLMap): string | null {
   const having = fields.filter(({ shape }) =>
-    Object.hasOwn((shape.schema()['properties'] ?? {}) as object, name),
+    Object.hasOwn((shape.jsonSchema()['properties'] ?? {}) as object, name),
   );
   const field = having.find(({ key }) => beside.has(key)) ?? having[0];
   return field === undefined ? null : `${field.key}: { ${name}: … }`;
 }
 
-/** The value of a key; a key without one (`{ a, b }`) has nothing, right behind it. */
-function valueOf(value: unknown, key: Scalar): Found {
-  if (value !== null && value !== undefined) return value as Found;
+/**
+ * Returns the value node of a key. A key without a value, as in `{ a, b }`, gets a null scalar that is
+ * positioned right after it.
+ */
+function valueOf(value: unknown, key: Scalar): YamlValue {
+  if (value !== null && value !== undefined) return value as YamlValue;
   const nothing = new Scalar(null);
   const end = key.range?.[1] ?? 0;
   nothing.range = [end, end, end];

@@ -1,15 +1,17 @@
 import { isAlias, isMap, isNode, isScalar, isSeq } from 'yaml';
 import type { Node, Pair, YAMLMap } from 'yaml';
 
-/** Reports a node with what was found there and what may stand there. */
+/**
+ * A callback that reports a problem at a YAML node, with descriptions of the actual and the expected value.
+ */
 export type Report = (node: Node, found: string, expected: string) => void;
 
-/** More values than any such file has: aliases of aliases could stand for billions. */
+/** The maximum number of values after expansion. Nested aliases could otherwise expand to billions. */
 const MAX_VALUES = 100_000;
 
 /**
- * Puts the value of its anchor in the place of each alias, and the keys of its value in the place of each merge key (`<<`). A
- * value with several aliases stays one object, so its positions are those of its anchor.
+ * Replaces each alias with its anchor's value, and each merge key (`<<`) with the keys of its value. A value
+ * with several aliases remains one object, so errors are reported at its anchor.
  */
 export function resolveAliases(root: Node, report: Report): void {
   new AliasResolver(report).resolve(root);
@@ -18,14 +20,14 @@ export function resolveAliases(root: Node, report: Report): void {
 class AliasResolver {
   private readonly report: Report;
   private readonly anchors = new Map<string, Node>();
-  /** The values whose end has been reached, with the number of values within them. */
+  /** The nodes that are completely resolved, each with the number of values that it contains. */
   private readonly sizes = new Map<Node, number>();
 
   constructor(report: Report) {
     this.report = report;
   }
 
-  /** Resolves what is below the node. Returns how many values there are. */
+  /** Resolves the aliases within a node, and returns the number of values that it contains. */
   resolve(node: Node): number {
     if (!isAlias(node) && node.anchor !== undefined) this.anchors.set(node.anchor, node);
     let size = 1;
@@ -69,7 +71,10 @@ class AliasResolver {
     return null;
   }
 
-  /** The keys that a mapping has itself stay as they are, and earlier merges win over later ones. */
+  /**
+   * Applies a mapping's merge keys. Its own keys take precedence, and earlier merges take precedence over
+   * later ones.
+   */
   private merge(map: YAMLMap): void {
     const merges = map.items.filter(isMerge);
     if (merges.length === 0) return;

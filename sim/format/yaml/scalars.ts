@@ -3,76 +3,76 @@ import { nearestWord } from './nearest-word.ts';
 import { writtenText } from './place.ts';
 import type { Range } from './quantity.ts';
 import { UNREADABLE } from './shape.ts';
-import type { Shape } from './shape.ts';
+import type { Schema } from './shape.ts';
 
-/** A text; `pattern` must match all of it. */
-export function text(expected: string, pattern: string, maxLength = 200): Shape<string> {
+/** Returns the schema of a string that matches `pattern` completely. */
+export function text(expected: string, pattern: string, maxLength = 200): Schema<string> {
   const whole = new RegExp(`^(?:${pattern})$`, 'u');
   return {
     expected,
     read(node, place) {
-      // A text that looks like a number is one to YAML; here it is what was written.
+      // YAML parses text that looks like a number as a number, so use the source text.
       const written = writtenText(node);
       if (written !== null && written.length <= maxLength && whole.test(written)) return written;
-      place.complain(node, { expected });
+      place.report(node, { expected });
       return UNREADABLE;
     },
     print: (value) => value,
-    schema: () => ({ type: 'string', pattern: `^(${pattern})$`, maxLength }),
+    jsonSchema: () => ({ type: 'string', pattern: `^(${pattern})$`, maxLength }),
   };
 }
 
-/** `true` or `false`. */
-export const truth: Shape<boolean> = {
+/** The schema of a boolean: `true` or `false`. */
+export const booleanSchema: Schema<boolean> = {
   expected: 'true or false',
   read(node, place) {
     if (isScalar(node) && typeof node.value === 'boolean') return node.value;
     const written = writtenText(node);
-    const meant =
+    const intended =
       written === 'yes' || written === 'on' ? 'true' : written === 'no' || written === 'off' ? 'false' : null;
-    const nearest = meant ?? (written === null ? null : nearestWord(written, ['true', 'false']));
-    place.complain(node, { expected: this.expected, nearest });
+    const nearest = intended ?? (written === null ? null : nearestWord(written, ['true', 'false']));
+    place.report(node, { expected: this.expected, nearest });
     return UNREADABLE;
   },
   print: (value) => value,
-  schema: () => ({ type: 'boolean' }),
+  jsonSchema: () => ({ type: 'boolean' }),
 };
 
-/** One of a few words. */
-export function oneOf<const W extends string>(words: readonly W[]): Shape<W> {
-  const expected = words.length === 1 ? (words[0] ?? '') : `one of ${words.join(', ')}`;
+/** Returns the schema of a string from a fixed list. */
+export function oneOf<const W extends string>(choices: readonly W[]): Schema<W> {
+  const expected = choices.length === 1 ? (choices[0] ?? '') : `one of ${choices.join(', ')}`;
   return {
     expected,
     read(node, place) {
       const written = writtenText(node);
-      const word = words.find((known) => known === written);
-      if (word !== undefined) return word;
-      place.complain(node, { expected, nearest: written === null ? null : nearestWord(written, words) });
+      const choice = choices.find((known) => known === written);
+      if (choice !== undefined) return choice;
+      place.report(node, { expected, nearest: written === null ? null : nearestWord(written, choices) });
       return UNREADABLE;
     },
     print: (value) => value,
-    schema: () => ({ enum: words }),
+    jsonSchema: () => ({ enum: choices }),
   };
 }
 
-/** A whole number within bounds. */
-export function count(min: number, max: number): Shape<number> {
+/** Returns the schema of an integer within inclusive bounds. */
+export function count(min: number, max: number): Schema<number> {
   const expected = `a whole number from ${min} to ${max}`;
   return {
     expected,
     read(node, place) {
       const value = wholeNumber(writtenText(node));
       if (value !== null && value >= min && value <= max) return value;
-      place.complain(node, { expected });
+      place.report(node, { expected });
       return UNREADABLE;
     },
     print: (value) => value,
-    schema: () => ({ type: 'integer', minimum: min, maximum: max }),
+    jsonSchema: () => ({ type: 'integer', minimum: min, maximum: max }),
   };
 }
 
-/** A whole number, or a range `3..7` of which one is drawn. */
-export function countRange(min: number, max: number): Shape<Range> {
+/** Returns the schema of an integer, or of a range such as `3..7` from which a seed draws one. */
+export function countRange(min: number, max: number): Schema<Range> {
   const expected = `a whole number from ${min} to ${max}, or a range such as ${min}..${max}`;
   return {
     expected,
@@ -82,15 +82,15 @@ export function countRange(min: number, max: number): Shape<Range> {
       const from = wholeNumber(cut < 0 ? written : (written?.slice(0, cut) ?? null));
       const to = cut < 0 ? from : wholeNumber(written?.slice(cut + 2) ?? null);
       if (from !== null && to !== null && from > to) {
-        place.complain(node, { expected: 'a range with min at most max', nearest: `${to}..${from}` });
+        place.report(node, { expected: 'a range with min at most max', nearest: `${to}..${from}` });
         return UNREADABLE;
       }
       if (from !== null && to !== null && from >= min && to <= max) return [from, to];
-      place.complain(node, { expected });
+      place.report(node, { expected });
       return UNREADABLE;
     },
     print: ([from, to]) => (from === to ? from : `${from}..${to}`),
-    schema: () => ({
+    jsonSchema: () => ({
       anyOf: [
         { type: 'integer', minimum: min, maximum: max },
         { type: 'string', pattern: '^\\d+(\\.\\.\\d+)?$' },
@@ -99,7 +99,10 @@ export function countRange(min: number, max: number): Shape<Range> {
   };
 }
 
-/** Plain digits only: what YAML makes of `1e3` or `0x10` is not what most people mean. */
+/**
+ * Parses plain decimal digits, or returns null. YAML's forms `1e3` and `0x10` are rejected, because they are
+ * rarely intended.
+ */
 function wholeNumber(written: string | null): number | null {
   if (written === null || !/^-?\d{1,15}$/.test(written)) return null;
   return Number(written) + 0;

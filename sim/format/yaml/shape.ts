@@ -1,34 +1,38 @@
-import type { Place } from './place.ts';
-import type { Found } from './yaml-source.ts';
+import type { YamlLocation } from './place.ts';
+import type { YamlValue } from './yaml-source.ts';
 
-/** A value as YAML and JSON can write it. */
+/** A value that both YAML and JSON can represent. */
 export type Plain = string | number | boolean | null | readonly Plain[] | { readonly [key: string]: Plain };
 
 /** A JSON schema (draft 2020-12), as data. */
 export type JsonSchema = { readonly [key: string]: Plain };
 
-/** What {@link Shape.read} returns when it has complained instead. */
+/** The result of {@link Schema.read} for an invalid value, whose problems have been reported. */
 export const UNREADABLE: unique symbol = Symbol('unreadable');
 
 /**
- * What a value in a file looks like: how to read it (with every complaint placed at its line and column), how
- * to write it, and how to describe it to an editor. One definition serves all three, so they cannot disagree:
- * `read` accepts exactly what `schema` describes (but for what ranges over several values), and reads what `print`
- * wrote as the same value.
+ * The schema of a value in a YAML file. It parses the value and reports each problem with its line and
+ * column, prints the value, and describes it as a JSON schema for editors.
+ *
+ * One definition serves all three purposes, so they cannot disagree: `read` accepts exactly what `jsonSchema`
+ * describes (except for rules that span several values), and parses the output of `print` to the same value.
  */
-export interface Shape<T> {
-  /** What is expected, for messages: `a duration such as 200ms`. */
+export interface Schema<T> {
+  /** A description of the valid values for error messages, such as `a duration such as 200ms`. */
   readonly expected: string;
-  read(node: Found, place: Place): T | typeof UNREADABLE;
+  read(node: YamlValue, place: YamlLocation): T | typeof UNREADABLE;
   print(value: T): Plain;
-  schema(): JsonSchema;
+  jsonSchema(): JsonSchema;
 }
 
-/** The value that a shape reads. */
-export type ValueOf<S> = S extends Shape<infer T> ? T : never;
+/** The type of the values that a schema parses. */
+export type ValueOf<S> = S extends Schema<infer T> ? T : never;
 
-/** A shape whose value is turned into another. */
-export function mapped<A, B>(shape: Shape<A>, to: (value: A) => B, from: (value: B) => A): Shape<B> {
+/**
+ * Returns a schema that converts another schema's values with `to` after parsing, and with `from` before
+ * printing.
+ */
+export function mapSchema<A, B>(shape: Schema<A>, to: (value: A) => B, from: (value: B) => A): Schema<B> {
   return {
     expected: shape.expected,
     read(node, place) {
@@ -36,6 +40,6 @@ export function mapped<A, B>(shape: Shape<A>, to: (value: A) => B, from: (value:
       return value === UNREADABLE ? UNREADABLE : to(value);
     },
     print: (value) => shape.print(from(value)),
-    schema: () => shape.schema(),
+    jsonSchema: () => shape.jsonSchema(),
   };
 }

@@ -7,34 +7,40 @@ import type { Problem } from './problem.ts';
 import { resolveAliases } from './resolve-aliases.ts';
 import type { Report } from './resolve-aliases.ts';
 
-/** A value of the document: aliases and absent values have been dealt with. */
-export type Found = Scalar | YAMLMap | YAMLSeq;
+/** A value node of a YAML document, after aliases and missing values have been resolved. */
+export type YamlValue = Scalar | YAMLMap | YAMLSeq;
 
-/** A document that was read: its top value, and where things stand. */
+/** A parsed YAML document: its root node, its text, and its line positions. */
 export interface YamlSource {
   readonly file: string;
   readonly text: string;
   readonly lines: LineCounter;
-  readonly root: Found;
-  /** What another program ignores in its file; absent where nothing is: see {@link DocumentKind.foreign}. */
+  readonly root: YamlValue;
+  /**
+   * Warnings about the parts of the file that its own program ignores. Present only for a
+   * {@link DocumentKind.foreign} file.
+   */
   readonly ignored?: FileMistake[];
 }
 
-/** What a file is to hold, in words. */
+/** The kind of document that a file should contain, as error messages describe it. */
 export interface DocumentKind {
-  /** `scenario` */
+  /** The document's noun, such as `scenario`. */
   readonly noun: string;
-  /** `a scenario: at least name and summary` */
+  /** A description of the minimal content, such as `a scenario: at least name and summary`. */
   readonly expected: string;
-  /** The file is another program's: it may have unknown keys, anchors, aliases, tags, and documents behind the first. */
+  /**
+   * Whether the file is in another program's format. It may then have unknown keys, anchors, aliases, tags,
+   * and further documents.
+   */
   readonly foreign?: true;
 }
 
-/** No such file is longer; it keeps a mistaken path (a trace, a core dump) from being taken for one. */
+/** The maximum length of a file. It rejects a wrong file, such as a trace or a core dump, before parsing. */
 const MAX_CHARACTERS = 256 * 1024;
 const MAX_DEPTH = 12;
 
-/** Reads YAML 1.2 text into a tree that knows its positions, or says everything that is wrong with it as YAML. */
+/** Parses YAML 1.2 text into a tree with source positions, or returns all its syntax problems. */
 export function readYaml(file: string, text: string, kind: DocumentKind): YamlSource | readonly Problem[] {
   const first = { file, line: 1, column: 1, path: '', nearest: null };
   if (text.length > MAX_CHARACTERS) {
@@ -50,12 +56,12 @@ export function readYaml(file: string, text: string, kind: DocumentKind): YamlSo
       { ...first, line, column, found: 'values nested too deeply', expected: `at most ${MAX_DEPTH} levels` },
     ];
   }
-  // Keys that occur twice are found by the reader, which can say where the first one stands.
+  // The schema detects duplicate keys, because it can also report the line of the first occurrence.
   const document = parseDocument(text, { prettyErrors: false, uniqueKeys: false });
-  const faults = [...document.errors, ...document.warnings];
-  const ignored = kind.foreign === true ? faults.filter(isForeign) : [];
-  const problems = faults
-    .filter((fault) => !ignored.includes(fault))
+  const errors = [...document.errors, ...document.warnings];
+  const ignored = kind.foreign === true ? errors.filter(isToleratedInForeignFile) : [];
+  const problems = errors
+    .filter((error) => !ignored.includes(error))
     .map((error) => syntaxProblem(file, text, lines, error, kind));
   if (problems.length > 0) return problems;
   const root: Node | null = document.contents;
@@ -68,7 +74,7 @@ export function readYaml(file: string, text: string, kind: DocumentKind): YamlSo
     problems.push({ file, line, column: col, path: '', found, expected, nearest: null });
   };
   if (kind.foreign === true) resolveAliases(root, report);
-  if (problems.length === 0) walk(root, 0, kind, report);
+  if (problems.length === 0) checkFeatures(root, 0, kind, report);
   if (problems.length > 0 || isAlias(root)) return problems;
   if (kind.foreign !== true) return { ...source, root };
   const further = ignored.filter(({ code }) => code === 'MULTIPLE_DOCS');
@@ -82,7 +88,7 @@ export function readYaml(file: string, text: string, kind: DocumentKind): YamlSo
   };
 }
 
-/** Where the lines begin. The parser would tell, too, but misses some behind a mistake. */
+/** Indexes the line starts of a text. The parser's own index misses some lines after a syntax error. */
 function linesOf(text: string): LineCounter {
   const lines = new LineCounter();
   lines.addNewLine(0);
@@ -90,8 +96,8 @@ function linesOf(text: string): LineCounter {
   return lines;
 }
 
-/** What YAML allows and a file of another program may have. */
-function isForeign({ code }: YAMLError): boolean {
+/** Whether a YAML error is tolerated in another program's file: a further document, or an unknown tag. */
+function isToleratedInForeignFile({ code }: YAMLError): boolean {
   return code === 'MULTIPLE_DOCS' || code === 'TAG_RESOLVE_FAILED';
 }
 
@@ -122,13 +128,16 @@ function syntaxProblem(
   }
   return {
     ...position,
-    found: `invalid YAML (${sentence(error.message)})`,
+    found: `invalid YAML (${normalizeMessage(error.message)})`,
     expected: `valid YAML 1.2${lookAlikeNear(text, error.pos[0], lines)}`,
     nearest: null,
   };
 }
 
-/** A character that may be why a text is no YAML: in the line where the parser gives up, or in the one before. */
+/**
+ * Returns a hint about a look-alike character that may have caused a syntax error, in the line of the error
+ * or the previous line.
+ */
 function lookAlikeNear(text: string, offset: number, lines: LineCounter): string {
   const start = text.lastIndexOf('\n', offset - 1) + 1;
   const end = text.indexOf('\n', offset);
@@ -136,7 +145,10 @@ function lookAlikeNear(text: string, offset: number, lines: LineCounter): string
   return there === '' ? lookAlikeBetween(text, text.lastIndexOf('\n', start - 2) + 1, start, lines) : there;
 }
 
-/** What looks like a plain character in a part of a text and is another one, with its position; empty if nothing does. */
+/**
+ * Returns a hint about a Unicode look-alike of an ASCII character in part of a text, with its position, or an
+ * empty string.
+ */
 export function lookAlikeBetween(text: string, from: number, to: number, lines: LineCounter): string {
   const found = lookAlikeIn(text.slice(from, to).replace(/(^|\s)#.*/, ''));
   if (found === null) return '';
@@ -144,12 +156,12 @@ export function lookAlikeBetween(text: string, from: number, to: number, lines: 
   return ` (${line}:${col} is ${found.name}: write ${found.plain})`;
 }
 
-function sentence(message: string): string {
+function normalizeMessage(message: string): string {
   return message.replace(/\s+/g, ' ').replace(/[.:]+$/, '');
 }
 
-/** Reports what YAML allows and such a file does not: aliases, anchors, tags, deep nesting. */
-function walk(node: unknown, depth: number, kind: DocumentKind, report: Report): void {
+/** Reports the YAML features that these files must not use: aliases, anchors, tags and deep nesting. */
+function checkFeatures(node: unknown, depth: number, kind: DocumentKind, report: Report): void {
   const { noun, foreign } = kind;
   if (isAlias(node)) {
     report(node, `the alias *${node.source}`, `the value itself: a ${noun} has no anchors and aliases`);
@@ -168,10 +180,10 @@ function walk(node: unknown, depth: number, kind: DocumentKind, report: Report):
   }
   if (isMap(node)) {
     for (const pair of node.items) {
-      walk(pair.key, depth + 1, kind, report);
-      walk(pair.value, depth + 1, kind, report);
+      checkFeatures(pair.key, depth + 1, kind, report);
+      checkFeatures(pair.value, depth + 1, kind, report);
     }
   } else if (isSeq(node)) {
-    for (const item of node.items) walk(item, depth + 1, kind, report);
+    for (const item of node.items) checkFeatures(item, depth + 1, kind, report);
   }
 }

@@ -1,4 +1,7 @@
-/** Bits in words of 32, several sets in one array: `start` is where a set begins. */
+/**
+ * Several bit sets in one array of 32-bit words. The functions' parameter `start` is the index of a set's
+ * first word.
+ */
 export type BitSets = Int32Array;
 
 /** Whether a bit is set. */
@@ -18,7 +21,7 @@ export function clearBit(sets: BitSets, start: number, bit: number): void {
   sets[word] = (sets[word] ?? 0) & ~(1 << (bit & 31));
 }
 
-/** The number of the lowest bit of a word that is not 0. */
+/** Returns the index of the lowest set bit of a nonzero word. */
 export function lowestBit(word: number): number {
   return 31 - Math.clz32(word & -word);
 }

@@ -1,38 +1,45 @@
-/** What is tried next at a configuration, in this order. */
+/**
+ * The stages of a search frame, which are the alternatives that the search tries at a configuration, in this
+ * order.
+ */
 export const STAGE = {
   arriving: 0,
-  /** The operation that returns next has taken effect. */
+  /** Check whether the operation that returns next has already taken effect. */
   done: 1,
-  /** It has taken effect without leaving a trace. */
+  /** Assume that the operation took effect earlier without being observed. */
   unseen: 2,
-  /** It takes effect now. */
+  /** Let the operation take effect now. */
   now: 3,
-  /** Another takes effect before it. */
+  /** Let another pending operation take effect first. */
   others: 4,
   exhausted: 5,
 } as const;
 
 const NO_OTHERS: readonly number[] = [];
 
-/** One configuration on the way of the search, and what is left to try there. Used again and again. */
+/**
+ * A stack frame of the linearizability search: one configuration, and the alternatives that remain to be
+ * tried. Frames are reused.
+ */
 export class Frame<State> {
-  /** Its place in the {@link Way}, which has the sets of operations under way. */
+  /** The frame's index in the {@link Path}, which stores its sets of pending operations. */
   readonly position: number;
-  /** Number of the return that comes next. */
+  /** The index of the next return in the timeline. */
   frontier = 0;
   state: State;
-  /** The number of the state, for the table of dead configurations. */
+  /** The id of the state in the table of dead configurations. */
   stateId = 0;
-  /** Something has taken effect since the return before. */
+  /** Whether an operation has taken effect since the previous return. */
   chained = false;
   /**
-   * No operation has read the effect of the last one, which is possible in every state: the next must not overwrite it.
+   * Whether the last operation is total (valid in every state) and its effect has not been observed. The next
+   * operation must then not overwrite it.
    */
   unseen = false;
   stage: number = STAGE.arriving;
-  /** The operations that are invoked before the next return have arrived. */
+  /** Whether the operations that are invoked before the next return have been added to the pending sets. */
   arrived = false;
-  /** Others to try, and how many of them have been. */
+  /** The other pending operations to try first. `tried` counts those that have been tried. */
   others = NO_OTHERS;
   tried = 0;
 

@@ -1,21 +1,21 @@
 import type { SequentialModel } from '../spec/sequential-model.ts';
-import type { Budget } from './step-budget.ts';
+import type { StepBudget } from './step-budget.ts';
 import { OPEN } from './timeline.ts';
 import type { Timeline } from './timeline.ts';
 
-/** How many returns ahead the search looks. */
+/** The number of returns that the search looks ahead. */
 const HORIZON = 128;
 
 /**
- * Detects an operation that can never take effect: it needs a state that the present one does not lead to, and that no
- * later operation can begin. Where the answers say much (every value is written once), this shows a wrong turn long
- * before the history reaches the place where nothing fits.
+ * Prunes the linearizability search by detecting an operation that can never take effect: it needs a state
+ * that is reachable neither from the current state nor from any later write. If results are informative, as
+ * when every value is written once, this detects a wrong choice long before the search reaches the conflict.
  */
 export class Lookahead<State, Input, Output> {
   private readonly model: SequentialModel<State, Input, Output>;
   private readonly timeline: Timeline<State, Input, Output>;
-  /** By number of an operation, the last that could give it a beginning, as far as that was looked for. */
-  private readonly lastBeginnings = new Map<number, LastBeginning>();
+  /** Caches, for each operation, the last operation that writes a state from which it can take effect. */
+  private readonly enablingWrites = new Map<number, EnablingWriteScan>();
 
   constructor(model: SequentialModel<State, Input, Output>, timeline: Timeline<State, Input, Output>) {
     this.model = model;
@@ -23,47 +23,47 @@ export class Lookahead<State, Input, Output> {
   }
 
   /**
-   * Whether an operation that must still take effect never can: one of those that are owed, or that come next. `spare`: those
-   * under way that may still take effect.
+   * Whether one of the `required` or upcoming operations can never take effect. `optional` lists the pending
+   * operations that may still take effect.
    */
   isHopeless(
     frontier: number,
     state: State,
-    owed: readonly number[],
-    spare: readonly number[],
-    budget: Budget,
+    required: readonly number[],
+    optional: readonly number[],
+    budget: StepBudget,
   ): boolean {
-    const underWay = [...owed, ...spare];
-    const waitsInVain = (index: number): boolean => {
+    const pending = [...required, ...optional];
+    const isImpossible = (index: number): boolean => {
       const { input, output, overwrites } = this.timeline.spanAt(index);
       if (output === undefined || overwrites) return false;
       budget.left -= 1;
       if (this.model.leadsTo?.(state, input, output) ?? true) return false;
-      if (this.hasLaterBeginning(index, frontier)) return false;
-      return !underWay.some((source) => this.isBeginningOf(source, index));
+      if (this.hasLaterEnablingWrite(index, frontier)) return false;
+      return !pending.some((source) => this.canEnable(source, index));
     };
-    for (const index of owed) if (waitsInVain(index)) return true;
+    for (const index of required) if (isImpossible(index)) return true;
     const end = this.timeline.firstSpan(frontier + HORIZON);
     for (let index = this.timeline.firstSpan(frontier + 1); index < end; index += 1) {
-      if (waitsInVain(index)) return true;
+      if (isImpossible(index)) return true;
     }
     return false;
   }
 
   /**
-   * Whether no operation can tell this state from another such one before it is overwritten: everything that looks at it
-   * would have to find something to which it does not lead. What was done to get there makes no difference then.
+   * Whether no operation can observe this state before it is overwritten, because every reader needs a value
+   * that is unreachable from it. All such states are equivalent for the search.
    */
-  isUnseen(
+  isUnobservable(
     frontier: number,
     state: State,
-    owed: readonly number[],
-    spare: readonly number[],
-    budget: Budget,
+    required: readonly number[],
+    optional: readonly number[],
+    budget: StepBudget,
   ): boolean {
     const { model, timeline } = this;
     if (model.leadsTo === undefined) return false;
-    /** An operation that begins after this return finds another state. */
+    /** The index of the earliest return by which the state has certainly been overwritten. */
     let overwrittenAt = OPEN;
     const canDistinguish = (index: number): boolean => {
       const { input, output, overwrites, isTotal, observes, failed } = timeline.spanAt(index);
@@ -72,11 +72,11 @@ export class Lookahead<State, Input, Output> {
       budget.left -= 1;
       return model.leadsTo?.(state, input, output) ?? true;
     };
-    for (const index of owed) {
+    for (const index of required) {
       const { overwrites, returnsAt } = timeline.spanAt(index);
       if (overwrites) overwrittenAt = Math.min(overwrittenAt, returnsAt);
     }
-    if (owed.some(canDistinguish) || spare.some(canDistinguish)) return false;
+    if (required.some(canDistinguish) || optional.some(canDistinguish)) return false;
     const end = timeline.firstSpan(frontier + HORIZON);
     for (let index = timeline.firstSpan(frontier + 1); index < end; index += 1) {
       const { invokedAfter, overwrites, returnsAt, failed } = timeline.spanAt(index);
@@ -87,23 +87,27 @@ export class Lookahead<State, Input, Output> {
     return end === timeline.spans.length;
   }
 
-  /** Whether something that is invoked later than the next return could give an operation a beginning. */
-  private hasLaterBeginning(index: number, frontier: number): boolean {
+  /**
+   * Whether an operation that is invoked after the next return can write a state from which the operation
+   * `index` can take effect.
+   */
+  private hasLaterEnablingWrite(index: number, frontier: number): boolean {
     const { timeline } = this;
     const first = timeline.firstSpan(frontier + 1);
     const end = timeline.firstSpan(timeline.spanAt(index).returnsAt + 1);
-    const known = this.lastBeginnings.get(index) ?? { found: -1, sought: end };
-    if (known.found < 0 && known.sought > first) {
-      // From the last backwards, and no further than was asked for: the whole history would be too long for each.
-      do known.sought -= 1;
-      while (known.sought > first && !this.isBeginningOf(known.sought, index));
-      if (this.isBeginningOf(known.sought, index)) known.found = known.sought;
-      this.lastBeginnings.set(index, known);
+    const known = this.enablingWrites.get(index) ?? { found: -1, scannedFrom: end };
+    if (known.found < 0 && known.scannedFrom > first) {
+      // Scan backwards, and only as far as needed: scanning the whole history for each operation would be
+      // quadratic.
+      do known.scannedFrom -= 1;
+      while (known.scannedFrom > first && !this.canEnable(known.scannedFrom, index));
+      if (this.canEnable(known.scannedFrom, index)) known.found = known.scannedFrom;
+      this.enablingWrites.set(index, known);
     }
     return known.found >= first;
   }
 
-  private isBeginningOf(source: number, index: number): boolean {
+  private canEnable(source: number, index: number): boolean {
     const { timeline, model } = this;
     const { input, failed } = timeline.spanAt(source);
     if (source === index || failed) return false;
@@ -114,9 +118,9 @@ export class Lookahead<State, Input, Output> {
   }
 }
 
-interface LastBeginning {
-  /** -1: none yet. */
+interface EnablingWriteScan {
+  /** The index of the last enabling write, or -1 if none has been found yet. */
   found: number;
-  /** From here on there is none but that. */
-  sought: number;
+  /** The lowest index that has been scanned. */
+  scannedFrom: number;
 }

@@ -2,10 +2,13 @@ import type { BitSets } from './bit-set.ts';
 import { clearBit, lowestBit, setBit } from './bit-set.ts';
 import type { Span, Timeline } from './timeline.ts';
 
-/** Which operation has each slot where the search is, and so what the bits of a set stand for. */
-export class Occupants<Input, Output> {
+/**
+ * Maps each slot to the operation that occupies it at the search's current position. A slot is a bit position
+ * in the sets of pending operations.
+ */
+export class SlotTable<Input, Output> {
   private readonly timeline: Timeline<unknown, Input, Output>;
-  /** By slot, the number of an operation. */
+  /** The index of the operation in each slot. */
   private readonly indices: number[] = [];
 
   constructor(timeline: Timeline<unknown, Input, Output>) {
@@ -16,7 +19,10 @@ export class Occupants<Input, Output> {
     this.indices[slot] = index;
   }
 
-  /** All that arrived before a return give their slots back. */
+  /**
+   * Releases the slots of the operations that were invoked just before the return `frontier`, when the search
+   * backtracks.
+   */
   depart(frontier: number): void {
     const { timeline, indices } = this;
     const first = timeline.firstSpan(frontier);
@@ -26,34 +32,39 @@ export class Occupants<Input, Output> {
     }
   }
 
-  /** The operation that the lowest bit of a word stands for. */
+  /** Returns the operation for the lowest set bit of a word. */
   spanOf(word: number, bits: number): Span<Input, Output> {
     return this.timeline.spanAt(this.at(word, bits));
   }
 
-  /** The operations in a set of so many words. */
-  in(bits: BitSets, start: number, words: number): number[] {
+  /** Returns the indexes of the operations in the set that begins at `start`. */
+  operationsIn(bits: BitSets, start: number, words: number): number[] {
     const found: number[] = [];
     for (let word = 0; word < words; word += 1)
       for (let left = bits[start + word] ?? 0; left !== 0; left &= left - 1) found.push(this.at(word, left));
     return found;
   }
 
-  /** Those in it or in the next. */
-  inEither(bits: BitSets, start: number, words: number): number[] {
-    return [...this.in(bits, start, words), ...this.in(bits, start + words, words)];
+  /**
+   * Returns the indexes of the operations in the set that begins at `start`, and in the set that follows it.
+   */
+  operationsInEither(bits: BitSets, start: number, words: number): number[] {
+    return [...this.operationsIn(bits, start, words), ...this.operationsIn(bits, start + words, words)];
   }
 
-  /** Whether one of them, besides `index`, is possible in every state. */
-  oweTotal(bits: BitSets, start: number, words: number, index: number): boolean {
+  /** Whether the set contains a total operation (one that is valid in every state) other than `index`. */
+  hasOtherTotal(bits: BitSets, start: number, words: number, index: number): boolean {
     for (let word = 0; word < words; word += 1)
       for (let left = bits[start + word] ?? 0; left !== 0; left &= left - 1)
         if (this.at(word, left) !== index && this.spanOf(word, left).isTotal) return true;
     return false;
   }
 
-  /** The state is overwritten: what is possible in every state may have changed it just before, and is no longer owed. */
-  spareTotal(bits: BitSets, start: number, words: number): void {
+  /**
+   * Makes all required total operations optional, because the state is being overwritten and they may have
+   * taken effect just before.
+   */
+  makeTotalOptional(bits: BitSets, start: number, words: number): void {
     for (let word = 0; word < words; word += 1) {
       for (let left = bits[start + word] ?? 0; left !== 0; left &= left - 1) {
         const { slot, isTotal } = this.spanOf(word, left);

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { register } from '../models/register.ts';
-import { Search } from './order-search.ts';
+import { LinearizationSearch } from './order-search.ts';
 import { Timeline } from './timeline.ts';
 
-it('goes on when more operations are under way than before', () => {
+it('resumes correctly when the number of pending operations has grown', () => {
   const timeline = new Timeline(register);
-  const search = new Search(register, timeline);
+  const search = new LinearizationSearch(register, timeline);
   const writeNext = (first: number, count: number): void => {
     for (let value = first; value < first + count; value += 1) timeline.invoke({ kind: 'write', value });
   };
@@ -16,7 +16,7 @@ it('goes on when more operations are under way than before', () => {
   writeNext(0, 30);
   expect(reads(29)).toBe(true);
   writeNext(30, 100);
-  // Those of before are still under way, and each can take effect once.
+  // The earlier operations are still pending, and each can take effect once.
   expect([64, 0, 100].map(reads)).toEqual([true, true, true]);
   expect(reads(29)).toBe(false);
 });

@@ -1,91 +1,97 @@
 import type { SequentialModel } from '../spec/sequential-model.ts';
 import { clearBit, hasBit, setBit } from './bit-set.ts';
-import type { Budget } from './step-budget.ts';
+import type { StepBudget } from './step-budget.ts';
 import { DeadConfigurations } from './dead-configurations.ts';
 import { Lookahead } from './lookahead.ts';
 import { STAGE } from './frame.ts';
 import type { Frame } from './frame.ts';
-import { Occupants } from './occupants.ts';
+import { SlotTable } from './occupants.ts';
 import { OPEN } from './timeline.ts';
 import type { Span, Timeline } from './timeline.ts';
 import { Path } from './path.ts';
 
-/** Looking ahead pays only after this many dead configurations. */
+/**
+ * Lookahead is enabled only after this many dead configurations, because it costs more than it saves in easy
+ * searches.
+ */
 const LOOKAHEAD_FROM = 32;
 
-/** Stands for all states that no operation can distinguish: see {@link Lookahead.isUnseen}. */
-const UNSEEN = -1;
+/** The state id shared by all states that no operation can observe: see {@link Lookahead.isUnobservable}. */
+const UNOBSERVABLE = -1;
 
 /**
- * Looks for an order of one object's operations that agrees with its history: the depth-first search of Wing and Gong,
- * "Testing and verifying concurrent objects", 1993, with Lowe's memoisation ("Testing for linearizability", 2017), and
- * just in time as in the same paper: before a return only what makes it possible.
+ * Searches for a linearization of one object's history. This is the depth-first search of Wing and Gong
+ * ("Testing and verifying concurrent objects", 1993), with the memoization and the just-in-time linearization
+ * of Lowe ("Testing for linearizability", 2017): before a return, only the operations that enable it take
+ * effect.
  *
- * An operation that is under way and has not taken effect is either _owed_ (it must, before it returns) or _to spare_
- * (it may). To spare is what never returned; and what has had an occasion to happen without leaving a trace, because it
- * would not have changed the state, or because the state was overwritten right after. Of such an operation nobody can
- * tell whether it has happened then, so the search need not decide. What only looks at the state does so at the first
- * occasion.
+ * A pending operation that has not taken effect is either _required_ (it must take effect before it returns)
+ * or _optional_ (it may). An operation is optional if it never returns, or if it could already have taken
+ * effect unobserved, because it would not have changed the state or because the state was overwritten right
+ * after. The search need not decide whether it did. A read-only operation takes effect at its first
+ * opportunity.
  *
- * It can go on when the history has grown: see {@link reconsider}.
+ * The search can resume after the history has grown: see {@link reconsider}.
  */
-export class Search<State, Input, Output> {
-  /** The largest number of returns that any order agreed with. */
+export class LinearizationSearch<State, Input, Output> {
+  /** The largest number of returns that any explored order has linearized. */
   furthest = 0;
   private readonly model: SequentialModel<State, Input, Output>;
   private readonly timeline: Timeline<State, Input, Output>;
-  private readonly way: Path<State>;
-  private readonly occupants: Occupants<Input, Output>;
+  private readonly path: Path<State>;
+  private readonly slots: SlotTable<Input, Output>;
   private dead = new DeadConfigurations(1);
   private readonly lookahead: Lookahead<State, Input, Output>;
   private readonly stateIds = new Map<unknown, number>();
-  /** By kind, when it was last seen among others, and whether that was owed. */
+  /**
+   * For each kind of operation, the scan in which it was last seen, and whether that operation was required.
+   */
   private readonly kindSeen: number[] = [];
-  private readonly kindOwed: boolean[] = [];
-  private look = 0;
+  private readonly kindRequired: boolean[] = [];
+  private scan = 0;
 
   constructor(model: SequentialModel<State, Input, Output>, timeline: Timeline<State, Input, Output>) {
     this.model = model;
     this.timeline = timeline;
-    this.way = new Path(model.initial);
-    this.occupants = new Occupants(timeline);
+    this.path = new Path(model.initial);
+    this.slots = new SlotTable(timeline);
     this.lookahead = new Lookahead(model, timeline);
   }
 
-  /** Whether there is such an order up to the last return; null when the budget has ended before that was known. */
-  run(budget: Budget): boolean | null {
+  /** Returns whether a linearization exists up to the last return, or null if the budget ran out first. */
+  run(budget: StepBudget): boolean | null {
     this.widen();
-    const { way } = this;
+    const { path } = this;
     const { returns } = this.timeline;
-    while (!way.isEmpty) {
-      const frame = way.top;
+    while (!path.isEmpty) {
+      const frame = path.top;
       if (frame.frontier > this.furthest) this.furthest = frame.frontier;
       if (frame.frontier === returns.length) return true;
       if (budget.left <= 0) return null;
       if (frame.stage === STAGE.arriving) {
         this.arrive(frame, budget);
-        if (this.leadsNowhere(frame, budget)) {
-          this.leave();
+        if (this.isDead(frame, budget)) {
+          this.backtrack();
           continue;
         }
       }
-      if (this.goOn(frame, returns[frame.frontier] ?? 0, budget)) continue;
-      this.dead.add(placeOf(frame), frame.stateId, way.bits, way.sets(frame));
-      this.leave();
+      if (this.tryNext(frame, returns[frame.frontier] ?? 0, budget)) continue;
+      this.dead.add(positionOf(frame), frame.stateId, path.bits, path.sets(frame));
+      this.backtrack();
     }
     return false;
   }
 
   /**
-   * Something has become known of an operation: all that was decided since its invocation is decided anew. What was
-   * found to lead nowhere still does, for more knowledge never makes more possible.
+   * Backtracks to the invocation of an operation whose outcome has just become known. Dead configurations
+   * stay dead, because a known outcome only removes possibilities.
    */
   reconsider({ invokedAfter }: Span<Input, Output>): void {
-    while (!this.way.isEmpty) {
-      const frame = this.way.top;
+    while (!this.path.isEmpty) {
+      const frame = this.path.top;
       if (frame.frontier < invokedAfter) return;
       if (frame.frontier > invokedAfter || frame.chained) {
-        this.leave();
+        this.backtrack();
         continue;
       }
       this.depart(frame);
@@ -93,71 +99,78 @@ export class Search<State, Input, Output> {
     }
   }
 
-  /** Takes one more step from the configuration; false if there is none left. */
-  private goOn(frame: Frame<State>, next: number, budget: Budget): boolean {
+  /** Pushes the next untried successor of a configuration. Returns false if there is none. */
+  private tryNext(frame: Frame<State>, next: number, budget: StepBudget): boolean {
     const span = this.timeline.spanAt(next);
     while (frame.stage < STAGE.exhausted) {
       switch (frame.stage) {
         case STAGE.done: {
-          const { bits, words } = this.way;
-          const owed = this.way.sets(frame);
-          const isOwed = hasBit(bits, owed, span.slot);
-          const isSpare = hasBit(bits, owed + words, span.slot);
-          if (!isOwed && !isSpare) {
+          const { bits, words } = this.path;
+          const required = this.path.sets(frame);
+          const isRequired = hasBit(bits, required, span.slot);
+          const isOptional = hasBit(bits, required + words, span.slot);
+          if (!isRequired && !isOptional) {
             frame.stage = STAGE.exhausted;
             this.passReturn(frame, span);
             return true;
           }
-          frame.stage = isOwed ? STAGE.now : STAGE.unseen;
+          frame.stage = isRequired ? STAGE.now : STAGE.unseen;
           break;
         }
         case STAGE.unseen:
           frame.stage = STAGE.now;
-          // What comes before an unseen operation in the same gap can as well come after its return.
+          // An operation that precedes an unobserved one between the same two returns can equally well follow
+          // its return.
           if (frame.chained && (frame.unseen || this.step(frame.state, span, budget) !== frame.state)) break;
           this.passReturn(frame, span);
           return true;
         case STAGE.now:
           frame.stage = STAGE.others;
           frame.tried = -1;
-          if (this.take(frame, next, true, budget)) return true;
+          if (this.tryApply(frame, next, true, budget)) return true;
           break;
         default: {
           if (frame.tried < 0) this.findOthers(frame, next, budget);
           const other = frame.others[frame.tried];
           frame.tried += 1;
           if (other === undefined) frame.stage = STAGE.exhausted;
-          else if (this.take(frame, other, false, budget)) return true;
+          else if (this.tryApply(frame, other, false, budget)) return true;
         }
       }
     }
     return false;
   }
 
-  /** Goes past the return of an operation that has taken effect. */
+  /** Advances past the return of an operation that has taken effect. */
   private passReturn(frame: Frame<State>, span: Span<Input, Output>): void {
-    const { way } = this;
-    const child = way.push(frame);
-    clearBit(way.bits, way.before(child) + way.words, span.slot);
+    const { path } = this;
+    const child = path.push(frame);
+    clearBit(path.bits, path.before(child) + path.words, span.slot);
     child.frontier += 1;
   }
 
-  /** Lets an operation take effect, if it can; `returning`: it is the one that returns next. */
-  private take(frame: Frame<State>, index: number, returning: boolean, budget: Budget): boolean {
-    const { way, occupants } = this;
+  /**
+   * Lets an operation take effect, and returns false if it cannot. `returning` is true if it is the operation
+   * that returns next.
+   */
+  private tryApply(frame: Frame<State>, index: number, returning: boolean, budget: StepBudget): boolean {
+    const { path, slots } = this;
     const span = this.timeline.spanAt(index);
     if (frame.unseen && span.overwrites) return false;
     const after = this.step(frame.state, span, budget);
     if (after === undefined) return false;
     const isChange = after !== frame.state;
-    if (!isChange && !(span.overwrites && occupants.oweTotal(way.bits, way.sets(frame), way.words, index)))
+    if (
+      !isChange &&
+      !(span.overwrites && slots.hasOtherTotal(path.bits, path.sets(frame), path.words, index))
+    )
       return false;
-    const child = way.push(frame);
-    const owed = way.before(child);
-    clearBit(way.bits, owed, span.slot);
-    clearBit(way.bits, owed + way.words, span.slot);
-    if (span.overwrites) occupants.spareTotal(way.bits, owed, way.words);
-    const seen = isChange && this.settleAll(owed, after, budget);
+    const child = path.push(frame);
+    const required = path.before(child);
+    clearBit(path.bits, required, span.slot);
+    clearBit(path.bits, required + path.words, span.slot);
+    if (span.overwrites) slots.makeTotalOptional(path.bits, required, path.words);
+    const seen = isChange && this.applyAllNoOps(required, after, budget);
     child.state = after;
     if (returning) child.frontier += 1;
     else {
@@ -167,14 +180,19 @@ export class Search<State, Input, Output> {
     return true;
   }
 
-  /** The others that could take effect before the one that returns, those first that make it possible. */
-  private findOthers(frame: Frame<State>, next: number, budget: Budget): void {
-    const { way, timeline } = this;
+  /**
+   * Lists the other pending operations that could take effect before the returning one. Those that enable it
+   * come first.
+   */
+  private findOthers(frame: Frame<State>, next: number, budget: StepBudget): void {
+    const { path, timeline } = this;
     const returning = timeline.spanAt(next);
-    const owed = way.sets(frame);
-    const found = this.occupants.inEither(way.bits, owed, way.words).filter((index) => index !== next);
+    const required = path.sets(frame);
+    const found = this.slots
+      .operationsInEither(path.bits, required, path.words)
+      .filter((index) => index !== next);
     found.sort((a, b) => timeline.spanAt(a).returnsAt - timeline.spanAt(b).returnsAt || a - b);
-    this.look += 1;
+    this.scan += 1;
     this.isBestOfKind(frame, returning);
     const enabling: number[] = [];
     const rest: number[] = [];
@@ -190,85 +208,96 @@ export class Search<State, Input, Output> {
     frame.tried = 0;
   }
 
-  /** Whether no other of its kind, asked about before in the same look, is due earlier and at least as much owed. */
+  /**
+   * Whether an operation is worth trying in the current scan. It is not if an equivalent one returns earlier,
+   * unless this one is required and that one is optional.
+   */
   private isBestOfKind(frame: Frame<State>, { kind, slot }: Span<Input, Output>): boolean {
-    const isOwed = hasBit(this.way.bits, this.way.sets(frame), slot);
-    const isKnown = this.kindSeen[kind] === this.look;
-    if (isKnown && (!isOwed || this.kindOwed[kind] === true)) return false;
-    this.kindSeen[kind] = this.look;
-    this.kindOwed[kind] = isOwed;
+    const isRequired = hasBit(this.path.bits, this.path.sets(frame), slot);
+    const isKnown = this.kindSeen[kind] === this.scan;
+    if (isKnown && (!isRequired || this.kindRequired[kind] === true)) return false;
+    this.kindSeen[kind] = this.scan;
+    this.kindRequired[kind] = isRequired;
     return true;
   }
 
-  /** Those that were invoked since the return before. */
-  private arrive(frame: Frame<State>, budget: Budget): void {
-    const { way, timeline } = this;
+  /** Adds the operations that were invoked since the previous return to the pending sets. */
+  private arrive(frame: Frame<State>, budget: StepBudget): void {
+    const { path, timeline } = this;
     frame.stage = STAGE.done;
     frame.arrived = true;
-    way.begin(frame);
+    path.begin(frame);
     if (frame.chained) return;
-    const owed = way.sets(frame);
+    const required = path.sets(frame);
     const end = timeline.firstSpan(frame.frontier + 1);
     for (let index = timeline.firstSpan(frame.frontier); index < end; index += 1) {
       const span = timeline.spanAt(index);
       if (span.failed) continue;
-      this.occupants.arrive(index, span);
+      this.slots.arrive(index, span);
       if (span.returnsAt !== OPEN) {
-        setBit(way.bits, owed, span.slot);
-        this.settle(owed, frame.state, span, budget);
-      } else if (!span.observes) setBit(way.bits, owed + way.words, span.slot);
+        setBit(path.bits, required, span.slot);
+        this.applyIfNoOp(required, frame.state, span, budget);
+      } else if (!span.observes) setBit(path.bits, required + path.words, span.slot);
     }
   }
 
   /** Undoes {@link arrive}. */
   private depart(frame: Frame<State>): void {
-    if (frame.arrived && !frame.chained) this.occupants.depart(frame.frontier);
+    if (frame.arrived && !frame.chained) this.slots.depart(frame.frontier);
     frame.arrived = false;
     frame.stage = STAGE.arriving;
   }
 
-  /** Settles each owed operation that would not change this state; returns whether there was any. `owed`: where its sets begin. */
-  private settleAll(owed: number, state: State, budget: Budget): boolean {
-    const { way, occupants } = this;
+  /**
+   * Linearizes each required operation that would not change this state, and returns whether there was any.
+   * `required` is the offset of the frame's sets.
+   */
+  private applyAllNoOps(required: number, state: State, budget: StepBudget): boolean {
+    const { path, slots } = this;
     let any = false;
-    for (let word = 0; word < way.words; word += 1) {
-      for (let left = way.bits[owed + word] ?? 0; left !== 0; left &= left - 1) {
-        if (this.settle(owed, state, occupants.spanOf(word, left), budget)) any = true;
+    for (let word = 0; word < path.words; word += 1) {
+      for (let left = path.bits[required + word] ?? 0; left !== 0; left &= left - 1) {
+        if (this.applyIfNoOp(required, state, slots.spanOf(word, left), budget)) any = true;
       }
     }
     return any;
   }
 
-  private settle(owed: number, state: State, span: Span<Input, Output>, budget: Budget): boolean {
+  private applyIfNoOp(
+    required: number,
+    state: State,
+    span: Span<Input, Output>,
+    budget: StepBudget,
+  ): boolean {
     if (this.step(state, span, budget) !== state) return false;
-    const { bits, words } = this.way;
-    clearBit(bits, owed, span.slot);
-    if (!span.observes) setBit(bits, owed + words, span.slot);
+    const { bits, words } = this.path;
+    clearBit(bits, required, span.slot);
+    if (!span.observes) setBit(bits, required + words, span.slot);
     return true;
   }
 
-  private step(state: State, { input, output }: Span<Input, Output>, budget: Budget): State | undefined {
+  private step(state: State, { input, output }: Span<Input, Output>, budget: StepBudget): State | undefined {
     budget.left -= 1;
     return this.model.step(state, input, output);
   }
 
-  /** Whether no way can lead on from a configuration at which the search has just arrived. */
-  private leadsNowhere(frame: Frame<State>, budget: Budget): boolean {
-    const { way, dead, lookahead, occupants } = this;
+  /** Whether the configuration that the search has just reached is known to have no linearization. */
+  private isDead(frame: Frame<State>, budget: StepBudget): boolean {
+    const { path, dead, lookahead, slots } = this;
     frame.stateId = this.idOf(frame.state);
-    if (way.isNoBetterThanBefore(frame)) return true;
+    if (path.isNoBetterThanBefore(frame)) return true;
     if (dead.size === 0) return false;
-    const place = placeOf(frame);
-    const sets = way.sets(frame);
-    if (dead.has(place, frame.stateId, way.bits, sets)) return true;
+    const position = positionOf(frame);
+    const sets = path.sets(frame);
+    if (dead.has(position, frame.stateId, path.bits, sets)) return true;
     if (dead.size < LOOKAHEAD_FROM) return false;
     const { frontier, state } = frame;
-    const owed = occupants.in(way.bits, sets, way.words);
-    const spare = occupants.in(way.bits, sets + way.words, way.words);
-    if (lookahead.isHopeless(frontier, state, owed, spare, budget)) return true;
-    if (!lookahead.isUnseen(frontier, state, owed, spare, budget)) return false;
-    frame.stateId = UNSEEN;
-    return dead.has(place, UNSEEN, way.bits, sets);
+    const required = slots.operationsIn(path.bits, sets, path.words);
+    const optional = slots.operationsIn(path.bits, sets + path.words, path.words);
+    if (lookahead.isHopeless(frontier, state, required, optional, budget)) return true;
+    if (!lookahead.isUnobservable(frontier, state, required, optional, budget)) return false;
+    frame.stateId = UNOBSERVABLE;
+    return dead.has(position, UNOBSERVABLE, path.bits, sets);
   }
 
   private idOf(state: State): number {
@@ -279,21 +308,21 @@ export class Search<State, Input, Output> {
     return this.stateIds.size - 1;
   }
 
-  private leave(): void {
-    this.depart(this.way.top);
-    this.way.pop();
+  private backtrack(): void {
+    this.depart(this.path.top);
+    this.path.pop();
   }
 
-  /** Makes room for as many slots as there are by now. */
+  /** Widens the bit sets to the timeline's current number of slots. */
   private widen(): void {
     const words = Math.max(1, Math.ceil(this.timeline.slots / 32));
-    if (words <= this.way.words) return;
-    this.way.widen(words);
+    if (words <= this.path.words) return;
+    this.path.widen(words);
     this.dead = new DeadConfigurations(words);
   }
 }
 
-/** Where in the history a configuration stands, and what may come next there. */
-function placeOf({ frontier, chained, unseen }: Frame<unknown>): number {
+/** Encodes a configuration's position in the history, with the flags that restrict its next step. */
+function positionOf({ frontier, chained, unseen }: Frame<unknown>): number {
   return frontier * 4 + (chained ? 1 : 0) + (unseen ? 2 : 0);
 }

@@ -1,19 +1,22 @@
 import type { BitSets } from './bit-set.ts';
 import { Frame, STAGE } from './frame.ts';
 
-/** Of each frame: what is owed and what is to spare before the next operations arrive, and the same with them. */
+/**
+ * The number of bit sets in each frame: the required and the optional operations, both before and after new
+ * invocations are added.
+ */
 const SETS = 4;
 
-const FIRST_FRAMES = 16;
+const INITIAL_FRAMES = 16;
 
 /**
- * The configurations from the beginning of the history to where the search is. A long history has one or two for each
- * operation, so their sets lie side by side in one array.
+ * The stack of the linearizability search: the configurations from the start of the history to the current
+ * one. There are one or two for each operation, so their bit sets share one array.
  */
 export class Path<State> {
-  /** The sets of all frames. The array is another one after {@link push} and {@link widen}. */
-  bits: BitSets = new Int32Array(FIRST_FRAMES * SETS);
-  /** So many words has each set. */
+  /** The bit sets of all frames. {@link push} and {@link widen} may replace the array. */
+  bits: BitSets = new Int32Array(INITIAL_FRAMES * SETS);
+  /** The number of 32-bit words in each set. */
   words = 1;
   private readonly frames: Frame<State>[];
   private length = 1;
@@ -22,7 +25,7 @@ export class Path<State> {
     this.frames = [new Frame(0, initial)];
   }
 
-  /** Whether there is a configuration left. */
+  /** Whether the search has backtracked past its initial configuration. */
   get isEmpty(): boolean {
     return this.length === 0;
   }
@@ -33,17 +36,20 @@ export class Path<State> {
     return frame;
   }
 
-  /** Where a frame's sets begin that do not have the operations yet that arrive: first what is owed, then what is to spare. */
+  /**
+   * Returns the offset of a frame's sets before new invocations are added. The required operations come
+   * first, then the optional ones.
+   */
   before({ position }: Frame<State>): number {
     return position * SETS * this.words;
   }
 
-  /** Where its sets begin that have them. */
+  /** Returns the offset of a frame's sets after new invocations are added. */
   sets({ position }: Frame<State>): number {
     return (position * SETS + 2) * this.words;
   }
 
-  /** Goes on from the last configuration to one that is the same but for what the caller changes. */
+  /** Pushes a copy of `parent`, which the caller then modifies. */
   push(parent: Frame<State>): Frame<State> {
     const frame = (this.frames[this.length] ??= new Frame(this.length, parent.state));
     this.length += 1;
@@ -62,25 +68,31 @@ export class Path<State> {
     this.length -= 1;
   }
 
-  /** The operations arrive: until they are added, the sets are those from before. */
+  /** Initializes a frame's sets from its earlier ones, before the caller adds the new invocations. */
   begin(frame: Frame<State>): void {
     this.copy(this.before(frame), this.sets(frame));
   }
 
-  /** Whether the search has come back, within one gap between returns, to where it was, with less to spare. */
+  /**
+   * Whether the search has cycled back to an earlier configuration between the same two returns, with no
+   * additional optional operations.
+   */
   isNoBetterThanBefore(frame: Frame<State>): boolean {
     if (!frame.chained) return false;
     for (let position = frame.position - 1; position >= 0; position -= 1) {
       const earlier = this.frames[position];
       if (earlier === undefined || earlier.frontier !== frame.frontier) return false;
       if (earlier.state !== frame.state || (earlier.unseen && !frame.unseen)) continue;
-      if (this.hasNoMore(this.sets(frame), this.sets(earlier))) return true;
+      if (this.isDominated(this.sets(frame), this.sets(earlier))) return true;
     }
     return false;
   }
 
-  /** Whether the same is owed, and nothing else to spare. */
-  private hasNoMore(these: number, those: number): boolean {
+  /**
+   * Whether the sets at `these` have the same required operations as those at `those`, and a subset of their
+   * optional ones.
+   */
+  private isDominated(these: number, those: number): boolean {
     const { bits, words } = this;
     for (let word = 0; word < words; word += 1) if (bits[these + word] !== bits[those + word]) return false;
     for (let word = words; word < 2 * words; word += 1)
@@ -88,7 +100,7 @@ export class Path<State> {
     return true;
   }
 
-  /** Makes room for more operations in each set. */
+  /** Widens each bit set to the given number of words. */
   widen(words: number): void {
     const { bits, words: narrow } = this;
     const wide = new Int32Array((bits.length / narrow) * words);

@@ -1,21 +1,21 @@
 import type { Sliced } from '../../slices/sliced.ts';
-import type { Budget } from './step-budget.ts';
-import type { Search } from './order-search.ts';
+import type { StepBudget } from './step-budget.ts';
+import type { LinearizationSearch } from './order-search.ts';
 
-/** Steps of a piece: some hundredths of a second. */
+/** The number of model steps in one slice, which takes a few tens of milliseconds. */
 const SLICE_STEPS = 50_000;
 
-/** Carries a search out in pieces; see {@link Search.run}. */
-export function* searched<State, Input, Output>(
-  search: Search<State, Input, Output>,
-  budget: Budget,
+/** Runs a search in slices: see {@link LinearizationSearch.run}. */
+export function* searchInSlices<State, Input, Output>(
+  search: LinearizationSearch<State, Input, Output>,
+  budget: StepBudget,
 ): Sliced<boolean | null> {
   for (;;) {
     const steps = Math.min(budget.left, SLICE_STEPS);
     const slice = { left: steps };
-    const covered = search.run(slice);
+    const isLinearizable = search.run(slice);
     budget.left -= steps - slice.left;
-    if (covered !== null || budget.left <= 0) return covered;
+    if (isLinearizable !== null || budget.left <= 0) return isLinearizable;
     yield;
   }
 }

@@ -1,4 +1,4 @@
-/** How many steps of a model a search may take, shared by several of them. */
-export interface Budget {
+/** The remaining number of model steps, which several searches can share. */
+export interface StepBudget {
   left: number;
 }

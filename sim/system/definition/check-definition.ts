@@ -1,6 +1,6 @@
-import { complaintAboutSettings } from '../../input/settings.ts';
+import { validateSettings } from '../../input/settings.ts';
 import { REQUESTS_DELIVERED } from '../../invariants/delivery.ts';
-import { complaintAboutDeployment, complaintAboutNext } from '../../invariants/deployment-steps.ts';
+import { validateDeployment, validateNextVersion } from '../../invariants/deployment-steps.ts';
 import type { ProcessTypes } from '../../process/process.ts';
 import { complaintAboutFunction } from '../../world/spec/pure-process.ts';
 import type { SystemWords } from '../../property/system-words.ts';
@@ -60,7 +60,7 @@ const SCENARIO_KEYS = [
  */
 export function checkSettings(definition: SystemTemplate): void {
   const { settings, scenarios, knownBugs } = definition;
-  const complaint = settings === undefined ? null : complaintAboutSettings(settings, SCENARIO_KEYS);
+  const complaint = settings === undefined ? null : validateSettings(settings, SCENARIO_KEYS);
   if (complaint !== null) throw new TypeError(`defineSystem: ${complaint}`);
   if (!FUNCTION_OR_ABSENT.includes(typeof definition.findings))
     throw new TypeError('defineSystem: findings must be a function');
@@ -104,7 +104,7 @@ function complaintAbout(definition: SettledDefinition): string | null {
     }
     if (!Array.isArray(process['timers']))
       return `the process of '${name}' has no list of timers; without any, write timers: []`;
-    const ofNext = complaintAboutNext(name, given);
+    const ofNext = validateNextVersion(name, given);
     if (ofNext !== null) return ofNext;
     for (const timer of process['timers']) timers.add(String(timer));
     machines.set(name, process['machine']);
@@ -127,7 +127,7 @@ function complaintAbout(definition: SettledDefinition): string | null {
     complaintAboutProperties(properties, objectives) ??
     headlineFormError(definition.headlines ?? []) ??
     complaintAboutWords(words) ??
-    complaintAboutDeployment(definition.deployment, [...machines.keys()]) ??
+    validateDeployment(definition.deployment, [...machines.keys()]) ??
     complaintAboutRequests(
       requests,
       named.map(([name]) => name),

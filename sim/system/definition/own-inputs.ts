@@ -1,5 +1,5 @@
 import { nodesOfFault } from '../../faults/map-nodes.ts';
-import { PARTS, inTime, partsOf, withParts } from '../../input/input-parts.ts';
+import { PARTS, normalizePlan, partsOf, withParts } from '../../input/input-parts.ts';
 import type { InputParts } from '../../input/input-parts.ts';
 import type { SystemInput } from '../../input/system-input.ts';
 import type { ProcessTypes } from '../../process/process.ts';
@@ -64,7 +64,7 @@ export class OwnInputs {
       if (!(error instanceof SpecError)) throw error;
       throw new TypeError(`defineSystem: ${from} returns ${error.message.replace(/^(plan|profile)\./, '')}`);
     }
-    return inTime(changed);
+    return normalizePlan(changed);
   }
 }
 
