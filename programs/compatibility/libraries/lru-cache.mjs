@@ -18,12 +18,12 @@ await exchange({
     }).listen(80);
   },
   async runClient() {
-    let asked = 0;
+    let loads = 0;
     const cache = new LRUCache({
       max: 2,
       ttl: 1000,
       fetchMethod: async (path) => {
-        asked += 1;
+        loads += 1;
         return (await fetch(`http://server${path}`)).json();
       },
     });
@@ -31,6 +31,6 @@ await exchange({
     deepEqual(await cache.fetch('/a'), { method: 'GET', url: '/a', body: '' });
     await new Promise((resolve) => setTimeout(resolve, 1500));
     await cache.fetch('/a');
-    deepEqual(asked, 2);
+    deepEqual(loads, 2);
   },
 });

@@ -17,11 +17,11 @@ function serve() {
     },
   });
   const prices = fork(fileURLToPath(new URL('parts/prices.mjs', import.meta.url)));
-  const asked = new Map();
+  const pending = new Map();
   prices.on('message', ({ id, price }) => {
     log.info({ id, price }, 'priced');
-    asked.get(id).end(String(price));
-    asked.delete(id);
+    pending.get(id).end(String(price));
+    pending.delete(id);
   });
   let last = 0;
   createServer((request, response) => {
@@ -30,7 +30,7 @@ function serve() {
       return;
     }
     last += 1;
-    asked.set(last, response);
+    pending.set(last, response);
     prices.send({ id: last, count: Number(request.url.slice(1)) });
   }).listen(80);
 }

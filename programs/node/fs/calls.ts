@@ -164,9 +164,7 @@ export function changeMode(path: string, node: Inode, mode: number): void {
 
 const LINK_TYPES: readonly unknown[] = ['dir', 'file', 'junction', null, undefined];
 
-/**
- * Validates the `type` argument of `symlink`. It matters only on Windows, but Node validates it everywhere.
- */
+/** Validates the `type` of `symlink`, which matters only on Windows but is checked everywhere. */
 function expectLinkType(type: unknown): void {
   if (LINK_TYPES.includes(type)) return;
   if (NODE_VERSION >= 24)
@@ -312,10 +310,7 @@ export const calls = withDiskUses({
     const [at, how, bits] = [pathOf(path), flagsOf(flags), modeOf(mode, 0o666)];
     return () => files().openFile(at, how, bits);
   },
-  /**
-   * Prepares `fs.read`. `given` holds the offset, length and position, or an object with these fields and
-   * optionally the buffer.
-   */
+  /** Prepares `fs.read`. `given` is the offset, length and position, or an options object. */
   read: (descriptor: unknown, into?: unknown, ...given: unknown[]): Action<number> => {
     const open = descriptorOf(descriptor);
     const { part, position } = partToFill(into, given);
@@ -451,10 +446,7 @@ export const calls = withDiskUses({
     const times = { accessed: secondsOf(accessed), modified: secondsOf(modified) };
     return () => changeTimes(at, files().find('utime', at), times);
   },
-  /**
-   * Prepares `fs.write`. For a buffer, `given` holds the offset, length and position; for a string, the
-   * position and encoding.
-   */
+  /** Prepares `fs.write`. `given` is offset, length and position; for a string, position and encoding. */
   write: (descriptor: unknown, data: unknown, ...given: unknown[]): Action<number> => {
     const open = descriptorOf(descriptor);
     if (typeof data === 'string') {

@@ -40,19 +40,14 @@ export class Socket extends SocketDetails implements ConnectionUser {
   bytesRead = 0;
   /** The number of the simulation event in which data last arrived. */
   #lastReadEvent = 0;
-  /**
-   * The number of bytes passed to the connection. `#waitingBytes` counts those written while the socket is
-   * still connecting.
-   */
+  /** The bytes passed to the connection. `#waitingBytes` counts those written while connecting. */
   #sentBytes = 0;
   #waitingBytes = 0;
   declare timeout?: number;
   readonly #whenClosed: (() => void)[] = [];
   /** Receives data instead of the stream, with the `onread` option. */
   readonly #ownBuffer: OnReadBuffer | null;
-  /**
-   * Whether reading has stopped, because the socket was paused before its first read or its buffer is full.
-   */
+  /** Whether reading has stopped: the socket was paused before its first read, or its buffer is full. */
   #isHeld = false;
   /** Whether the stream has ever called `_read`. */
   #wasReadCalled = false;
@@ -481,9 +476,7 @@ export class Socket extends SocketDetails implements ConnectionUser {
     this.begin();
   }
 
-  /**
-   * Emits `timeout` when the idle timer fires, unless a slow write has made progress since the last check.
-   */
+  /** Emits `timeout`, unless a slow write has made progress since the last check. */
   _onTimeout(): void {
     const { queued } = this;
     if (queued > 0 && queued !== this.#lastQueued) {
@@ -498,10 +491,7 @@ export class Socket extends SocketDetails implements ConnectionUser {
   }
 }
 
-/**
- * Calls back after the pending ticks and microtasks, as Node reports completed operations at the end of a loop
- * iteration.
- */
+/** Calls back after pending ticks and microtasks, which is when Node reports a completed operation. */
 function afterMicrotasks(callback: () => void): void {
   void Promise.resolve().then(() => process.nextTick(callback));
 }

@@ -27,7 +27,7 @@ export function defineConstructor(
   findElsewhere: () => unknown,
 ): void {
   const added: Constructors = {
-    prototype: prototype,
+    prototype,
     inPrograms,
     elsewhere: findElsewhere(),
     findElsewhere,
