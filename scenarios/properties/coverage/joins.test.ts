@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { MembershipNote } from '../../../core/controller/index.ts';
 import { STEPS } from '../join-validation/join-progress.ts';
-import type { Step } from '../join-validation/join-progress.ts';
+import type { JoinStep } from '../join-validation/join-progress.ts';
 import { Bench } from '../testing/bench.ts';
 import { joins } from './joins.ts';
 
@@ -17,7 +17,7 @@ class Join extends Bench {
     this.send(LEADER, TARGET, { kind: 'join-check', cluster: 1, join: 7, layer: 'network' });
   }
 
-  audit(layer: Step, outcome: Outcome = 'passed'): this {
+  audit(layer: JoinStep, outcome: Outcome = 'passed'): this {
     const found = { found: '', remedy: '' };
     return this.note(LEADER, {
       kind: 'join-audit',
@@ -31,7 +31,7 @@ class Join extends Bench {
   }
 
   /** All steps before this one are passed. */
-  upTo(step: Step): this {
+  upTo(step: JoinStep): this {
     for (const each of STEPS.slice(0, STEPS.indexOf(step))) this.audit(each);
     return this;
   }

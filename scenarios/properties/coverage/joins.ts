@@ -4,13 +4,13 @@ import { isMembershipPayload } from '../../raft-cluster/membership-words.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Payload, Reporter, View } from '../cluster.ts';
 import { STEPS } from '../join-validation/join-progress.ts';
-import type { Step } from '../join-validation/join-progress.ts';
+import type { JoinStep } from '../join-validation/join-progress.ts';
 import { parted } from '../connectivity.ts';
 import { sometimes } from './coverage.ts';
 
 type Audit = Extract<MembershipNote, { kind: 'join-audit' }>;
 
-const WORDS: Readonly<Record<Step, string>> = {
+const WORDS: Readonly<Record<JoinStep, string>> = {
   network: 'the network check runs',
   state: 'the state check runs',
   consistency: 'the consistency check runs',

@@ -8,41 +8,44 @@ import type { Reporter, View } from '../cluster.ts';
 import type { Connectivity } from '../connectivity.ts';
 import { Deadlines } from '../alarms.ts';
 import { STEPS } from './join-progress.ts';
-import type { Audit, Step } from './join-progress.ts';
+import type { JoinAudit, JoinStep } from './join-progress.ts';
 
-/** A request for a join that waits for its answer. */
-interface Question {
+/** A join request that has no response yet. */
+interface PendingRequest {
   readonly node: number;
   readonly target: number;
-  readonly askedAt: Micros;
-  /** By the node's own clock. */
+  readonly requestedAt: Micros;
+  /** The local time by which the node must respond. */
   readonly deadline: Micros;
 }
 
-/** The step that a leader's join is in. */
-interface Pace {
+/** The current step of a leader's join, with its deadline. */
+interface StepDeadline {
   readonly join: number;
-  readonly step: Step;
-  /** True time at which the step began. */
+  readonly step: JoinStep;
+  /** The true time at which the step began. */
   readonly since: Micros;
-  /** By the leader's own clock. */
+  /** The leader's local time by which the step must end. */
   readonly deadline: Micros;
 }
 
-type Ended = Extract<MembershipNote, { kind: 'join-ended' }>;
+type JoinEndNote = Extract<MembershipNote, { kind: 'join-ended' }>;
 
-/** join-bounded, and whether what is answered was logged. */
-export class Answering {
+/**
+ * Checks join-bounded: join requests and the steps of a join keep their timeouts. Also checks the part of
+ * join-refusals-explained that requires a log line for every refusal.
+ */
+export class JoinDeadlines {
   private readonly view: View;
   private readonly report: Reporter;
   private readonly deadlines: Deadlines;
   private readonly timeout: Micros;
   private readonly stepTimeout: Micros;
-  private readonly questions = new Map<number, Question>();
-  /** By leader. */
-  private readonly paces: (Pace | undefined)[] = [];
-  /** When a join of a node was last said to have ended so, by node and outcome. */
-  private readonly logged = new Map<string, Micros>();
+  private readonly requests = new Map<number, PendingRequest>();
+  /** By leader: the current step of its join. */
+  private readonly steps: (StepDeadline | undefined)[] = [];
+  /** By `node/outcome`: the true time at which a join of that node was last logged with that outcome. */
+  private readonly loggedAt = new Map<string, Micros>();
 
   constructor(
     view: View,
@@ -57,64 +60,69 @@ export class Answering {
     this.stepTimeout = stepTimeout;
   }
 
-  /** A node is asked for a join. */
-  asked(node: number, id: number, target: number): void {
+  /** Starts the deadline of a join request that a node has received. */
+  onRequest(node: number, id: number, target: number): void {
     const deadline = this.deadlines.after(node, this.timeout);
-    this.questions.set(id, { node, target, askedAt: this.view.now, deadline });
+    this.requests.set(id, { node, target, requestedAt: this.view.now, deadline });
   }
 
-  /** A node has answered. */
-  answered(node: number, id: number, { outcome }: Extract<MembershipResponse, { kind: 'joined' }>): void {
-    const question = this.questions.get(id);
-    if (question === undefined) return;
-    this.questions.delete(id);
+  /** Ends the deadline of a join request, and checks that a refusal was logged and explained. */
+  onResponse(node: number, id: number, { outcome }: Extract<MembershipResponse, { kind: 'joined' }>): void {
+    const request = this.requests.get(id);
+    if (request === undefined) return;
+    this.requests.delete(id);
     this.report.exercise('join-bounded');
     if (outcome.kind !== 'refused') return;
     const { code, found, remedy } = outcome.refusal;
     this.report.exercise('join-refusals-explained');
-    const logged = this.logged.get(`${question.target}/${code}`) ?? -1;
-    if (logged >= question.askedAt && found !== '' && remedy.endsWith('.')) return;
+    const loggedAt = this.loggedAt.get(`${request.target}/${code}`) ?? -1;
+    if (loggedAt >= request.requestedAt && found !== '' && remedy.endsWith('.')) return;
     this.report.violate('join-refusals-explained', {
       node,
-      others: [question.target],
-      message: `${this.view.name(node)} refuses the join of ${this.view.name(question.target)} with ${code}, and no node has logged the reason.`,
+      others: [request.target],
+      message: `${this.view.name(node)} refuses the join of ${this.view.name(request.target)} with ${code}, and no node has logged the reason.`,
       expected: 'a log line for the refusal, and a response that states the finding and the hint',
-      seen: `found '${found}', remedy '${remedy}'${logged < question.askedAt ? ', no log line' : ''}`,
+      seen: `finding '${found}', hint '${remedy}'${loggedAt < request.requestedAt ? ', no log line' : ''}`,
     });
   }
 
-  /** A node has logged how a join ended. */
-  ended(logger: number, { join, node, outcome }: Ended): void {
-    this.logged.set(`${node}/${outcome}`, this.view.now);
-    if (this.paces[logger]?.join === join) this.idle(logger);
+  /** Records that a node has logged the outcome of a join. */
+  onJoinEnd(logger: number, { join, node, outcome }: JoinEndNote): void {
+    this.loggedAt.set(`${node}/${outcome}`, this.view.now);
+    if (this.steps[logger]?.join === join) this.clearStep(logger);
   }
 
-  /** A stopped node owes no answer. */
-  stopped(node: number): void {
-    for (const [id, question] of this.questions) if (question.node === node) this.questions.delete(id);
-    this.paces[node] = undefined;
+  /** Discards the deadlines of a node that has stopped. */
+  onStop(node: number): void {
+    for (const [id, request] of this.requests) if (request.node === node) this.requests.delete(id);
+    this.steps[node] = undefined;
   }
 
-  /** A leader begins a join, or asks once more. */
-  asks(node: number, { join, layer }: Extract<MembershipMessage, { kind: 'join-check' }>): void {
-    if (this.paces[node]?.join !== join) this.enters(node, join, layer);
+  /**
+   * Starts the deadline of the first step when a leader sends a check for a new join. A retry keeps the
+   * deadline.
+   */
+  onCheckSent(node: number, { join, layer }: Extract<MembershipMessage, { kind: 'join-check' }>): void {
+    if (this.steps[node]?.join !== join) this.startStep(node, join, layer);
   }
 
-  /** A leader's join has come a step further, or to its end. */
-  audited(node: number, { join, layer, outcome }: Audit): void {
-    if (this.paces[node] !== undefined) this.report.exercise('join-bounded');
+  /**
+   * Starts the deadline of the next step, or clears the deadline, when a leader logs the result of a step.
+   */
+  onAudit(node: number, { join, layer, outcome }: JoinAudit): void {
+    if (this.steps[node] !== undefined) this.report.exercise('join-bounded');
     const next = STEPS[STEPS.indexOf(layer) + 1];
-    if (outcome !== 'passed' || next === undefined || next === 'binding') this.idle(node);
-    else this.enters(node, join, next);
+    if (outcome !== 'passed' || next === undefined || next === 'binding') this.clearStep(node);
+    else this.startStep(node, join, next);
   }
 
-  /** A leader conducts no join any more, or leads no longer. */
-  idle(node: number): void {
-    this.paces[node] = undefined;
+  /** Discards the step deadline of a node whose join has ended or that no longer leads. */
+  clearStep(node: number): void {
+    this.steps[node] = undefined;
   }
 
-  private enters(node: number, join: number, step: Step): void {
-    this.paces[node] = {
+  private startStep(node: number, join: number, step: JoinStep): void {
+    this.steps[node] = {
       join,
       step,
       since: this.view.now,
@@ -122,24 +130,24 @@ export class Answering {
     };
   }
 
-  /** Looks for what is overdue. */
-  look(): void {
-    for (const [id, { node, target, askedAt, deadline }] of this.questions) {
+  /** Reports each request and each step that has missed its deadline. */
+  checkDeadlines(): void {
+    for (const [id, { node, target, requestedAt, deadline }] of this.requests) {
       if (!this.deadlines.isMissed(node, deadline)) continue;
-      this.questions.delete(id);
+      this.requests.delete(id);
       this.violate(node, target, `has not responded to the request to join ${this.view.name(target)}`, {
         expected: `a response within ${this.timeout} µs`,
         seen: 'none',
-        since: askedAt,
+        since: requestedAt,
       });
     }
-    for (const [node, pace] of this.paces.entries()) {
-      if (pace === undefined || !this.deadlines.isMissed(node, pace.deadline)) continue;
-      this.paces[node] = undefined;
-      this.violate(node, node, `is still in step ${pace.step} of a join`, {
+    for (const [node, current] of this.steps.entries()) {
+      if (current === undefined || !this.deadlines.isMissed(node, current.deadline)) continue;
+      this.steps[node] = undefined;
+      this.violate(node, node, `is still in the ${current.step} step of a join`, {
         expected: `at most ${this.stepTimeout} µs`,
-        seen: 'no end of it',
-        since: pace.since,
+        seen: 'the step has not ended',
+        since: current.since,
       });
     }
   }

@@ -23,7 +23,7 @@ function generate(faults: readonly string[]): ReturnType<typeof generateRun> {
   return generateRun(parsed.scenario, 1);
 }
 
-/** The outcomes of a run's joins, with their times in seconds. The run must pass. */
+/** Returns the outcomes of a run's joins, with their times in seconds. The run must pass. */
 function joins(...faults: readonly string[]): readonly { outcome: string; at: number }[] {
   const ended: { outcome: string; at: number }[] = [];
   const recorder: PropertyFamily<ClusterTypes> = {

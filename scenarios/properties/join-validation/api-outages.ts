@@ -1,7 +1,7 @@
 import type { MembershipMessage } from '../../../core/controller/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 import type { Reporter, View } from '../cluster.ts';
-import type { Audit } from './join-progress.ts';
+import type { JoinAudit } from './join-progress.ts';
 
 type Finding = Extract<MembershipMessage, { kind: 'join-finding' }>;
 
@@ -30,17 +30,17 @@ export class ApiOutages {
   }
 
   /** Records that a node's API goes down for `duration` of its local time. */
-  began(node: number, duration: Micros): void {
+  onOutage(node: number, duration: Micros): void {
     this.downUntil[node] = Math.max(this.downUntil[node] ?? 0, this.view.localClock(node) + duration);
   }
 
   /** Ends the outage of a node whose process stops. */
-  stopped(node: number): void {
+  onStop(node: number): void {
     this.downUntil[node] = undefined;
   }
 
   /** Records whether a node's API is up as the node responds to a leader's network check. */
-  responded(target: number, leader: number, { join, finding }: Finding): void {
+  onResponseSent(target: number, leader: number, { join, finding }: Finding): void {
     if (finding.layer !== 'network') return;
     const key = `${leader}/${target}`;
     const earlier = this.responses.get(key);
@@ -50,7 +50,7 @@ export class ApiOutages {
   }
 
   /** Checks a leader's audit record of a step of a join. */
-  audited(leader: number, { join, node, layer, outcome }: Audit): void {
+  onAudit(leader: number, { join, node, layer, outcome }: JoinAudit): void {
     if (layer !== 'network' || !this.wasDown(leader, node, join)) return;
     this.report.exercise('join-rejects-unreachable');
     if (outcome !== 'passed') return;

@@ -3,78 +3,81 @@ import { committedConfiguration, configurationAt } from '../../../core/raft/inde
 import type { Configuration, Member, MemberState } from '../cluster.ts';
 import { hasMember } from '../log-reading.ts';
 
-/** Names a member of a cluster: cluster, node and incarnation. */
+/** Returns a map key that identifies a member by cluster, node and incarnation. */
 export function memberKey(cluster: number, node: number, incarnation: number): string {
   return `${cluster}/${node}/${incarnation}`;
 }
 
-/** Who has ever been committed as a member of which cluster, and who is: the clusters' committed configurations, by history. */
+/** Tracks the committed members of each cluster: the current ones, and all that were ever committed. */
 export class CommittedMembers {
-  /** By cluster: the latest committed configuration that any of its members knows. */
+  /** By cluster: the latest configuration that the visible state of any member shows as committed. */
   private readonly latest = new Map<number, Configuration>();
-  /** By cluster: the latest configuration that any disk holds as committed. */
-  private readonly latestKept = new Map<number, Configuration>();
+  /** By cluster: the latest configuration that any disk shows as committed. */
+  private readonly latestOnDisk = new Map<number, Configuration>();
   private readonly ever = new Set<string>();
 
   /**
-   * A disk holds this. A step may commit a configuration, save that, send it, and save more before it is released: so
-   * its receivers may act on it before the state shows it.
+   * Records the committed configuration on a disk. A step can commit a configuration, save it, send it, and
+   * save again before the step is released, so receivers can act on it before the sender's state shows it.
    */
-  kept(disk: ControllerDurable): void {
+  recordDisk(disk: ControllerDurable): void {
     const { joining, founding } = disk.membership;
     const cluster = joining.cluster === 0 ? (founding?.decided?.cluster ?? 0) : joining.cluster;
     const { log, snapshot } = disk.raft;
     const index = Math.max(disk.settled, snapshot.configuration.index);
-    if (cluster === 0 || index <= (this.latestKept.get(cluster)?.index ?? 0)) return;
+    if (cluster === 0 || index <= (this.latestOnDisk.get(cluster)?.index ?? 0)) return;
     const configuration = configurationAt(log, snapshot, index);
-    this.latestKept.set(cluster, configuration);
-    this.enter(cluster, configuration);
+    this.latestOnDisk.set(cluster, configuration);
+    this.remember(cluster, configuration);
   }
 
-  /** A controller knows this much to be committed. Returns who has joined and left the latest configuration. */
-  committed(
+  /**
+   * Records the committed configuration in a member's state. Returns the members that this adds or gives a
+   * new suffrage, and those that it removes.
+   */
+  recordState(
     cluster: number,
     state: MemberState,
-  ): { readonly come: readonly Member[]; readonly gone: readonly Member[] } {
+  ): { readonly added: readonly Member[]; readonly removed: readonly Member[] } {
     const configuration = committedConfiguration(state);
     const known = this.latest.get(cluster);
-    if (known !== undefined && configuration.index <= known.index) return NOTHING;
+    if (known !== undefined && configuration.index <= known.index) return NO_CHANGE;
     this.latest.set(cluster, configuration);
-    const come: Member[] = [];
-    const gone: Member[] = [];
+    const added: Member[] = [];
+    const removed: Member[] = [];
     for (const member of configuration.members) {
       const before = known?.members.find(
         ({ id, incarnation }) => id === member.id && incarnation === member.incarnation,
       );
-      if (before?.suffrage !== member.suffrage) come.push(member);
+      if (before?.suffrage !== member.suffrage) added.push(member);
     }
-    this.enter(cluster, configuration);
+    this.remember(cluster, configuration);
     for (const member of known?.members ?? [])
-      if (!hasMember(configuration, member.id, member.incarnation)) gone.push(member);
-    return { come, gone };
+      if (!hasMember(configuration, member.id, member.incarnation)) removed.push(member);
+    return { added, removed };
   }
 
-  /** The latest committed members of a cluster, as released states show them. */
+  /** Returns the latest committed members of a cluster, according to the visible states. */
   members(cluster: number): readonly Member[] {
     return this.latest.get(cluster)?.members ?? [];
   }
 
-  /** Whether this very member is one at present, as far as is committed. */
-  has(cluster: number, node: number, incarnation: number): boolean {
-    const shown = this.latest.get(cluster);
-    const kept = this.latestKept.get(cluster);
-    const latest = (kept?.index ?? 0) > (shown?.index ?? 0) ? kept : shown;
+  /** Returns whether this incarnation of the node is in the cluster's latest committed configuration. */
+  isMember(cluster: number, node: number, incarnation: number): boolean {
+    const inState = this.latest.get(cluster);
+    const onDisk = this.latestOnDisk.get(cluster);
+    const latest = (onDisk?.index ?? 0) > (inState?.index ?? 0) ? onDisk : inState;
     return latest !== undefined && hasMember(latest, node, incarnation);
   }
 
-  /** Whether it has ever been one. */
-  had(cluster: number, node: number, incarnation: number): boolean {
+  /** Returns whether this incarnation of the node was ever in a committed configuration of the cluster. */
+  wasEverMember(cluster: number, node: number, incarnation: number): boolean {
     return this.ever.has(memberKey(cluster, node, incarnation));
   }
 
-  private enter(cluster: number, { members }: Configuration): void {
+  private remember(cluster: number, { members }: Configuration): void {
     for (const { id, incarnation } of members) this.ever.add(memberKey(cluster, id, incarnation));
   }
 }
 
-const NOTHING = { come: [], gone: [] };
+const NO_CHANGE = { come: [], gone: [] };

@@ -2,61 +2,67 @@ import type { ControllerState, MembershipMessage } from '../../../core/controlle
 import { asController } from '../../raft-cluster/types.ts';
 import type { Reporter, View } from '../cluster.ts';
 import { foundingOn } from '../founding-record.ts';
-import type { Audit } from './join-progress.ts';
+import type { JoinAudit } from './join-progress.ts';
 
 type Finding = Extract<MembershipMessage, { kind: 'join-finding' }>;
 type Consistency = Extract<Finding['finding'], { readonly layer: 'consistency' }>;
-/** What a node is, whatever it says of itself. */
-type Own = Pick<ControllerState['fixed']['settings'], 'address' | 'version' | 'discovery'>;
+/** A node's real settings, which may differ from those in its response. */
+type NodeSettings = Pick<ControllerState['fixed']['settings'], 'address' | 'version' | 'discovery'>;
 
-/** What a leader could know of a node when the node's answer came. */
-interface Verdict {
+/** The result that the consistency check should have, computed when the node's response arrives. */
+interface ExpectedResult {
   readonly join: number;
   readonly target: number;
-  /** What does not fit; null if all does. */
-  readonly misfit: string | null;
+  /** A description of the conflict, or null if there is none. */
+  readonly conflict: string | null;
 }
 
-/** join-rejects-misfits: compares the nodes that pass a leader's consistency check with the simulation. */
-export class Fitting {
+/**
+ * Checks join-rejects-misfits by comparing each node that passes a leader's consistency check with its real
+ * settings and disk.
+ */
+export class ConsistencyCheck {
   private readonly view: View;
   private readonly report: Reporter;
-  /** By node: what never changes. */
-  private readonly own: (Own | undefined)[] = [];
-  /** By join and node: it has said at least once what it is while it was about to found no cluster. */
-  private readonly free = new Set<string>();
-  /** By leader: the latest answer to its check. */
-  private readonly verdicts: (Verdict | undefined)[] = [];
+  /** By node: its settings, which never change. */
+  private readonly nodeSettings: (NodeSettings | undefined)[] = [];
+  /**
+   * The `join/node` keys of the nodes that sent at least one consistency response while they took no part in
+   * an undecided bootstrap.
+   */
+  private readonly outsideBootstrap = new Set<string>();
+  /** By leader: the expected result for the latest response to its consistency check. */
+  private readonly expectedResults: (ExpectedResult | undefined)[] = [];
 
   constructor(view: View, report: Reporter) {
     this.view = view;
     this.report = report;
   }
 
-  /** A controller starts. */
-  runs(node: number, { fixed }: ControllerState): void {
-    this.own[node] = fixed.settings;
+  /** Records the settings of a controller that starts. */
+  onStart(node: number, { fixed }: ControllerState): void {
+    this.nodeSettings[node] = fixed.settings;
   }
 
-  /** A node says what it is. */
-  says(target: number, { join, finding }: Finding): void {
+  /** Records whether a node takes part in an undecided bootstrap when it responds to a consistency check. */
+  onResponseSent(target: number, { join, finding }: Finding): void {
     if (finding.layer !== 'consistency') return;
-    const founding = foundingOn(this.view.durable(target));
-    const undecided = founding !== null && founding.decided === null && founding.promised.round > 0;
-    if (!undecided) this.free.add(`${join}/${target}`);
+    const bootstrap = foundingOn(this.view.durable(target));
+    const isUndecided = bootstrap !== null && bootstrap.decided === null && bootstrap.promised.round > 0;
+    if (!isUndecided) this.outsideBootstrap.add(`${join}/${target}`);
   }
 
-  /** That is handed to the leader that has asked, as it is. */
-  heard(leader: number, target: number, { join, finding }: Finding): void {
+  /** Computes the expected result of a consistency check when the response is delivered to the leader. */
+  onResponseDelivered(leader: number, target: number, { join, finding }: Finding): void {
     const state = asController(this.view.state(leader));
     if (finding.layer !== 'consistency' || state === undefined) return;
     const { job } = state.membership.joining.leading;
     if (job?.join !== join || job.question.node !== target || job.step !== 'consistency') return;
-    const misfit = this.misfit(state, target, job.question.address, join, finding);
-    this.verdicts[leader] = { join, target, misfit };
+    const conflict = this.findConflict(state, target, job.question.address, join, finding);
+    this.expectedResults[leader] = { join, target, conflict };
   }
 
-  private misfit(
+  private findConflict(
     leader: ControllerState,
     target: number,
     address: string,
@@ -65,9 +71,9 @@ export class Fitting {
   ): string | null {
     const { members } = leader.raft.configuration;
     const { settings } = leader.fixed;
-    const own = this.own[target];
+    const own = this.nodeSettings[target];
     if (members.some(({ id }) => id === target)) return 'its id belongs to a member';
-    const holder = members.find(({ id }) => this.own[id]?.address === address);
+    const holder = members.find(({ id }) => this.nodeSettings[id]?.address === address);
     if (holder !== undefined) return `${address} is the address of ${this.view.name(holder.id)}`;
     if (own !== undefined) {
       if (own.address !== address) return `its address is ${own.address}, and not ${address}`;
@@ -76,26 +82,26 @@ export class Fitting {
       const { deployment } = own.discovery;
       if (deployment !== settings.discovery.deployment) return `its deployment is ${deployment}`;
     }
-    if (!this.free.has(`${join}/${target}`)) return 'it is about to bootstrap a cluster';
-    // What a node has in view it alone knows.
-    const elsewhere = clusterInView !== 0 && clusterInView !== leader.cluster;
-    return elsewhere ? `it sees cluster ${clusterInView}` : null;
+    if (!this.outsideBootstrap.has(`${join}/${target}`)) return 'it is about to bootstrap a cluster';
+    // Only the node itself knows which cluster it sees, so this is taken from its response.
+    const seesOtherCluster = clusterInView !== 0 && clusterInView !== leader.cluster;
+    return seesOtherCluster ? `it sees cluster ${clusterInView}` : null;
   }
 
-  /** A leader notes how a step went. */
-  audited(leader: number, { join, node, layer, outcome }: Audit): void {
+  /** Checks a leader's audit record of a consistency check against the expected result. */
+  onAudit(leader: number, { join, node, layer, outcome }: JoinAudit): void {
     if (layer !== 'consistency' || node === leader) return;
     this.report.exercise('join-rejects-misfits');
-    const verdict = this.verdicts[leader];
-    if (outcome !== 'passed' || verdict?.join !== join || verdict.target !== node) return;
-    if (verdict.misfit === null) return;
+    const expected = this.expectedResults[leader];
+    if (outcome !== 'passed' || expected?.join !== join || expected.target !== node) return;
+    if (expected.conflict === null) return;
     const who = this.view.name(node);
     this.report.violate('join-rejects-misfits', {
       node: leader,
       others: [node],
       message: `${this.view.name(leader)} accepts ${who}, which does not fit the cluster.`,
       expected: 'TOPOLOGY_CONFLICT',
-      seen: verdict.misfit,
+      seen: expected.conflict,
     });
   }
 }

@@ -2,14 +2,14 @@ import type { JoinSlice } from '../../../core/controller/index.ts';
 import { diskOf } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 
-/** What a disk keeps of joining. */
-export function sliceOf(durable: ClusterTypes['Durable'] | undefined): JoinSlice | undefined {
+/** Returns the join state on a controller's disk, or undefined if it is not a controller's disk. */
+export function joinStateOf(durable: ClusterTypes['Durable'] | undefined): JoinSlice | undefined {
   return diskOf(durable)?.membership.joining;
 }
 
 /**
- * Whether the disk belongs to a cluster, or has: it is bound, or its Raft has a configuration or a log. It is read off
- * what lies on the disk, not off what the controller says of it.
+ * Returns whether a disk belongs or has belonged to a cluster: it is bound, is marked as removed, or has a
+ * Raft log or configuration. This reads the disk itself, and does not rely on what the controller reports.
  */
 export function isInitialised(durable: ClusterTypes['Durable'] | undefined): boolean {
   const disk = diskOf(durable);

@@ -5,7 +5,7 @@ import {
   CLUSTER,
   INCARNATION,
   JOIN,
-  JoinBench,
+  JoinFixture,
   LEADER,
   LONG,
   NEWCOMER,
@@ -15,43 +15,43 @@ import {
 import { configure, withEntries } from '../testing/building.ts';
 
 const REFUSED = { outcome: 'refused', remedy: 'Wait.' } as const;
-const bench = (): JoinBench => new JoinBench();
+const bench = (): JoinFixture => new JoinFixture();
 const SECOND = 1_000_000;
 
 describe('join-atomic (S2.5, S2.8)', () => {
-  it('sees a node reserved for two clusters at once, and not one after the other', () => {
-    const b = bench().reserved();
-    expect(b.reserved(TICKET + 2 ** 40, 77).violated).toEqual(['join-atomic']);
+  it('fails if a node is reserved for two clusters at once, but not one after the other', () => {
+    const b = bench().reserve();
+    expect(b.reserve(TICKET + 2 ** 40, 77).violated).toEqual(['join-atomic']);
     const later = bench()
-      .reserved()
+      .reserve()
       .pass(TIMES.reservationTime + 1);
-    expect(later.reserved(TICKET + 2 ** 40, 77).violated).toEqual([]);
+    expect(later.reserve(TICKET + 2 ** 40, 77).violated).toEqual([]);
   });
 
-  it('sees one ticket given to two clusters', () => {
+  it('fails if a node issues the same ticket to two clusters', () => {
     const b = bench()
-      .reserved()
+      .reserve()
       .pass(TIMES.reservationTime + 1);
-    expect(b.reserved(TICKET, 77).violated).toEqual(['join-atomic']);
+    expect(b.reserve(TICKET, 77).violated).toEqual(['join-atomic']);
   });
 
-  it('sees a reservation that is answered before it is durable', () => {
-    expect(bench().grants().violated).toEqual(['join-atomic']);
+  it('fails if a node confirms a reservation before it is durable', () => {
+    expect(bench().confirmReservation().violated).toEqual(['join-atomic']);
   });
 
-  it('sees a node bound without an entry, without a reservation, or a second time', () => {
-    expect(bench().reserved().bound().violated).toEqual(['join-atomic']);
-    const b = bench().validated().enters();
-    b.keeps(blankSlice(INCARNATION));
-    expect(b.bound().violated).toEqual(['join-atomic']);
-    const twice = bench().joins();
+  it('fails if a node is bound without a committed entry, without a reservation, or twice', () => {
+    expect(bench().reserve().bind().violated).toEqual(['join-atomic']);
+    const b = bench().validate().addMember();
+    b.saveJoinState(blankSlice(INCARNATION));
+    expect(b.bind().violated).toEqual(['join-atomic']);
+    const twice = bench().completeJoin();
     expect(twice.violated).toEqual([]);
-    expect(twice.bound(7, 77).violated).toEqual(['join-atomic']);
+    expect(twice.bind(7, 77).violated).toEqual(['join-atomic']);
   });
 
-  it('takes an entry for committed as soon as a disk keeps that it is, and not because a disk holds it', () => {
+  it('treats an entry as committed once a disk records its commit, not once a disk has the entry', () => {
     const bound = (isKept: boolean): string[] => {
-      const b = bench().validated();
+      const b = bench().validate();
       const { durable, configuration } = b.controller(LEADER).raft;
       const newcomer = { id: NEWCOMER, incarnation: TICKET, suffrage: 'staging' as const };
       const raft = withEntries(durable, configure(1, [...configuration.members, newcomer]));
@@ -59,59 +59,59 @@ describe('join-atomic (S2.5, S2.8)', () => {
       const decided = { cluster: CLUSTER, founders: [] };
       const founding = { promised: NO_BALLOT, accepted: null, decided, untold: [] };
       const membership = { founding, joining: blankSlice(1) };
-      return b.saveDisk(LEADER, { raft, membership, settled: isKept ? baseIndex + length : 0 }).bound()
+      return b.saveDisk(LEADER, { raft, membership, settled: isKept ? baseIndex + length : 0 }).bind()
         .violated;
     };
     expect(bound(true)).toEqual([]);
     expect(bound(false)).toEqual(['join-atomic']);
   });
 
-  it('sees an entry under another ticket than was granted', () => {
-    expect(bench().validated().enters('staging', 4711).violated).toEqual(['join-atomic']);
+  it('fails if the entry has a different ticket than the reservation', () => {
+    expect(bench().validate().addMember('staging', 4711).violated).toEqual(['join-atomic']);
   });
 
-  it('sees something come of a join that was refused', () => {
-    const b = bench().validated();
-    b.audits('entry', { outcome: 'refused', remedy: 'Wait.' }).ends('CHANGE_IN_PROGRESS');
+  it('fails if a refused join adds a member', () => {
+    const b = bench().validate();
+    b.logAudit('entry', { outcome: 'refused', remedy: 'Wait.' }).logEnd('CHANGE_IN_PROGRESS');
     expect(b.violated).toEqual([]);
-    expect(b.enters().violated).toContain('join-order');
+    expect(b.addMember().violated).toContain('join-order');
   });
 
-  it('sees a member come of a join that was refused for certain, before or after, and not of one that was not', () => {
-    const refused = (outcome: 'TIMEOUT' | 'CHANGE_IN_PROGRESS'): JoinBench =>
-      bench().validated().enters('staging', TICKET, false).audits('entry', REFUSED).ends(outcome);
+  it('fails if a member is committed before or after a definite refusal, but not after an unknown outcome', () => {
+    const refused = (outcome: 'TIMEOUT' | 'CHANGE_IN_PROGRESS'): JoinFixture =>
+      bench().validate().addMember('staging', TICKET, false).logAudit('entry', REFUSED).logEnd(outcome);
     expect(refused('CHANGE_IN_PROGRESS').violated).toEqual([]);
-    expect(refused('CHANGE_IN_PROGRESS').enters().violated).toEqual(['join-atomic']);
-    expect(refused('TIMEOUT').enters().violated).toEqual([]);
-    const late = bench().validated().enters().audits('entry', REFUSED).ends('CHANGE_IN_PROGRESS');
+    expect(refused('CHANGE_IN_PROGRESS').addMember().violated).toEqual(['join-atomic']);
+    expect(refused('TIMEOUT').addMember().violated).toEqual([]);
+    const late = bench().validate().addMember().logAudit('entry', REFUSED).logEnd('CHANGE_IN_PROGRESS');
     expect(late.violated).toEqual(['join-atomic']);
   });
 
-  it('sees a reservation that ends neither by its own ticket nor by its time', () => {
+  it('fails if a reservation ends without being released or expiring', () => {
     const dropped = (ticket: number, cluster = CLUSTER): string[] => {
-      const b = bench().reserved();
+      const b = bench().reserve();
       b.deliver(LEADER, NEWCOMER, { kind: 'join-release', cluster, ticket });
-      return b.keeps(blankSlice(INCARNATION)).violated;
+      return b.saveJoinState(blankSlice(INCARNATION)).violated;
     };
     expect(dropped(TICKET)).toEqual([]);
     expect(dropped(TICKET + 1)).toEqual(['join-atomic']);
     expect(dropped(TICKET, 77)).toEqual(['join-atomic']);
-    const over = bench().reserved().pass(TIMES.reservationTime);
-    expect(over.keeps(blankSlice(INCARNATION)).violated).toEqual([]);
+    const over = bench().reserve().pass(TIMES.reservationTime);
+    expect(over.saveJoinState(blankSlice(INCARNATION)).violated).toEqual([]);
   });
 
-  it('sees a later reservation give way to an earlier join of its cluster', () => {
+  it('fails if an earlier join of the same cluster replaces a later reservation', () => {
     const superseded = (join: number): string[] => {
-      const b = bench().reserved();
-      return b.reserved(TICKET + 2 ** 40, CLUSTER, join).violated;
+      const b = bench().reserve();
+      return b.reserve(TICKET + 2 ** 40, CLUSTER, join).violated;
     };
     expect(superseded(JOIN + 1)).toEqual([]);
     expect(superseded(JOIN - 1)).toEqual(['join-atomic']);
   });
 
-  it('sees a node bound by a reservation that was over when it was asked', () => {
+  it('fails if a node is bound by a reservation that had expired when the bind request arrived', () => {
     const bound = (passed: number): string[] => {
-      const b = bench().validated().enters().ignoring('join-settles').ignoring('join-bounded').pass(passed);
+      const b = bench().validate().addMember().ignoring('join-settles').ignoring('join-bounded').pass(passed);
       b.deliver(LEADER, NEWCOMER, {
         kind: 'join-bind',
         cluster: CLUSTER,
@@ -119,25 +119,25 @@ describe('join-atomic (S2.5, S2.8)', () => {
         index: 2,
         members: [0, 1, 2],
       });
-      return b.pass(1).bound().violated;
+      return b.pass(1).bind().violated;
     };
     expect(bound(TIMES.reservationTime - 1)).toEqual([]);
     expect(bound(TIMES.reservationTime)).toEqual(['join-atomic']);
   });
 
-  it('sees success said of who is not bound', () => {
-    const b = bench().validated().enters().audits('entry').audits('binding').ends('joined');
+  it('fails if a leader reports success for a node that is not bound', () => {
+    const b = bench().validate().addMember().logAudit('entry').logAudit('binding').logEnd('joined');
     expect(b.violated).toEqual(['join-atomic']);
   });
 
-  it('sees a voter that is not bound, or that votes elsewhere', () => {
-    expect(bench().validated().enters('staging').enters('voter').violated).toEqual(['join-atomic']);
+  it('fails if a voter is not bound, or also votes in another cluster', () => {
+    expect(bench().validate().addMember('staging').addMember('voter').violated).toEqual(['join-atomic']);
   });
 
-  it('sees who leaves without having been removed, or having voted', () => {
-    expect(bench().joins().keeps(blankSlice(INCARNATION)).violated).toEqual(['join-atomic']);
+  it('fails if a node unbinds without having been removed, or after it has voted', () => {
+    expect(bench().completeJoin().saveJoinState(blankSlice(INCARNATION)).violated).toEqual(['join-atomic']);
     const gone = (vote: number): string[] => {
-      const b = bench().joins();
+      const b = bench().completeJoin();
       b.note(LEADER, {
         kind: 'join-given-up',
         cluster: CLUSTER,
@@ -145,24 +145,24 @@ describe('join-atomic (S2.5, S2.8)', () => {
         ticket: TICKET,
         found: 'late',
       });
-      b.members(b.controller(LEADER).raft.configuration.members.filter(({ id }) => id !== NEWCOMER));
-      b.bound(TICKET, CLUSTER, { incarnation: TICKET, vote });
-      return b.keeps(blankSlice(INCARNATION), { incarnation: INCARNATION }).violated;
+      b.setMembers(b.controller(LEADER).raft.configuration.members.filter(({ id }) => id !== NEWCOMER));
+      b.bind(TICKET, CLUSTER, { incarnation: TICKET, vote });
+      return b.saveJoinState(blankSlice(INCARNATION), { incarnation: INCARNATION }).violated;
     };
     expect(gone(-1)).toEqual([]);
     expect(gone(0)).toEqual(['join-atomic']);
   });
 
-  it('sees a member taken out in passing, and not one whose removal was asked for', () => {
+  it('fails if a member is removed as a side effect, but not if its removal was requested', () => {
     const b = bench();
     const rest = b.controller(LEADER).raft.configuration.members.slice(0, 2);
-    expect(b.members(rest, false).violated).toEqual(['join-atomic']);
+    expect(b.setMembers(rest, false).violated).toEqual(['join-atomic']);
     const asked = bench();
     asked.request(1, { kind: 'operate', tag: 1, wish: { verb: 'remove', node: 2 } });
-    expect(asked.members(rest, false).violated).toEqual([]);
+    expect(asked.setMembers(rest, false).violated).toEqual([]);
   });
 
-  it('excuses no removal by an answered request, unless its outcome is unknown, or a deposed leader acts on it', () => {
+  it('accepts a completed request as the reason for a removal only if its outcome is unknown or a deposed leader acts on it', () => {
     const removed = (outcome: OperatorOutcome, wait: number, term = 1): string[] => {
       const b = bench();
       const rest = b.controller(LEADER).raft.configuration.members.slice(0, 2);
@@ -172,7 +172,7 @@ describe('join-atomic (S2.5, S2.8)', () => {
       }
       const id = b.request(1, { kind: 'operate', tag: 1, wish: { verb: 'remove', node: 2 } });
       b.respond(1, id, { kind: 'operated', tag: 1, outcome }).pass(wait);
-      return b.members(rest, false).violated;
+      return b.setMembers(rest, false).violated;
     };
     const done = { kind: 'done', index: 2, unchanged: true } as const;
     const unknown = {
@@ -187,22 +187,22 @@ describe('join-atomic (S2.5, S2.8)', () => {
 });
 
 describe('join-settles (S2.5, S2.7)', () => {
-  it('sees a member that stays unbound, whether its node answers or not', () => {
-    expect(bench().validated().enters().pass(LONG).violated).toContain('join-settles');
-    const down = bench().validated().enters().stop(NEWCOMER);
+  it('fails if a member stays unbound, whether or not its node responds', () => {
+    expect(bench().validate().addMember().pass(LONG).violated).toContain('join-settles');
+    const down = bench().validate().addMember().stop(NEWCOMER);
     expect(down.pass(LONG).violated).toContain('join-settles');
   });
 
-  it('sees one that is bound and never recorded, unless it does not work with the leader', () => {
-    const unrecorded = bench().validated().enters().audits('entry').bound();
+  it('fails if a bound member is never recorded, unless it is cut off from the leader', () => {
+    const unrecorded = bench().validate().addMember().logAudit('entry').bind();
     expect(unrecorded.pass(LONG).violated).toEqual(['join-settles']);
-    const cut = bench().validated().enters().audits('entry').bound();
+    const cut = bench().validate().addMember().logAudit('entry').bind();
     cut.world.setLinks(NEWCOMER, { cut: true });
     expect(cut.conditions().pass(LONG).violated).toEqual([]);
   });
 
-  it('sees a removed learner that stays bound', () => {
-    const b = bench().joins();
+  it('fails if a removed learner stays bound', () => {
+    const b = bench().completeJoin();
     b.note(LEADER, {
       kind: 'join-given-up',
       cluster: CLUSTER,
@@ -210,31 +210,31 @@ describe('join-settles (S2.5, S2.7)', () => {
       ticket: TICKET,
       found: 'late',
     });
-    b.members(b.controller(LEADER).raft.configuration.members.filter(({ id }) => id !== NEWCOMER));
+    b.setMembers(b.controller(LEADER).raft.configuration.members.filter(({ id }) => id !== NEWCOMER));
     expect(b.pass(LONG).violated).toEqual(['join-settles']);
   });
 
-  it('sees a reservation that outlives its time, as soon as its node runs', () => {
-    const b = bench().reserved();
+  it('fails if a running node keeps a reservation after it has expired', () => {
+    const b = bench().reserve();
     expect(b.pass(TIMES.reservationTime).violated).toEqual([]);
     expect(b.pass(3 * SECOND).violated).toEqual(['join-settles']);
-    const down = bench().reserved().stop(NEWCOMER);
+    const down = bench().reserve().stop(NEWCOMER);
     expect(down.pass(LONG).violated).toEqual([]);
   });
 
-  it('sees a reservation that is kept although it was given back', () => {
-    const b = bench().reserved();
+  it('fails if a node keeps a reservation that the leader has released', () => {
+    const b = bench().reserve();
     b.send(LEADER, NEWCOMER, { kind: 'join-release', cluster: CLUSTER, ticket: TICKET });
     expect(b.pass(10 * SECOND).violated).toEqual(['join-settles']);
-    const gone = bench().reserved();
+    const gone = bench().reserve();
     const release = { kind: 'join-release', cluster: CLUSTER, ticket: TICKET } as const;
     gone.send(LEADER, NEWCOMER, release).deliver(LEADER, NEWCOMER, release);
-    expect(gone.keeps(blankSlice(INCARNATION)).pass(LONG).violated).toEqual([]);
+    expect(gone.saveJoinState(blankSlice(INCARNATION)).pass(LONG).violated).toEqual([]);
   });
 });
 
 describe('join-bounded (S2.7)', () => {
-  const ask = (b: JoinBench): number =>
+  const ask = (b: JoinFixture): number =>
     b.request(1, {
       kind: 'join',
       tag: 5,
@@ -243,14 +243,14 @@ describe('join-bounded (S2.7)', () => {
       suffrage: 'voter',
     });
 
-  it('sees a request that is not answered in time', () => {
+  it('fails if a request gets no response in time', () => {
     const b = bench();
     ask(b);
     expect(b.pass(TIMES.timeout).violated).toEqual([]);
     expect(b.pass(SECOND).violated).toEqual(['join-bounded']);
   });
 
-  it('asks nothing of a node that has crashed, or stands still', () => {
+  it('exempts a node that has crashed or is paused', () => {
     const b = bench();
     ask(b);
     expect(b.stop(1).pass(LONG).violated).toEqual([]);
@@ -262,7 +262,7 @@ describe('join-bounded (S2.7)', () => {
     expect(paused.conditions().pass(SECOND).violated).toEqual(['join-bounded']);
   });
 
-  it('waits until a node that saves has taken the inputs before its timer', () => {
+  it('waits until a saving node has processed the inputs queued before its timer', () => {
     const b = bench();
     ask(b);
     b.world.node(1).savingSince = 0;
@@ -271,18 +271,18 @@ describe('join-bounded (S2.7)', () => {
     expect(b.pass(SECOND).violated).toEqual(['join-bounded']);
   });
 
-  it('sees a step that takes longer than its own timeout', () => {
-    const b = bench().asks('network');
+  it('fails if a step exceeds its own timeout', () => {
+    const b = bench().sendCheck('network');
     expect(b.pass(TIMES.stepTimeout).violated).toEqual([]);
     expect(b.pass(SECOND).violated).toEqual(['join-bounded']);
-    const next = bench().checks('network').audits('network');
+    const next = bench().exchangeCheck('network').logAudit('network');
     expect(next.pass(TIMES.stepTimeout + SECOND).violated).toEqual(['join-bounded']);
   });
 
-  it('asks nothing of a join that has ended, or whose leader leads no longer', () => {
-    const b = bench().asks('network').audits('network', { outcome: 'refused', remedy: 'Wait.' });
+  it('exempts a join that has ended or whose leader has lost leadership', () => {
+    const b = bench().sendCheck('network').logAudit('network', { outcome: 'refused', remedy: 'Wait.' });
     expect(b.pass(LONG).violated).toEqual([]);
-    const deposed = bench().asks('network');
+    const deposed = bench().sendCheck('network');
     deposed.raft(LEADER, { role: deposed.controller(1).raft.role });
     expect(deposed.pass(LONG).violated).toEqual([]);
   });

@@ -4,111 +4,132 @@ import { diskOf, asController, asForeign } from '../../raft-cluster/types.ts';
 import type { Member, Reporter, View } from '../cluster.ts';
 import { memberOf } from '../log-reading.ts';
 import { isInitialised } from './initialised.ts';
-import type { Promises } from './promises.ts';
-import { BEFORE_ENTRY, STEPS, JoinProgress } from './join-progress.ts';
-import type { Audit } from './join-progress.ts';
+import type { JoinAtomicity } from './promises.ts';
+import { STEPS_BEFORE_ENTRY, STEPS, JoinProgress } from './join-progress.ts';
+import type { JoinAudit } from './join-progress.ts';
 
-type Ended = Extract<MembershipNote, { kind: 'join-ended' }>;
+type JoinEndNote = Extract<MembershipNote, { kind: 'join-ended' }>;
 type Check = Extract<MembershipMessage, { kind: 'join-check' }>;
-type Answer = Extract<MembershipMessage, { kind: 'join-finding' | 'join-reserved' }>;
+type JoinResponse = Extract<MembershipMessage, { kind: 'join-finding' | 'join-reserved' }>;
 
-/** How leaders conduct joins: what they note, and what the world has seen of it. */
+/**
+ * Compares the join steps that leaders log with the messages and disks that the monitor has observed. It
+ * checks join-order, join-rejects-initialised, join-enters-as-learner, and parts of join-rejects-unreachable
+ * and join-refusals-explained. The top of join-validation.ts states the rules.
+ */
 export class JoinChecks {
   private readonly view: View;
   private readonly report: Reporter;
-  private readonly promises: Promises;
-  /** By leader: the join that it conducts, or conducted last. */
+  private readonly atomicity: JoinAtomicity;
+  /** By leader: the record of its current or last join. */
   private readonly joins: (JoinProgress | undefined)[] = [];
 
-  constructor(view: View, report: Reporter, promises: Promises) {
+  constructor(view: View, report: Reporter, atomicity: JoinAtomicity) {
     this.view = view;
     this.report = report;
-    this.promises = promises;
+    this.atomicity = atomicity;
   }
 
-  /** The ticket by which this leader's present join goes on; -1 for none. */
+  /** Returns the reservation ticket of the leader's current join of `target`, or -1 if there is none. */
   ticketOf(leader: number, target: number): number {
     const progress = this.joins[leader];
     return progress?.target === target ? progress.ticket : -1;
   }
 
-  /** A leader asks a node for a check. */
-  asks(leader: number, target: number, { join, layer }: Check): void {
+  /** Checks that a check request that a leader sends is for the next step of its join. */
+  onCheckSent(leader: number, target: number, { join, layer }: Check): void {
     const progress = this.progressOf(leader, join, target);
-    const due = STEPS[progress.passed];
-    if (due === layer && !progress.over) return;
-    this.violate('join-order', leader, target, `asks ${this.name(target)} for its ${layer} out of order`, {
-      expected: progress.over ? 'no further check' : `the check of ${due ?? 'nothing'}`,
-      seen: `${layer}, ${told(progress)}`,
-    });
+    const nextStep = STEPS[progress.passed];
+    if (nextStep === layer && !progress.hasEnded) return;
+    this.violate(
+      'join-order',
+      leader,
+      target,
+      `sends the ${layer} check to ${this.name(target)} out of order`,
+      {
+        expected: progress.hasEnded ? 'no further check' : `the check of ${nextStep ?? 'nothing'}`,
+        seen: `${layer}, ${formatProgress(progress)}`,
+      },
+    );
   }
 
-  /** A node says what it is: what it really is, is on its disk. */
-  says(target: number, leader: number, message: Answer): void {
+  /** Records whether a node's disk is blank at the moment when it responds to the state check. */
+  onResponseSent(target: number, leader: number, message: JoinResponse): void {
     if (message.kind !== 'join-finding' || message.finding.layer !== 'state') return;
     const progress = this.joins[leader];
     if (progress?.join !== message.join || progress.target !== target) return;
     if (asForeign(this.view.state(target)) !== undefined) return;
     const disk = diskOf(this.view.durable(target));
-    if (disk === undefined || !isInitialised(disk)) progress.blank = true;
-    else progress.saidAs = disk.raft.incarnation;
+    if (disk === undefined || !isInitialised(disk)) progress.wasBlank = true;
+    else progress.initialisedIncarnation = disk.raft.incarnation;
   }
 
-  /** The answer of a node arrives at a leader. */
-  heard(leader: number, target: number, message: Answer): void {
+  /** Records that a node's response has arrived at the leader, and what the leader's join requests. */
+  onResponseDelivered(leader: number, target: number, message: JoinResponse): void {
     const progress = this.joins[leader];
     if (progress?.join !== message.join || progress.target !== target) return;
     const job = asController(this.view.state(leader))?.membership.joining.leading.job;
     if (job?.join === message.join) {
       const { suffrage, address } = job.question;
       const own = asController(this.view.state(target))?.fixed.settings.address ?? address;
-      progress.asked = suffrage;
+      progress.requestedSuffrage = suffrage;
       if (own !== address) progress.wrongAddress = address;
     }
     if (message.kind === 'join-reserved') {
-      progress.hear('reservation');
+      progress.recordResponse('reservation');
       if (progress.ticket < 0) progress.ticket = message.ticket;
-    } else progress.hear(message.finding.layer);
+    } else progress.recordResponse(message.finding.layer);
   }
 
-  /** A leader notes how a step went. */
-  audited(leader: number, audit: Audit): void {
+  /**
+   * Checks a leader's audit record of a step: its order, the evidence for a pass, and the explanation of a
+   * failure.
+   */
+  onAudit(leader: number, audit: JoinAudit): void {
     const { join, node, layer, outcome, found, remedy } = audit;
     const progress = this.progressOf(leader, join, node);
     this.report.exercise('join-order');
-    const due = STEPS[progress.passed];
-    if (layer !== due || progress.over) {
-      this.violate('join-order', leader, node, `notes ${layer} ${outcome} of ${this.name(node)}'s join`, {
-        expected: progress.over ? 'no check after the join was aborted' : `${due ?? 'nothing'} next`,
-        seen: `${layer}, ${told(progress)}`,
-      });
+    const nextStep = STEPS[progress.passed];
+    if (layer !== nextStep || progress.hasEnded) {
+      this.violate(
+        'join-order',
+        leader,
+        node,
+        `logs the ${layer} step of ${this.name(node)}'s join (${outcome}) out of order`,
+        {
+          expected: progress.hasEnded
+            ? 'no check after the join was aborted'
+            : `${nextStep ?? 'nothing'} next`,
+          seen: `${layer}, ${formatProgress(progress)}`,
+        },
+      );
     }
     if (outcome === 'passed') {
-      this.passes(leader, progress, audit);
+      this.checkPassedStep(leader, progress, audit);
       progress.passed += 1;
       return;
     }
-    if (layer === 'state' && !progress.blank) this.report.exercise('join-rejects-initialised');
-    progress.over = true;
+    if (layer === 'state' && !progress.wasBlank) this.report.exercise('join-rejects-initialised');
+    progress.hasEnded = true;
     this.report.exercise('join-refusals-explained');
     if (found !== '' && remedy.endsWith('.')) return;
     this.violate('join-refusals-explained', leader, node, `refuses ${this.name(node)} without a reason`, {
       expected: 'the finding, and a hint in a full sentence',
-      seen: `found '${found}', remedy '${remedy}'`,
+      seen: `finding '${found}', hint '${remedy}'`,
     });
   }
 
-  private passes(leader: number, progress: JoinProgress, { layer, node }: Audit): void {
-    // A leader that is asked to join itself sends no question.
+  private checkPassedStep(leader: number, progress: JoinProgress, { layer, node }: JoinAudit): void {
+    // A leader that is asked to join itself sends no requests (exemption c).
     if (node === leader) return;
     this.report.exercise('join-rejects-unreachable');
-    if (STEPS.indexOf(layer) < BEFORE_ENTRY && !progress.hasHeard(layer)) {
+    if (STEPS.indexOf(layer) < STEPS_BEFORE_ENTRY && !progress.hasResponse(layer)) {
       const who = this.name(node);
       this.violate(
         'join-rejects-unreachable',
         leader,
         node,
-        `passes ${layer} of ${who}, which has not responded`,
+        `passes the ${layer} step of ${who}, which has not responded`,
         {
           expected: 'a response that has arrived during this join',
           seen: 'none',
@@ -117,9 +138,10 @@ export class JoinChecks {
     }
     if (layer !== 'state') return;
     this.report.exercise('join-rejects-initialised');
-    if (progress.blank) return;
-    if (this.isMember(leader, node, progress.saidAs)) {
-      progress.repeated = true;
+    if (progress.wasBlank) return;
+    // An initialized node may pass only if the join is a repetition (exemption a).
+    if (this.isMember(leader, node, progress.initialisedIncarnation)) {
+      progress.isRepetition = true;
       return;
     }
     this.violate(
@@ -135,26 +157,26 @@ export class JoinChecks {
   }
 
   /**
-   * Whether this incarnation of the node is a member in the committed configuration that the leader knows. The node may have
-   * lost its disk since it said so.
+   * Returns whether this incarnation of the node is in the committed configuration that the leader knows. The
+   * incarnation is a parameter because the node may have lost its disk since it responded.
    */
   private isMember(leader: number, node: number, incarnation: number): boolean {
     const state = asController(this.view.state(leader));
     if (state === undefined) return false;
-    // Who is being removed is a member until that is committed.
+    // A member that is being removed remains a member until the removal is committed.
     return memberOf(committedConfiguration(state.raft), node)?.incarnation === incarnation;
   }
 
-  /** A leader notes how a join ended. */
-  ended(leader: number, { cluster, join, node, outcome, found, remedy }: Ended): void {
-    const refused = outcome !== 'joined' && outcome !== 'repeated';
+  /** Checks a leader's log line about the outcome of a join against the steps that the join has passed. */
+  onJoinEnd(leader: number, { cluster, join, node, outcome, found, remedy }: JoinEndNote): void {
+    const isRefused = outcome !== 'joined' && outcome !== 'repeated';
     const progress = this.joins[leader];
     const current = join >= 0 && progress?.join === join && progress.target === node ? progress : undefined;
-    if (refused) {
+    if (isRefused) {
       this.report.exercise('join-refusals-explained');
-      // What no check was made for, or no join begun for, has no audit of its own.
-      const audited = join < 0 || outcome === 'INVALID_ADDRESS' || current?.over === true;
-      if (!audited || found === '' || !remedy.endsWith('.')) {
+      // A request that is refused before a join or its first check begins has no audit record.
+      const isAudited = join < 0 || outcome === 'INVALID_ADDRESS' || current?.hasEnded === true;
+      if (!isAudited || found === '' || !remedy.endsWith('.')) {
         this.violate(
           'join-refusals-explained',
           leader,
@@ -162,36 +184,55 @@ export class JoinChecks {
           `ends a join with ${outcome} without saying why`,
           {
             expected: 'an audit of what was checked, what was found, and what to do',
-            seen: `found '${found}', remedy '${remedy}'${audited ? '' : ', no audit'}`,
+            seen: `finding '${found}', hint '${remedy}'${isAudited ? '' : ', no audit'}`,
           },
         );
       }
       if (outcome !== 'TIMEOUT' && outcome !== 'NO_LEADER' && current !== undefined && current.ticket >= 0) {
-        this.promises.refuses(leader, cluster, node, current.ticket);
+        this.atomicity.onRefusal(leader, cluster, node, current.ticket);
       }
     } else if (outcome === 'repeated' && current !== undefined) {
       this.report.exercise('join-order');
       if (current.passed !== 2) {
-        this.violate('join-order', leader, node, `calls ${this.name(node)}'s join a repetition`, {
-          expected: 'network and state passed, and nothing else',
-          seen: told(current),
-        });
+        this.violate(
+          'join-order',
+          leader,
+          node,
+          `reports ${this.name(node)}'s join as a repetition after the wrong steps`,
+          {
+            expected: 'network and state passed, and nothing else',
+            seen: formatProgress(current),
+          },
+        );
       }
-      this.repeats(leader, node, current);
+      this.checkRepetition(leader, node, current);
     } else if (outcome === 'joined' && current?.passed !== STEPS.length) {
-      this.violate('join-order', leader, node, `calls ${this.name(node)} joined`, {
-        expected: `passed: ${STEPS.join(', ')}`,
-        seen: current === undefined ? 'no such join' : told(current),
-      });
+      this.violate(
+        'join-order',
+        leader,
+        node,
+        `reports that ${this.name(node)} has joined, although not all steps have passed`,
+        {
+          expected: `passed: ${STEPS.join(', ')}`,
+          seen: current === undefined ? 'no such join' : formatProgress(current),
+        },
+      );
     }
-    if (current !== undefined) current.over = true;
+    if (current !== undefined) current.hasEnded = true;
   }
 
-  /** A leader says that nothing need be done: the node is what it was to become, or staging, on the way to a voter. */
-  private repeats(leader: number, node: number, { asked, wrongAddress }: JoinProgress): void {
+  /**
+   * Checks a join that the leader reports as a repetition: the member must already have the requested address
+   * and suffrage. A staging member counts as a voter.
+   */
+  private checkRepetition(
+    leader: number,
+    node: number,
+    { requestedSuffrage, wrongAddress }: JoinProgress,
+  ): void {
     const state = asController(this.view.state(leader));
-    if (state === undefined || asked === null) return;
-    const what = `calls ${this.name(node)} joined already`;
+    if (state === undefined || requestedSuffrage === null) return;
+    const what = `reports that ${this.name(node)} has already joined, although the request differs from its membership`;
     if (wrongAddress !== null) {
       const wrong = {
         expected: 'ALREADY_INITIALIZED',
@@ -200,13 +241,16 @@ export class JoinChecks {
       this.violate('join-rejects-initialised', leader, node, what, wrong);
     }
     const suffrage = memberOf(committedConfiguration(state.raft), node)?.suffrage;
-    if ((suffrage === 'staging' ? 'voter' : suffrage) === asked) return;
-    const wrong = { expected: `a ${asked} already, as requested`, seen: suffrage ?? 'not a member' };
+    if ((suffrage === 'staging' ? 'voter' : suffrage) === requestedSuffrage) return;
+    const wrong = {
+      expected: `a ${requestedSuffrage} already, as requested`,
+      seen: suffrage ?? 'not a member',
+    };
     this.violate('join-rejects-initialised', leader, node, what, wrong);
   }
 
-  /** A leader has put a member into its configuration. */
-  entered(leader: number, member: Member): void {
+  /** Checks that a member that a leader has added to its configuration has passed a complete join. */
+  onMemberAdded(leader: number, member: Member): void {
     const { id, incarnation, suffrage } = member;
     const who = this.name(id);
     this.report.exercise('join-enters-as-learner');
@@ -215,44 +259,55 @@ export class JoinChecks {
     this.report.exercise('join-rejects-initialised');
     if (suffrage === 'voter') {
       this.violate('join-enters-as-learner', leader, id, `adds ${who} directly as a voter`, {
-        expected: 'a learner, or one that is to catch up',
+        expected: 'a learner or a staging member',
         seen: suffrage,
       });
     }
     const progress = this.joins[leader];
-    if (progress === undefined || progress.target !== id || progress.over || progress.passed < BEFORE_ENTRY) {
-      this.violate('join-order', leader, id, `proposes ${who} as a member`, {
-        expected: `passed: ${STEPS.slice(0, BEFORE_ENTRY).join(', ')}`,
-        seen: progress?.target === id ? told(progress) : 'no join of this node',
-      });
+    if (
+      progress === undefined ||
+      progress.target !== id ||
+      progress.hasEnded ||
+      progress.passed < STEPS_BEFORE_ENTRY
+    ) {
+      this.violate(
+        'join-order',
+        leader,
+        id,
+        `proposes ${who} as a member before its join has passed all checks`,
+        {
+          expected: `passed: ${STEPS.slice(0, STEPS_BEFORE_ENTRY).join(', ')}`,
+          seen: progress?.target === id ? formatProgress(progress) : 'no join of this node',
+        },
+      );
       return;
     }
-    if (progress.unheard !== undefined) {
+    if (progress.stepWithoutResponse !== undefined) {
       this.violate(
         'join-rejects-unreachable',
         leader,
         id,
-        `proposes ${who} as a member, which has not responded`,
+        `proposes ${who} as a member, although it has not responded`,
         {
           expected: 'responses to all checks, during this join',
-          seen: `none for ${progress.unheard}`,
+          seen: `none for ${progress.stepWithoutResponse}`,
         },
       );
     }
-    if (!progress.blank) {
+    if (!progress.wasBlank) {
       this.violate(
         'join-rejects-initialised',
         leader,
         id,
-        `proposes ${who} as a member, which was initialised`,
+        `proposes ${who} as a member, although it was already initialized`,
         {
           expected: 'a node that is blank when its state is checked',
-          seen: 'an initialised one',
+          seen: 'an initialized node',
         },
       );
     }
     const cluster = asController(this.view.state(leader))?.cluster ?? 0;
-    if (progress.ticket !== incarnation || this.promises.isRefused(cluster, id, incarnation)) {
+    if (progress.ticket !== incarnation || this.atomicity.isRefused(cluster, id, incarnation)) {
       this.violate(
         'join-atomic',
         leader,
@@ -290,7 +345,7 @@ export class JoinChecks {
   }
 }
 
-function told({ passed, over }: JoinProgress): string {
+function formatProgress({ passed, hasEnded }: JoinProgress): string {
   const steps = STEPS.slice(0, passed).join(', ');
-  return `${steps === '' ? 'nothing' : steps} passed${over ? ', and over' : ''}`;
+  return `${steps === '' ? 'nothing' : steps} passed${hasEnded ? ', and the join has ended' : ''}`;
 }

@@ -1,38 +1,40 @@
 import type { MembershipNote } from '../../../core/controller/index.ts';
 
-/** A step of a join as a leader notes it. */
-export type Audit = Extract<MembershipNote, { kind: 'join-audit' }>;
+/** A leader's audit record of one step of a join. */
+export type JoinAudit = Extract<MembershipNote, { kind: 'join-audit' }>;
 
-/** The steps of a join, in their order. */
+/** The steps of a join, in order. */
 export const STEPS = ['network', 'state', 'consistency', 'reservation', 'entry', 'binding'] as const;
 
-/** One of {@link STEPS}. */
-export type Step = (typeof STEPS)[number];
+/** The name of a step of a join. */
+export type JoinStep = (typeof STEPS)[number];
 
-/** How many of {@link STEPS} must be passed before the entry is proposed. */
-export const BEFORE_ENTRY = 4;
+/** The number of {@link STEPS} that must pass before the leader proposes the configuration entry. */
+export const STEPS_BEFORE_ENTRY = 4;
 
-/** What one join was seen to do, at the leader that conducts it. */
+/** The monitor's record of one join at the leader that carries it out. */
 export class JoinProgress {
   readonly join: number;
   readonly target: number;
-  /** How many of {@link STEPS} were passed. */
+  /** The number of {@link STEPS} that have passed. */
   passed = 0;
-  /** A step was not passed, or the join has ended: nothing may follow. */
-  over = false;
-  /** It has found the very member that was asked for. */
-  repeated = false;
-  /** The suffrage that the node is to have, as its leader conducts the join; null until an answer has arrived. */
-  asked: 'voter' | 'learner' | null = null;
-  /** The address in the request, if it is not the node's own; null if it is, or until an answer has arrived. */
+  /** Whether a step has failed or the join has ended, so that no further step may follow. */
+  hasEnded = false;
+  /** Whether the state check found that the node already is the requested member. */
+  isRepetition = false;
+  /** The suffrage that the join requests. Null until a response has arrived. */
+  requestedSuffrage: 'voter' | 'learner' | null = null;
+  /** The requested address, if it is not the node's own. Null otherwise, and until a response has arrived. */
   wrongAddress: string | null = null;
-  /** Bit by bit of {@link STEPS}: the node's answer has arrived. */
-  private readonly heard = new Set<Step>();
-  /** The node has given its state, and at least once it was not initialised then. */
-  blank = false;
-  /** The member that the node's disk was of when it last gave its state while initialised; -1 before. */
-  saidAs = -1;
-  /** The ticket that the node's reservation carries, as it arrived; -1 before. */
+  /** The steps for which the node's response has arrived. */
+  private readonly responses = new Set<JoinStep>();
+  /** Whether the node was blank when it sent at least one response to the state check. */
+  wasBlank = false;
+  /**
+   * The incarnation on the node's disk when it last responded to the state check while initialized, or -1.
+   */
+  initialisedIncarnation = -1;
+  /** The ticket in the first reservation response that arrived, or -1. */
   ticket = -1;
 
   constructor(join: number, target: number) {
@@ -40,18 +42,20 @@ export class JoinProgress {
     this.target = target;
   }
 
-  /** The node's answer to a step has arrived. */
-  hear(step: Step): void {
-    this.heard.add(step);
+  /** Records that the node's response to a step has arrived. */
+  recordResponse(step: JoinStep): void {
+    this.responses.add(step);
   }
 
-  /** Whether the node's answer to a step has arrived. */
-  hasHeard(step: Step): boolean {
-    return this.heard.has(step);
+  /** Returns whether the node's response to a step has arrived. */
+  hasResponse(step: JoinStep): boolean {
+    return this.responses.has(step);
   }
 
-  /** The first step that was passed without an answer; undefined if there is none. */
-  get unheard(): Step | undefined {
-    return STEPS.slice(0, Math.min(this.passed, BEFORE_ENTRY)).find((step) => !this.heard.has(step));
+  /** The first step that passed without a response, or undefined if there is none. */
+  get stepWithoutResponse(): JoinStep | undefined {
+    return STEPS.slice(0, Math.min(this.passed, STEPS_BEFORE_ENTRY)).find(
+      (step) => !this.responses.has(step),
+    );
   }
 }

@@ -55,15 +55,15 @@ import type {
 import { Connectivity } from '../connectivity.ts';
 import { OperatorRequests } from '../operator-requests.ts';
 import { hasMember } from '../log-reading.ts';
-import { Answering } from './answering.ts';
+import { JoinDeadlines } from './answering.ts';
 import { ApiOutages } from './api-outages.ts';
 import { JoinChecks } from './join-checks.ts';
-import { Fitting } from './fitting.ts';
-import { Promises, Reservations } from './promises.ts';
+import { ConsistencyCheck } from './fitting.ts';
+import { JoinAtomicity, Reservations } from './promises.ts';
 import { CommittedMembers } from './committed-members.ts';
-import { Settling } from './settling.ts';
+import { JoinCompletion } from './settling.ts';
 
-/** What {@link JoinValidation} checks. */
+/** The properties that {@link joinValidation} checks. */
 const JOIN_VALIDATION: readonly PropertyInfo[] = [
   {
     id: 'join-order',
@@ -75,7 +75,7 @@ const JOIN_VALIDATION: readonly PropertyInfo[] = [
   {
     id: 'join-rejects-initialised',
     sentence:
-      'A node that is initialised whenever its state is requested fails this check and does not enter by that join, unless it already is this very member, with the requested suffrage and address.',
+      'A node that is already initialized fails the state check and is not added by that join, unless it already is a member of this cluster with the requested suffrage and address.',
     requirements: ['C4', 'S2.2', 'S2.8'],
     kind: 'always',
   },
@@ -89,14 +89,14 @@ const JOIN_VALIDATION: readonly PropertyInfo[] = [
   {
     id: 'join-rejects-misfits',
     sentence:
-      "A node fails the consistency check if it is requested under an address that is not its own or is a member's, if its id is a member's, if its version or deployment is not the leader's, if it is about to bootstrap a cluster, or if it sees another cluster than the leader's.",
+      "A node fails the consistency check if it is requested under an address that is not its own or is a member's, if its id is a member's, if its version or deployment is not the leader's, if it is about to bootstrap a cluster, or if it sees a cluster other than the leader's.",
     requirements: ['S2.3', 'S2.8'],
     kind: 'always',
   },
   {
     id: 'join-atomic',
     sentence:
-      'A blank node is reserved for one cluster at a time, durably before it says so, and bound once, by the reservation that it holds and that the committed entry carries. A reservation ends by its own ticket, by a later join or by its timeout, and binds no node after that. Success is reported only of a bound node, and a definitely refused join never adds a member. Only a node that has never voted unbinds, and only after its removal. No node votes in two clusters, and no member is removed as a side effect.',
+      'A blank node is reserved for one cluster at a time, and confirms the reservation only once it is durable. It is bound once, under the reservation that the committed entry names. A reservation ends only when it is released, is replaced by a later join, or expires, and it binds no node after that. Success is reported only for a bound node, and a definitely refused join never adds a member. Only a node that has never voted unbinds, and only after its removal. No node votes in two clusters, and no member is removed as a side effect.',
     requirements: ['S0.3', 'S2.5', 'S2.8'],
     kind: 'always',
   },
@@ -123,7 +123,7 @@ const JOIN_VALIDATION: readonly PropertyInfo[] = [
   {
     id: 'joins-as-asked',
     sentence:
-      "A node joins as a learner or as a voter exactly as its own settings or an operator's request say.",
+      "A node joins as a learner or as a voter exactly as its own settings or an operator's request specify.",
     requirements: ['S0.3'],
     kind: 'always',
   },
@@ -138,19 +138,19 @@ const JOIN_VALIDATION: readonly PropertyInfo[] = [
 
 type State = ClusterTypes['State'];
 type Durable = ClusterTypes['Durable'];
-type Ended = Extract<MembershipNote, { kind: 'join-ended' }>;
+type JoinEndNote = Extract<MembershipNote, { kind: 'join-ended' }>;
 
-/** How controllers are validated, and join (S2). */
+/** Returns the family of properties about validating and joining controllers (requirement S2). */
 export function joinValidation(context: ClusterContext, controller: AboveRaft): ClusterFamily {
   return {
     name: 'join-validation',
     properties: JOIN_VALIDATION,
-    monitor: (view, report) => new JoinValidation(context, controller, view, report),
+    monitor: (view, report) => new JoinValidationMonitor(context, controller, view, report),
   };
 }
 
-/** Tells the checkers what concerns them. */
-class JoinValidation implements ClusterMonitor {
+/** Routes the simulator's events to the checkers of the join properties. */
+class JoinValidationMonitor implements ClusterMonitor {
   readonly sendsOf = [
     'join-ask',
     'join-check',
@@ -163,32 +163,45 @@ class JoinValidation implements ClusterMonitor {
   readonly stepsOf = ['raft'];
   readonly parts: readonly ClusterMonitor[];
   private readonly connectivity: Connectivity;
+  private readonly view: View;
   private readonly committedMembers = new CommittedMembers();
-  private readonly conduct: JoinChecks;
-  private readonly promises: Promises;
+  private readonly checks: JoinChecks;
+  private readonly atomicity: JoinAtomicity;
   private readonly reservations: Reservations;
-  private readonly fitting: Fitting;
+  private readonly consistency: ConsistencyCheck;
   private readonly outages: ApiOutages;
   private readonly requests: OperatorRequests;
-  /** Members that a leader has said it removes, as `node/incarnation`: they are dead, or cannot be bound. */
-  private readonly givenUp = new Set<string>();
-  private readonly settling: Settling;
-  private readonly answering: Answering;
+  /**
+   * The members, as `node/incarnation`, whose removal a leader has logged because they are evicted or cannot
+   * be bound.
+   */
+  private readonly explainedRemovals = new Set<string>();
+  private readonly completion: JoinCompletion;
+  private readonly deadlines: JoinDeadlines;
   private readonly times: JoinTimes;
   private readonly suffrage: JoinSuffrage;
 
   constructor(context: ClusterContext, controller: AboveRaft, view: View, report: Reporter) {
     this.connectivity = Connectivity.of(context, view);
+    this.view = view;
     this.requests = OperatorRequests.of(view);
     this.parts = [this.connectivity, this.requests];
-    this.promises = new Promises(view, report, this.committedMembers);
-    this.conduct = new JoinChecks(view, report, this.promises);
-    this.reservations = new Reservations(view, this.promises);
-    this.fitting = new Fitting(view, report);
+    this.atomicity = new JoinAtomicity(view, report, this.committedMembers);
+    this.checks = new JoinChecks(view, report, this.atomicity);
+    this.reservations = new Reservations(view, this.atomicity);
+    this.consistency = new ConsistencyCheck(view, report);
     this.outages = new ApiOutages(view, report);
-    const { connectivity, committedMembers, promises } = this;
-    this.settling = new Settling(context, controller, view, report, connectivity, committedMembers, promises);
-    this.answering = new Answering(view, report, connectivity, controller.join);
+    const { connectivity, committedMembers, atomicity } = this;
+    this.completion = new JoinCompletion(
+      context,
+      controller,
+      view,
+      report,
+      connectivity,
+      committedMembers,
+      atomicity,
+    );
+    this.deadlines = new JoinDeadlines(view, report, connectivity, controller.join);
     this.times = new JoinTimes(view, report);
     this.suffrage = new JoinSuffrage(context, view, report);
   }
@@ -197,165 +210,175 @@ class JoinValidation implements ClusterMonitor {
     if (before === after || !('membership' in after)) return;
     const was = diskOf(before);
     if (was?.settled !== after.settled || was.raft.snapshot !== after.raft.snapshot)
-      this.committedMembers.kept(after);
+      this.committedMembers.recordDisk(after);
     if (was !== undefined) {
       if (was.membership.joining === after.membership.joining) return;
     }
-    this.promises.saved(node, before, after);
-    this.reservations.saved(node, before, after);
-    this.settling.saved(node);
+    this.atomicity.onDurable(node, before, after);
+    this.reservations.onDurable(node, before, after);
+    this.completion.onDurable(node);
   }
 
   onStep(node: number, was: State | undefined, after: State): void {
     const now = asController(after);
     if (now === undefined) return;
-    if (was === undefined) this.fitting.runs(node, now);
+    if (was === undefined) this.consistency.onStart(node, now);
     const { raft, cluster } = now;
     const before = asController(was)?.raft;
     const role = raft.role.kind;
-    const stays = before?.role.kind === role && before.durable.term === raft.durable.term;
-    if (!stays) {
-      this.settling.leads(node, now);
-      this.answering.idle(node);
+    const hasSameRole = before?.role.kind === role && before.durable.term === raft.durable.term;
+    if (!hasSameRole) {
+      this.completion.onRoleChange(node, now);
+      this.deadlines.clearStep(node);
     }
-    if (before !== undefined && stays && role === 'leader' && before.configuration !== raft.configuration) {
+    if (
+      before !== undefined &&
+      hasSameRole &&
+      role === 'leader' &&
+      before.configuration !== raft.configuration
+    ) {
       for (const member of raft.configuration.members) {
         const known = before.configuration.members.find(({ id }) => id === member.id);
         if (known?.incarnation === member.incarnation) continue;
-        this.conduct.entered(node, member);
-        this.suffrage.entered(node, member);
+        this.checks.onMemberAdded(node, member);
+        this.suffrage.onMemberAdded(node, member);
       }
-      this.removesForReasons(node, before, raft);
+      this.checkRemovals(node, before, raft);
     }
-    const isNews = before?.commit !== raft.commit || before.configuration !== raft.configuration;
-    if (!isNews || cluster === 0) return;
-    const first = this.committedMembers.members(cluster).length === 0;
-    const { come, gone } = this.committedMembers.committed(cluster, raft);
-    if (come.length === 0 && gone.length === 0) return;
-    for (const member of come) {
-      this.promises.committed(cluster, member, first);
-      if (member.suffrage === 'voter') this.times.votes(member.id);
+    const mayHaveCommitted = before?.commit !== raft.commit || before.configuration !== raft.configuration;
+    if (!mayHaveCommitted || cluster === 0) return;
+    const isInitial = this.committedMembers.members(cluster).length === 0;
+    const { added, removed } = this.committedMembers.recordState(cluster, raft);
+    if (added.length === 0 && removed.length === 0) return;
+    for (const member of added) {
+      this.atomicity.onMemberCommitted(cluster, member, isInitial);
+      if (member.suffrage === 'voter') this.times.onPromotion(member.id);
     }
-    this.settling.committed(cluster, come, gone);
+    this.completion.onCommit(cluster, added, removed);
   }
 
   onDeliver(from: number, to: number, payload: Payload): void {
     if (payload.kind === 'join-finding' || payload.kind === 'join-reserved') {
-      this.conduct.heard(to, from, payload);
-      if (payload.kind === 'join-finding') this.fitting.heard(to, from, payload);
+      this.checks.onResponseDelivered(to, from, payload);
+      if (payload.kind === 'join-finding') this.consistency.onResponseDelivered(to, from, payload);
     } else if (payload.kind === 'join-bind' || payload.kind === 'join-release') {
-      this.reservations.heard(to, payload);
+      this.reservations.onDeliver(to, payload);
     }
   }
 
   onNote(node: number, note: ClusterTypes['Note']): void {
     if (note.kind === 'join-audit') {
-      this.conduct.audited(node, note);
-      this.fitting.audited(node, note);
-      this.outages.audited(node, note);
-      this.answering.audited(node, note);
+      this.checks.onAudit(node, note);
+      this.consistency.onAudit(node, note);
+      this.outages.onAudit(node, note);
+      this.deadlines.onAudit(node, note);
     }
-    if (note.kind === 'join-given-up') this.givenUp.add(`${note.node}/${note.ticket}`);
-    else if (note.kind === 'evicted') this.givenUp.add(`${note.node}/${note.incarnation}`);
-    else if (note.kind === 'join-ended') this.ended(node, note);
+    if (note.kind === 'join-given-up') this.explainedRemovals.add(`${note.node}/${note.ticket}`);
+    else if (note.kind === 'evicted') this.explainedRemovals.add(`${note.node}/${note.incarnation}`);
+    else if (note.kind === 'join-ended') this.onJoinEnd(node, note);
   }
 
-  /** A leader's configuration has changed: each missing member needs a reason. */
-  private removesForReasons(leader: number, was: MemberState, now: MemberState): void {
+  /** Checks that a leader has a reason for each member that its new configuration removes. */
+  private checkRemovals(leader: number, was: MemberState, now: MemberState): void {
     for (const { id, incarnation } of was.configuration.members) {
-      if (hasMember(now.configuration, id, incarnation) || this.givenUp.has(`${id}/${incarnation}`)) continue;
+      if (hasMember(now.configuration, id, incarnation) || this.explainedRemovals.has(`${id}/${incarnation}`))
+        continue;
       if (this.requests.explaining(id, 'removed', now.durable.term).length > 0) continue;
-      this.promises.violate(leader, `removes node ${id} without a reason`, {
-        expected: 'a change of suffrage without a gap, or a reason to remove it',
+      this.atomicity.violate(leader, `removes ${this.view.name(id)} without a reason`, {
+        expected: 'a change of suffrage that keeps the member, or a reason to remove it',
         seen: 'a configuration without it',
       });
     }
   }
 
-  private ended(node: number, note: Ended): void {
+  private onJoinEnd(node: number, note: JoinEndNote): void {
     const { cluster, node: target, outcome } = note;
-    const ticket = this.conduct.ticketOf(node, target);
-    this.conduct.ended(node, note);
-    this.answering.ended(node, note);
+    const ticket = this.checks.ticketOf(node, target);
+    this.checks.onJoinEnd(node, note);
+    this.deadlines.onJoinEnd(node, note);
     this.times.end(target, outcome);
-    if (outcome === 'joined') this.promises.joined(node, cluster, target, ticket);
+    if (outcome === 'joined') this.atomicity.onJoinSuccess(node, cluster, target, ticket);
   }
 
   onSend(from: number, to: number, payload: Payload): void {
     const { kind } = payload;
     if (kind === 'join-ask') this.times.begin(payload.question.node);
     else if (kind === 'join-check') {
-      this.conduct.asks(from, to, payload);
-      this.answering.asks(from, payload);
+      this.checks.onCheckSent(from, to, payload);
+      this.deadlines.onCheckSent(from, payload);
     } else if (kind === 'join-finding') {
-      this.conduct.says(from, to, payload);
-      this.fitting.says(from, payload);
-      this.outages.responded(from, to, payload);
-    } else if (kind === 'join-reserved' || kind === 'join-bound') this.promises.says(from, payload);
-    else if (kind === 'join-release') this.settling.released(from, to, payload.ticket);
+      this.checks.onResponseSent(from, to, payload);
+      this.consistency.onResponseSent(from, payload);
+      this.outages.onResponseSent(from, to, payload);
+    } else if (kind === 'join-reserved' || kind === 'join-bound')
+      this.atomicity.onConfirmation(from, payload);
+    else if (kind === 'join-release') this.completion.onRelease(from, to, payload.ticket);
   }
 
   onRequest(node: number, id: number, body: ClusterTypes['Request']): void {
-    if (body.kind === 'api-outage') this.outages.began(node, body.for);
+    if (body.kind === 'api-outage') this.outages.onOutage(node, body.for);
     else if (body.kind === 'join') {
       this.times.begin(body.node);
-      this.answering.asked(node, id, body.node);
+      this.deadlines.onRequest(node, id, body.node);
       this.suffrage.request(body.node, body.suffrage);
     }
   }
 
   onRespond(node: number, id: number, body: ClusterTypes['Response']): void {
-    if (body.kind === 'joined') this.answering.answered(node, id, body);
+    if (body.kind === 'joined') this.deadlines.onResponse(node, id, body);
   }
 
   onStop(node: number): void {
-    this.answering.stopped(node);
-    this.outages.stopped(node);
-    this.settling.stopped(node);
+    this.deadlines.onStop(node);
+    this.outages.onStop(node);
+    this.completion.onStop(node);
   }
 
   onWake(): void {
-    this.answering.look();
-    this.settling.look();
+    this.deadlines.checkDeadlines();
+    this.completion.checkDeadlines();
   }
 }
 
-/** Measures how long joins take: from the first request, or the first question of the joiner itself, to success, to a vote, and to the rejection of an initialized node. */
+/**
+ * Measures the time from the first request for a join, by an operator or by the node itself, until the join
+ * succeeds, until the node votes, or until it is rejected as initialized.
+ */
 class JoinTimes {
   private readonly view: View;
   private readonly report: Reporter;
-  /** By node: when its join was first asked for; undefined while it is not. */
-  private readonly asked: (Micros | undefined)[] = [];
-  /** By node: when the join was first asked for by which it is a member now. */
-  private readonly joining: (Micros | undefined)[] = [];
+  /** By node: the time of the first request for its current join. Undefined if there is no such join. */
+  private readonly requestedAt: (Micros | undefined)[] = [];
+  /** By node: the time of the first request for the join that made it a member, until it becomes a voter. */
+  private readonly joinRequestedAt: (Micros | undefined)[] = [];
 
   constructor(view: View, report: Reporter) {
     this.view = view;
     this.report = report;
   }
 
-  /** A node is requested to join. */
+  /** Records a request to join a node, unless an earlier one is pending. */
   begin(node: number): void {
-    this.asked[node] ??= this.view.now;
+    this.requestedAt[node] ??= this.view.now;
   }
 
-  /** A join of the node has ended; what follows is another one. */
-  end(node: number, outcome: Ended['outcome']): void {
-    const since = this.asked[node];
-    this.asked[node] = undefined;
+  /** Measures a join that has ended. The next request starts a new measurement. */
+  end(node: number, outcome: JoinEndNote['outcome']): void {
+    const since = this.requestedAt[node];
+    this.requestedAt[node] = undefined;
     if (since === undefined) return;
     if (outcome === 'ALREADY_INITIALIZED')
       this.report.measure('joinRejectionMs', toMillis(this.view.now - since));
     if (outcome !== 'joined') return;
-    this.joining[node] = since;
+    this.joinRequestedAt[node] = since;
     this.report.measure('joinMs', toMillis(this.view.now - since));
   }
 
-  /** The node votes from now on. */
-  votes(node: number): void {
-    // Its promotion may be known before the join is said to have ended.
-    const since = this.joining[node] ?? this.asked[node];
-    this.joining[node] = undefined;
+  /** Measures the time until a joined node has become a voter. */
+  onPromotion(node: number): void {
+    // The promotion can be committed before the end of the join is logged.
+    const since = this.joinRequestedAt[node] ?? this.requestedAt[node];
+    this.joinRequestedAt[node] = undefined;
     if (since !== undefined) this.report.measure('joinToVoterMs', toMillis(this.view.now - since));
   }
 }
@@ -366,13 +389,15 @@ function toMillis(micros: Micros): number {
 
 type Suffrage = 'voter' | 'learner';
 
-/** joins-as-asked: what a node joins as, against what its settings and operators' requests say. */
+/**
+ * Checks joins-as-asked by comparing a new member's suffrage with its settings and with operators' requests.
+ */
 class JoinSuffrage {
   private readonly view: View;
   private readonly report: Reporter;
   private readonly learners: ReadonlySet<number>;
   private readonly joinAs: Suffrage;
-  /** By node: what operators have asked for so far. */
+  /** By node: the suffrages that operators have requested so far. */
   private readonly requested = new Map<number, Set<Suffrage>>();
 
   constructor({ learners, controller }: ClusterContext, view: View, report: Reporter) {
@@ -382,25 +407,28 @@ class JoinSuffrage {
     this.joinAs = controller?.joinAs ?? 'voter';
   }
 
-  /** An operator asks a controller to join this node. */
+  /** Records an operator's request to join a node with this suffrage. */
   request(node: number, suffrage: Suffrage): void {
     const before = this.requested.get(node);
     if (before === undefined) this.requested.set(node, new Set([suffrage]));
     else before.add(suffrage);
   }
 
-  /** A leader has added a member. One that is staging becomes a voter by itself. */
-  entered(leader: number, { id, suffrage }: Member): void {
+  /**
+   * Checks the suffrage of a member that a leader has added. A staging member counts as a voter, because it
+   * is promoted automatically.
+   */
+  onMemberAdded(leader: number, { id, suffrage }: Member): void {
     this.report.exercise('joins-as-asked');
-    const enters: Suffrage = suffrage === 'learner' ? 'learner' : 'voter';
-    const own = this.learners.has(id) ? 'learner' : this.joinAs;
-    if (enters === own || this.requested.get(id)?.has(enters) === true) return;
+    const actual: Suffrage = suffrage === 'learner' ? 'learner' : 'voter';
+    const configured = this.learners.has(id) ? 'learner' : this.joinAs;
+    if (actual === configured || this.requested.get(id)?.has(actual) === true) return;
     const name = this.view.name(id);
     this.report.violate('joins-as-asked', {
       node: leader,
       others: id === leader ? [] : [id],
-      message: `${name} joins as a ${enters}, which neither its settings nor an operator requested.`,
-      expected: `${name} joins as a ${own}`,
+      message: `${name} joins as a ${actual}, which neither its settings nor an operator requested.`,
+      expected: `${name} joins as a ${configured}`,
       seen: suffrage,
     });
   }

@@ -3,26 +3,26 @@ import type { Micros } from '../../../sim/index.ts';
 import { diskOf } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { Member, Reporter, View } from '../cluster.ts';
-import { isInitialised, sliceOf } from './initialised.ts';
+import { isInitialised, joinStateOf } from './initialised.ts';
 import { memberKey } from './committed-members.ts';
 import type { CommittedMembers } from './committed-members.ts';
 
 type Durable = ClusterTypes['Durable'];
 
-/** Of a ticket's number: the incarnation of the disk that gave it (see the core's tickets). */
-const STRIDE = 2 ** 40;
+/** The modulus that extracts, from a ticket, the incarnation of the disk that issued it. */
+const TICKET_STRIDE = 2 ** 40;
 
-/** join-atomic: what nodes promise, and whom they are bound to, read off their disks. */
-export class Promises {
+/** Checks join-atomic by reading reservations and bindings from the nodes' disks. */
+export class JoinAtomicity {
   private readonly view: View;
   private readonly report: Reporter;
   private readonly committedMembers: CommittedMembers;
   private readonly bound = new Set<string>();
-  /** The cluster that a ticket was given to, by node and ticket. */
-  private readonly given = new Map<string, number>();
-  /** Members that are not to be: their joins were refused. */
+  /** By `node/ticket`: the cluster to which the ticket was issued. */
+  private readonly issuedTickets = new Map<string, number>();
+  /** The keys of the members that must never be committed, because their joins were refused. */
   private readonly refused = new Set<string>();
-  /** The cluster that a disk votes in, by node and incarnation of the disk. */
+  /** By node and disk incarnation: the cluster in which that disk is a voter. */
   private readonly votesIn = new Map<string, number>();
 
   constructor(view: View, report: Reporter, committedMembers: CommittedMembers) {
@@ -31,58 +31,61 @@ export class Promises {
     this.committedMembers = committedMembers;
   }
 
-  /** Something of it was tried elsewhere. */
+  /** Counts a check of join-atomic that another class has made. */
   exercise(): void {
     this.report.exercise('join-atomic');
   }
 
-  /** A leader has refused a join for certain after this ticket was given: nothing may come of it, or have come. */
-  refuses(leader: number, cluster: number, node: number, ticket: number): void {
+  /**
+   * Records a definite refusal of a join after its ticket was issued, and checks that the member was never
+   * committed.
+   */
+  onRefusal(leader: number, cluster: number, node: number, ticket: number): void {
     this.report.exercise('join-atomic');
     this.refused.add(memberKey(cluster, node, ticket));
-    if (this.committedMembers.had(cluster, node, ticket))
-      this.comesOfRefusal(leader, 'has refused a join that was completed', cluster, ticket);
+    if (this.committedMembers.wasEverMember(cluster, node, ticket))
+      this.reportRefusedMember(leader, 'has refused a join that was completed', cluster, ticket);
   }
 
-  /** Whether a join was refused by which this member would have become one. */
+  /** Returns whether the join that would have added this member was refused. */
   isRefused(cluster: number, node: number, ticket: number): boolean {
     return this.refused.has(memberKey(cluster, node, ticket));
   }
 
-  private comesOfRefusal(blamed: number, what: string, cluster: number, ticket: number): void {
+  private reportRefusedMember(blamed: number, what: string, cluster: number, ticket: number): void {
     this.violate(blamed, what, {
       expected: 'everything as it was before the join',
       seen: `member ${ticket} committed in cluster ${cluster}`,
     });
   }
 
-  /** Whether that member's node has ever been bound. */
+  /** Returns whether this incarnation of the node has ever been bound to the cluster. */
   isBound(cluster: number, node: number, incarnation: number): boolean {
     return this.bound.has(memberKey(cluster, node, incarnation));
   }
 
-  /** A disk image is another. */
-  saved(node: number, before: Durable | undefined, after: Durable): void {
-    const was = sliceOf(before);
-    const now = sliceOf(after);
+  /** Checks the changes of reservation and binding between two images of a node's disk. */
+  onDurable(node: number, before: Durable | undefined, after: Durable): void {
+    const was = joinStateOf(before);
+    const now = joinStateOf(after);
     if (now === undefined || was === now) return;
     const held = was?.reservation ?? null;
     const holds = now.reservation;
-    if (holds !== null && holds !== held) this.reserves(node, holds, held);
+    if (holds !== null && holds !== held) this.checkReservation(node, holds, held);
     if (now.cluster !== 0 && (was?.cluster !== now.cluster || was.ticket !== now.ticket)) {
-      this.binds(node, before, after);
+      this.checkBinding(node, before, after);
     }
-    if (was !== undefined && was.cluster !== 0 && now.cluster === 0) this.unbinds(node, before);
+    if (was !== undefined && was.cluster !== 0 && now.cluster === 0) this.checkUnbinding(node, before);
   }
 
-  private reserves(
+  private checkReservation(
     node: number,
     holds: { readonly cluster: number; readonly ticket: number },
     held: { readonly cluster: number; readonly expiresAt: number } | null,
   ): void {
     this.report.exercise('join-atomic');
     const { cluster, ticket } = holds;
-    // The step that saved it read the clock before the save.
+    // The step read the clock before its save, so comparing with the current time favours the node.
     if (held !== null && held.cluster !== cluster && held.expiresAt > this.view.localClock(node)) {
       this.violate(node, 'is reserved for a second cluster', {
         expected: `cluster ${held.cluster} alone, until its reservation expires`,
@@ -90,20 +93,20 @@ export class Promises {
       });
     }
     const key = `${node}/${ticket}`;
-    const other = this.given.get(key);
+    const other = this.issuedTickets.get(key);
     if (other !== undefined && other !== cluster) {
       this.violate(node, 'issues one ticket to two clusters', {
         expected: `ticket ${ticket} for cluster ${other} alone`,
         seen: `cluster ${cluster}`,
       });
     }
-    this.given.set(key, cluster);
+    this.issuedTickets.set(key, cluster);
   }
 
-  private binds(node: number, before: Durable | undefined, after: Durable): void {
+  private checkBinding(node: number, before: Durable | undefined, after: Durable): void {
     this.report.exercise('join-atomic');
-    const was = sliceOf(before);
-    const now = sliceOf(after);
+    const was = joinStateOf(before);
+    const now = joinStateOf(after);
     if (now === undefined) return;
     const { cluster, ticket } = now;
     if (isInitialised(before)) {
@@ -119,7 +122,7 @@ export class Promises {
         seen: held === null ? 'none' : `cluster ${held.cluster}, ticket ${held.ticket}`,
       });
     }
-    if (!this.committedMembers.had(cluster, node, ticket)) {
+    if (!this.committedMembers.wasEverMember(cluster, node, ticket)) {
       this.violate(node, 'is bound before the entry is committed', {
         expected: `member ${ticket} in a committed configuration of cluster ${cluster}`,
         seen: 'none',
@@ -128,7 +131,7 @@ export class Promises {
     this.bound.add(memberKey(cluster, node, ticket));
   }
 
-  private unbinds(node: number, before: Durable | undefined): void {
+  private checkUnbinding(node: number, before: Durable | undefined): void {
     const disk = diskOf(before);
     if (disk === undefined) return;
     this.report.exercise('join-atomic');
@@ -140,8 +143,8 @@ export class Promises {
       });
     }
     if (
-      this.committedMembers.has(cluster, node, ticket) ||
-      !this.committedMembers.had(cluster, node, ticket)
+      this.committedMembers.isMember(cluster, node, ticket) ||
+      !this.committedMembers.wasEverMember(cluster, node, ticket)
     ) {
       this.violate(node, 'leaves a cluster that has not removed it', {
         expected: 'a committed configuration without it',
@@ -150,30 +153,40 @@ export class Promises {
     }
   }
 
-  /** A node says that it is reserved, or bound. */
-  says(node: number, message: Extract<MembershipMessage, { kind: 'join-reserved' | 'join-bound' }>): void {
+  /** Checks that the reservation or binding that a node confirms is on its disk. */
+  onConfirmation(
+    node: number,
+    message: Extract<MembershipMessage, { kind: 'join-reserved' | 'join-bound' }>,
+  ): void {
     const { cluster, ticket } = message;
     const disk = diskOf(this.view.durable(node));
     const slice = disk?.membership.joining;
     this.report.exercise('join-atomic');
-    const keeps =
+    const isDurable =
       message.kind === 'join-reserved'
         ? slice?.reservation?.cluster === cluster && slice.reservation.ticket === ticket
         : disk?.raft.incarnation === ticket;
-    if (keeps) return;
-    this.violate(node, `sends ${message.kind} before that is durable`, {
-      expected: `ticket ${ticket} of cluster ${cluster} on its disk`,
-      seen: 'no such ticket',
-    });
+    if (isDurable) return;
+    this.violate(
+      node,
+      `confirms its ${message.kind === 'join-reserved' ? 'reservation' : 'binding'} before it is durable`,
+      {
+        expected: `ticket ${ticket} of cluster ${cluster} on its disk`,
+        seen: 'no such ticket',
+      },
+    );
   }
 
-  /** It is committed that this member is one, or has another suffrage. */
-  committed(cluster: number, { id, incarnation, suffrage }: Member, first: boolean): void {
+  /**
+   * Checks a member whose addition or new suffrage has been committed. `isInitial` marks a cluster's first
+   * configuration.
+   */
+  onMemberCommitted(cluster: number, { id, incarnation, suffrage }: Member, isInitial: boolean): void {
     if (this.isRefused(cluster, id, incarnation))
-      this.comesOfRefusal(id, 'becomes a member although its join was refused', cluster, incarnation);
+      this.reportRefusedMember(id, 'becomes a member although its join was refused', cluster, incarnation);
     if (suffrage !== 'voter') return;
-    if (!first) this.report.exercise('join-atomic');
-    const key = `${id}/${incarnation % STRIDE}`;
+    if (!isInitial) this.report.exercise('join-atomic');
+    const key = `${id}/${incarnation % TICKET_STRIDE}`;
     const other = this.votesIn.get(key);
     if (other !== undefined && other !== cluster) {
       this.violate(id, 'votes in two clusters', {
@@ -182,8 +195,8 @@ export class Promises {
       });
     }
     this.votesIn.set(key, cluster);
-    // Whom a cluster begins with has joined nothing.
-    if (first) this.bound.add(memberKey(cluster, id, incarnation));
+    // Initial members count as bound without a join.
+    if (isInitial) this.bound.add(memberKey(cluster, id, incarnation));
     if (this.isBound(cluster, id, incarnation)) return;
     this.violate(id, 'is a voter without being bound', {
       expected: `bound to cluster ${cluster} by ticket ${incarnation}`,
@@ -191,17 +204,17 @@ export class Promises {
     });
   }
 
-  /** A leader says that a join has succeeded. */
-  joined(leader: number, cluster: number, target: number, ticket: number): void {
+  /** Checks that the node of a join that a leader reports as successful is bound. */
+  onJoinSuccess(leader: number, cluster: number, target: number, ticket: number): void {
     this.report.exercise('join-atomic');
     if (this.isBound(cluster, target, ticket)) return;
-    this.violate(leader, `calls ${this.view.name(target)} joined, which is not bound`, {
+    this.violate(leader, `reports that ${this.view.name(target)} has joined, although it is not bound`, {
       expected: `bound to cluster ${cluster} by ticket ${ticket}`,
       seen: 'not bound',
     });
   }
 
-  /** Something else about a join is half done. */
+  /** Reports a violation of join-atomic. `what` continues a sentence that begins with the node's name. */
   violate(
     node: number,
     what: string,
@@ -214,54 +227,60 @@ export class Promises {
 
 type Received = Extract<MembershipMessage, { kind: 'join-bind' | 'join-release' }>;
 
-/** What becomes of reservations, a part of join-atomic: each is good until its time is over, and nothing but its own ticket ends it. */
+/**
+ * Checks the part of join-atomic about the end of reservations: a reservation lasts until it expires, is
+ * released with its own ticket, or is replaced by a later join.
+ */
 export class Reservations {
   private readonly view: View;
-  private readonly promises: Promises;
-  /** By node: its own clock when it was last asked to bind itself. No input comes in until what follows is on the disk. */
-  private readonly askedAt: (Micros | undefined)[] = [];
-  /** By node, cluster and ticket: it has been told that its reservation is of no use any more. */
+  private readonly atomicity: JoinAtomicity;
+  /**
+   * By node: the local time at which the last bind request arrived. The node processes no other input until
+   * the result is on its disk.
+   */
+  private readonly bindRequestedAt: (Micros | undefined)[] = [];
+  /** The `node/cluster/ticket` keys of the reservations whose release has been delivered. */
   private readonly released = new Set<string>();
 
-  constructor(view: View, promises: Promises) {
+  constructor(view: View, atomicity: JoinAtomicity) {
     this.view = view;
-    this.promises = promises;
+    this.atomicity = atomicity;
   }
 
-  /** A leader's word on a reservation is handed to its node. */
-  heard(node: number, message: Received): void {
-    if (message.kind === 'join-bind') this.askedAt[node] = this.view.localClock(node);
+  /** Records the delivery of a bind request or a release to a node. */
+  onDeliver(node: number, message: Received): void {
+    if (message.kind === 'join-bind') this.bindRequestedAt[node] = this.view.localClock(node);
     else this.released.add(keyOf(node, message));
   }
 
-  /** A disk image is another. */
-  saved(node: number, before: Durable | undefined, after: Durable): void {
-    const held = sliceOf(before)?.reservation ?? null;
-    const now = sliceOf(after);
+  /** Checks the reason for which a reservation has disappeared from a node's disk. */
+  onDurable(node: number, before: Durable | undefined, after: Durable): void {
+    const held = joinStateOf(before)?.reservation ?? null;
+    const now = joinStateOf(after);
     if (held === null || now === undefined || now.reservation === held) return;
     const clock = this.view.localClock(node);
     const { reservation } = now;
-    if (now.cluster !== 0) this.binds(node, held.expiresAt, this.askedAt[node] ?? clock);
+    if (now.cluster !== 0) this.checkBinding(node, held.expiresAt, this.bindRequestedAt[node] ?? clock);
     else if (reservation === null) {
-      this.promises.exercise();
+      this.atomicity.exercise();
       if (held.expiresAt <= clock || this.released.has(keyOf(node, held))) return;
-      this.promises.violate(node, 'drops a reservation that was not released', {
-        expected: `ticket ${held.ticket} of cluster ${held.cluster} until its time is over`,
+      this.atomicity.violate(node, 'drops a reservation that was not released', {
+        expected: `ticket ${held.ticket} of cluster ${held.cluster} until it expires`,
         seen: 'no reservation any more',
       });
     } else if (reservation.cluster === held.cluster && reservation.ticket !== held.ticket) {
       if (held.expiresAt <= clock || reservation.join > held.join) return;
-      this.promises.violate(node, 'drops a reservation for that of an earlier join', {
+      this.atomicity.violate(node, 'replaces a reservation with that of an earlier join', {
         expected: `ticket ${held.ticket} of join ${held.join}`,
         seen: `ticket ${reservation.ticket} of join ${reservation.join}`,
       });
     }
   }
 
-  private binds(node: number, expiresAt: Micros, clock: Micros): void {
-    this.promises.exercise();
+  private checkBinding(node: number, expiresAt: Micros, clock: Micros): void {
+    this.atomicity.exercise();
     if (clock < expiresAt) return;
-    this.promises.violate(node, 'is bound by an expired reservation', {
+    this.atomicity.violate(node, 'is bound by an expired reservation', {
       expected: 'bound before the reservation expires, or not at all',
       seen: `asked to ${clock - expiresAt} µs after it expired, by its own clock`,
     });

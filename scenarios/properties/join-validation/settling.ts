@@ -7,61 +7,64 @@ import { livenessIsJudged, longestRoundTrip } from '../bounds.ts';
 import type { Member, Reporter, View, ClusterContext } from '../cluster.ts';
 import type { Connectivity } from '../connectivity.ts';
 import { reminder } from '../alarms.ts';
-import { sliceOf } from './initialised.ts';
-import type { Promises } from './promises.ts';
+import { joinStateOf } from './initialised.ts';
+import type { JoinAtomicity } from './promises.ts';
 import { memberKey } from './committed-members.ts';
 import type { CommittedMembers } from './committed-members.ts';
 
-/** A member of which it is not settled that its join has come about. */
-interface Unsettled {
+/** A committed member whose join is not complete yet. */
+interface IncompleteJoin {
   readonly cluster: number;
   readonly node: number;
   readonly incarnation: number;
   readonly since: Micros;
 }
 
-/** A reservation that must be gone by then. */
-interface Held {
+/** A reservation on a node's disk, with the time by which it must be gone. */
+interface HeldReservation {
   readonly node: number;
   readonly ticket: number;
-  /** True time at which it was granted. */
+  /** The true time at which the reservation was granted. */
   readonly since: Micros;
-  /** By the node's own clock. */
+  /** The node's local time at which the reservation expires. */
   readonly deadline: Micros;
 }
 
-/** A reservation that a leader has given back. */
-interface GivenBack {
+/** A reservation that a leader has released. */
+interface ReleasedReservation {
   readonly leader: number;
   readonly node: number;
   readonly ticket: number;
   readonly since: Micros;
 }
 
-/** join-settles: whether what a join has begun is finished, one way or the other, once those concerned can. */
-export class Settling {
+/**
+ * Checks join-settles: once the nodes concerned can communicate, a join that has begun is either completed or
+ * undone within a bound.
+ */
+export class JoinCompletion {
   private readonly view: View;
   private readonly report: Reporter;
   private readonly connectivity: Connectivity;
   private readonly committedMembers: CommittedMembers;
-  private readonly promises: Promises;
-  private readonly judged: boolean;
+  private readonly atomicity: JoinAtomicity;
+  private readonly isChecked: boolean;
   private readonly reservationTime: Micros;
-  /** Within this a leader has bound a member, or removed it again. */
+  /** The time within which a leader must bind a new member or remove it again. */
   private readonly bindBound: Micros;
-  /** Within this a removed learner has learnt of it. */
+  /** The time within which a removed learner must learn of its removal and unbind. */
   private readonly leaveBound: Micros;
-  /** Within this a reservation that is given back is gone, where nothing is lost. */
+  /** The time within which a released reservation must be gone if no message is lost. */
   private readonly releaseBound: Micros;
-  private readonly unsettled = new Map<string, Unsettled>();
-  private readonly held = new Map<number, Held>();
-  private readonly givenBack: GivenBack[] = [];
-  /** When members were removed. */
-  private readonly goneAt = new Map<string, Micros>();
-  /** By node: since when it has led without a break; -1 while it does not. */
+  private readonly incomplete = new Map<string, IncompleteJoin>();
+  private readonly held = new Map<number, HeldReservation>();
+  private readonly releases: ReleasedReservation[] = [];
+  /** By member key: the true time at which the removal was committed. */
+  private readonly removedAt = new Map<string, Micros>();
+  /** By node: the true time since which it has led without interruption, or -1 if it does not lead. */
   private readonly ledSince: number[] = [];
-  private awake = false;
-  private readonly lookAgain: () => void;
+  private isPolling = false;
+  private readonly scheduleCheck: () => void;
 
   constructor(
     context: ClusterContext,
@@ -70,51 +73,51 @@ export class Settling {
     report: Reporter,
     connectivity: Connectivity,
     committedMembers: CommittedMembers,
-    promises: Promises,
+    atomicity: JoinAtomicity,
   ) {
     this.view = view;
     this.report = report;
     this.connectivity = connectivity;
     this.committedMembers = committedMembers;
-    this.promises = promises;
+    this.atomicity = atomicity;
     const { bindTimeout, standingInterval, reservationTime } = controller.join;
     const { electionTimeout } = context.options;
     const trips = 5 * longestRoundTrip(context) + 10 * context.profile.disk.latency[1];
-    this.judged = livenessIsJudged(context);
+    this.isChecked = livenessIsJudged(context);
     this.reservationTime = reservationTime;
     this.bindBound = bindTimeout + 2 * electionTimeout + trips + 2 * SECOND;
     this.leaveBound = 2 * standingInterval + 3 * electionTimeout + trips + 2 * SECOND;
     this.releaseBound = trips + SECOND;
-    this.lookAgain = reminder(view, report, SECOND);
+    this.scheduleCheck = reminder(view, report, SECOND);
   }
 
-  /** A node has begun to lead, or does so no longer. */
-  leads(node: number, state: ControllerState): void {
+  /** Records that a node has gained or lost leadership. */
+  onRoleChange(node: number, state: ControllerState): void {
     const leading = state.raft.role.kind === 'leader';
     this.ledSince[node] = leading ? this.view.now : -1;
   }
 
-  stopped(node: number): void {
+  onStop(node: number): void {
     this.ledSince[node] = -1;
   }
 
-  /** It is committed that these are members, or are no longer. */
-  committed(cluster: number, come: readonly Member[], gone: readonly Member[]): void {
-    for (const { id, incarnation } of come) {
-      if (this.promises.isBound(cluster, id, incarnation)) continue;
+  /** Starts the deadlines for members whose addition or removal has been committed. */
+  onCommit(cluster: number, added: readonly Member[], removed: readonly Member[]): void {
+    for (const { id, incarnation } of added) {
+      if (this.atomicity.isBound(cluster, id, incarnation)) continue;
       const key = memberKey(cluster, id, incarnation);
-      if (this.unsettled.has(key)) continue;
-      this.unsettled.set(key, { cluster, node: id, incarnation, since: this.view.now });
+      if (this.incomplete.has(key)) continue;
+      this.incomplete.set(key, { cluster, node: id, incarnation, since: this.view.now });
     }
-    for (const { id, incarnation } of gone) {
-      this.goneAt.set(memberKey(cluster, id, incarnation), this.view.now);
+    for (const { id, incarnation } of removed) {
+      this.removedAt.set(memberKey(cluster, id, incarnation), this.view.now);
     }
-    if (this.unsettled.size > 0 || gone.length > 0) this.stayAwake();
+    if (this.incomplete.size > 0 || removed.length > 0) this.startPolling();
   }
 
-  /** A disk image is another: a reservation may have come, or gone. */
-  saved(node: number): void {
-    const reservation = sliceOf(this.view.durable(node))?.reservation ?? null;
+  /** Records a reservation that has appeared on or disappeared from a node's disk. */
+  onDurable(node: number): void {
+    const reservation = joinStateOf(this.view.durable(node))?.reservation ?? null;
     const held = this.held.get(node);
     if (held !== undefined && held.ticket === reservation?.ticket) return;
     if (held !== undefined) {
@@ -127,42 +130,42 @@ export class Settling {
     this.report.wakeAt(this.view.trueTimeOf(node, deadline) + SECOND);
   }
 
-  /** A leader has given a reservation back: its join is refused. */
-  released(leader: number, node: number, ticket: number): void {
-    if (!this.judged) return;
-    this.givenBack.push({ leader, node, ticket, since: this.view.now });
+  /** Starts the deadline for a reservation that a leader has released after refusing the join. */
+  onRelease(leader: number, node: number, ticket: number): void {
+    if (!this.isChecked) return;
+    this.releases.push({ leader, node, ticket, since: this.view.now });
     this.report.wakeAt(this.view.now + this.releaseBound);
   }
 
-  /** Looks for what is overdue. */
-  look(): void {
-    this.lookAtReservations();
-    this.lookAtReleases();
-    if (this.judged) {
-      this.lookAtMembers();
-      this.lookAtLeavers();
+  /** Reports each reservation, addition and removal that has missed its deadline. */
+  checkDeadlines(): void {
+    this.checkReservations();
+    this.checkReleases();
+    if (this.isChecked) {
+      this.checkAdditions();
+      this.checkRemovals();
     }
-    if (this.awake && this.unsettled.size === 0 && this.goneAt.size === 0) this.awake = false;
-    if (this.awake) this.lookAgain();
+    if (this.isPolling && this.incomplete.size === 0 && this.removedAt.size === 0) this.isPolling = false;
+    if (this.isPolling) this.scheduleCheck();
   }
 
-  private stayAwake(): void {
-    if (this.awake || !this.judged) return;
-    this.awake = true;
-    this.lookAgain();
+  private startPolling(): void {
+    if (this.isPolling || !this.isChecked) return;
+    this.isPolling = true;
+    this.scheduleCheck();
   }
 
-  private lookAtReservations(): void {
+  private checkReservations(): void {
     const { view } = this;
     for (const { node, ticket, since, deadline } of this.held.values()) {
-      if (sliceOf(view.durable(node))?.reservation?.ticket !== ticket) {
+      if (joinStateOf(view.durable(node))?.reservation?.ticket !== ticket) {
         this.held.delete(node);
         continue;
       }
       if (view.localClock(node) < deadline) continue;
       if (!this.connectivity.isUpToDate(node, view.now - SECOND)) {
-        // It looks at its clock again once it runs.
-        this.lookAgain();
+        // The node cannot have processed its timer yet, so check again later.
+        this.scheduleCheck();
         continue;
       }
       this.held.delete(node);
@@ -174,14 +177,14 @@ export class Settling {
     }
   }
 
-  private lookAtReleases(): void {
-    const { view, givenBack } = this;
-    while (givenBack[0] !== undefined && givenBack[0].since + this.releaseBound <= view.now) {
-      const { leader, node, ticket, since } = givenBack[0];
-      givenBack.shift();
+  private checkReleases(): void {
+    const { view, releases } = this;
+    while (releases[0] !== undefined && releases[0].since + this.releaseBound <= view.now) {
+      const { leader, node, ticket, since } = releases[0];
+      releases.shift();
       if (!this.connectivity.heldSince('steady', leader, node, since)) continue;
       this.report.exercise('join-settles');
-      if (sliceOf(view.durable(node))?.reservation?.ticket !== ticket) continue;
+      if (joinStateOf(view.durable(node))?.reservation?.ticket !== ticket) continue;
       this.violate(node, `is still reserved although ${view.name(leader)} has refused the join`, {
         expected: 'released',
         others: [leader],
@@ -191,26 +194,27 @@ export class Settling {
     }
   }
 
-  private lookAtMembers(): void {
+  private checkAdditions(): void {
     const { view } = this;
-    for (const [key, { cluster, node, incarnation, since }] of this.unsettled) {
+    for (const [key, { cluster, node, incarnation, since }] of this.incomplete) {
       const leader = this.leaderOf(cluster);
       const state = leader < 0 ? undefined : asController(view.state(leader));
-      const bound = this.promises.isBound(cluster, node, incarnation);
+      const bound = this.atomicity.isBound(cluster, node, incarnation);
       const member = this.committedMembers.members(cluster).find((each) => each.id === node);
-      const there = member?.incarnation === incarnation;
+      const isMember = member?.incarnation === incarnation;
       const recorded = state?.raft.replica.machine.bound[node]?.incarnation === incarnation;
-      // Of a voter the log may lack the record: it would not have caught up without being bound.
-      if (!there || (bound && (recorded || member.suffrage === 'voter'))) {
-        this.unsettled.delete(key);
+      // A voter needs no record: it could not have caught up without being bound.
+      if (!isMember || (bound && (recorded || member.suffrage === 'voter'))) {
+        this.incomplete.delete(key);
         this.report.exercise('join-settles');
         continue;
       }
       const from = view.now - this.bindBound;
-      if (since > from || !this.works(cluster, leader, from)) continue;
-      // A node that does not answer in time is no member any more; one that has, and works, is recorded as one.
+      if (since > from || !this.hasHadQuorum(cluster, leader, from)) continue;
+      // An unbound node must be removed even if it is unreachable, but a bound one is recorded only if the
+      // leader can reach it.
       if (bound && !this.connectivity.heldSince('works', leader, node, from)) continue;
-      this.unsettled.delete(key);
+      this.incomplete.delete(key);
       this.violate(
         node,
         `is a member of cluster ${cluster} without ${bound ? 'being recorded' : 'being bound'}`,
@@ -224,25 +228,25 @@ export class Settling {
     }
   }
 
-  private lookAtLeavers(): void {
+  private checkRemovals(): void {
     const { view } = this;
     const from = view.now - this.leaveBound;
-    for (const [key, since] of this.goneAt) {
+    for (const [key, since] of this.removedAt) {
       const [cluster = 0, node = 0, ticket = 0] = key.split('/').map(Number);
-      const slice = sliceOf(view.durable(node));
+      const slice = joinStateOf(view.durable(node));
       if (slice?.cluster !== cluster || slice.ticket !== ticket || slice.voted) {
-        this.goneAt.delete(key);
+        this.removedAt.delete(key);
         continue;
       }
       const leader = this.leaderOf(cluster);
-      if (since > from || !this.works(cluster, leader, from)) continue;
+      if (since > from || !this.hasHadQuorum(cluster, leader, from)) continue;
       const reached = this.committedMembers
         .members(cluster)
         .every(({ id }) => this.connectivity.heldSince('works', id, node, from));
       if (!reached) continue;
-      this.goneAt.delete(key);
+      this.removedAt.delete(key);
       this.violate(node, `is still bound to cluster ${cluster}, which has removed it`, {
-        expected: `blank again within ${this.leaveBound} µs, for it has never voted`,
+        expected: `blank again within ${this.leaveBound} µs, because it has never voted`,
         seen: `bound by ticket ${ticket}`,
         others: [leader],
         since,
@@ -250,7 +254,7 @@ export class Settling {
     }
   }
 
-  /** The node that leads the cluster; -1 if none does. */
+  /** Returns the cluster's leader with the highest term, or -1 if there is none. */
   private leaderOf(cluster: number): number {
     let leader = -1;
     let highest = -1;
@@ -264,8 +268,11 @@ export class Settling {
     return leader;
   }
 
-  /** Whether the leader has led, and has worked both ways with a majority of voters, since then. */
-  private works(cluster: number, leader: number, from: Micros): boolean {
+  /**
+   * Returns whether the leader has led and has been connected to a majority of voters since the true time
+   * `from`.
+   */
+  private hasHadQuorum(cluster: number, leader: number, from: Micros): boolean {
     const since = leader < 0 ? -1 : (this.ledSince[leader] ?? -1);
     if (since < 0 || since > from) return false;
     const voters = this.committedMembers.members(cluster).filter(({ suffrage }) => suffrage === 'voter');

@@ -11,7 +11,7 @@ import {
   longestRoundTrip,
 } from '../bounds.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } from '../cluster.ts';
-import { majorityWorks } from '../single-leader/working-majority.ts';
+import { hasConnectedMajority } from '../single-leader/working-majority.ts';
 import { Connectivity } from '../connectivity.ts';
 import { ClientDebts } from './client-debts.ts';
 import { LogGrowth, missingFrom } from './settled.ts';
@@ -164,7 +164,7 @@ class Recovery implements ClusterMonitor {
     const { view } = this;
     // Where the run ends before its time, or no majority can work, there is nothing to judge.
     if (!this.judged || this.term < 0 || view.now < this.due + 2 * this.settling) return;
-    if (!majorityWorks(view, this.connectivity, this.from)) return;
+    if (!hasConnectedMajority(view, this.connectivity, this.from)) return;
     this.look(true);
     this.report.exercise('recovers');
     const reasons: string[] = [];

@@ -15,7 +15,7 @@ import type {
   View,
   ClusterContext,
 } from '../cluster.ts';
-import { majorityIsLeft } from '../single-leader/working-majority.ts';
+import { hasRunningMajority } from '../single-leader/working-majority.ts';
 import { takesPart, votersIn } from '../log-reading.ts';
 import { ServedShare } from './served-share.ts';
 import { Undisturbed } from './undisturbed.ts';
@@ -202,7 +202,7 @@ class Serving implements ClusterMonitor {
     const { view } = this;
     const waits = this.failedSince + this.open.size > 0;
     if (!this.everServed || !waits || view.now < view.recoveryFrom + this.bound) return false;
-    if (majorityIsLeft(view, () => true)) return false;
+    if (hasRunningMajority(view, () => true)) return false;
     this.report.exercise('serves');
     this.report.violate('serves', {
       node: null,
@@ -242,7 +242,7 @@ class Serving implements ClusterMonitor {
 
   /** A node that waits for its disk counts: no save outlasts the fault that made it slow, so a save that hangs is no excuse. */
   private canServe(): boolean {
-    return majorityIsLeft(this.view, () => true);
+    return hasRunningMajority(this.view, () => true);
   }
 }
 

@@ -4,40 +4,46 @@ import type { MemberState, View, ClusterContext } from '../cluster.ts';
 import { votes } from '../log-reading.ts';
 
 /**
- * Whose messages wait for saves. A node takes nothing in while it saves, so where entries come faster than they are
- * saved, heartbeats and answers wait for all the saves before them: one entry a message, 16 on their way, 10 ms a save
- * are 160 ms. That is nothing between two nodes, yet the answers are not within the timeouts.
+ * Detects leader-voter pairs whose messages queue behind saves, which exempts them from leader-stays. A node
+ * processes no input while it saves. If entries arrive faster than they are saved, heartbeats and responses
+ * wait for all earlier saves: 16 messages in flight with one entry each, at 10 ms per save, take 160 ms. The
+ * link is then healthy, but responses still miss their timeouts.
  *
- * It is measured by the world's time at which messages are sent and taken in, not by what members make of it.
+ * Delays are measured in true time, from sending to processing, and not taken from the members' own state.
  */
-export class Backlog {
+export class SaveBacklog {
   private readonly view: View;
   private readonly transit: Micros;
-  private readonly patience: Micros;
-  private readonly memory: Micros;
-  /** By ordered pair: when the last message was taken in that had waited too long; absent if none has. */
-  private readonly late: Micros[] = [];
-  /** By node: since when a leader has had it for a voter that was none before; absent if it always was. */
+  private readonly maxWait: Micros;
+  private readonly window: Micros;
+  /**
+   * By ordered pair: the true time at which the last late message was processed. Unset if no message was
+   * late.
+   */
+  private readonly lateAt: Micros[] = [];
+  /** By node: the true time at which a leader last made it a voter. Unset if it has always been one. */
   private readonly voterSince: Micros[] = [];
 
   constructor(context: ClusterContext, view: View) {
     const { heartbeatInterval, leaderLeaseTimeout } = context.options;
     this.view = view;
     this.transit = longestTransit(context);
-    // A heartbeat waits at most three times: at the peer, its answer at the leader, and there the next one's timer.
-    this.patience = Math.floor(answersLeave(context) / 3);
-    // Longer ago nothing was late on which the leader's contact rests, which it looks at with each heartbeat.
-    this.memory = leaderLeaseTimeout + 2 * heartbeatInterval;
+    // A heartbeat round waits at most three times: the heartbeat at the peer, the response at the leader, and
+    // the leader's next timer.
+    this.maxWait = Math.floor(answersLeave(context) / 3);
+    // A message that was late before this window no longer affects the leader's quorum contact, which it
+    // checks at each heartbeat.
+    this.window = leaderLeaseTimeout + 2 * heartbeatInterval;
   }
 
-  /** A message is taken in. */
-  delivered(from: number, to: number, sentAt: Micros): void {
+  /** Records whether a message that is being processed now has waited too long. */
+  onDeliver(from: number, to: number, sentAt: Micros): void {
     const { now } = this.view;
-    if (now - sentAt > this.transit + this.patience) this.late[from * this.view.nodeCount + to] = now;
+    if (now - sentAt > this.transit + this.maxWait) this.lateAt[from * this.view.nodeCount + to] = now;
   }
 
-  /** A member's active configuration is another. */
-  configured(was: MemberState, { configuration, role }: MemberState): void {
+  /** Records the members that a leader's new configuration turns into voters. */
+  onConfiguration(was: MemberState, { configuration, role }: MemberState): void {
     if (role.kind !== 'leader') return;
     for (const { id, incarnation, suffrage } of configuration.members) {
       if (suffrage !== 'voter' || votes(was.configuration, id, incarnation)) continue;
@@ -46,14 +52,14 @@ export class Backlog {
   }
 
   /**
-   * Whether messages between a leader and a voter have lately waited too long. Not if it has become a voter since `from`:
-   * no leader should depend on a member that is behind with its answers.
+   * Returns whether messages between a leader and a voter have recently waited too long. Returns false if the
+   * member became a voter after `from`, because a leader must not make itself depend on a member that lags.
    */
-  between(leader: number, voter: number, from: Micros): boolean {
+  isBacklogged(leader: number, voter: number, from: Micros): boolean {
     if ((this.voterSince[voter] ?? -1) > from) return false;
     const { now, nodeCount } = this.view;
-    const there = this.late[leader * nodeCount + voter] ?? -Infinity;
-    const back = this.late[voter * nodeCount + leader] ?? -Infinity;
-    return Math.max(there, back) >= now - this.memory;
+    const outbound = this.lateAt[leader * nodeCount + voter] ?? -Infinity;
+    const inbound = this.lateAt[voter * nodeCount + leader] ?? -Infinity;
+    return Math.max(outbound, inbound) >= now - this.window;
   }
 }

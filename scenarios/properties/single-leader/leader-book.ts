@@ -4,16 +4,17 @@ import type { ClockTrust } from '../clock-trust.ts';
 import type { MemberState, Reporter, View } from '../cluster.ts';
 
 /**
- * One leader per term, by history, and one answer of 200 at a time. Keeps who leads and who stands for election; a
- * heartbeat costs nothing here unless there are two of them.
+ * Checks one-leader-per-term against the history of all terms, and one-answer-200 among the nodes that
+ * currently lead or campaign. Heartbeats cause no work unless there are at least two such nodes. The top of
+ * single-leader.ts states both rules.
  */
-export class LeaderBook {
+export class LeaderRegistry {
   private readonly view: View;
   private readonly report: Reporter;
   private readonly trust: ClockTrust;
-  /** Leader by term; terms without one are holes. Grows with the number of elections alone. */
+  /** The leader of each term that has had one. The map grows only with the number of elections. */
   private readonly leaderOf = new Map<number, number>();
-  /** Nodes that lead or stand for election, as far as they know; paused ones too. */
+  /** The nodes whose role is leader, candidate or pre-candidate, including paused ones. */
   private readonly active: number[] = [];
 
   constructor(view: View, report: Reporter, trust: ClockTrust) {
@@ -22,54 +23,54 @@ export class LeaderBook {
     this.trust = trust;
   }
 
-  /** The nodes that lead or stand for election. */
-  get rivals(): readonly number[] {
+  /** The nodes that currently lead or campaign. */
+  get contenders(): readonly number[] {
     return this.active;
   }
 
-  /** A member's role changed its kind or its term. */
-  changed(node: number, state: MemberState): void {
+  /** Handles a change of a member's role or term. */
+  onRoleChange(node: number, state: MemberState): void {
     const at = this.active.indexOf(node);
     if (state.role.kind === 'follower') {
       if (at >= 0) this.active.splice(at, 1);
       return;
     }
     if (at < 0) this.active.push(node);
-    if (state.role.kind === 'leader') this.leads(node, state.durable.term);
-    // The node campaigns or leads beside a leaseholder, if there is one.
+    if (state.role.kind === 'leader') this.checkTerm(node, state.durable.term);
+    // Count a check if the node campaigns or leads while another node holds a lease.
     for (const holder of this.active) {
       if (holder !== node && this.holdsLease(holder)) this.report.exercise('one-answer-200');
     }
-    this.leased(node, state);
+    this.onLeaseRenewal(node, state);
   }
 
-  gone(node: number): void {
+  onStop(node: number): void {
     const at = this.active.indexOf(node);
     if (at >= 0) this.active.splice(at, 1);
   }
 
-  /** A leader's lease may have become valid, or longer. */
-  leased(node: number, state: MemberState): void {
+  /** Checks that no other node holds a lease when a leader's lease may have started or been extended. */
+  onLeaseRenewal(node: number, state: MemberState): void {
     if (this.active.length < 2 || state.role.kind !== 'leader' || !this.trust.steady) return;
     if (this.view.localClock(node) >= leaseUntil(state)) return;
     for (const other of this.active) {
       if (other === node) continue;
       this.report.exercise('one-answer-200');
-      if (this.holdsLease(other)) this.twoLeases(node, other);
+      if (this.holdsLease(other)) this.reportOverlap(node, other);
     }
   }
 
-  /** A member answers 200 on the leader endpoint, with good reason or without. */
-  answered(node: number): void {
+  /** Checks that no other node holds a lease when a member returns 200 on the leader endpoint. */
+  onLeaderResponse(node: number): void {
     if (!this.trust.steady) return;
     for (const other of this.active) {
       if (other === node) continue;
       this.report.exercise('one-answer-200');
-      if (this.holdsLease(other)) this.twoLeases(node, other, true);
+      if (this.holdsLease(other)) this.reportOverlap(node, other, true);
     }
   }
 
-  private leads(node: number, term: number): void {
+  private checkTerm(node: number, term: number): void {
     const known = this.leaderOf.get(term);
     this.report.exercise('one-leader-per-term');
     if (known === undefined) {
@@ -78,7 +79,7 @@ export class LeaderBook {
       this.report.violate('one-leader-per-term', {
         node,
         others: [known],
-        message: `${this.view.name(node)} leads term ${term}, which ${this.view.name(known)} has led already.`,
+        message: `${this.view.name(node)} leads term ${term}, which ${this.view.name(known)} has already led.`,
         expected: `${this.view.name(known)} as the only leader of term ${term}`,
         seen: `${this.view.name(known)} and ${this.view.name(node)}`,
       });
@@ -90,13 +91,13 @@ export class LeaderBook {
     return state !== undefined && this.view.localClock(node) < leaseUntil(state);
   }
 
-  private twoLeases(node: number, other: number, answered = false): void {
+  private reportOverlap(node: number, other: number, hasResponded = false): void {
     const running = !this.view.isPaused(node) && !this.view.isPaused(other);
     const names = `${this.view.name(node)} and ${this.view.name(other)}`;
     this.report.violate('one-answer-200', {
       node,
       others: [other],
-      message: answered
+      message: hasResponded
         ? `${this.view.name(node)} returns 200 while ${this.view.name(other)} holds a lease.`
         : running
           ? `${names} would both return 200 now.`

@@ -13,25 +13,30 @@ import {
 } from '../log-reading.ts';
 
 /**
- * lease-covered, a ghost: while a lease is valid, the voters that will grant no vote before its end in true time
- * intersect every quorum of each configuration that is active at a member which could be elected at all.
+ * Checks lease-covered, an invariant over global state that no node can see: while a lease is valid, the
+ * voters that will grant no vote before it ends (in true time) intersect every quorum of each configuration
+ * that is active at an electable member.
  *
- * Who could be elected: a member whose log holds everything known to be committed. All others are out by leader
- * completeness, and their configurations may lie anywhere: an old one of a member that lags, or one that a deposed leader
- * appended and no other member ever received, at any index. ("At any member" would be wrong:
- * with voters 1–4, member 1 cut off with an uncommitted 1–5, and a leader of 1–4 and 6 with the guards of 3, 4 and 6, the
- * quorum {1, 2, 5} has no guard, and cannot elect 1, for 2 or 1's own log forbids it.)
+ * A member is electable if its log has every entry that is known to be committed. Leader completeness rules
+ * out all others, whose configurations can be arbitrary: an outdated one, or one that a deposed leader
+ * appended and never replicated. For example, with voters 1–4, let member 1 be cut off with an uncommitted
+ * configuration 1–5, and let the leader of {1–4, 6} have the guards of 3, 4 and 6. The quorum {1, 2, 5}
+ * contains no guard, but it cannot elect 1, because of the logs of 1 and 2.
  *
- * A voter that is down grants nothing for a guard from its restart; one whose disk is lost never votes again.
+ * A voter that is down counts as guarded, because a restart starts a new guard; one that lost its disk never
+ * votes again. The property is not checked while the clocks cannot be trusted (see {@link ClockTrust}).
  */
 export class LeaseCoverage {
   private readonly view: View;
   private readonly report: Reporter;
   private readonly trust: ClockTrust;
   private readonly guard: number;
-  /** Active configurations by node; undefined where there never was one. Those of nodes that are down stay. */
+  /**
+   * The active configuration of each node, or undefined if it never had one. It is kept while the node is
+   * down.
+   */
   private readonly active: (Configuration | undefined)[] = [];
-  /** The different ones among them. */
+  /** The active configurations of all nodes, without duplicates. */
   private distinct: Configuration[] = [];
   /** The highest index that any member has committed, and its term. */
   private committed = 0;
@@ -44,15 +49,15 @@ export class LeaseCoverage {
     this.guard = guard;
   }
 
-  /** A member's commit index has moved. */
-  commitMoved(state: MemberState): void {
+  /** Records a member's commit index if it is the highest so far. */
+  onCommit(state: MemberState): void {
     if (state.commit <= this.committed) return;
     this.committed = state.commit;
     this.committedTerm = termOf(state.durable.log, state.commit);
   }
 
-  /** A member has another active configuration. */
-  configured(node: number, configuration: Configuration): void {
+  /** Records a member's new active configuration. */
+  onConfiguration(node: number, configuration: Configuration): void {
     this.active[node] = configuration;
     const distinct: Configuration[] = [];
     for (const each of this.active) {
@@ -65,7 +70,10 @@ export class LeaseCoverage {
     this.distinct = distinct;
   }
 
-  /** A member's lease may have begun, or run longer, or rest on other voters than before. */
+  /**
+   * Checks a member's lease, if it has a valid one. Call it whenever the lease or the voters behind it may
+   * have changed.
+   */
   check(node: number, state: MemberState): void {
     if (!this.trust.steady) return;
     const until = leaseUntil(state);
@@ -73,48 +81,50 @@ export class LeaseCoverage {
     this.report.exercise('lease-covered');
     const end = this.view.trueTimeOf(node, until);
     const own = state.configuration;
-    if (!this.covers(node, own, end)) this.uncovered(node, own, end);
+    if (!this.covers(node, own, end)) this.reportUncovered(node, own, end);
     if (this.distinct.length < 2) return;
     for (let other = 0; other < this.active.length; other += 1) {
       if (this.active[other] === undefined) continue;
       const image = asImage(this.view.durable(other));
-      if (image === undefined || !this.electable(image)) continue;
-      const configuration = this.standing(other, image);
+      if (image === undefined || !this.isElectable(image)) continue;
+      const configuration = this.campaignConfigurationOf(other, image);
       if (configuration === undefined || configuration.index === own.index) continue;
-      if (!this.covers(node, configuration, end)) this.uncovered(node, configuration, end);
+      if (!this.covers(node, configuration, end)) this.reportUncovered(node, configuration, end);
     }
   }
 
-  /** Whether a member with this image holds everything that is known to be committed. */
-  private electable(image: Image): boolean {
+  /** Returns whether a member with this disk image has every entry that is known to be committed. */
+  private isElectable(image: Image): boolean {
     return holds(image, this.committed, this.committedTerm);
   }
 
   /**
-   * The configuration that a member with this image would stand with: the active one, which goes with the image, unless
-   * the member is in the middle of a step, or went down there. Then its disk is ahead of the state it was last seen in,
-   * and whether it ends that step or restarts, it knows what its disk says.
+   * Returns the configuration with which a member would campaign. That is normally its active one. If the
+   * member is in the middle of a step or crashed during one, its disk is ahead of its last visible state; it
+   * will use the configuration on the disk, whether it completes the step or restarts.
    */
-  private standing(node: number, image: Image): Configuration | undefined {
+  private campaignConfigurationOf(node: number, image: Image): Configuration | undefined {
     const state = asMember(this.view.state(node));
     return state?.durable === image ? this.active[node] : configurationsIn(image).at(-1);
   }
 
-  /** Whether fewer than a majority may vote before `end`. */
+  /**
+   * Returns whether fewer than a majority of the configuration's voters can vote before the true time `end`.
+   */
   private covers(leader: number, configuration: Configuration, end: number): boolean {
     const { members } = configuration;
-    let free = 0;
+    let unguarded = 0;
     for (let i = 0; i < members.length; i += 1) {
       const member = members[i];
       if (member === undefined || member.suffrage !== 'voter' || member.id === leader) continue;
       const state = asMember(this.view.state(member.id));
       if (!takesPart(state, member)) continue;
-      if (this.view.trueTimeOf(member.id, guardEnd(state, this.guard)) < end) free += 1;
+      if (this.view.trueTimeOf(member.id, guardEnd(state, this.guard)) < end) unguarded += 1;
     }
-    return free < majorityOf(members);
+    return unguarded < majorityOf(members);
   }
 
-  private uncovered(node: number, configuration: Configuration, end: number): void {
+  private reportUncovered(node: number, configuration: Configuration, end: number): void {
     const { view } = this;
     const guards = configuration.members
       .filter((member) => member.suffrage === 'voter' && member.id !== node)
@@ -134,8 +144,9 @@ export class LeaseCoverage {
 }
 
 /**
- * The own clock until which a voter grants no vote: a guard after it heard the leader of its term or started; for a
- * leader after it sent what a quorum answered, or was elected.
+ * Returns the local time until which a voter grants no vote. That is `guard` after it last heard from the
+ * leader of its term or started. For a leader, it is `guard` after it was elected or sent the last heartbeat
+ * that a quorum acknowledged.
  */
 export function guardEnd(state: MemberState, guard: number): number {
   const { role } = state;

@@ -46,13 +46,13 @@ describe('leader-returns', () => {
     renew(b, 0);
   };
 
-  it('sees a majority that works and has no leader after the bound', () => {
+  it('fails if a connected majority still has no leader after the bound', () => {
     const b = bench();
     b.pass(within + 1);
     expect(b.violated).toEqual(['leader-returns']);
   });
 
-  it('is silent when a leader came, known to all, and committed', () => {
+  it('passes if a leader is elected, commits, and is known to all members', () => {
     const b = bench();
     served(b);
     b.pass(within + 1).end();
@@ -61,7 +61,7 @@ describe('leader-returns', () => {
     expect(b.measured.get('leaderReturnsMs')).toEqual([400]);
   });
 
-  it('does not take a leader for one that has no lease, has not committed, or is not known', () => {
+  it('does not count a leader that has no lease, has not committed, or is not known', () => {
     for (const lacking of ['lease', 'commit', 'known']) {
       const b = bench();
       elect(b, 0, [1]);
@@ -74,7 +74,7 @@ describe('leader-returns', () => {
     }
   });
 
-  it('waits while a leader sends what earlier leaders have left, but only while there is progress', () => {
+  it('extends the bound while a leader replicates entries of earlier terms, but only while it makes progress', () => {
     const behind = (...matches: readonly number[]): readonly string[] => {
       const b = bench();
       elect(b, 0, [1]);
@@ -95,11 +95,11 @@ describe('leader-returns', () => {
     expect(behind(20, 100, 100)).toEqual(['leader-returns']);
     // A single entry takes far less time than the whole bound.
     expect(behind(299, 299)).toEqual(['leader-returns']);
-    // Nothing is missing any more, and still nothing is committed.
+    // The majority now has every entry, but the leader still commits nothing.
     expect(behind(300)).toEqual(['leader-returns']);
   });
 
-  it('lets the bound run anew from every change of the conditions', () => {
+  it('restarts the bound at every change of the conditions', () => {
     const b = bench();
     b.pass(within - 1)
       .conditions()
@@ -109,7 +109,7 @@ describe('leader-returns', () => {
     expect(b.violated).toEqual(['leader-returns']);
   });
 
-  it('lets the bound run from when nothing is held up any more on links that keep order', () => {
+  it('starts the bound only when delayed messages no longer hold up an ordered link', () => {
     const longest = profile.network.latency[1];
     const b = bench();
     b.world.setLink(0, 1, { latency: [1_000, 900_000] });
@@ -124,7 +124,7 @@ describe('leader-returns', () => {
     expect(b.violated).toEqual(['leader-returns']);
   });
 
-  it('asks for a majority that works pairwise', () => {
+  it('applies only if the members of a majority can all reach each other', () => {
     const chain = bench();
     chain.world.setLink(0, 1, { cut: true });
     chain.world.setLink(1, 2, { loss: 0.2 });
@@ -142,18 +142,18 @@ describe('leader-returns', () => {
     expect(pair.violated).toEqual(['leader-returns']);
   });
 
-  it('asks for a majority of every configuration that may be in force', () => {
+  it('applies only if every configuration that may be in force has a connected majority', () => {
     const b = bench();
     for (const node of [0, 1, 2]) write(b, node, configure(1, voters(7)));
     b.pass(2 * within);
     expect(b.violated).toEqual([]);
   });
 
-  describe('with two of four voters down, when only three are left to vote', () => {
+  describe('with two of four voters down and a change to three voters', () => {
     const smaller = configure(1, voters(3));
     const half = (): Bench => bench(4).stop(2).stop(3);
 
-    it('lets the bound run as soon as the smaller configuration is committed, known to all or not', () => {
+    it('starts the bound as soon as the smaller configuration is committed, even if not all members know that', () => {
       expect(half().pass(within + 1).violated).toEqual([]);
       const b = half();
       write(b, 0, smaller);
@@ -164,14 +164,14 @@ describe('leader-returns', () => {
       expect(b.violated).toEqual(['leader-returns']);
     });
 
-    it('holds the one to an election that can win it, while the other has not heard of the change', () => {
+    it('expects an election if one member can win it, although the other has not heard of the change', () => {
       const b = half();
       write(b, 0, smaller);
       expect(b.pass(within + 1).violated).toEqual(['leader-returns']);
     });
   });
 
-  it('is only reported where elections have no time for the round trips', () => {
+  it('is not checked if the election timeout is too short for the round trips', () => {
     const slow: ClusterContext = {
       ...context,
       profile: { ...profile, network: { ...profile.network, latency: [1_000, 100_000] } },
@@ -196,13 +196,13 @@ describe('leader-stays', () => {
     b.step(0, { ...withImage(state, inTerm(state.durable, term)), role: FOLLOWER, leader: -1 });
   };
 
-  it('sees a leader give up although nothing is wrong', () => {
+  it('fails if a leader steps down without any fault', () => {
     const b = settled();
     fall(b, 2);
     expect(b.violated).toContain('leader-stays');
   });
 
-  it('sees it deposed by a term without a majority of pre-votes', () => {
+  it('fails if a candidate without a majority of pre-votes deposes the leader', () => {
     const b = settled();
     const state = stateOf(b, 2);
     const image = inTerm(state.durable, 9, 2);
@@ -211,7 +211,7 @@ describe('leader-stays', () => {
     expect(b.violated).toContain('leader-stays');
   });
 
-  it('lets it be deposed by a candidacy that was pre-granted, or told to stand', () => {
+  it('allows a candidate that won its pre-vote or received TimeoutNow to depose the leader', () => {
     const b = settled();
     adopt(b, 2, 2);
     stand(b, 2, [1]);
@@ -220,7 +220,7 @@ describe('leader-stays', () => {
     expect(b.exercised.get('leader-stays')).toBeGreaterThan(0);
   });
 
-  it('lets it go when the trouble was real, or recent', () => {
+  it('allows a leader to step down during or shortly after a fault', () => {
     const cut = settled();
     cut.world.setLink(0, 1, { cut: true });
     cut.world.setLink(0, 2, { cut: true });
@@ -237,7 +237,7 @@ describe('leader-stays', () => {
     expect([...cut.violated, ...recent.violated]).toEqual([]);
   });
 
-  it('lets it go while a link that keeps order is held up by what was sent before, and no longer', () => {
+  it('allows a leader to step down only as long as delayed messages hold up an ordered link', () => {
     const longest = profile.network.latency[1];
     const recovering = (): Bench => {
       const b = settled();
@@ -279,7 +279,7 @@ describe('leader-stays', () => {
     const waits = (b: Bench, from: number, to: number, by = patience + 1): Bench =>
       b.deliver(from, to, heartbeat, transit + by);
 
-    it('lets it go while messages or answers wait for longer than the lease has time for', () => {
+    it('allows a leader to step down while requests or responses wait longer than the lease allows', () => {
       for (const answers of [false, true]) {
         const late = (by: number, since: number): string[] => {
           const b = settled();
@@ -296,13 +296,13 @@ describe('leader-stays', () => {
       }
     });
 
-    it('asks it to stay with those who have none', () => {
+    it('requires a leader to stay if a majority has no backlog', () => {
       const b = settled();
       fall(waits(b, 0, 1), 2);
       expect(b.violated).toEqual(['leader-stays']);
     });
 
-    it('sees it made to depend on a new voter that has one', () => {
+    it('fails if a leader makes itself depend on a new voter that has a backlog', () => {
       const promoted = (before: number): string[] => {
         const b = bench().ignoring('lease-covered').start(3, prepared(3));
         elect(b, 0, [1]);
@@ -311,7 +311,7 @@ describe('leader-stays', () => {
         const state = stateOf(b, 0);
         b.step(0, withImage(state, { ...state.durable, log: append(state, configure(2, voters(4))) }));
         b.pass(before);
-        // With one voter behind, the other and the newcomer are what the leader has.
+        // One voter lags, so the leader depends on the other voter and the new one.
         fall(waits(waits(b, 0, 1), 0, 3), 2);
         return b.violated;
       };
@@ -320,7 +320,7 @@ describe('leader-stays', () => {
     });
   });
 
-  it('lets it hand over, or be demoted', () => {
+  it('allows a leader to transfer leadership or to be demoted', () => {
     const handed = settled();
     handed.step(0, inOffice(stateOf(handed, 0), { leaseForfeited: true }));
     fall(handed, 2);
@@ -339,7 +339,7 @@ describe('leader-steps-down', () => {
   const elected = (): Bench => {
     const b = new Bench(singleLeader(context)).ignoring('leader-forgotten').startAll();
     elect(b, 0, [1]);
-    // Without a lease its coverage is not checked.
+    // The leader has no lease, so lease-covered is not checked.
     return b.step(0, inOffice(stateOf(b, 0), { leaseForfeited: true }));
   };
 
@@ -347,7 +347,7 @@ describe('leader-steps-down', () => {
     b.step(0, inOffice(stateOf(b, 0), { quorumSentAt: b.world.localClock(0) }));
   const late = (b: Bench): boolean => b.violated.includes('leader-steps-down');
 
-  it('sees a leader that goes on beyond the heartbeat at which it ought to give up', () => {
+  it('fails if a leader still leads after the heartbeat at which it must step down', () => {
     const b = elected();
     b.pass(patience + 1);
     expect(late(b)).toBe(false);
@@ -355,7 +355,7 @@ describe('leader-steps-down', () => {
     expect(late(b)).toBe(true);
   });
 
-  it('counts from when it sent what a quorum answered', () => {
+  it('measures the timeout from the sending of the last heartbeat that a quorum acknowledged', () => {
     const b = elected();
     b.pass(patience - 1);
     hears(b);
@@ -365,7 +365,7 @@ describe('leader-steps-down', () => {
     expect(late(b)).toBe(true);
   });
 
-  it('is silent when the leader gives up in time, or goes', () => {
+  it('passes if the leader steps down in time or stops', () => {
     const gone = elected();
     gone.pass(patience).stop(0).pass(patience);
     expect(late(gone)).toBe(false);
@@ -377,7 +377,7 @@ describe('leader-steps-down', () => {
     expect(b.exercised.get('leader-steps-down')).toBe(1);
   });
 
-  it('waits for a leader that is paused or waits for its disk, and no longer', () => {
+  it('exempts a leader only while it is paused or waits for its disk', () => {
     const b = elected();
     b.world.node(0).paused = true;
     b.pass(3 * patience);
@@ -390,7 +390,7 @@ describe('leader-steps-down', () => {
     expect(late(b)).toBe(true);
   });
 
-  it('gives it until the next heartbeat when another configuration makes its contact older', () => {
+  it('allows one more heartbeat interval if a configuration change makes the quorum contact older', () => {
     const b = elected();
     b.pass(patience - 1);
     hears(b);

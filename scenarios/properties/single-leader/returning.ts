@@ -5,32 +5,34 @@ import { entryWithin, leaderReturnsWithin, livenessIsJudged } from '../bounds.ts
 import type { MemberState, Reporter, View, ClusterContext } from '../cluster.ts';
 import { inheritedBacklog, describeMembers, lastIndexOf, takesPart } from '../log-reading.ts';
 import type { Connectivity } from '../connectivity.ts';
-import { majorityWorks } from './working-majority.ts';
+import { hasConnectedMajority } from './working-majority.ts';
 
 /**
- * leader-returns: from any change of the conditions on, and while there is no other, some leader holds a lease within
- * the bound, all nodes that work both ways with it know it, and it has committed in its own term; provided that a
- * majority works (see {@link majorityWorks}).
+ * Checks leader-returns: within a bound after the last change of the conditions, some leader holds a lease,
+ * has committed in its own term, and is known to all members that can exchange messages with it. The property
+ * applies only if a majority is connected (see {@link hasConnectedMajority}) and the settings allow liveness to be
+ * checked. The bound is extended while a leader makes progress with entries of earlier terms.
  */
-export class Returning {
+export class LeaderLiveness {
   private readonly view: View;
   private readonly report: Reporter;
   private readonly connectivity: Connectivity;
   private readonly bound: Micros;
-  /** How long one entry takes at most. */
+  /** The maximum time to replicate and apply one entry. */
   private readonly perEntry: Micros;
-  private readonly judged: boolean;
-  /** When the present span began, and whether there has been a leader in it. */
+  private readonly isChecked: boolean;
+  /** The true time at which the current period of constant conditions began. */
   private since = 0;
-  private found = false;
-  /** Whether there was something to wait for at the time of the first look. */
-  private waited = false;
-  private waking = false;
-  /** When the bound is over. */
-  private due = 0;
-  /** The last time for which a wake-up was asked. */
-  private askedFor = -1;
-  /** Up to where a majority held the leader's log when the bound was over last. */
+  /** Whether a leader has met the requirements in the current period. */
+  private hasLeader = false;
+  /** Whether the current period had no leader at some check, so that the wait is worth measuring. */
+  private hasWaited = false;
+  private isDeadlinePending = false;
+  /** The true time at which the bound expires. */
+  private deadline = 0;
+  /** The last time for which a wake-up was scheduled. */
+  private scheduledFor = -1;
+  /** The index up to which a majority had the leader's log when the bound last expired. */
   private replicated = 0;
 
   constructor(context: ClusterContext, view: View, report: Reporter, connectivity: Connectivity) {
@@ -39,87 +41,88 @@ export class Returning {
     this.connectivity = connectivity;
     this.bound = leaderReturnsWithin(context);
     this.perEntry = entryWithin(context);
-    this.judged = livenessIsJudged(context);
+    this.isChecked = livenessIsJudged(context);
   }
 
-  /** The conditions, or a configuration, have changed: the bound runs anew. */
-  begin(): void {
-    if (!this.judged) return;
-    // What is still held up on links that keep order is a change to come.
+  /** Restarts the bound after a change of the conditions or of a configuration. */
+  restart(): void {
+    if (!this.isChecked) return;
+    // Delayed messages on ordered links are part of the change, so the period starts after them.
     this.since = Math.max(this.view.now, this.connectivity.clearFrom);
-    this.found = false;
-    this.waited = false;
+    this.hasLeader = false;
+    this.hasWaited = false;
     this.replicated = 0;
-    this.due = this.since + this.bound;
-    // For the first look: steps that change nothing a leader needs are not reported.
+    this.deadline = this.since + this.bound;
+    // Check once at the start, because the monitor is not called for steps that change nothing relevant.
     this.report.wakeAt(this.since);
-    this.waking = true;
+    this.isDeadlinePending = true;
   }
 
-  /** Whether a leader is still being waited for. */
-  get waiting(): boolean {
-    return this.judged && !this.found;
+  /** Whether the property applies and the current period has had no leader yet. */
+  get isWaiting(): boolean {
+    return this.isChecked && !this.hasLeader;
   }
 
-  /** Something has happened that may have made it true. */
-  look(): void {
+  /** Checks whether a leader now meets the requirements, and measures how long that took. */
+  check(): void {
     if (this.view.now < this.since) return;
-    const seen = this.leaderSeen();
+    const seen = this.hasWorkingLeader();
     if (!seen) {
-      this.waited = true;
+      this.hasWaited = true;
       return;
     }
-    this.found = true;
-    if (this.waited) this.report.measure('leaderReturnsMs', Math.round((this.view.now - this.since) / 1000));
+    this.hasLeader = true;
+    if (this.hasWaited)
+      this.report.measure('leaderReturnsMs', Math.round((this.view.now - this.since) / 1000));
   }
 
-  /** The bound may have begun, or be over. */
+  /** Checks for a leader, and reports a violation if the bound has expired without one. */
   wake(): void {
-    if (!this.waking) return;
-    if (!this.found) this.look();
-    if (this.view.now < this.due) {
+    if (!this.isDeadlinePending) return;
+    if (!this.hasLeader) this.check();
+    if (this.view.now < this.deadline) {
       this.wakeWhenDue();
       return;
     }
-    this.waking = false;
-    if (!majorityWorks(this.view, this.connectivity, this.since)) return;
-    const backlog = this.found ? 0 : this.replicatedBacklog();
+    this.isDeadlinePending = false;
+    if (!hasConnectedMajority(this.view, this.connectivity, this.since)) return;
+    const backlog = this.hasLeader ? 0 : this.replicatedBacklog();
     if (backlog > 0) {
-      this.waking = true;
-      this.due = this.view.now + Math.min(this.bound, backlog * this.perEntry);
+      this.isDeadlinePending = true;
+      this.deadline = this.view.now + Math.min(this.bound, backlog * this.perEntry);
       this.wakeWhenDue();
       return;
     }
     this.report.exercise('leader-returns');
-    if (this.found) return;
+    if (this.hasLeader) return;
     this.report.violate('leader-returns', {
       node: null,
-      message: `There is no leader that commits, although nothing has changed for ${this.view.now - this.since} µs and a majority works.`,
-      expected: 'a leader with a lease, known to all that work with it, that commits',
+      message: `There is no leader that commits, although nothing has changed for ${this.view.now - this.since} µs and a majority is connected.`,
+      expected: 'a leader with a lease, known to all members connected to it, that commits',
       seen: this.describe(),
       since: this.since,
     });
   }
 
   private wakeWhenDue(): void {
-    if (this.askedFor === this.due) return;
-    this.askedFor = this.due;
-    this.report.wakeAt(this.due);
+    if (this.scheduledFor === this.deadline) return;
+    this.scheduledFor = this.deadline;
+    this.report.wakeAt(this.deadline);
   }
 
-  private leaderSeen(): boolean {
+  private hasWorkingLeader(): boolean {
     const { view } = this;
     for (let node = 0; node < view.nodeCount; node += 1) {
       const state = asMember(view.state(node));
       if (state === undefined || state.role.kind !== 'leader') continue;
-      if (view.localClock(node) < leaseUntil(state) && this.isComplete(node, state)) return true;
+      if (view.localClock(node) < leaseUntil(state) && this.isEstablished(node, state)) return true;
     }
     return false;
   }
 
   /**
-   * How many entries of earlier leaders a majority still lacks, while a leader makes progress with them; 0 if there is no
-   * such leader, or if it has made none since the last look.
+   * Returns how many entries of earlier terms a majority still lacks. Returns 0 if no leader is replicating
+   * such entries, or if it has made no progress since the last call.
    */
   private replicatedBacklog(): number {
     const before = this.replicated;
@@ -134,15 +137,19 @@ export class Returning {
     return 0;
   }
 
-  /** Whether a leader has committed in its term, and all that work with it know it. */
-  private isComplete(node: number, state: MemberState): boolean {
+  /**
+   * Returns whether a leader has committed in its term and is known to all members that can exchange messages
+   * with it.
+   */
+  private isEstablished(node: number, state: MemberState): boolean {
     if (state.role.kind !== 'leader' || state.commit < state.role.firstIndex) return false;
     for (const member of state.configuration.members) {
       if (member.id === node || !this.connectivity.heldSince('works', node, member.id, this.view.now))
         continue;
       const there = this.view.state(member.id);
       const peer = asMember(there);
-      // A founder that has not been told of the founding is told later, and its configuration changes then.
+      // An initial member that is still blank learns of the bootstrap later; its configuration then changes,
+      // which restarts the bound.
       if (!takesPart(peer, member) || isBlank(there)) continue;
       if (peer.leader !== node || peer.durable.term !== state.durable.term) return false;
     }

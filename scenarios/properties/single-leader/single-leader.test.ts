@@ -27,7 +27,7 @@ const bench = (members = 3): Bench =>
     .startAll(members);
 
 describe('one-leader-per-term', () => {
-  it('sees a second leader of a term, however much later, and after restarts', () => {
+  it('fails if a second node leads the same term, even much later or after restarts', () => {
     const b = bench();
     elect(b, 0, [1]);
     b.stop(0).stop(1);
@@ -38,7 +38,7 @@ describe('one-leader-per-term', () => {
     expect(b.violated).toEqual(['one-leader-per-term']);
   });
 
-  it('lets the same node lead again, and others in other terms', () => {
+  it('allows the same node to lead again, and other nodes to lead other terms', () => {
     const b = bench();
     elect(b, 0, [1]);
     elect(b, 1, [2]);
@@ -64,7 +64,7 @@ describe('one-answer-200', () => {
     win(b, 3, [4, 2]);
   };
 
-  it('sees two leases valid at one instant, also when one owner is paused', () => {
+  it('fails if two leases are valid at the same instant, even if one holder is paused', () => {
     for (const paused of [false, true]) {
       const b = twoLeaders();
       b.world.node(0).paused = paused;
@@ -74,7 +74,7 @@ describe('one-answer-200', () => {
     }
   });
 
-  it('lets an old leader be whose lease is over, or forfeited, and counts it as a rival', () => {
+  it('allows an old leader whose lease has expired or is forfeited, and counts the check', () => {
     const expired = twoLeaders();
     expired.pass(options.heartbeatTimeout);
     other(expired);
@@ -90,7 +90,7 @@ describe('one-answer-200', () => {
     expect(forfeited.violated).not.toContain('one-answer-200');
   });
 
-  it('sees a node that answers 200 while another holds a lease, and lets an old leader answer 429', () => {
+  it('fails if a node returns 200 while another holds a lease, and allows an old leader to return 429', () => {
     const answering = (status: 200 | 429, target = '/health-checks/controller/raft'): Bench => {
       const b = twoLeaders().ignoring('lease-covered');
       b.pass(options.heartbeatTimeout);
@@ -105,7 +105,7 @@ describe('one-answer-200', () => {
     expect(answering(200, '/health-checks').violated).toEqual([]);
   });
 
-  it('does not judge while a clock is beyond the bound', () => {
+  it('is not checked while a clock is beyond the drift bound', () => {
     const b = twoLeaders();
     b.world.node(4).ppm = 600;
     b.conditions();
@@ -123,7 +123,7 @@ describe('lease-covered', () => {
     return b;
   };
 
-  it('is silent about a lease from the time at which what a quorum heard was sent', () => {
+  it('passes if a lease starts when the heartbeats that a quorum acknowledged were sent', () => {
     const b = led();
     b.pass(50_000);
     renew(b, 0, 50_000);
@@ -131,14 +131,14 @@ describe('lease-covered', () => {
     expect(b.exercised.get('lease-covered')).toBe(1);
   });
 
-  it('sees a lease counted from the arrival of the answers', () => {
+  it('fails if a lease starts when the responses arrive', () => {
     const b = led();
     b.pass(50_000);
     renew(b, 0);
     expect(b.violated).toEqual(['lease-covered']);
   });
 
-  it('goes by true time: a voter’s clock may run on from elsewhere', () => {
+  it("compares guards in true time, because a voter's clock can have any offset", () => {
     const b = bench();
     b.stop(1);
     b.world.node(1).offset = 5_000_000;
@@ -149,7 +149,7 @@ describe('lease-covered', () => {
     expect(b.violated).toEqual([]);
   });
 
-  it('takes a voter that is down, or lost its disk, for one that grants nothing', () => {
+  it('assumes that a voter that is down or has lost its disk grants no vote', () => {
     const down = led();
     down.pass(50_000);
     down.stop(1).stop(2);
@@ -157,7 +157,7 @@ describe('lease-covered', () => {
     expect(down.violated).toEqual([]);
   });
 
-  it('sees a voter restart without its guard', () => {
+  it('fails if a voter restarts without its guard', () => {
     const b = led();
     renew(b, 0);
     b.stop(1);
@@ -166,8 +166,8 @@ describe('lease-covered', () => {
   });
 
   /**
-   * Node 0 leads voters 0–3, of which 1, 2 hear it; another configuration stands in the log of node 3, which is between
-   * a save and its release if its disk says otherwise.
+   * Node 0 leads voters 0–3, and nodes 1 and 2 hear it. The log of node 3 has a different configuration. If
+   * its disk differs from its state, node 3 is between a save and the release of that step.
    */
   const withOther = (electable: boolean, known: 4 | 7 = 7, saved = known): Bench => {
     const b = bench(4);
@@ -189,19 +189,19 @@ describe('lease-covered', () => {
     return b;
   };
 
-  it('holds for the configuration of every member that could be elected, and of no other', () => {
+  it('checks the configurations of all electable members, and of no others', () => {
     expect(withOther(true).violated).toEqual(['lease-covered']);
     expect(withOther(false).violated).toEqual([]);
   });
 
-  it('goes by the disk of a member in the middle of a step: it comes out of it, or restarts, with that', () => {
+  it('uses the configuration on the disk of a member that is in the middle of a step', () => {
     expect(withOther(true, 7, 4).violated).toEqual([]);
     expect(withOther(true, 4, 7).violated).toEqual(['lease-covered']);
   });
 });
 
 describe('vote-guard', () => {
-  it('sees a vote, or a pre-vote, granted soon after hearing a leader', () => {
+  it('fails if a voter grants a vote or pre-vote soon after hearing from a leader', () => {
     const b = bench();
     elect(b, 0, [1]);
     hear(b, 1, 0);
@@ -215,7 +215,7 @@ describe('vote-guard', () => {
     expect(pre.violated).toEqual(['vote-guard']);
   });
 
-  it('sees a vote granted soon after a restart', () => {
+  it('fails if a voter grants a vote soon after a restart', () => {
     const b = bench();
     b.pass(10 * options.heartbeatTimeout);
     b.stop(1).start(1, b.world.node(1).durable, { ...stateOf(bench(), 1), heardAt: 0 });
@@ -223,13 +223,13 @@ describe('vote-guard', () => {
     expect(b.violated).toEqual(['vote-guard']);
   });
 
-  it('sees a candidacy of one’s own that comes too soon', () => {
+  it('fails if a voter starts its own election too soon', () => {
     const b = bench();
     stand(b, 0, []);
     expect(b.violated).toEqual(['vote-guard']);
   });
 
-  it('lets votes be granted once the guard is over', () => {
+  it('allows votes once the guard has expired', () => {
     const b = bench();
     elect(b, 0, [1]);
     hear(b, 1, 0);
@@ -240,7 +240,7 @@ describe('vote-guard', () => {
     expect(b.exercised.get('vote-guard')).toBe(4);
   });
 
-  it('lets the guard be waived for the term that a leader has announced, and for no other', () => {
+  it('waives the guard only for the term that a leader has announced with TimeoutNow', () => {
     for (const announced of [true, false]) {
       const b = bench();
       elect(b, 0, [1]);
@@ -272,7 +272,7 @@ describe('leader-forgotten', () => {
   const watched = (): Bench =>
     new Bench(singleLeader(context)).ignoring('leader-steps-down').ignoring('leader-returns').startAll();
 
-  it('sees a member that takes a leader for one that it has long not heard', () => {
+  it('fails if a member still follows a leader that has been silent for too long', () => {
     const b = watched();
     elect(b, 0, [1]);
     hear(b, 1, 0);
@@ -284,7 +284,7 @@ describe('leader-forgotten', () => {
     expect(b.violated).toEqual(['leader-forgotten']);
   });
 
-  it('is silent about one that forgets in time, and waits for one that is paused', () => {
+  it('passes if a member forgets its leader in time, and exempts a paused member', () => {
     const b = watched();
     elect(b, 0, [1]);
     hear(b, 1, 0);
@@ -311,7 +311,7 @@ describe('transfer-ends', () => {
     return b;
   };
 
-  it('sees a transfer that goes on after its time', () => {
+  it('fails if a transfer continues after its deadline', () => {
     const b = transferring();
     b.pass(options.electionTimeout);
     expect(b.violated).toEqual([]);
@@ -319,7 +319,7 @@ describe('transfer-ends', () => {
     expect(b.violated).toEqual(['transfer-ends']);
   });
 
-  it('is silent when it ends in time, and gives a paused node the time it lacks', () => {
+  it('passes if a transfer ends in time, and extends the deadline for a paused node', () => {
     const b = transferring();
     b.step(0, inOffice(stateOf(b, 0), { transfer: null }));
     b.respond(0, 9, { kind: 'refused', tag: 1, reason: 'TRANSFER_FAILED', leader: null });
@@ -334,7 +334,7 @@ describe('transfer-ends', () => {
     expect(paused.violated).toEqual(['transfer-ends']);
   });
 
-  it('sees a leader that replaces a transfer which it has announced by another', () => {
+  it('fails if a leader replaces an announced transfer with another one', () => {
     for (const change of [{ target: 2 }, { request: 10 }, { announced: false }]) {
       const b = transferring();
       const announced = { target: 1, request: 9, tag: 1, announced: true };
@@ -345,7 +345,7 @@ describe('transfer-ends', () => {
     }
   });
 
-  it('tells a transfer from the one before it, and sees it, when an answer that renews the lease begins it', () => {
+  it('tracks a new transfer that starts with a response that also renews the lease', () => {
     const b = transferring();
     b.step(0, inOffice(stateOf(b, 0), { transfer: null }));
     b.respond(0, 9, { kind: 'refused', tag: 1, reason: 'TRANSFER_FAILED', leader: null });
@@ -359,7 +359,7 @@ describe('transfer-ends', () => {
     expect(b.violated).toEqual(['transfer-ends']);
   });
 
-  it('counts anew for a transfer that is begun again in the step in which it timed out', () => {
+  it('restarts the deadline of a transfer that starts again in the step in which it timed out', () => {
     const started = { kind: 'transfer-started' as const, term: 2, target: 1 };
     const b = transferring().note(0, started);
     b.respond(0, 9, { kind: 'refused', tag: 1, reason: 'TRANSFER_FAILED', leader: null });
@@ -369,14 +369,14 @@ describe('transfer-ends', () => {
     expect(b.violated).toEqual(['transfer-ends']);
   });
 
-  it('sees a transfer that ends without a word to who asked for it', () => {
+  it('fails if a transfer ends without a response to the requester', () => {
     const b = transferring();
     b.step(0, inOffice(stateOf(b, 0), { transfer: null }));
     b.pass(2 * options.electionTimeout);
     expect(b.violated).toEqual(['transfer-ends']);
   });
 
-  it('sees a leader that leads on after it has told another to stand', () => {
+  it('fails if a leader keeps leading after it has sent TimeoutNow', () => {
     const b = transferring();
     const transfer = { target: 1, request: 9, tag: 1, announced: true };
     b.step(0, inOffice(stateOf(b, 0), { transfer, leaseForfeited: true }));

@@ -47,13 +47,13 @@ import type {
 } from '../cluster.ts';
 import { Connectivity } from '../connectivity.ts';
 import { asksForLeader } from '../leader-endpoint/expected-answer.ts';
-import { Backlog } from './backlog.ts';
+import { SaveBacklog } from './backlog.ts';
 import { ForgottenLeader } from './forgotten-leader.ts';
 import { TransferDeadline } from './transfer-deadline.ts';
 import { LeaseCoverage } from './lease-coverage.ts';
-import { LeaderBook } from './leader-book.ts';
-import { Returning } from './returning.ts';
-import { SteppingDown } from './stepping-down.ts';
+import { LeaderRegistry } from './leader-book.ts';
+import { LeaderLiveness } from './returning.ts';
+import { CheckQuorum } from './stepping-down.ts';
 import { SteadyLeadership } from './steady-leadership.ts';
 import { VoteGuard } from './vote-guard.ts';
 
@@ -64,7 +64,7 @@ const info = (id: string, kind: PropertyKind, sentence: string): PropertyInfo =>
   kind,
 });
 
-/** What `singleLeader` checks. */
+/** The properties that {@link singleLeader} checks. */
 const SINGLE_LEADER: readonly PropertyInfo[] = [
   info(
     'one-leader-per-term',
@@ -81,7 +81,7 @@ const SINGLE_LEADER: readonly PropertyInfo[] = [
   info(
     'lease-covered',
     'always',
-    'While a lease is valid, the voters that will grant no vote before it ends intersect every quorum of each configuration active at a member that could be elected.',
+    'While a lease is valid, the voters that will grant no vote before it ends intersect every quorum of each configuration that is active at an electable member.',
   ),
   info(
     'vote-guard',
@@ -96,7 +96,7 @@ const SINGLE_LEADER: readonly PropertyInfo[] = [
   info(
     'leader-returns',
     'eventually',
-    'While nothing changes and a majority of the configuration in force works, a leader has a lease and commits within the bound, and all members that work with it know it.',
+    'While nothing changes and a majority of the configuration in force is connected, a leader holds a lease and commits within the bound, and all members that are connected to it know it.',
   ),
   info(
     'leader-stays',
@@ -117,33 +117,33 @@ const SINGLE_LEADER: readonly PropertyInfo[] = [
 
 type State = ClusterTypes['State'];
 
-/** A single leader (C4, S0.7). */
+/** Returns the family of properties that ensure a single leader (requirements C4 and S0.7). */
 export function singleLeader(context: ClusterContext): ClusterFamily {
   return {
     name: 'single-leader',
     properties: SINGLE_LEADER,
-    monitor: (view, report) => new SingleLeader(context, view, report),
+    monitor: (view, report) => new SingleLeaderMonitor(context, view, report),
   };
 }
 
-/** Finds out what changed, by reference, and tells the checkers concerned. */
-class SingleLeader implements ClusterMonitor {
+/** Detects what a step has changed, by comparing references, and notifies the checkers concerned. */
+class SingleLeaderMonitor implements ClusterMonitor {
   readonly stepsOf = ['raft', 'contact'];
   readonly sendsOf = ['vote-response', 'timeout-now'];
   readonly deliversOf = ['append', 'append-response'];
   private readonly view: View;
   readonly parts: readonly ClusterMonitor[];
   private readonly connectivity: Connectivity;
-  private readonly holders: LeaderBook;
+  private readonly leaders: LeaderRegistry;
   private readonly coverage: LeaseCoverage;
   private readonly guard: VoteGuard;
-  private readonly returning: Returning;
-  private readonly backlog: Backlog;
+  private readonly liveness: LeaderLiveness;
+  private readonly backlog: SaveBacklog;
   private readonly tenure: SteadyLeadership;
-  private readonly handing: TransferDeadline;
-  private readonly stepping: SteppingDown;
-  private readonly forgetting: ForgottenLeader;
-  /** Requests to the leader endpoint that are being answered, by id. */
+  private readonly transfers: TransferDeadline;
+  private readonly checkQuorum: CheckQuorum;
+  private readonly forgottenLeader: ForgottenLeader;
+  /** The ids of the requests to the leader endpoint that have no response yet. */
   private readonly leaderChecks = new Set<number>();
 
   constructor(context: ClusterContext, view: View, report: Reporter) {
@@ -152,15 +152,15 @@ class SingleLeader implements ClusterMonitor {
     this.connectivity = Connectivity.of(context, view);
     const trust = ClockTrust.of(context, view);
     this.parts = [this.connectivity, trust];
-    this.holders = new LeaderBook(view, report, trust);
+    this.leaders = new LeaderRegistry(view, report, trust);
     this.coverage = new LeaseCoverage(view, report, trust, guard);
     this.guard = new VoteGuard(view, report, guard);
-    this.returning = new Returning(context, view, report, this.connectivity);
-    this.backlog = new Backlog(context, view);
+    this.liveness = new LeaderLiveness(context, view, report, this.connectivity);
+    this.backlog = new SaveBacklog(context, view);
     this.tenure = new SteadyLeadership(context, view, report, this.connectivity, this.backlog);
-    this.handing = new TransferDeadline(context, view, report);
-    this.stepping = new SteppingDown(context, view, report);
-    this.forgetting = new ForgottenLeader(context, view, report);
+    this.transfers = new TransferDeadline(context, view, report);
+    this.checkQuorum = new CheckQuorum(context, view, report);
+    this.forgottenLeader = new ForgottenLeader(context, view, report);
   }
 
   onStep(node: number, before: State | undefined, after: State, input: Input<ClusterTypes> | null): void {
@@ -168,37 +168,38 @@ class SingleLeader implements ClusterMonitor {
     if (now === undefined || before === after) return;
     const was = asMember(before);
     if (was === undefined || was.configuration !== now.configuration) {
-      this.coverage.configured(node, now.configuration);
-      if (was !== undefined) this.backlog.configured(was, now);
-      this.returning.begin();
-      this.recheck();
+      this.coverage.onConfiguration(node, now.configuration);
+      if (was !== undefined) this.backlog.onConfiguration(was, now);
+      this.liveness.restart();
+      this.checkLeases();
     }
-    if (was !== undefined && was.leader !== now.leader) this.forgetting.changed(node, now);
-    if (was === undefined || was.commit !== now.commit) this.coverage.commitMoved(now);
+    if (was !== undefined && was.leader !== now.leader) this.forgottenLeader.onLeaderChange(node, now);
+    if (was === undefined || was.commit !== now.commit) this.coverage.onCommit(now);
     if (was !== undefined && (was.role !== now.role || was.durable !== now.durable)) {
-      const elects = was.durable.vote !== now.durable.vote || was.durable.term !== now.durable.term;
-      if (elects || was.role.kind !== now.role.kind) this.guard.stepped(node, was, now, input);
+      const hasVoteOrTermChanged =
+        was.durable.vote !== now.durable.vote || was.durable.term !== now.durable.term;
+      if (hasVoteOrTermChanged || was.role.kind !== now.role.kind) this.guard.onStep(node, was, now, input);
     }
     if (was === undefined || was.role !== now.role || was.durable.term !== now.durable.term) {
-      this.roleChanged(node, was, now, input);
+      this.onRoleChange(node, was, now, input);
     }
-    if (this.returning.waiting) this.returning.look();
+    if (this.liveness.isWaiting) this.liveness.check();
   }
 
   onSend(from: number, to: number, payload: Payload): void {
-    this.guard.sent(from, to, payload);
+    this.guard.onSend(from, to, payload);
   }
 
   onDeliver(from: number, to: number, _payload: Payload, sentAt: Micros): void {
-    this.backlog.delivered(from, to, sentAt);
+    this.backlog.onDeliver(from, to, sentAt);
   }
 
   onSaving(node: number): void {
-    this.forgetting.saving(node);
+    this.forgottenLeader.onSaving(node);
   }
 
   onDurable(node: number): void {
-    this.forgetting.saved(node);
+    this.forgottenLeader.onDurable(node);
   }
 
   onRequest(_node: number, id: number, body: ClusterTypes['Request']): void {
@@ -206,40 +207,40 @@ class SingleLeader implements ClusterMonitor {
   }
 
   onRespond(node: number, id: number, body: ClusterTypes['Response']): void {
-    this.handing.answered(id);
+    this.transfers.onResponse(id);
     if (!this.leaderChecks.delete(id)) return;
-    if (body.kind === 'http-response' && body.status === 200) this.holders.answered(node);
+    if (body.kind === 'http-response' && body.status === 200) this.leaders.onLeaderResponse(node);
   }
 
   onNote(node: number, note: ClusterTypes['Note']): void {
-    if (note.kind === 'transfer-started') this.handing.started(node);
+    if (note.kind === 'transfer-started') this.transfers.onTransferLogged(node);
   }
 
   onStart(node: number): void {
-    this.guard.started(node);
+    this.guard.onStart(node);
   }
 
   onStop(node: number): void {
-    this.holders.gone(node);
+    this.leaders.onStop(node);
   }
 
   onConditions(): void {
-    this.returning.begin();
-    this.recheck();
+    this.liveness.restart();
+    this.checkLeases();
   }
 
   onWake(): void {
-    this.returning.wake();
-    this.handing.wake();
-    this.stepping.wake();
-    this.forgetting.wake();
+    this.liveness.wake();
+    this.transfers.wake();
+    this.checkQuorum.wake();
+    this.forgottenLeader.wake();
   }
 
   onEnd(): void {
-    this.tenure.end(this.holders.rivals);
+    this.tenure.end(this.leaders.contenders);
   }
 
-  private roleChanged(
+  private onRoleChange(
     node: number,
     was: MemberState | undefined,
     now: MemberState,
@@ -248,30 +249,30 @@ class SingleLeader implements ClusterMonitor {
     const before = was?.role;
     const after = now.role;
     if (before === undefined || before.kind !== after.kind || was?.durable.term !== now.durable.term) {
-      this.tenure.changed(node, was, now, input);
-      this.holders.changed(node, now);
+      this.tenure.onRoleChange(node, was, now, input);
+      this.leaders.onRoleChange(node, now);
       if (after.kind === 'leader') {
         this.coverage.check(node, now);
-        this.stepping.elected(node);
+        this.checkQuorum.onElection(node);
       } else if (before?.kind === 'leader' && was?.durable.term === now.durable.term) {
-        this.stepping.gaveUp();
+        this.checkQuorum.onStepDown();
       }
       return;
     }
     if (after.kind !== 'leader' || before.kind !== 'leader') return;
     if (before.quorumSentAt !== after.quorumSentAt) {
-      this.tenure.leased(node, now);
-      this.holders.leased(node, now);
+      this.tenure.onLeaseRenewal(node, now);
+      this.leaders.onLeaseRenewal(node, now);
       this.coverage.check(node, now);
-      if (after.quorumSentAt < before.quorumSentAt) this.stepping.older(node);
+      if (after.quorumSentAt < before.quorumSentAt) this.checkQuorum.onContactMovedBack(node);
     }
-    // The answer that renews a lease may be what a transfer was waiting for.
-    if (before.transfer !== after.transfer) this.handing.changed(node, was, now);
+    // The response that renews a lease can also start or advance a transfer.
+    if (before.transfer !== after.transfer) this.transfers.onTransferChange(node, was, now);
   }
 
-  /** Clocks, nodes or configurations have changed: every lease has to be covered still. */
-  private recheck(): void {
-    for (const node of this.holders.rivals) {
+  /** Checks lease-covered for every leader after a change of clocks, nodes or configurations. */
+  private checkLeases(): void {
+    for (const node of this.leaders.contenders) {
       const state = asMember(this.view.state(node));
       if (state?.role.kind === 'leader') this.coverage.check(node, state);
     }

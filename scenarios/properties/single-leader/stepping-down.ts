@@ -2,62 +2,65 @@ import { asMember } from '../../raft-cluster/types.ts';
 import type { MemberState, Reporter, View, ClusterContext } from '../cluster.ts';
 import { NodeAlarms } from '../alarms.ts';
 
-/** Clocks are read in whole microseconds: a timer may fire up to one late. */
+/** The time by which a timer may fire late because clocks are read in whole microseconds. */
 const ROUNDING = 1;
 
 /**
- * leader-steps-down (check-quorum; dissertation, 6.2): a leader whose last contact with a quorum was longer ago than the
- * lease timeout steps down at its next heartbeat, by its own clock. A leader that is paused or waits for its disk does
- * so as soon as it goes on, before the next check.
+ * Checks leader-steps-down (check-quorum; Raft dissertation, section 6.2): a leader whose last quorum contact
+ * is older than the lease timeout steps down at its next heartbeat, by its own clock. A leader is exempt
+ * while it is paused or waits for its disk, and must step down as soon as it continues.
  */
-export class SteppingDown {
+export class CheckQuorum {
   private readonly view: View;
   private readonly report: Reporter;
-  private readonly patience: number;
+  private readonly leaseTimeout: number;
   private readonly interval: number;
-  /** Own clock from which the next heartbeat counts at the earliest: another configuration may have made contact older. */
-  private readonly from: number[] = [];
-  /** When each leader is looked at next. */
+  /**
+   * By node: the local time from which it has at least one heartbeat interval to step down. A configuration
+   * change can make its quorum contact older at once.
+   */
+  private readonly graceFrom: number[] = [];
+  /** The time of each leader's next check. */
   private readonly alarms: NodeAlarms;
 
   constructor(context: ClusterContext, view: View, report: Reporter) {
     this.view = view;
     this.report = report;
-    this.patience = context.options.leaderLeaseTimeout;
+    this.leaseTimeout = context.options.leaderLeaseTimeout;
     this.interval = context.options.heartbeatInterval;
     this.alarms = new NodeAlarms(view, report);
   }
 
-  /** A member has become leader. */
-  elected(node: number): void {
-    this.from[node] = this.view.localClock(node);
-    this.alarms.setAfter(node, this.patience + this.interval);
+  /** Schedules the first check of a new leader. */
+  onElection(node: number): void {
+    this.graceFrom[node] = this.view.localClock(node);
+    this.alarms.setAfter(node, this.leaseTimeout + this.interval);
   }
 
-  /** A leader steps down by itself. */
-  gaveUp(): void {
+  /** Counts a check for a leader that has stepped down without seeing a higher term. */
+  onStepDown(): void {
     this.report.exercise('leader-steps-down');
   }
 
-  /** What a leader knows of its contact has become older. */
-  older(node: number): void {
-    this.from[node] = this.view.localClock(node);
+  /** Grants another heartbeat interval to a leader whose quorum contact has moved back in time. */
+  onContactMovedBack(node: number): void {
+    this.graceFrom[node] = this.view.localClock(node);
   }
 
-  /** A leader may be overdue. */
+  /** Checks each leader whose alarm has expired. */
   wake(): void {
     this.alarms.ring((node) => {
       const state = asMember(this.view.state(node));
-      if (state?.role.kind === 'leader') this.look(node, state);
+      if (state?.role.kind === 'leader') this.check(node, state);
     });
   }
 
-  private look(node: number, state: MemberState): void {
+  private check(node: number, state: MemberState): void {
     const { view } = this;
     if (state.role.kind !== 'leader') return;
     const silentFor = view.localClock(node) - Math.max(state.role.quorumSentAt, state.role.electedAt);
-    const waited = view.localClock(node) - (this.from[node] ?? 0);
-    const left = Math.max(this.patience + this.interval - silentFor, this.interval - waited) + ROUNDING;
+    const waited = view.localClock(node) - (this.graceFrom[node] ?? 0);
+    const left = Math.max(this.leaseTimeout + this.interval - silentFor, this.interval - waited) + ROUNDING;
     if (left >= 0) {
       this.alarms.setAfter(node, left);
       return;
@@ -69,7 +72,7 @@ export class SteppingDown {
     this.report.violate('leader-steps-down', {
       node,
       message: `${view.name(node)} still leads term ${state.durable.term}, although no quorum has responded to it for longer than check-quorum allows.`,
-      expected: `no leader without quorum contact for more than ${this.patience} µs at a heartbeat, of which there is one every ${this.interval} µs`,
+      expected: `no leader without quorum contact for more than ${this.leaseTimeout} µs at a heartbeat, of which there is one every ${this.interval} µs`,
       seen: `${silentFor} µs on its own clock since it sent what a quorum acknowledged, or was elected`,
     });
   }

@@ -2,41 +2,48 @@ import { isInternal } from '../../../core/controller/index.ts';
 import { asMember } from '../../raft-cluster/types.ts';
 import type { MemberState, Reporter, View, ClusterContext } from '../cluster.ts';
 
-/** A transfer that a member has in hand. */
-interface Transferring {
+/** A leadership transfer whose deadline has not been checked yet. */
+interface PendingTransfer {
   readonly node: number;
-  /** The node's start in which it began. */
+  /** The node's number of starts when the transfer began, which reveals a later restart. */
   readonly start: number;
   readonly term: number;
-  /** Which of the node's transfers it is: what a leader begins by itself has no request to tell it by. */
+  /**
+   * The sequence number among the node's transfers. A transfer that a leader starts by itself has no request
+   * id to identify it.
+   */
   readonly serial: number;
-  /** The request that asked for it, or -1. */
+  /** The id of the request for the transfer, or -1. */
   readonly request: number;
-  /** True time at which it began. */
-  began: number;
-  /** When it must be over, by the node's clock. */
+  /** The true time at which the transfer began. */
+  beganAt: number;
+  /** The local time by which the transfer must have ended. */
   deadline: number;
-  /** True time from which on that is judged. */
+  /** The true time at which the deadline is checked. */
   due: number;
 }
 
 /**
- * transfer-ends: a member that has begun to hand its leadership over has done so, or given up, an election timeout later
- * on its own clock, as long as it runs, and has answered who asked for it. While it lasts, writes are refused. Once it is
- * announced there may be another leader, so a leader that has announced it never just goes on.
+ * Checks transfer-ends: within an election timeout by its own clock, a member that has started a leadership
+ * transfer has completed or abandoned it, and has responded to the requester. The deadline matters because
+ * writes are rejected during a transfer. A member is exempt while it is paused or waits for its disk, and
+ * after it has stopped.
+ *
+ * After TimeoutNow there may be another leader, so a leader that has sent it must never abandon the transfer
+ * and keep leading.
  */
 export class TransferDeadline {
   private readonly view: View;
   private readonly report: Reporter;
   private readonly timeout: number;
   private readonly slack: number;
-  private open: Transferring[] = [];
-  /** How many transfers each node has begun. */
-  private readonly begun: number[] = [];
-  /** When each node last said that it begins a transfer, and when that one must be over. */
-  private readonly latest: (Pick<Transferring, 'began' | 'deadline'> | undefined)[] = [];
-  /** The requests that asked for a transfer and have no answer yet. */
-  private readonly unanswered = new Set<number>();
+  private open: PendingTransfer[] = [];
+  /** By node: the number of transfers that it has started. */
+  private readonly transferCounts: number[] = [];
+  /** By node: the start and the deadline of the last transfer that it has logged. */
+  private readonly latest: (Pick<PendingTransfer, 'began' | 'deadline'> | undefined)[] = [];
+  /** The ids of the transfer requests that have no response yet. */
+  private readonly pendingRequests = new Set<number>();
 
   constructor(context: ClusterContext, view: View, report: Reporter) {
     this.view = view;
@@ -46,42 +53,54 @@ export class TransferDeadline {
     this.slack = 10_000 + 4 * context.profile.disk.latency[1];
   }
 
-  /** A leader's role has changed. */
-  changed(node: number, was: MemberState, now: MemberState): void {
+  /** Handles a change of a leader's transfer state, and starts the deadline of a new transfer. */
+  onTransferChange(node: number, was: MemberState, now: MemberState): void {
     const transfer = transferOf(now);
     const before = transferOf(was);
-    const goesOn = before !== null && transfer !== null && isSame(before, transfer);
-    if (!goesOn) this.wentOn(node, was, now);
-    if (transfer === null || goesOn) return;
+    const isSameTransfer = before !== null && transfer !== null && isSame(before, transfer);
+    if (!isSameTransfer) this.checkAbandonment(node, was, now);
+    if (transfer === null || isSameTransfer) return;
     const { view } = this;
     const deadline = view.localClock(node) + this.timeout;
     const due = this.dueAt(node, deadline);
-    const serial = (this.begun[node] ?? 0) + 1;
-    this.begun[node] = serial;
+    const serial = (this.transferCounts[node] ?? 0) + 1;
+    this.transferCounts[node] = serial;
     const { request } = transfer;
-    if (request >= 0 && !isInternal(request)) this.unanswered.add(request);
+    if (request >= 0 && !isInternal(request)) this.pendingRequests.add(request);
     const term = now.durable.term;
-    this.open.push({ node, start: view.starts(node), term, serial, request, began: view.now, deadline, due });
+    this.open.push({
+      node,
+      start: view.starts(node),
+      term,
+      serial,
+      request,
+      beganAt: view.now,
+      deadline,
+      due,
+    });
     this.report.wakeAt(due);
   }
 
-  /** A leader says that it begins a transfer. */
-  started(node: number): void {
-    this.latest[node] = { began: this.view.now, deadline: this.view.localClock(node) + this.timeout };
+  /** Records that a leader has logged the start of a transfer. */
+  onTransferLogged(node: number): void {
+    this.latest[node] = { beganAt: this.view.now, deadline: this.view.localClock(node) + this.timeout };
   }
 
-  /** True time at which a deadline by a node's clock is judged, if the clock goes on as fast as now. */
+  /**
+   * Returns the true time at which to check a local deadline, assuming that the node's clock keeps its
+   * current rate.
+   */
   private dueAt(node: number, deadline: number): number {
     return this.view.trueTimeOf(node, deadline) + this.slack;
   }
 
-  /** A request has been answered. */
-  answered(request: number): void {
-    if (this.unanswered.size > 0) this.unanswered.delete(request);
+  /** Records the response to a request. */
+  onResponse(request: number): void {
+    if (this.pendingRequests.size > 0) this.pendingRequests.delete(request);
   }
 
-  /** A leader has the transfer of before in hand no more, and leads on. */
-  private wentOn(node: number, was: MemberState, now: MemberState): void {
+  /** Reports a violation if a leader has dropped a transfer after sending TimeoutNow, and still leads. */
+  private checkAbandonment(node: number, was: MemberState, now: MemberState): void {
     const before = transferOf(was);
     if (before?.announced !== true || now.role.kind !== 'leader') return;
     this.report.violate('transfer-ends', {
@@ -103,51 +122,51 @@ export class TransferDeadline {
         this.open.push(each);
         continue;
       }
-      // The clock may have run slower since.
+      // The node's clock may have slowed down since the check was scheduled.
       const due = this.dueAt(each.node, each.deadline);
-      if (due > now) this.judgeAt(each, due);
-      else this.judge(each);
+      if (due > now) this.scheduleCheck(each, due);
+      else this.check(each);
     }
   }
 
-  private judgeAt(each: Transferring, due: number): void {
+  private scheduleCheck(each: PendingTransfer, due: number): void {
     each.due = due;
     this.open.push(each);
     this.report.wakeAt(due);
   }
 
-  private judge(each: Transferring): void {
+  private check(each: PendingTransfer): void {
     const { view } = this;
     const { node } = each;
     const state = asMember(view.state(node));
     this.report.exercise('transfer-ends');
-    const owed = this.unanswered.has(each.request);
+    const isResponseOwed = this.pendingRequests.has(each.request);
     if (state === undefined || view.starts(node) !== each.start) {
-      this.unanswered.delete(each.request);
+      this.pendingRequests.delete(each.request);
       return;
     }
     const transfer = transferOf(state);
-    const lasts = transfer !== null && this.begun[node] === each.serial;
-    if (!lasts && !owed) return;
+    const isOngoing = transfer !== null && this.transferCounts[node] === each.serial;
+    if (!isOngoing && !isResponseOwed) return;
     const latest = this.latest[node];
-    if (lasts && latest !== undefined && latest.began > each.began) {
-      // It timed out, and was begun again in the same step: no state in between shows that.
-      each.began = latest.began;
+    if (isOngoing && latest !== undefined && latest.beganAt > each.beganAt) {
+      // The transfer timed out and started again in the same step, so no visible state shows the gap.
+      each.beganAt = latest.beganAt;
       each.deadline = latest.deadline;
-      this.judgeAt(each, Math.max(view.now + 1, this.dueAt(node, latest.deadline)));
+      this.scheduleCheck(each, Math.max(view.now + 1, this.dueAt(node, latest.deadline)));
       return;
     }
     if (view.isPaused(node) || view.savingSince(node) >= 0) {
-      this.judgeAt(each, view.now + this.slack);
+      this.scheduleCheck(each, view.now + this.slack);
       return;
     }
     this.report.violate('transfer-ends', {
       node,
-      message: lasts
+      message: isOngoing
         ? `${view.name(node)} has still not ended the transfer to ${view.name(transfer.target)} that it started in term ${each.term}.`
         : `${view.name(node)} has not responded to the request for the transfer that it started in term ${each.term}.`,
       expected: `an end within the election timeout of ${this.timeout} µs`,
-      seen: `${lasts ? `the transfer, ${transfer.announced ? 'announced' : 'not announced'}` : 'no response'}, as ${state.role.kind} in term ${state.durable.term}`,
+      seen: `${isOngoing ? `the transfer, ${transfer.announced ? 'announced' : 'not announced'}` : 'no response'}, as ${state.role.kind} in term ${state.durable.term}`,
     });
   }
 }
@@ -158,13 +177,16 @@ interface Transfer {
   readonly announced: boolean;
 }
 
-/** Whether a transfer is still the one of before. What a leader begins by itself has the same number every time. */
+/**
+ * Returns whether two states describe the same transfer. The request id is not enough, because all transfers
+ * that a leader starts by itself share one id.
+ */
 function isSame(before: Transfer, now: Transfer): boolean {
   if (before.request !== now.request || before.target !== now.target) return false;
   return now.announced || !before.announced;
 }
 
-/** The transfer that a member has in hand, as leader or after it. */
+/** Returns the transfer that a member is carrying out, as leader or as former leader, or null. */
 function transferOf(state: MemberState): Transfer | null {
   const { role } = state;
   return role.kind === 'leader' || role.kind === 'follower' ? role.transfer : null;

@@ -4,9 +4,12 @@ import { replicatedMachine } from '../../../core/controller/index.ts';
 import type { ClusterEntry, Member } from '../cluster.ts';
 import { configure, follower, noop, voters, withEntries } from '../testing/building.ts';
 import { FakeWorld } from '../testing/fake-world.ts';
-import { majorityIsLeft } from './working-majority.ts';
+import { hasRunningMajority } from './working-majority.ts';
 
-/** Three voters and a learner, the first. The last voter is down, and these are the entries that the others have since. */
+/**
+ * There are three voters, and node 0 is a learner. The last voter is down; the arguments are the entries that
+ * the others have appended since.
+ */
 function hasMajority(...entries: readonly (readonly ClusterEntry[])[]): boolean {
   const members = voters(4).map((member): Member => {
     return member.id === 0 ? { ...member, suffrage: 'learner' } : member;
@@ -16,13 +19,13 @@ function hasMajority(...entries: readonly (readonly ClusterEntry[])[]): boolean 
     const image = withEntries(initialDurable(members, id + 1, replicatedMachine), ...own);
     Object.assign(world.node(id), { up: true, durable: image, state: follower(id, image) });
   });
-  return majorityIsLeft(world, () => true);
+  return hasRunningMajority(world, () => true);
 }
 
-it('counts a learner that is to become a voter only if it is not ahead of all who can lead', () => {
+it('counts a learner with a pending promotion only if its log is not ahead of every possible leader', () => {
   const promotion = configure(2, voters(4));
-  // The learner does not know of its promotion, and votes for who does.
+  // The learner does not know of its promotion, and votes for the member that does.
   expect(hasMajority([noop(2)], [], [promotion])).toBe(true);
-  // It has an entry of a later leader: it refuses its vote, and cannot lead.
+  // The learner has an entry of a later term, so it refuses its vote, but it cannot lead.
   expect(hasMajority([noop(3)], [], [promotion])).toBe(false);
 });

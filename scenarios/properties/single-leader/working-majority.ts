@@ -14,31 +14,33 @@ import {
 import type { Connectivity } from '../connectivity.ts';
 
 /**
- * Whether a leader can be expected, among nodes that have pairwise worked both ways since `from`. Either of two things is
- * enough:
+ * Returns whether a leader can be elected among nodes that have all been connected to each other since the
+ * true time `from`. Either of two conditions is enough:
  *
- * - They contain a majority of the latest committed configuration and of every later one in a running node's log, and the
- *   one that is most up to date is a voter. Configurations before it are superseded: no leader works with them any more.
- * - One of them has the votes of a majority of its own configuration to expect, whatever stands in other logs.
+ * - The nodes contain a majority of the latest committed configuration and of every later one in a running
+ *   node's log, and the most up-to-date node is a voter. Earlier configurations are superseded.
+ * - One of the nodes can expect the votes of a majority of its own configuration, whatever the other logs
+ *   contain.
  */
-export function majorityWorks(view: View, connectivity: Connectivity, from: number): boolean {
+export function hasConnectedMajority(view: View, connectivity: Connectivity, from: number): boolean {
   const runs = (node: number): boolean =>
     connectivity.heldSince('works', node, node, from) && !isBlank(view.state(node));
-  const { found, inForce, running } = partiesOf(view, runs);
+  const { found, inForce, running } = surveyCluster(view, runs);
   if (found.length === 0 || found.some(({ members }) => !fewEnough(votersIn(members)))) return false;
-  const together = (a: MemberState, b: MemberState): boolean =>
+  const areConnected = (a: MemberState, b: MemberState): boolean =>
     connectivity.heldSince('works', a.fixed.self, b.fixed.self, from);
   return (
-    someSet(running, 0, [], inForce, together) || running.some((each) => canWin(each, running, together))
+    existsQuorum(running, 0, [], inForce, areConnected) ||
+    running.some((each) => canWin(each, running, areConnected))
   );
 }
 
 /**
- * The same for any number of voters, where all nodes that run reach each other: then there is no set to be looked for, since
- * all of them together have whatever majority some of them have.
+ * Returns whether a leader can be elected if all running nodes can reach each other. Unlike
+ * {@link hasConnectedMajority}, it need not search subsets, so it handles any number of voters.
  */
-export function majorityIsLeft(view: View, runs: (node: number) => boolean): boolean {
-  const { inForce, running } = partiesOf(view, runs);
+export function hasRunningMajority(view: View, runs: (node: number) => boolean): boolean {
+  const { inForce, running } = surveyCluster(view, runs);
   if (inForce.length === 0) return false;
   return (
     haveMajorities(running, inForce) ||
@@ -50,8 +52,11 @@ export function majorityIsLeft(view: View, runs: (node: number) => boolean): boo
   );
 }
 
-/** Every configuration that a node knows, those that are not superseded, and the members that run. */
-function partiesOf(
+/**
+ * Returns all configurations that nodes know, those among them that are not superseded, and the running
+ * members.
+ */
+function surveyCluster(
   view: View,
   runs: (node: number) => boolean,
 ): { found: readonly Configuration[]; inForce: readonly Configuration[]; running: readonly MemberState[] } {
@@ -71,28 +76,35 @@ function partiesOf(
   return { found, inForce: found.filter(({ index }) => index >= committed), running };
 }
 
-type Together = (a: MemberState, b: MemberState) => boolean;
+type AreConnected = (a: MemberState, b: MemberState) => boolean;
 
-/** Whether a majority of the candidate's own configuration may vote for it (Raft, 5.4.1), members that are unaware of it included. */
-function canWin(candidate: MemberState, running: readonly MemberState[], together: Together): boolean {
+/**
+ * Returns whether a majority of the candidate's own configuration can vote for it (Raft paper, section
+ * 5.4.1). That includes members that do not know this configuration yet.
+ */
+function canWin(
+  candidate: MemberState,
+  running: readonly MemberState[],
+  areConnected: AreConnected,
+): boolean {
   const { configuration, durable, fixed } = candidate;
   if (!votes(configuration, fixed.self, durable.incarnation)) return false;
-  const electors = electorsOf(candidate, running, together);
-  return someSet(electors, 0, [candidate], [configuration], together);
+  const electors = electorsOf(candidate, running, areConnected);
+  return existsQuorum(electors, 0, [candidate], [configuration], areConnected);
 }
 
-/** Who may vote for a candidate, besides itself. */
+/** Returns the other running voters that can vote for a candidate. */
 function electorsOf(
   candidate: MemberState,
   running: readonly MemberState[],
-  together: Together,
+  areConnected: AreConnected,
 ): MemberState[] {
   const { configuration } = candidate;
   return running.filter(
     (each) =>
       each !== candidate &&
       votes(configuration, each.fixed.self, each.durable.incarnation) &&
-      together(candidate, each) &&
+      areConnected(candidate, each) &&
       isUpToDate(candidate, each),
   );
 }
@@ -104,20 +116,23 @@ function isUpToDate({ durable: { log } }: MemberState, { durable: { log: other }
   return ahead > 0 || (ahead === 0 && last >= otherLast);
 }
 
-/** Whether a set that contains `chosen`, and others from position `at` on, has a majority of every configuration. */
-function someSet(
+/**
+ * Returns whether `chosen` can be extended with members from position `at` onwards to a fully connected set
+ * that has a majority of every configuration.
+ */
+function existsQuorum(
   running: readonly MemberState[],
   at: number,
   chosen: MemberState[],
   configurations: readonly Configuration[],
-  together: Together,
+  areConnected: AreConnected,
 ): boolean {
   if (haveMajorities(chosen, configurations)) return true;
   for (let i = at; i < running.length; i += 1) {
     const next = running[i];
-    if (next === undefined || !chosen.every((other) => together(other, next))) continue;
+    if (next === undefined || !chosen.every((other) => areConnected(other, next))) continue;
     chosen.push(next);
-    if (someSet(running, i + 1, chosen, configurations, together)) return true;
+    if (existsQuorum(running, i + 1, chosen, configurations, areConnected)) return true;
     chosen.pop();
   }
   return false;
@@ -125,11 +140,14 @@ function someSet(
 
 function haveMajorities(chosen: readonly MemberState[], configurations: readonly Configuration[]): boolean {
   return (
-    configurations.every((each) => supporters(each, chosen) >= majorityOf(each.members)) && canBeLed(chosen)
+    configurations.every((each) => countVoters(each, chosen) >= majorityOf(each.members)) && canBeLed(chosen)
   );
 }
 
-/** Whether one of them is a voter, as far as it knows, and as up to date as all others: a learner may be ahead, and refuse its vote. */
+/**
+ * Returns whether one of the members is a voter in its own configuration and at least as up to date as all
+ * the others. A learner that is ahead would refuse its vote.
+ */
 function canBeLed(members: readonly MemberState[]): boolean {
   return members.some(
     (each) =>
@@ -138,7 +156,7 @@ function canBeLed(members: readonly MemberState[]): boolean {
   );
 }
 
-function supporters(configuration: Configuration, among: readonly MemberState[]): number {
+function countVoters(configuration: Configuration, among: readonly MemberState[]): number {
   let count = 0;
   for (const member of configuration.members) {
     if (member.suffrage !== 'voter') continue;

@@ -12,32 +12,35 @@ import type { Member } from '../../cluster.ts';
 import { leaderReturnsWithin } from '../../bounds.ts';
 import { ControllerBench, documented } from '../../testing/controllers.ts';
 import { joinValidation } from '../join-validation.ts';
-import type { Step } from '../join-progress.ts';
+import type { JoinStep } from '../join-progress.ts';
 
 type Settings = ControllerState['fixed']['settings'];
 type Job = NonNullable<ControllerState['membership']['joining']['leading']['job']>;
 type Audit = Extract<MembershipNote, { kind: 'join-audit' }>;
 type Ended = Extract<MembershipNote, { kind: 'join-ended' }>;
 
-/** Who leads the cluster, of which nodes 0 to 2 are the founders. */
+/** The leader of the test cluster, whose initial members are nodes 0 to 2. */
 export const LEADER = 0;
-/** The node that is to be joined. */
+/** The node that the tests join to the cluster. */
 export const NEWCOMER = 3;
-/** The cluster's number. */
+/** The id of the test cluster. */
 export const CLUSTER = 1;
-/** The number of the join. */
+/** The id of the join in the tests. */
 export const JOIN = 70;
-/** Of the newcomer's disk. */
+/** The incarnation of the joining node's disk. */
 export const INCARNATION = 9000;
-/** What the newcomer's first reservation makes it. */
+/** The ticket of the joining node's first reservation, which becomes its incarnation as a member. */
 export const TICKET = INCARNATION + 2 ** 40;
 
-/** How joins are timed here. */
+/** The join timeouts in the tests. */
 export const TIMES = DEFAULTS.controller.join;
 
-/** A cluster of three that does not change, with a blank node beside it: a test plays a join, step by step. */
-export class JoinBench extends ControllerBench {
-  /** `learners`: nodes whose settings say that they join as learners. */
+/**
+ * A test fixture with a fixed cluster of three controllers and one blank node, on which a test performs a
+ * join step by step.
+ */
+export class JoinFixture extends ControllerBench {
+  /** Creates the fixture. `learners` lists the nodes that are configured to join as learners. */
   constructor(learners: readonly number[] = []) {
     super(joinValidation({ ...documented, learners }, DEFAULTS.controller), 4);
     for (const node of [0, 1, 2]) this.startController(node, 3);
@@ -47,19 +50,19 @@ export class JoinBench extends ControllerBench {
 
   private startBlank(): void {
     this.startController(NEWCOMER, 3);
-    this.keeps(blankSlice(INCARNATION));
+    this.saveJoinState(blankSlice(INCARNATION));
   }
 
-  /** The newcomer's disk holds this of joining. */
-  keeps(joining: JoinSlice, raft?: Partial<ControllerDurable['raft']>): this {
+  /** Writes this join state to the joining node's disk. */
+  saveJoinState(joining: JoinSlice, raft?: Partial<ControllerDurable['raft']>): this {
     const disk = diskOf(this.world.durable(NEWCOMER));
     const blank = this.controller(NEWCOMER).raft.durable;
     const image = { ...(disk?.raft ?? blank), ...raft };
     return this.saveDisk(NEWCOMER, { raft: image, membership: { founding: null, joining }, settled: 0 });
   }
 
-  /** The newcomer has promised to take part in the founding of a cluster, which is not decided. */
-  mayFound(): this {
+  /** Writes a promise for an undecided bootstrap to the joining node's disk. */
+  promiseBootstrap(): this {
     const disk = diskOf(this.world.durable(NEWCOMER));
     if (disk === undefined) throw new Error('the newcomer has no disk');
     const promised = { round: 1, node: NEWCOMER, incarnation: INCARNATION };
@@ -67,37 +70,37 @@ export class JoinBench extends ControllerBench {
     return this.saveDisk(NEWCOMER, { ...disk, membership: { ...disk.membership, founding } });
   }
 
-  /** The newcomer is reserved for a cluster. */
-  reserved(ticket = TICKET, cluster = CLUSTER, join = JOIN): this {
+  /** Writes a reservation for a cluster to the joining node's disk. */
+  reserve(ticket = TICKET, cluster = CLUSTER, join = JOIN): this {
     const expiresAt = this.world.localClock(NEWCOMER) + TIMES.reservationTime;
-    return this.keeps({
+    return this.saveJoinState({
       ...blankSlice(INCARNATION),
       serial: 1,
       reservation: { cluster, ticket, join, expiresAt },
     });
   }
 
-  /** The newcomer is bound to a cluster. */
-  bound(
+  /** Writes a binding to a cluster to the joining node's disk. */
+  bind(
     ticket = TICKET,
     cluster = CLUSTER,
     raft: Partial<ControllerDurable['raft']> = { incarnation: ticket },
   ): this {
-    return this.keeps(
+    return this.saveJoinState(
       { ...blankSlice(INCARNATION), serial: 1, cluster, ticket, index: 2, contacts: [0, 1, 2] },
       raft,
     );
   }
 
-  /** The newcomer is another than its neighbours, from its start on. */
-  differs(change: Partial<Settings>): this {
+  /** Restarts the joining node with different settings. */
+  restartWith(change: Partial<Settings>): this {
     const { fixed, ...rest } = this.controller(NEWCOMER);
     const settings = { ...fixed.settings, ...change };
     return this.stop(NEWCOMER).startWith(NEWCOMER, { ...rest, fixed: { ...fixed, settings } });
   }
 
-  /** The leader's join has come to the check of consistency, of a node that is asked for under this address. */
-  conducts(address = 'tls:ctrl4.lockstep:1280', node = NEWCOMER): this {
+  /** Puts the leader's join into the consistency step, for a node that is requested under this address. */
+  enterConsistencyStep(address = 'tls:ctrl4.lockstep:1280', node = NEWCOMER): this {
     const state = this.controller(LEADER);
     const { membership } = state;
     const { joining } = membership;
@@ -116,23 +119,23 @@ export class JoinBench extends ControllerBench {
     return this.release(LEADER, next, { kind: 'timer', timer: 0 });
   }
 
-  /** The leader has passed network and state of the newcomer, and asks for the rest. */
-  consistency(clusterInView = 0): this {
-    for (const layer of ['network', 'state'] as const) this.checks(layer).audits(layer);
-    return this.asks('consistency').answers('consistency', clusterInView);
+  /** Passes the network and state checks, and exchanges the messages of the consistency check. */
+  exchangeConsistency(clusterInView = 0): this {
+    for (const layer of ['network', 'state'] as const) this.exchangeCheck(layer).logAudit(layer);
+    return this.sendCheck('consistency').answers('consistency', clusterInView);
   }
 
-  /** The leader asks the newcomer for a check, which answers. */
-  checks(layer: 'network' | 'state' | 'consistency'): this {
-    return this.asks(layer).answers(layer);
+  /** Sends a check request to the joining node, and delivers its response. */
+  exchangeCheck(layer: 'network' | 'state' | 'consistency'): this {
+    return this.sendCheck(layer).answers(layer);
   }
 
-  /** The leader asks the newcomer for a check. */
-  asks(layer: 'network' | 'state' | 'consistency'): this {
+  /** Sends a check request from the leader to the joining node. */
+  sendCheck(layer: 'network' | 'state' | 'consistency'): this {
     return this.send(LEADER, NEWCOMER, { kind: 'join-check', cluster: CLUSTER, join: JOIN, layer });
   }
 
-  /** The newcomer answers, and the answer arrives. */
+  /** Sends the joining node's response to a check, and delivers it to the leader. */
   answers(layer: 'network' | 'state' | 'consistency', clusterInView = 0): this {
     const finding =
       layer === 'network'
@@ -151,14 +154,14 @@ export class JoinBench extends ControllerBench {
     return this.send(NEWCOMER, LEADER, message).deliver(NEWCOMER, LEADER, message);
   }
 
-  /** The newcomer says that it is reserved, which arrives. */
-  grants(ticket = TICKET, cluster = CLUSTER): this {
+  /** Sends the joining node's confirmation of its reservation, and delivers it to the leader. */
+  confirmReservation(ticket = TICKET, cluster = CLUSTER): this {
     const message = { kind: 'join-reserved' as const, cluster, join: JOIN, ticket };
     return this.send(NEWCOMER, LEADER, message).deliver(NEWCOMER, LEADER, message);
   }
 
-  /** The leader notes how a step went. */
-  audits(layer: Step, change: Partial<Audit> = {}): this {
+  /** Makes the leader log the result of a step. */
+  logAudit(layer: JoinStep, change: Partial<Audit> = {}): this {
     return this.note(LEADER, {
       kind: 'join-audit',
       cluster: CLUSTER,
@@ -172,8 +175,8 @@ export class JoinBench extends ControllerBench {
     });
   }
 
-  /** The leader notes how the join ended. */
-  ends(outcome: Ended['outcome'], change: Partial<Ended> = {}): this {
+  /** Makes the leader log the outcome of the join. */
+  logEnd(outcome: Ended['outcome'], change: Partial<Ended> = {}): this {
     const refused = outcome !== 'joined' && outcome !== 'repeated';
     return this.note(LEADER, {
       kind: 'join-ended',
@@ -187,41 +190,42 @@ export class JoinBench extends ControllerBench {
     });
   }
 
-  /** All that comes before the entry. */
-  validated(): this {
-    for (const layer of ['network', 'state', 'consistency'] as const) this.checks(layer).audits(layer);
-    return this.reserved().grants().audits('reservation');
+  /** Performs all steps that precede the configuration entry. */
+  validate(): this {
+    for (const layer of ['network', 'state', 'consistency'] as const)
+      this.exchangeCheck(layer).logAudit(layer);
+    return this.reserve().confirmReservation().logAudit('reservation');
   }
 
-  /** The leader has another member, which is committed at once, or not. */
-  enters(suffrage: Suffrage = 'staging', incarnation = TICKET, committed = true): this {
+  /** Adds the joining node to the leader's configuration, and commits that unless `committed` is false. */
+  addMember(suffrage: Suffrage = 'staging', incarnation = TICKET, committed = true): this {
     const { members } = this.controller(LEADER).raft.configuration;
     const others = members.filter(({ id }) => id !== NEWCOMER);
-    return this.members([...others, { id: NEWCOMER, incarnation, suffrage }], committed);
+    return this.setMembers([...others, { id: NEWCOMER, incarnation, suffrage }], committed);
   }
 
-  /** The leader has these members, which is committed at once, or not. */
-  members(members: readonly Member[], committed = true): this {
+  /** Gives the leader a configuration with these members, and commits it unless `committed` is false. */
+  setMembers(members: readonly Member[], committed = true): this {
     const { raft } = this.controller(LEADER);
     const index = raft.configuration.index + 1;
     const configuration = { index, members, removed: raft.configuration.removed };
     return this.raft(LEADER, { configuration, commit: committed ? index : raft.commit });
   }
 
-  /** The leader has applied that the newcomer is bound. */
-  records(incarnation = TICKET): this {
+  /** Records in the leader's state machine that the joining node is bound. */
+  recordBinding(incarnation = TICKET): this {
     const { replica } = this.controller(LEADER).raft;
     const bound = replica.machine.bound.slice();
     bound[NEWCOMER] = { incarnation, address: 'tls:ctrl4.lockstep:1280' };
     return this.raft(LEADER, { replica: { ...replica, machine: { ...replica.machine, bound } } });
   }
 
-  /** A join from the first check to its success. */
-  joins(): this {
-    this.validated().enters().audits('entry');
-    return this.bound().records().audits('binding').ends('joined');
+  /** Performs a complete, successful join. */
+  completeJoin(): this {
+    this.validate().addMember().logAudit('entry');
+    return this.bind().recordBinding().logAudit('binding').logEnd('joined');
   }
 }
 
-/** Longer than anything that a join may leave open. */
+/** A time that exceeds every deadline of a join, in microseconds. */
 export const LONG = leaderReturnsWithin(documented) + 200_000_000;
