@@ -4,7 +4,7 @@ import { duration, moment } from '../../sim/format/text/number-format.ts';
 import type { Facts } from '../facts/facts.ts';
 import { clusterConfigurations, votersOf, memberNodes } from '../facts/members.ts';
 import type { ClusterMonitor, Configuration, MemberState } from '../properties/cluster.ts';
-import { majorityOf, takesPart } from '../properties/log-reading.ts';
+import { majorityOf, isActiveAs } from '../properties/log-reading.ts';
 import { asController, asMember } from '../raft-cluster/types.ts';
 import type { NonMember } from './attention.ts';
 
@@ -83,7 +83,7 @@ export class NonMembers implements ClusterMonitor {
   private foundAnew(): string {
     const { view } = this.facts;
     const members = [...clusterConfigurations(view).values()].flatMap((each) => each.members);
-    const holders = members.filter((member) => takesPart(asMember(view.state(member.id)), member));
+    const holders = members.filter((member) => isActiveAs(asMember(view.state(member.id)), member));
     const disks = holders.length === 1 ? 'disk' : 'disks';
     const keep = ` Until then, keep the ${disks} of ${this.facts.names(holders.map(({ id }) => id))}: nobody else has the data.`;
     return `Too many voters have lost their disks, so nothing can be changed: bootstrap a new cluster from a backup.${holders.length === 0 ? '' : keep}`;
@@ -93,7 +93,7 @@ export class NonMembers implements ClusterMonitor {
   private hasQuorum({ members }: Configuration): boolean {
     const lost = members.filter((member) => {
       const state = asMember(this.facts.view.state(member.id));
-      return member.suffrage === 'voter' && state !== undefined && !takesPart(state, member);
+      return member.suffrage === 'voter' && state !== undefined && !isActiveAs(state, member);
     });
     return votersOf(members).length - lost.length >= majorityOf(members);
   }

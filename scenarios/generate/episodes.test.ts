@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MILLISECOND, MINUTE, SECOND } from '../../sim/index.ts';
-import { hasArticlesSettings } from '../properties/status-convergence/status-convergence.ts';
+import { hasDocumentedSettings } from '../properties/status-convergence/status-convergence.ts';
 import { generateRun } from './generate-run.ts';
 import { openScenario } from './testing/open-scenario.ts';
 
@@ -17,7 +17,7 @@ describe('the default scenario', () => {
     fc.assert(
       fc.property(fc.nat(), fc.constantFrom({}, { duration: MINUTE }, { nodes: 2 }), (seed, overrides) => {
         const { controller, profile, plan } = generateRun(chaos, seed, overrides);
-        expect(controller !== undefined && hasArticlesSettings(controller)).toBe(true);
+        expect(controller !== undefined && hasDocumentedSettings(controller)).toBe(true);
         expect(profile.network).toMatchObject({ latency: [50 * MILLISECOND, 200 * MILLISECOND], loss: 0 });
         expect(plan.faults.map(({ fault }) => fault.kind)).toEqual(
           expect.arrayContaining(['partition', 'isolate']),

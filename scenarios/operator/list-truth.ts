@@ -15,7 +15,7 @@ export class ListTruth {
   }
 
   fault(fault: Fault, ended: boolean): void {
-    this.truth.fault(fault, ended);
+    this.truth.onFault(fault, ended);
   }
 
   refresh(): boolean {
@@ -23,18 +23,18 @@ export class ListTruth {
   }
 
   stopped(node: number): void {
-    if (this.truth.lease(node)) this.refresh();
+    if (this.truth.updateLease(node)) this.refresh();
   }
 
   /** A controller has taken a step. Returns whether the truth may be another. */
   stepped(node: number, was: ControllerState | undefined, now: ControllerState): boolean {
     if (was === undefined) {
-      this.truth.lease(node);
+      this.truth.updateLease(node);
       return this.refresh();
     }
     const before = was.raft;
     const after = now.raft;
-    if (before.role !== after.role && this.truth.roleChanged(node)) return this.refresh();
+    if (before.role !== after.role && this.truth.onRoleChange(node)) return this.refresh();
     if (before.configuration === after.configuration && before.commit === after.commit) return false;
     const { index } = after.configuration;
     const settled = index > before.commit && index <= after.commit;
@@ -43,7 +43,7 @@ export class ListTruth {
 
   /** Some leases may have ended. Returns whether the truth may be another. */
   woken(): boolean {
-    return this.truth.woken() && this.refresh();
+    return this.truth.wake() && this.refresh();
   }
 
   /** Whether A ought to list B as online; undefined where that is not judged. */

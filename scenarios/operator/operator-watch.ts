@@ -7,7 +7,7 @@ import { asController } from '../raft-cluster/types.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
 import { contextOf } from '../system/prepare.ts';
-import { hasArticlesSettings } from '../properties/status-convergence/status-convergence.ts';
+import { hasDocumentedSettings } from '../properties/status-convergence/status-convergence.ts';
 import { WORKING_LOSS } from '../properties/bounds.ts';
 import type { AuditedChange, LoggedLine, OperatorView, MeasureBound } from './operator-view.ts';
 import { EpisodeBook } from './episode-book.ts';
@@ -219,7 +219,7 @@ export function measureBounds(
     results.some((result) => result.id === id && result.status !== 'not-exercised');
   const when = (id: string, bound: number): number | null => (tested(id) ? bound : null);
   const { loss } = generated.profile.network;
-  const articles = generated.controller !== undefined && hasArticlesSettings(generated.controller);
+  const articles = generated.controller !== undefined && hasDocumentedSettings(generated.controller);
   const accurate = articles && loss <= WORKING_LOSS ? ACCURATE : null;
   // With other settings, a missing bound must not look like one that holds.
   const why = articles || generated.controller === undefined ? {} : { why: 'not the documented settings' };

@@ -4,14 +4,17 @@ import { BALANCER } from '../raft-cluster/system.ts';
 import { asBalancer, asMember } from '../raft-cluster/types.ts';
 import type { View } from './cluster.ts';
 
-/** The load balancer's node; -1 where there is none. Members and clients come before it, and services after it. */
+/**
+ * Returns the load balancer's node, or -1 if there is none. Its index follows those of members and clients,
+ * and precedes those of services.
+ */
 export function balancerNode(view: View): number {
   for (let node = view.nodeCount - 1; node >= 0 && !view.isMember(node); node -= 1)
     if (view.name(node) === BALANCER) return node;
   return -1;
 }
 
-/** The load balancer's state; undefined where there is none. It comes after all members. */
+/** Returns the load balancer's state, or undefined if there is no load balancer. */
 export function balancerOf(view: View): BalancerState | undefined {
   for (let node = view.nodeCount - 1; node >= 0 && !view.isMember(node); node -= 1) {
     const balancer = asBalancer(view.state(node));
@@ -21,10 +24,11 @@ export function balancerOf(view: View): BalancerState | undefined {
 }
 
 /**
- * Whether the load balancer keeps a client away from the leader, as its settings say: connected to a server that is down, or by
- * plain checks, which all members pass, at a server that is not the leader.
+ * Returns whether the load balancer's settings keep a client from reaching the leader. That is so if the
+ * client is connected to a server that is down, or, with TCP checks that every member passes, to a server
+ * that is not the leader.
  */
-export function isHeld(view: View, client: number): boolean {
+export function isKeptFromLeader(view: View, client: number): boolean {
   const balancer = balancerOf(view);
   if (balancer === undefined) return false;
   if (heldClients(balancer).some((held) => held.client === client)) return true;

@@ -2,39 +2,45 @@ import type { RaftOptions } from '../../core/raft/index.ts';
 import type { Micros } from '../../sim/index.ts';
 import type { ClusterContext } from './cluster.ts';
 
-/** Where a save takes longer than this, a node does not count as running: liveness is not judged. */
+/**
+ * The save duration, in microseconds, above which a node does not count as running and liveness is not
+ * checked.
+ */
 export const SLOW_SAVE = 100_000;
 
-/** The most that a link may lose and still count as working. */
+/** The highest loss rate at which a link still counts as working. */
 export const WORKING_LOSS = 0.05;
 
-/** The longest save that leaves heartbeats on time. */
+/** The longest save that does not delay heartbeats significantly, in microseconds. */
 const PROMPT_SAVE = 10_000;
 
-/** More voters than this need more luck than the bounds allow for. */
+/**
+ * The largest number of voters for which the liveness bounds hold. With more, split votes become too likely.
+ */
 const MAX_VOTERS = 9;
 
-/** The longest that a message between members is on its way where no fault slows the network. */
+/** Returns the longest one-way latency between members while no fault slows the network. */
 export function longestTransit(context: ClusterContext): Micros {
   return context.profile.network.latency[1];
 }
 
-/** The longest round trip between members where no fault slows the network. */
+/** Returns the longest round trip between members while no fault slows the network. */
 export function longestRoundTrip(context: ClusterContext): Micros {
   return 2 * longestTransit(context);
 }
 
 /**
- * Within this after its last contact a follower knows no leader any more, by its own clock. Its timer, drawn from one to
- * two heartbeat timeouts, may fire just before it has heard nothing for one, and is then drawn anew.
+ * Returns the local time after its last contact within which a follower forgets its leader. Its timer, drawn
+ * from one to two heartbeat timeouts, can fire just before one timeout of silence has passed, and is then
+ * drawn again.
  */
 export function leaderMissedWithin(options: RaftOptions): Micros {
   return 3 * options.heartbeatTimeout;
 }
 
 /**
- * Within this a leader is back (leader-returns): the time until the old one is missed + guard + 8 × 2 ×
- * electionTimeout + 10 × the longest round trip. The guard is the heartbeat timeout.
+ * Returns the bound of leader-returns: the time to notice the old leader's absence, plus the vote guard (one
+ * heartbeat timeout), eight elections of up to two election timeouts each, and ten round trips.
  */
 export function leaderReturnsWithin(context: ClusterContext): Micros {
   const { heartbeatTimeout, electionTimeout } = context.options;
@@ -43,43 +49,53 @@ export function leaderReturnsWithin(context: ClusterContext): Micros {
 }
 
 /**
- * Within this a member that lags behind its leader commits more (catches-up). A leader repeats what is lost within a
- * heartbeat timeout at the latest: eight attempts, with time to find where the logs agree and to save what comes.
+ * Returns the time within which a lagging member must advance its commit index (catches-up). A leader resends
+ * lost messages within a heartbeat timeout; the bound allows eight attempts, each with time to find where the
+ * logs match and to save the entries.
  */
 export function progressWithin(context: ClusterContext): Micros {
   const save = context.profile.disk.latency[1];
   return 8 * (context.options.heartbeatTimeout + 4 * (longestRoundTrip(context) + save));
 }
 
-/** One entry is replicated, saved and applied within this, a lost message included that a heartbeat repeats. */
+/**
+ * Returns the time within which one entry is replicated, saved and applied, allowing for one lost message
+ * that a heartbeat repairs.
+ */
 export function entryWithin(context: ClusterContext): Micros {
   const { applyDelay, heartbeatInterval } = context.options;
   return applyDelay + longestRoundTrip(context) + 2 * context.profile.disk.latency[1] + heartbeatInterval;
 }
 
-/** Every member has applied an entry within this: the others learn from the leader's next message that it is committed. */
+/**
+ * Returns the time within which every member applies an entry. Followers learn of the commit from the
+ * leader's next message.
+ */
 export function everywhereWithin(context: ClusterContext): Micros {
   const { applyDelay, heartbeatInterval } = context.options;
   return entryWithin(context) + heartbeatInterval + longestTransit(context) + applyDelay;
 }
 
 /**
- * Whether liveness can be judged at all with these settings: elections have time for ten round trips, answers to
- * heartbeats come before the lease is over, disks and links keep up. Elsewhere it is reported only: a leader
- * whose answers take longer than its lease cannot hold one.
+ * Returns whether liveness properties apply with these settings: the timeouts are long enough, and the
+ * network and the disks keep up. Otherwise they cannot be expected; for example, a leader cannot hold a lease
+ * that is shorter than a round trip.
  */
-export function livenessIsJudged(context: ClusterContext): boolean {
+export function isLivenessChecked(context: ClusterContext): boolean {
   const { network, disk } = context.profile;
   return (
-    timeoutsLeaveTime(context) &&
+    areTimeoutsSufficient(context) &&
     network.loss <= WORKING_LOSS &&
     network.bandwidth === undefined &&
     disk.latency[1] <= SLOW_SAVE
   );
 }
 
-/** Whether the timeouts are long enough for the network and the disks: for elections, and for answers within a lease. */
-export function timeoutsLeaveTime(context: ClusterContext): boolean {
+/**
+ * Returns whether the timeouts are long enough for the network and the disks: an election has time for ten
+ * round trips, and a heartbeat is acknowledged within the lease.
+ */
+export function areTimeoutsSufficient(context: ClusterContext): boolean {
   const { electionTimeout, heartbeatInterval, leaderLeaseTimeout } = context.options;
   const roundTrip = longestRoundTrip(context);
   const saves = 4 * context.profile.disk.latency[1];
@@ -90,8 +106,9 @@ export function timeoutsLeaveTime(context: ClusterContext): boolean {
 }
 
 /**
- * Whether the lease is long enough for the network's loss: above {@link WORKING_LOSS}, it must leave time for the response to
- * a second heartbeat. Otherwise a leader without a spare voter steps down at each lost message, often before it has served a client.
+ * Returns whether the lease is long enough for the network's loss rate. Above {@link WORKING_LOSS}, it must
+ * leave time for the response to a second heartbeat. Otherwise, a leader without a spare voter steps down at
+ * each lost message, often before it has served a client.
  */
 export function leaseAllowsForLoss(context: ClusterContext): boolean {
   const { heartbeatInterval, leaderLeaseTimeout } = context.options;
@@ -103,8 +120,8 @@ export function leaseAllowsForLoss(context: ClusterContext): boolean {
 }
 
 /**
- * Whether a leader in contact with a majority can be expected never to step down: nothing is lost, saves are prompt,
- * and two heartbeats, their answers and saves fit into a lease with room to spare.
+ * Returns whether a leader in contact with a majority can be expected never to step down: no messages are
+ * lost, saves are fast, and two heartbeats with their responses and saves fit into a lease with a margin.
  */
 export function leadersAreSteady(context: ClusterContext): boolean {
   const { network, disk } = context.profile;
@@ -112,21 +129,21 @@ export function leadersAreSteady(context: ClusterContext): boolean {
     network.loss === 0 &&
     network.bandwidth === undefined &&
     disk.latency[1] <= PROMPT_SAVE &&
-    answersLeave(context) >= 3 * disk.latency[1]
+    leaseSlack(context) >= 3 * disk.latency[1]
   );
 }
 
 /**
- * What a lease leaves for waiting at either end, with room to spare, once two heartbeats are sent, one is answered and
- * saved for. At least three saves where {@link leadersAreSteady}.
+ * Returns the part of a lease that is left for queueing at both ends, after a 10 % margin, two heartbeat
+ * intervals, one round trip and one save. It is at least three saves if {@link leadersAreSteady}.
  */
-export function answersLeave(context: ClusterContext): Micros {
+export function leaseSlack(context: ClusterContext): Micros {
   const { heartbeatInterval, heartbeatTimeout, leaderLeaseTimeout } = context.options;
   const spare = 0.9 * Math.min(leaderLeaseTimeout, heartbeatTimeout);
   return spare - 2 * heartbeatInterval - longestRoundTrip(context) - context.profile.disk.latency[1];
 }
 
-/** Whether that many voters are few enough for the bounds. */
-export function fewEnough(voters: number): boolean {
+/** Returns whether the liveness bounds hold for this number of voters. */
+export function isWithinVoterLimit(voters: number): boolean {
   return voters <= MAX_VOTERS;
 }

@@ -1,61 +1,68 @@
 import type { Fault, Micros } from '../../sim/index.ts';
 import type { ClusterContext, ClusterMonitor, View } from './cluster.ts';
 
-const ofRuns = new WeakMap<View, ClockTrust>();
+const instances = new WeakMap<View, ClockTrust>();
 
 /**
- * Whether every lease and guard in force was measured by clocks that a lease may count on. What members assume about each
- * other's leases is judged only then. Responses to clients are always judged: a stale read is one whatever its cause.
+ * Tracks whether every lease and vote guard in force was measured by clocks that meet a lease's assumptions.
+ * Properties about leases are checked only then. Responses to clients are always checked, because a stale
+ * read is wrong whatever its cause.
  */
 export class ClockTrust implements ClusterMonitor {
   private readonly view: View;
   private readonly driftPpm: number;
-  private readonly memory: number;
-  private from = 0;
-  /** The clock that was last beyond the bound. */
-  private wrong: { readonly node: number; readonly ppm: number } | null = null;
-  /** By name of its node, until when each clock that was stopped stands still, or has stood. */
+  private readonly recoveryTime: number;
+  private trustedFrom = 0;
+  /** The node whose clock was last beyond the drift bound, with its drift. */
+  private drifting: { readonly node: number; readonly ppm: number } | null = null;
+  /** By node name: the true time until which its clock is or was stopped. */
   private readonly stopped = new Map<string, Micros>();
 
   private constructor(context: ClusterContext, view: View) {
     this.view = view;
     this.driftPpm = context.options.clockDriftPpm;
     // No lease and no guard lasts longer than this.
-    this.memory = 2 * context.options.heartbeatTimeout;
+    this.recoveryTime = 2 * context.options.heartbeatTimeout;
   }
 
-  /** The one of a run. A monitor that asks it has it among its parts. */
+  /** Returns the shared instance of a run. A monitor that uses it must list it in its `parts`. */
   static of(context: ClusterContext, view: View): ClockTrust {
-    const known = ofRuns.get(view) ?? new ClockTrust(context, view);
-    ofRuns.set(view, known);
+    const known = instances.get(view) ?? new ClockTrust(context, view);
+    instances.set(view, known);
     return known;
   }
 
   /** Whether the rates of all clocks have been within the bound for long enough. */
-  private get intact(): boolean {
-    return this.view.now >= this.from;
+  private get areRatesTrusted(): boolean {
+    return this.view.now >= this.trustedFrom;
   }
 
-  /** Whether no clock has stood still for as long, besides. */
-  get steady(): boolean {
-    if (!this.intact) return false;
-    for (const until of this.stopped.values()) if (this.view.now < until + this.memory) return false;
+  /**
+   * Whether all clocks have been within the drift bound, and none has been stopped, for longer than any lease
+   * or guard lasts.
+   */
+  get isTrusted(): boolean {
+    if (!this.areRatesTrusted) return false;
+    for (const until of this.stopped.values()) if (this.view.now < until + this.recoveryTime) return false;
     return true;
   }
 
-  /** Which clock a lease could not count on of late; null for none. */
-  get doubt(): string | null {
-    if (!this.intact && this.wrong !== null) {
-      const { node, ppm } = this.wrong;
+  /** A description of the clock that has recently broken a lease's assumptions, or null if there is none. */
+  get problem(): string | null {
+    if (!this.areRatesTrusted && this.drifting !== null) {
+      const { node, ppm } = this.drifting;
       return `the clock of ${this.view.name(node)} runs ${Math.abs(ppm)} ppm too ${ppm > 0 ? 'fast' : 'slow'}, and clockDriftBound is ${this.driftPpm} ppm`;
     }
     for (const [name, until] of this.stopped) {
-      if (this.view.now < until + this.memory) return `the clock of ${name} stopped`;
+      if (this.view.now < until + this.recoveryTime) return `the clock of ${name} stopped`;
     }
     return null;
   }
 
-  /** A fault struck or ended. A node that is paused beyond the standstill of its clock wakes with its old lease later. */
+  /**
+   * Records pauses that stop a clock. If a node stays paused after its clock has resumed, its old lease can
+   * outlast that too, so later pauses extend the period.
+   */
   onFault(fault: Fault, ended: boolean): void {
     if (fault.kind !== 'pause') return;
     const until = this.stopped.get(fault.node);
@@ -64,7 +71,7 @@ export class ClockTrust implements ClusterMonitor {
     this.stopped.set(fault.node, ended ? now : Math.max(until ?? 0, now + fault.for));
   }
 
-  /** Clocks may have changed. */
+  /** Checks the drift of all clocks after a change of the conditions. */
   onConditions(): void {
     const { view } = this;
     for (let node = 0; node < view.nodeCount; node += 1) {
@@ -72,19 +79,22 @@ export class ClockTrust implements ClusterMonitor {
       const ppm = view.driftPpm(node);
       // A clock beyond the bound stays so until the conditions change again.
       if (ppm > this.driftPpm || ppm < -this.driftPpm) {
-        this.from = Infinity;
-        this.wrong = { node, ppm };
+        this.trustedFrom = Infinity;
+        this.drifting = { node, ppm };
         return;
       }
     }
-    if (this.from === Infinity) this.from = view.now + this.memory;
+    if (this.trustedFrom === Infinity) this.trustedFrom = view.now + this.recoveryTime;
   }
 }
 
-/** What to add to the message of a stale read that rests on such a clock. */
+/**
+ * Returns a hint to append to the message about a stale read, if it was served by a lease while a clock was
+ * faulty. Otherwise returns an empty string.
+ */
 export function leaseHint(trust: ClockTrust, byLease: boolean): string {
-  const doubt = byLease ? trust.doubt : null;
-  return doubt === null
+  const problem = byLease ? trust.problem : null;
+  return problem === null
     ? ''
-    : ` Leases rely on clocks, but ${doubt}: with \`reads: read-index\`, reads do not depend on them.`;
+    : ` Leases rely on clocks, but ${problem}: with \`reads: read-index\`, reads do not depend on them.`;
 }

@@ -22,59 +22,68 @@ import type { ClusterTypes } from '../raft-cluster/types.ts';
 import type { BalancerSettings } from '../balancer/balancer-settings.ts';
 import type { AboveRaft } from '../raft-cluster/system.ts';
 
-/** A member's released state. */
+/** A member's Raft state after a released step, that is, a step whose saves are durable. */
 export type MemberState = RaftState<Replicated>;
 
-/** What a member's disk holds. */
+/** The Raft state on a member's disk. */
 export type Image = Durable<Replicated>;
 
-/** A log, an entry of it, a snapshot: those of the cluster. */
+/** The Raft log of a member of the simulated cluster. */
 export type ClusterLog = Log<Replicated>;
-/** See {@link ClusterLog}. */
+/** An entry of a {@link ClusterLog}. */
 export type ClusterEntry = Entry<Replicated>;
-/** See {@link ClusterLog}. */
+/** A Raft snapshot of a member of the simulated cluster. */
 export type ClusterSnapshot = Snapshot<Replicated>;
 
-/** What members replicate. */
+/** The state of the state machine that the members replicate. */
 export type StateMachine = Replicated['State'];
-/** What a command answers. */
+/** The result of applying a command to the replicated state machine. */
 export type CommandResult = Replicated['Result'];
 
-/** The world, as the checker alone sees it. */
+/** A monitor's global view of the simulated cluster, which no node has. */
 export type View = WorldView<ClusterTypes>;
 
-/** A monitor of the cluster. */
+/** A monitor that observes the events of a simulated Raft cluster. */
 export type ClusterMonitor = Monitor<ClusterTypes>;
 
-/** A family of properties of the cluster. */
+/** A group of related cluster properties, with the monitor that checks them. */
 export type ClusterFamily = PropertyFamily<ClusterTypes>;
 
-/** Anything that goes over the cluster's network. */
+/** Any message, request or response on the cluster's network. */
 export type Payload = ClusterTypes['Message'] | ClusterTypes['Request'] | ClusterTypes['Response'];
 
-/** Who is a member from `index` on. */
+/** The members of a cluster from the log index `index` onwards. */
 export type Configuration = Pick<CoreConfiguration, 'index' | 'members'>;
-/** A configuration with what it remembers of those that were removed. */
+/** A configuration that includes its list of removed members. */
 export type WholeConfiguration = CoreConfiguration;
 
 export type { Member, Reporter };
 
-/** What the properties of a run know of its scenario: everything else they read off the states. */
+/**
+ * The facts about a run's scenario that its properties need. They read everything else from the nodes'
+ * states.
+ */
 export interface ClusterContext {
-  /** The settings of every member. */
+  /** The Raft settings of every member. */
   readonly options: RaftOptions;
-  /** Whether the timeouts are generated, fit for the network or not; absent: the scenario or the defaults set them. */
+  /**
+   * Set if the timeouts were generated at random, and so may not suit the network. Unset if they come from
+   * the scenario or the defaults.
+   */
   readonly drawnTimeouts?: true;
-  /** The conditions where no fault says otherwise. */
+  /** The network, disk and clock conditions in the absence of faults. */
   readonly profile: WorldProfile;
-  /** What the members do above Raft; absent where they are plain Raft members. */
+  /** The settings of the controller layer above Raft. Unset if the members are plain Raft members. */
   readonly controller?: AboveRaft;
-  /** Nodes whose settings say that they join as learners, whatever those of the others say; absent: none. */
+  /** The nodes that are configured to join as learners, regardless of the common settings. Default: none. */
   readonly learners?: readonly NodeIndex[];
-  /** The load balancer in front of the members; absent where there is none. */
+  /** The settings of the load balancer in front of the members. Unset if there is none. */
   readonly balancer?: BalancerSettings;
-  /** How long a client tries before it gives an operation up; absent where there are no clients. */
-  readonly clientPatience?: Micros;
-  /** How long a client waits for one answer before it asks elsewhere; absent where there are no clients. */
-  readonly clientAttempt?: Micros;
+  /** The time for which a client retries an operation before it gives up. Unset if there are no clients. */
+  readonly clientTimeout?: Micros;
+  /**
+   * The time for which a client waits for a response before it tries another member. Unset if there are no
+   * clients.
+   */
+  readonly clientAttemptTimeout?: Micros;
 }

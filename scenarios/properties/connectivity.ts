@@ -2,26 +2,31 @@ import type { Fault } from '../../sim/index.ts';
 import type { ClusterContext, ClusterMonitor, View } from './cluster.ts';
 import { SLOW_SAVE, WORKING_LOSS } from './bounds.ts';
 
-/** How well a pair of nodes gets on with each other. */
+/** A level of connection quality between two nodes. */
 type Standard =
-  /** `works both ways`: for what has to come true in the end. */
+  /** Both nodes run, and messages arrive in both directions. Liveness properties require this. */
   | 'works'
-  /** Besides, nothing is lost and no disk is slow: for what must never happen. */
+  /**
+   * In addition, no message is lost and no disk is slow. Properties that forbid any disruption require this.
+   */
   | 'steady';
 
-const ofRuns = new WeakMap<View, Connectivity>();
+const instances = new WeakMap<View, Connectivity>();
 
 /**
- * Who runs and which links work, and since when. Recomputed whenever the
- * conditions change, which is rare; between changes it is constant.
+ * Tracks which nodes run and which links work, and since when. It is recomputed only when the conditions
+ * change, which is rare.
  */
 export class Connectivity implements ClusterMonitor {
   private readonly view: View;
   private readonly driftPpm: number;
-  private readonly slowest: number;
+  private readonly maxLatency: number;
   private readonly count: number;
   private readonly slowDisks: number[] = [];
-  /** By node: when the save began that was under way as its disk ceased to be slow; it may take long yet. */
+  /**
+   * By node: the start of the save that was in progress when its disk stopped being slow. That save can still
+   * take a long time.
+   */
   private readonly stuckSince: number[] = [];
   /**
    * One record per ordered pair: the true time since which the pair has met each standard, or -1 while it does not. The
@@ -32,7 +37,7 @@ export class Connectivity implements ClusterMonitor {
   private constructor(context: ClusterContext, view: View) {
     this.view = view;
     this.driftPpm = context.options.clockDriftPpm;
-    this.slowest = context.profile.network.latency[1];
+    this.maxLatency = context.profile.network.latency[1];
     this.count = view.nodeCount;
     for (let i = 0; i < this.count; i += 1) this.slowDisks.push(0);
     for (let i = 0; i < this.count * this.count; i += 1) {
@@ -40,10 +45,10 @@ export class Connectivity implements ClusterMonitor {
     }
   }
 
-  /** The one of a run. A monitor that asks it has it among its parts. */
+  /** Returns the shared instance of a run. A monitor that uses it must list it in its `parts`. */
   static of(context: ClusterContext, view: View): Connectivity {
-    const known = ofRuns.get(view) ?? new Connectivity(context, view);
-    ofRuns.set(view, known);
+    const known = instances.get(view) ?? new Connectivity(context, view);
+    instances.set(view, known);
     return known;
   }
 
@@ -55,7 +60,7 @@ export class Connectivity implements ClusterMonitor {
     if (ended) this.stuckSince[node] = this.view.savingSince(node);
   }
 
-  /** Links, clocks, pauses or disks have changed. */
+  /** Updates every pair after a change of links, clocks, pauses or disks. */
   onConditions(): void {
     const { view, count } = this;
     for (let a = 0; a < count; a += 1) {
@@ -64,7 +69,7 @@ export class Connectivity implements ClusterMonitor {
       this.set(a, a, runs, runs && !this.hasSlowDisk(a));
       for (let b = 0; b < a; b += 1) {
         if (!view.isMember(b)) continue;
-        const works = runs && this.runs(b) && this.carries(a, b) && this.carries(b, a);
+        const works = runs && this.runs(b) && this.linkWorks(a, b) && this.linkWorks(b, a);
         const steady =
           works &&
           view.link(a, b).loss === 0 &&
@@ -77,25 +82,31 @@ export class Connectivity implements ClusterMonitor {
     }
   }
 
-  /** From when on every pair that works at present will have worked: later than now while some links are held up. */
+  /**
+   * The true time from which all currently connected pairs count as working. It is in the future while
+   * delayed messages hold up a link.
+   */
   get clearFrom(): number {
     let latest = 0;
     for (const { works } of this.since) if (works > latest) latest = works;
     return latest;
   }
 
-  /** Whether a fault makes the node's disk slow. */
+  /** Returns whether a fault currently slows the node's disk. */
   hasSlowDisk(node: number): boolean {
     return (this.slowDisks[node] ?? 0) > 0;
   }
 
-  /** Whether the node's clock is within the drift bound. */
-  hasRightClock(node: number): boolean {
+  /** Returns whether the node's clock is within the drift bound. */
+  hasAccurateClock(node: number): boolean {
     const ppm = this.view.driftPpm(node);
     return ppm <= this.driftPpm && ppm >= -this.driftPpm;
   }
 
-  /** Up, not paused, with a disk that keeps up: a node that waits for its disk takes nothing in, and answers nothing. */
+  /**
+   * Returns whether a node is up, is not paused, and has a disk that keeps up. A node that waits for its disk
+   * processes no input.
+   */
   keepsUp(node: number): boolean {
     const { view } = this;
     if (!view.isUp(node) || view.isPaused(node) || this.hasSlowDisk(node)) return false;
@@ -103,42 +114,54 @@ export class Connectivity implements ClusterMonitor {
     return saving < 0 || (saving !== this.stuckSince[node] && view.now - saving <= SLOW_SAVE);
   }
 
-  /** {@link keepsUp}, with a clock within the drift bound. */
+  /** Returns whether a node {@link keepsUp} and has a clock within the drift bound. */
   runs(node: number): boolean {
-    return this.keepsUp(node) && this.hasRightClock(node);
+    return this.keepsUp(node) && this.hasAccurateClock(node);
   }
 
-  /** Whether two nodes (or one with itself) have met the standard without a break since `from`. */
+  /**
+   * Returns whether two nodes (or a node with itself) have met the standard without interruption since the
+   * true time `from`.
+   */
   heldSince(standard: Standard, a: number, b: number, from: number): boolean {
     const since = this.since[a * this.count + b]?.[standard] ?? -1;
     return since >= 0 && since <= from;
   }
 
-  /** Whether these nodes have all run, and worked with each other, without a break since `from`. */
+  /**
+   * Returns whether these nodes have all been running and connected to each other without interruption since
+   * the true time `from`.
+   */
   allWork(nodes: readonly number[], from: number): boolean {
     return nodes.every((a) => nodes.every((b) => b > a || this.heldSince('works', a, b, from)));
   }
 
   /**
-   * Whether a node has taken in every timer that was due at `from`: it has been steady since, and does not save. While it saves,
-   * a timer may wait behind other inputs.
+   * Returns whether a node has processed every timer that was due at the true time `from`: it has been steady
+   * since then, and is not saving. During a save, a timer can wait behind other inputs.
    */
   isUpToDate(node: number, from: number): boolean {
     return this.view.savingSince(node) < 0 && this.heldSince('steady', node, node, from);
   }
 
-  /** Whether what is sent from one to the other arrives as the profile says. */
-  carries(from: number, to: number): boolean {
+  /**
+   * Returns whether the link from one node to another works: it is not cut or clogged, loses at most 5 %, and
+   * is no slower than the profile.
+   */
+  linkWorks(from: number, to: number): boolean {
     const link = this.view.link(from, to);
-    return !link.cut && !link.clogged && link.loss <= WORKING_LOSS && link.latency[1] <= this.slowest;
+    return !link.cut && !link.clogged && link.loss <= WORKING_LOSS && link.latency[1] <= this.maxLatency;
   }
 
-  /** From when on what is sent takes no longer than the profile says, in either direction: on links that keep order it may wait. */
+  /**
+   * Returns the true time from which messages between two nodes take no longer than the profile allows. On
+   * ordered links, earlier delayed messages can put it in the future.
+   */
   inTimeFrom(a: number, b: number): number {
     const { view } = this;
     if (a === b) return view.now;
     const heldUp = Math.max(view.heldUpUntil(a, b), view.heldUpUntil(b, a));
-    return Math.max(view.now, heldUp - this.slowest);
+    return Math.max(view.now, heldUp - this.maxLatency);
   }
 
   private set(a: number, b: number, works: boolean, steady: boolean): void {
@@ -150,14 +173,17 @@ export class Connectivity implements ClusterMonitor {
     else if (since.steady < 0) since.steady = this.inTimeFrom(a, b);
   }
 
-  /** -1: there is none of that name. */
+  /** Returns the index of the node with this name, or -1 if there is none. */
   nodeNamed(name: string): number {
     for (let node = 0; node < this.count; node += 1) if (this.view.name(node) === name) return node;
     return -1;
   }
 }
 
-/** Whether two nodes cannot reach each other both ways: a link between them is cut, or one of them is down. */
-export function parted(view: View, a: number, b: number): boolean {
+/**
+ * Returns whether two nodes cannot exchange messages, because one of them is down or a link between them is
+ * cut.
+ */
+export function areDisconnected(view: View, a: number, b: number): boolean {
   return !view.isUp(a) || !view.isUp(b) || view.link(a, b).cut || view.link(b, a).cut;
 }

@@ -6,7 +6,7 @@ import { prepare } from '../system/prepare.ts';
 
 const JUDGED = ['removal-is-final', 'transfer-ends', 'leader-forgotten'];
 
-/** Runs in which everything was right, and which a property has taken for a failure. */
+/** Correct runs that a property once reported as failures. */
 const RIGHT: readonly (readonly [why: string, seed: number, scenario: string])[] = [
   [
     'a leader crashes in the step in which it commits the removal that it tells the removed member of',
@@ -64,7 +64,7 @@ properties: [leader-forgotten]`,
   ],
 ];
 
-it.each(RIGHT)('are none where %s', (_why, seed, text) => {
+it.each(RIGHT)('reports no false alarm where %s', (_why, seed, text) => {
   const parsed = parseScenario('right.yaml', text, { properties: JUDGED });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed));
   const result = run(prepare(generateRun(parsed.scenario, seed)));

@@ -4,19 +4,19 @@ import type { Charter, FoundingDurable } from '../../core/controller/index.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import { openScenario } from '../generate/testing/open-scenario.ts';
 import { prepare } from '../system/prepare.ts';
-import { FoundingRecord } from './founding-record.ts';
+import { BootstrapHistory } from './founding-record.ts';
 import type { Ballot, BallotRecord } from './founding-record.ts';
 
 const ballot = (round: number): Ballot => ({ round, node: 0, incarnation: 1 });
 const charter = (cluster: number): Charter => ({ cluster, founders: [] });
 
-/** Disks that promise and accept as a test has them. */
+/** Simulates disks that promise and accept as the test directs. */
 class Disks {
-  readonly record: FoundingRecord;
+  readonly record: BootstrapHistory;
   private readonly held = new Map<number, FoundingDurable>();
 
   constructor(expected: number) {
-    this.record = new FoundingRecord(expected);
+    this.record = new BootstrapHistory(expected);
   }
 
   promise(round: number, ...disks: readonly number[]): void {
@@ -37,12 +37,12 @@ class Disks {
     const was = this.held.get(disk) ?? null;
     const now = { ...held, decided: null, untold: [] };
     this.held.set(disk, now);
-    return this.record.take(disk, was, now);
+    return this.record.record(disk, was, now);
   }
 }
 
-describe('the record of a founding', () => {
-  it('allows any charter if no promise reported one, and none that too few have promised', () => {
+describe('the history of a bootstrap', () => {
+  it('allows any initial configuration if no promise reported one, and none without a quorum of promises', () => {
     const b = new Disks(2);
     b.promise(1, 1);
     expect(b.record.isProposable(b.accept(1, 7, 1))).toBe(false);
@@ -50,7 +50,7 @@ describe('the record of a founding', () => {
     expect(b.record.isProposable(b.accept(2, 8, 2))).toBe(true);
   });
 
-  it('allows only what is reported in the highest ballot', () => {
+  it('allows only the configuration that was reported with the highest ballot', () => {
     const b = new Disks(2);
     b.promise(1, 1, 2);
     b.accept(1, 7, 1);
@@ -67,44 +67,44 @@ describe('the record of a founding', () => {
     expect(other.record.isProposable(other.accept(3, 7, 1))).toBe(false);
   });
 
-  it('does not take an acceptance for a promise', () => {
+  it('does not count an acceptance as a promise', () => {
     const b = new Disks(2);
     b.promise(1, 1);
     b.accept(1, 7, 2);
     expect(b.record.isProposable(b.accept(1, 7, 1))).toBe(false);
   });
 
-  it('tells a second quorum that knew nothing of the first from one that shares a disk with it', () => {
+  it('distinguishes a disjoint second quorum from one that shares a disk with the first', () => {
     const b = new Disks(2);
     b.promise(1, 1, 2);
     const first = b.accept(1, 7, 1, 2);
     b.promise(2, 2, 3);
     const shared = b.accept(2, 8, 3);
-    expect(b.record.isApartFrom(shared, first.disks)).toBe(false);
+    expect(b.record.hasDisjointQuorum(shared, first.disks)).toBe(false);
     b.promise(3, 4, 5);
     const apart = b.accept(3, 9, 4, 5);
-    expect(b.record.isApartFrom(apart, first.disks)).toBe(true);
-    expect(b.record.isFoundedApart(8, 7)).toBe(false);
-    expect(b.record.isFoundedApart(9, 7)).toBe(true);
+    expect(b.record.hasDisjointQuorum(apart, first.disks)).toBe(true);
+    expect(b.record.wasBootstrappedSeparately(8, 7)).toBe(false);
+    expect(b.record.wasBootstrappedSeparately(9, 7)).toBe(true);
     expect(b.record.isChosen(charter(8))).toBe(false);
     expect(b.record.isChosen(charter(9))).toBe(true);
   });
 
-  it('excuses no second cluster by a first one that too few disks have founded, unless an operator has', () => {
+  it('excuses a second cluster only if a quorum or an operator bootstrapped the first', () => {
     const b = new Disks(2);
     b.promise(1, 1, 2);
     b.accept(1, 7, 1);
     b.promise(2, 3, 4);
     b.accept(2, 8, 3, 4);
-    expect(b.record.isFoundedApart(8, 7)).toBe(false);
-    expect(b.record.isFoundedApart(8, 7, true)).toBe(true);
+    expect(b.record.wasBootstrappedSeparately(8, 7)).toBe(false);
+    expect(b.record.wasBootstrappedSeparately(8, 7, true)).toBe(true);
     b.accept(1, 7, 2);
-    expect(b.record.isFoundedApart(8, 7)).toBe(true);
+    expect(b.record.wasBootstrappedSeparately(8, 7)).toBe(true);
   });
 });
 
 describe('founding-agrees and one-cluster-id (S0.5, S2.8)', () => {
-  it('ask for one cluster only where there are disks for no more: of two nodes apart that wait for one there are two', () => {
+  it('allow two clusters if there are enough disks for two quorums, as with two separated nodes that each expect one', () => {
     const scenario = openScenario('lying-discovery');
     const discovery = { ...scenario.cluster?.config?.discovery, bootstrapExpect: [1, 1] as const };
     const config = { ...scenario.cluster?.config, discovery };

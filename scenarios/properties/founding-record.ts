@@ -4,35 +4,38 @@ import { diskOf } from '../raft-cluster/types.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
 import type { ClusterMonitor } from './cluster.ts';
 
-/** What orders the attempts to found a cluster. */
+/** A Paxos ballot, which orders the attempts to bootstrap a cluster. */
 export type Ballot = FoundingDurable['promised'];
 type Acceptance = NonNullable<FoundingDurable['accepted']>;
 
-/** What the disks show of one ballot. */
+/** The promises and acceptances that disks have recorded for one ballot. */
 export interface BallotRecord {
   readonly ballot: Ballot;
-  /** By disk: what each had accepted when it promised this ballot. */
+  /** By disk: the proposal that it had accepted when it promised this ballot, or null. */
   readonly promises: Map<number, Acceptance | null>;
-  /** What was accepted first in this ballot. */
-  charter: Charter | null;
-  /** The disks that have accepted it. */
+  /** The first initial configuration that was accepted in this ballot, or null. */
+  proposal: Charter | null;
+  /** The disks that have accepted a proposal in this ballot. */
   readonly disks: Set<number>;
 }
 
 /**
- * What disks have promised and accepted in foundings, ballot by ballot. A disk is not a node: one that was wiped counts
- * as another.
+ * Records, by ballot, what disks have promised and accepted during bootstraps. Disks are counted instead of
+ * nodes, because a wiped disk is a new acceptor.
  */
-export class FoundingRecord {
-  private readonly expect: number;
+export class BootstrapHistory {
+  private readonly quorum: number;
   private readonly ballots: BallotRecord[] = [];
 
-  constructor(expect: number) {
-    this.expect = expect;
+  constructor(quorum: number) {
+    this.quorum = quorum;
   }
 
-  /** Takes down what a disk holds now. Returns the ballot in which it has accepted with this very save, if any. */
-  take(disk: number, was: FoundingDurable | null, now: FoundingDurable): BallotRecord | null {
+  /**
+   * Records a change of a disk's bootstrap state. Returns the ballot in which the disk has accepted a
+   * proposal with this save, or null.
+   */
+  record(disk: number, was: FoundingDurable | null, now: FoundingDurable): BallotRecord | null {
     const { promised, accepted } = now;
     const accepts = accepted !== null && accepted !== was?.accepted ? accepted : null;
     if (accepts === null || compareBallots(accepts.ballot, promised) !== 0) {
@@ -43,81 +46,85 @@ export class FoundingRecord {
     }
     if (accepts === null) return null;
     const record = this.of(accepts.ballot);
-    record.charter ??= accepts.charter;
+    record.proposal ??= accepts.charter;
     record.disks.add(disk);
     return record;
   }
 
-  /** Whether so many disks have accepted this charter in one ballot that it is chosen. */
+  /** Returns whether a quorum of disks has accepted this initial configuration in one ballot. */
   isChosen(charter: Charter): boolean {
-    return this.ballots.some(({ charter: held, disks }) => {
-      return held !== null && disks.size >= this.expect && sameCharter(held, charter);
+    return this.ballots.some(({ proposal: held, disks }) => {
+      return held !== null && disks.size >= this.quorum && isSameInitialConfiguration(held, charter);
     });
   }
 
   /**
-   * Whether a proposer may have proposed the ballot's charter: enough disks have promised the ballot, and of what some
-   * `bootstrapExpect` of them reported, this was accepted in the highest ballot, or nothing was reported at all.
+   * Returns whether Paxos allowed the ballot's initial configuration to be proposed: some quorum of
+   * `bootstrapExpect` disks has promised the ballot, and either reported no accepted proposal, or reported
+   * this one with the highest ballot.
    */
-  isProposable({ promises, charter }: BallotRecord): boolean {
+  isProposable({ promises, proposal }: BallotRecord): boolean {
     const reports = [...promises.values()];
     const upTo = (highest: Ballot | null): number =>
       reports.filter((each) => {
         return each === null || (highest !== null && compareBallots(each.ballot, highest) <= 0);
       }).length;
-    if (upTo(null) >= this.expect) return true;
+    if (upTo(null) >= this.quorum) return true;
     return reports.some((each) => {
-      if (each === null || charter === null || !sameCharter(each.charter, charter)) return false;
-      return upTo(each.ballot) >= this.expect;
+      if (each === null || proposal === null || !isSameInitialConfiguration(each.charter, proposal))
+        return false;
+      return upTo(each.ballot) >= this.quorum;
     });
   }
 
   /**
-   * Whether enough disks have promised the ballot that are none of these. Then a quorum knew nothing of what these have
-   * accepted, as can be once there have been twice as many disks as it takes.
+   * Returns whether a quorum that includes none of `disks` has promised the ballot. Such a quorum cannot know
+   * what those disks have accepted. It is possible once there have been twice `bootstrapExpect` disks.
    */
-  isApartFrom({ promises }: BallotRecord, disks: ReadonlySet<number>): boolean {
+  hasDisjointQuorum({ promises }: BallotRecord, disks: ReadonlySet<number>): boolean {
     let others = 0;
     for (const disk of promises.keys()) if (!disks.has(disk)) others += 1;
-    return others >= this.expect;
+    return others >= this.quorum;
   }
 
   /**
-   * Whether two quorums without a common disk have founded this cluster and the other one: so there have been twice as
-   * many disks as it takes. `asked`: an operator has founded the other one, which takes no quorum.
+   * Returns whether disjoint quorums have bootstrapped the clusters `cluster` and `from`, which requires
+   * twice `bootstrapExpect` disks. `isByOperator` means that an operator bootstrapped `from`, which needs no
+   * quorum.
    */
-  isFoundedApart(cluster: number, from: number, asked = false): boolean {
+  wasBootstrappedSeparately(cluster: number, from: number, isByOperator = false): boolean {
     const theirs = new Set<number>();
-    let founded = asked;
-    for (const { charter, disks } of this.ballots) {
-      if (charter?.cluster !== from) continue;
+    let isBootstrapped = isByOperator;
+    for (const { proposal, disks } of this.ballots) {
+      if (proposal?.cluster !== from) continue;
       for (const disk of disks) theirs.add(disk);
-      if (disks.size >= this.expect) founded = true;
+      if (disks.size >= this.quorum) isBootstrapped = true;
     }
-    if (!founded) return false;
-    const own = this.ballots.filter(({ charter }) => charter?.cluster === cluster);
+    if (!isBootstrapped) return false;
+    const own = this.ballots.filter(({ proposal }) => proposal?.cluster === cluster);
     return (
-      own.some(({ disks }) => disks.size >= this.expect) && own.some((each) => this.isApartFrom(each, theirs))
+      own.some(({ disks }) => disks.size >= this.quorum) &&
+      own.some((each) => this.hasDisjointQuorum(each, theirs))
     );
   }
 
   private of(ballot: Ballot): BallotRecord {
     let record = this.ballots.find((each) => compareBallots(each.ballot, ballot) === 0);
     if (record === undefined) {
-      record = { ballot, promises: new Map(), charter: null, disks: new Set() };
+      record = { ballot, promises: new Map(), proposal: null, disks: new Set() };
       this.ballots.push(record);
     }
     return record;
   }
 }
 
-/** What a controller's disk holds of its founding; null if it holds nothing of it. */
-export function foundingOn(durable: ClusterTypes['Durable'] | undefined): FoundingDurable | null {
+/** Returns the bootstrap state on a controller's disk, or null if there is none. */
+export function bootstrapStateOf(durable: ClusterTypes['Durable'] | undefined): FoundingDurable | null {
   return diskOf(durable)?.membership.founding ?? null;
 }
 
-/** Whether two charters found the same cluster with the same members. */
-export function sameCharter(a: Charter, b: Charter): boolean {
+/** Returns whether two initial configurations have the same cluster id and the same members. */
+export function isSameInitialConfiguration(a: Charter, b: Charter): boolean {
   return (
     a.cluster === b.cluster &&
     a.founders.length === b.founders.length &&
@@ -128,11 +135,11 @@ export function sameCharter(a: Charter, b: Charter): boolean {
 }
 
 /**
- * The clusters that operators have founded: of one node alone, which was asked to, and has neither refused nor crashed
- * before its disk held the charter. Such a charter needs no quorum.
+ * Tracks the single-node clusters that operators have bootstrapped with `init`, which needs no quorum. A
+ * cluster counts if its initial configuration reached the disk while the node's `init` request was pending.
  */
-export class AskedFoundings implements ClusterMonitor {
-  /** Nodes whose answer to an `init` is still to come, by request. */
+export class OperatorBootstraps implements ClusterMonitor {
+  /** By request id: the node whose `init` request is pending. */
   private readonly open = new Map<number, number>();
   private readonly clusters = new Set<number>();
 
@@ -140,27 +147,30 @@ export class AskedFoundings implements ClusterMonitor {
     if (body.kind === 'init') this.open.set(id, node);
   }
 
-  /** A request is answered, in whatever way. */
+  /** Forgets a request that has had a response, whether it succeeded or not. */
   onRespond(_node: number, id: number): void {
     this.open.delete(id);
   }
 
-  /** A node goes down, and forgets what it was asked. */
+  /** Forgets the pending requests of a node that has stopped. */
   onStop(node: number): void {
-    for (const [id, asked] of this.open) if (asked === node) this.open.delete(id);
+    for (const [id, recipient] of this.open) if (recipient === node) this.open.delete(id);
   }
 
-  /** Whether an operator has founded this cluster; `node` is the one whose disk shows the charter now. */
-  isAskedFor(node: number, { cluster, founders }: Charter): boolean {
+  /**
+   * Returns whether an operator has bootstrapped this cluster, and remembers it if so. `node` is the node
+   * whose disk now has the initial configuration.
+   */
+  isRequested(node: number, { cluster, founders }: Charter): boolean {
     if (this.clusters.has(cluster)) return true;
-    const [founder] = founders;
-    if (founders.length !== 1 || founder?.node !== node || founder.incarnation !== cluster) return false;
+    const [member] = founders;
+    if (founders.length !== 1 || member?.node !== node || member.incarnation !== cluster) return false;
     if (![...this.open.values()].includes(node)) return false;
     this.clusters.add(cluster);
     return true;
   }
 
-  /** Whether a cluster is one of those of which {@link isAskedFor} was told. */
+  /** Returns whether {@link isRequested} has recognized this cluster as an operator's. */
   has(cluster: number): boolean {
     return this.clusters.has(cluster);
   }

@@ -29,7 +29,7 @@ import { stepRules } from './steps/step-rules.ts';
 
 export type { ClusterContext } from './cluster.ts';
 
-/** The documented properties of what is simulated, by family, for runs with these settings. */
+/** Returns the families of built-in properties that apply to a run with these settings. */
 export function clusterFamilies(context: ClusterContext): readonly PropertyFamily<ClusterTypes>[] {
   const { controller } = context;
   return controller === undefined
@@ -37,7 +37,7 @@ export function clusterFamilies(context: ClusterContext): readonly PropertyFamil
     : [...raftFamilies(context), ...controllerFamilies(context, controller)];
 }
 
-/** The documented properties of what controllers do above Raft. */
+/** Returns the families of properties about the controller layer above Raft. */
 function controllerFamilies(
   context: ClusterContext,
   controller: AboveRaft,
@@ -62,7 +62,10 @@ function controllerFamilies(
   ];
 }
 
-/** The documented properties of a Raft cluster. The rules about steps are one family, with those of controllers if there are any. */
+/**
+ * Returns the families of properties of a Raft cluster. The step rules form one family, which includes the
+ * controllers' rules if the run has controllers.
+ */
 export function raftFamilies(context: ClusterContext): readonly PropertyFamily<ClusterTypes>[] {
   return [
     singleLeader(context),

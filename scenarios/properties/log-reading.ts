@@ -10,18 +10,21 @@ import type {
   WholeConfiguration,
 } from './cluster.ts';
 
-/** Index of the last entry, or of the compacted prefix's. The checker reads logs by its own means, not by the core's. */
+/**
+ * Returns the index of a log's last entry, or its base index if it is empty. Monitors read logs with their
+ * own functions, so that a bug in the core's cannot hide itself.
+ */
 export function lastIndexOf(log: ClusterLog): number {
   return log.baseIndex + log.length;
 }
 
-/** The entry at `index`; undefined where the log holds none (any more). */
+/** Returns the entry at `index`, or undefined if the log does not have it or has compacted it. */
 export function entryOf(log: ClusterLog, index: number): ClusterEntry | undefined {
   const position = index - log.baseIndex - 1;
   return position >= 0 && position < log.length ? log.entries[position] : undefined;
 }
 
-/** The term at `index`, the compacted prefix's last entry included; -1 where the log does not tell. */
+/** Returns the term at `index`, which may be the last compacted entry, or -1 if the log does not have it. */
 export function termOf(log: ClusterLog, index: number): number {
   if (index === log.baseIndex) return log.baseTerm;
   const entry = entryOf(log, index);
@@ -29,16 +32,19 @@ export function termOf(log: ClusterLog, index: number): number {
 }
 
 /**
- * Whether the image holds the entry of that index and term, in its log or, compacted, in its snapshot. What is below
- * the base was committed before it was compacted, so it is taken for the right one.
+ * Returns whether a disk image has the entry with this index and term, in its log or its snapshot. A
+ * compacted entry was committed, so it is assumed to match.
  */
-export function holds(image: Image, index: number, term: number): boolean {
+export function hasEntry(image: Image, index: number, term: number): boolean {
   const log = image.log;
   if (index < log.baseIndex) return true;
   return termOf(log, index) === term;
 }
 
-/** Every configuration in an image: its snapshot's, if there is one, and those of its log, the latest last. */
+/**
+ * Returns every configuration in a disk image, oldest first: the snapshot's, if there is one, and those in
+ * the log.
+ */
 export function configurationsIn({ log, snapshot }: Image): readonly Configuration[] {
   const found: Configuration[] = [];
   if (snapshot.configuration.members.length > 0) found.push(snapshot.configuration);
@@ -51,7 +57,10 @@ export function configurationsIn({ log, snapshot }: Image): readonly Configurati
 
 type Command = (ClusterEntry & { kind: 'command' })['command'];
 
-/** Whether two entries say the same. Members share entries by reference, so the contents are rarely looked at. */
+/**
+ * Returns whether two entries are equal. Members share entries by reference, so the contents rarely need to
+ * be compared.
+ */
 export function sameEntry(a: ClusterEntry, b: ClusterEntry): boolean {
   if (a === b) return true;
   if (a.term !== b.term) return false;
@@ -70,7 +79,7 @@ export function sameEntry(a: ClusterEntry, b: ClusterEntry): boolean {
   }
 }
 
-/** Whether two lists name the same incarnations that were removed. */
+/** Returns whether two lists have the same removed incarnations, in the same order. */
 export function sameRemoved(a: readonly RemovedMember[], b: readonly RemovedMember[]): boolean {
   return (
     a.length === b.length &&
@@ -78,7 +87,7 @@ export function sameRemoved(a: readonly RemovedMember[], b: readonly RemovedMemb
   );
 }
 
-/** Whether two lists name the same members with the same suffrage. */
+/** Returns whether two lists have the same members with the same suffrage, in the same order. */
 export function sameMembers(a: readonly Member[], b: readonly Member[]): boolean {
   if (a === b) return true;
   if (a.length !== b.length) return false;
@@ -93,19 +102,19 @@ export function sameMembers(a: readonly Member[], b: readonly Member[]): boolean
   return true;
 }
 
-/** Number of voters. */
+/** Returns the number of voters among the members. */
 export function votersIn(members: readonly Member[]): number {
   let voters = 0;
   for (let i = 0; i < members.length; i += 1) if (members[i]?.suffrage === 'voter') voters += 1;
   return voters;
 }
 
-/** The smallest number of voters that is a majority. */
+/** Returns the smallest number of voters that is a majority. */
 export function majorityOf(members: readonly Member[]): number {
   return Math.floor(votersIn(members) / 2) + 1;
 }
 
-/** The member with this id, or undefined. */
+/** Returns the member with this id, or undefined. */
 export function memberOf(configuration: Configuration, id: number): Member | undefined {
   const members = configuration.members;
   for (let i = 0; i < members.length; i += 1) {
@@ -115,31 +124,31 @@ export function memberOf(configuration: Configuration, id: number): Member | und
   return undefined;
 }
 
-/** Whether this very member is in the configuration. */
+/** Returns whether this incarnation of the node is in the configuration. */
 export function hasMember(configuration: Configuration, id: number, incarnation: number): boolean {
   return memberOf(configuration, id)?.incarnation === incarnation;
 }
 
-/** Whether this very member votes in the configuration. */
+/** Returns whether this incarnation of the node is a voter in the configuration. */
 export function votes(configuration: Configuration, id: number, incarnation: number): boolean {
   const member = memberOf(configuration, id);
   return member !== undefined && member.suffrage === 'voter' && member.incarnation === incarnation;
 }
 
 /**
- * Whether the process that runs there is this member, and still takes part: a node that lost its disk is another member
- * now, and one that knows of its removal is none.
+ * Returns whether a node's state is that of this member, and the member does not know of its removal. A node
+ * that has lost its disk is a different member.
  */
-export function takesPart(state: MemberState | undefined, member: Member): state is MemberState {
+export function isActiveAs(state: MemberState | undefined, member: Member): state is MemberState {
   return state !== undefined && state.durable.incarnation === member.incarnation && !state.durable.removed;
 }
 
-/** Knows what nodes are called. */
+/** A source of node names, such as a view. */
 interface Names {
   name(node: number): string;
 }
 
-/** An entry in words, for messages to people. */
+/** Formats a log entry for a violation message. */
 export function describeEntry(entry: ClusterEntry | undefined, nodes: Names): string {
   if (entry === undefined) return 'no entry';
   switch (entry.kind) {
@@ -153,14 +162,14 @@ export function describeEntry(entry: ClusterEntry | undefined, nodes: Names): st
   }
 }
 
-/** Members in words: names, with the suffrage of those that do not vote. */
+/** Formats members as a list of names, with the suffrage of each non-voter. */
 export function describeMembers(members: readonly Member[], nodes: Names): string {
   return members
     .map(({ id, suffrage }) => (suffrage === 'voter' ? nodes.name(id) : `${nodes.name(id)} ${suffrage}`))
     .join(', ');
 }
 
-/** Commands are flat: their fields tell all. */
+/** Returns whether two commands are equal. Commands are flat, so comparing their fields is enough. */
 function sameCommand(a: Command, b: Command): boolean {
   switch (a.kind) {
     case 'put':
@@ -189,15 +198,15 @@ function describeCommand(command: Command, nodes: Names): string {
   return `status of ${nodes.name(command.node)}: ${command.online ? 'online' : 'offline'}`;
 }
 
-/** A configuration in words, with how many incarnations it remembers as removed. */
+/** Formats a configuration: its members, its index, and the number of removed incarnations that it lists. */
 export function describeConfiguration({ index, members, removed }: WholeConfiguration, nodes: Names): string {
   const gone = removed.length === 0 ? '' : `, ${removed.length} removed`;
   return `{${describeMembers(members, nodes)}}, set at ${index}${gone}`;
 }
 
 /**
- * The configuration that a controller knows to be committed: the checker's own reading of its log and disk, so that what a
- * controller lists is not held against the very function that lists it.
+ * Returns the configuration that a controller knows to be committed. It is derived from the log and the disk
+ * here, so that a controller's list is not checked against the function that produced it.
  */
 export function settledConfiguration({
   raft,
@@ -206,7 +215,7 @@ export function settledConfiguration({
   const { configuration, durable, commit } = raft;
   const { log, snapshot } = durable;
   const known = Math.max(commit, settled);
-  // The active one is the latest of all.
+  // The active configuration is the latest one.
   if (configuration.index <= known) return configuration;
   for (let index = Math.min(known, log.baseIndex + log.length); index > log.baseIndex; index -= 1) {
     const entry = entryOf(log, index);
@@ -216,11 +225,12 @@ export function settledConfiguration({
 }
 
 /**
- * Up to where a majority holds the log of a leader that cannot commit yet, since earlier leaders have left entries that a majority
- * lacks: hundreds of them take long where each message has one. Null for any other member.
+ * Returns the index up to which a majority has the log of a leader that cannot commit yet, because the
+ * majority still lacks entries of earlier terms. Replicating hundreds of those takes long with one entry per
+ * message. Returns null for any other member.
  */
 export function inheritedBacklog({ role, configuration, durable, fixed }: MemberState): LogIndex | null {
-  // Without an entry of its own term, a leader never commits: there is nothing to wait for.
+  // A leader without an entry of its own term never commits, so there is nothing to wait for.
   if (role.kind !== 'leader' || role.firstIndex > lastIndexOf(durable.log)) return null;
   const { members } = configuration;
   const held = members

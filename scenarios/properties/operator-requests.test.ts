@@ -5,7 +5,10 @@ import { OperatorRequests } from './operator-requests.ts';
 import { follower, voters } from './testing/building.ts';
 import { FakeWorld } from './testing/fake-world.ts';
 
-/** In term 3, node 0 has just confirmed the demotion of node 2: the only voter that is left commits a change at once. */
+/**
+ * In term 3, node 0 has just confirmed the demotion of node 2. As the only remaining voter, it commits a
+ * change at once.
+ */
 function answered() {
   const world = new FakeWorld(3);
   world.node(0).state = follower(0, { ...initialDurable(voters(3), 1, replicatedMachine), term: 3 });
@@ -20,25 +23,25 @@ function answered() {
   const explainsNextStepOf = (node: number) => {
     world.events += 1;
     requests.onStep(node);
-    return requests.explaining(2, 'demoted', 3).length > 0;
+    return requests.requestsFor(2, 'demoted', 3).length > 0;
   };
   return { requests, explainsNextStepOf };
 }
 
-it('explains what a controller does in the step in which it answers, and no later change of its term', () => {
+it('lets a request explain a change in the step that responds to it, but no later change in that term', () => {
   const { requests, explainsNextStepOf } = answered();
-  expect(requests.explaining(2, 'demoted', 3)).toHaveLength(1);
+  expect(requests.requestsFor(2, 'demoted', 3)).toHaveLength(1);
   expect(explainsNextStepOf(0)).toBe(false);
-  expect(requests.explaining(2, 'demoted', 2)).toHaveLength(1);
+  expect(requests.requestsFor(2, 'demoted', 2)).toHaveLength(1);
 });
 
-it('explains that step if it saves again after the answer, but no step of another node', () => {
+it('lets a request explain the responding step even if that saves again, but no step of another node', () => {
   const { requests, explainsNextStepOf } = answered();
   requests.onSaving(0);
   expect([1, 0, 0].map(explainsNextStepOf)).toEqual([false, true, false]);
 });
 
-it('explains nothing after the controller has stopped during that save', () => {
+it('lets a request explain nothing once the controller has stopped during that save', () => {
   const { requests, explainsNextStepOf } = answered();
   requests.onSaving(0);
   requests.onStop(0);

@@ -4,35 +4,43 @@ import { asMember } from '../raft-cluster/types.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
 import type { View, ClusterMonitor } from './cluster.ts';
 
-/** A request with an unknown outcome may still be carried out for so long. */
+/** The time for which a request with an unknown outcome may still be carried out. */
 const REQUEST_AGE: Micros = 120_000_000;
 
-/** No event has this number. */
+/** A value of `releasedIn` that matches no event. */
 const NEVER = -1;
 
-/** Nor this: the step that has answered waits for another save. */
+/** A value of `releasedIn` which means that the responding step still waits for a save. */
 const WHEN_SAVED = -2;
 
-/** What a request does to a member. */
-export type Change = 'removed' | 'promoted' | 'demoted';
+/** The effect that an operator's request has on a member. */
+export type MemberChange = 'removed' | 'promoted' | 'demoted';
 
-/** An operator's request to change the membership, from when it is sent. */
+/** An operator's request to change the membership, tracked from the moment it is sent. */
 export interface OperatorRequest {
   readonly request: number;
-  /** The controller that was asked. */
+  /** The controller that received the request. */
   readonly asked: number;
   readonly target: number;
-  readonly change: Change;
-  /** It may be carried out until then; `Infinity` while it waits for its answer. */
+  readonly change: MemberChange;
+  /** The true time until which the request may be carried out. It is `Infinity` until the response. */
   until: Micros;
-  /** After its answer, only leaders of earlier terms may still carry it out: they cannot know; of any term, if `Infinity`. */
+  /**
+   * After the response, only leaders of terms below this one may carry the request out, because they cannot
+   * know of the response. `Infinity` allows any term.
+   */
   before: number;
-  /** The event in which the step that answers it is released: the answer may be seen before what else that step does. */
+  /**
+   * The event that releases the responding step. The monitor can see the response before the step's other
+   * effects.
+   */
   releasedIn: number;
 }
 
-/** What a verb asks of the membership; undefined for one that is no change of it. */
-function changeOf(verb: OperatorVerb): { readonly target: number; readonly change: Change } | undefined {
+/** Returns the membership change that an operator's command requests, or undefined if it requests none. */
+function changeOf(
+  verb: OperatorVerb,
+): { readonly target: number; readonly change: MemberChange } | undefined {
   switch (verb.verb) {
     case 'remove':
       return { target: verb.node, change: 'removed' };
@@ -43,19 +51,20 @@ function changeOf(verb: OperatorVerb): { readonly target: number; readonly chang
   }
 }
 
-/** Whether this refusal makes certain that the request has had no effect, and will have none. */
-export function isCertain(outcome: OperatorOutcome): boolean {
+/** Returns whether an outcome is a definite refusal: the request has had no effect and never will. */
+export function isDefiniteRefusal(outcome: OperatorOutcome): boolean {
   return (
     outcome.kind === 'refused' && outcome.refusal.code !== 'TIMEOUT' && outcome.refusal.code !== 'NO_LEADER'
   );
 }
 
-const ofRuns = new WeakMap<View, OperatorRequests>();
+const instances = new WeakMap<View, OperatorRequests>();
 
 /**
- * Every request for a change that may still be carried out: it explains what leaders do. A request names a node, whichever member
- * that is when the leader takes it. One with an unknown outcome counts for a while after its answer, and a deposed leader may
- * carry out a request that its successor has answered.
+ * Tracks the membership requests that may still be carried out, so that monitors can tell whether a leader's
+ * change was requested. A request names a node, and applies to whichever member that node is when the leader
+ * processes it. A request with an unknown outcome stays valid for a while after its response, and a deposed
+ * leader may carry out a request to which its successor has responded.
  */
 export class OperatorRequests implements ClusterMonitor {
   readonly stepsOf = ['raft'];
@@ -66,20 +75,20 @@ export class OperatorRequests implements ClusterMonitor {
     this.view = view;
   }
 
-  /** The one of a run. A monitor that asks it has it among its parts. */
+  /** Returns the shared instance of a run. A monitor that uses it must list it in its `parts`. */
   static of(view: View): OperatorRequests {
-    const known = ofRuns.get(view) ?? new OperatorRequests(view);
-    ofRuns.set(view, known);
+    const known = instances.get(view) ?? new OperatorRequests(view);
+    instances.set(view, known);
     return known;
   }
 
-  onRequest(asked: number, request: number, body: ClusterTypes['Request']): void {
+  onRequest(recipient: number, request: number, body: ClusterTypes['Request']): void {
     const requested = body.kind === 'operate' ? changeOf(body.wish) : undefined;
     if (requested === undefined) return;
     this.requests = this.requests.filter(({ until }) => until >= this.view.now);
     this.requests.push({
       request,
-      asked,
+      asked: recipient,
       ...requested,
       until: Infinity,
       before: Infinity,
@@ -89,7 +98,7 @@ export class OperatorRequests implements ClusterMonitor {
 
   onRespond(_node: number, request: number, body: ClusterTypes['Response']): void {
     if (body.kind !== 'operated') return;
-    const isUnknown = body.outcome.kind === 'refused' && !isCertain(body.outcome);
+    const isUnknown = body.outcome.kind === 'refused' && !isDefiniteRefusal(body.outcome);
     for (const pending of this.requests) {
       if (pending.request !== request) continue;
       pending.until = this.view.now + REQUEST_AGE;
@@ -106,7 +115,7 @@ export class OperatorRequests implements ClusterMonitor {
     this.moveRelease(node, WHEN_SAVED, this.view.events);
   }
 
-  /** A stopped node answers no more, and releases no step. */
+  /** Starts the expiry of a stopped node's requests, which will get no response. */
   onStop(node: number): void {
     this.moveRelease(node, WHEN_SAVED, NEVER);
     for (const pending of this.requests) {
@@ -120,8 +129,8 @@ export class OperatorRequests implements ClusterMonitor {
     }
   }
 
-  /** The requests for which a leader of this term may do this to a node. */
-  explaining(target: number, change: Change, term: number): readonly OperatorRequest[] {
+  /** Returns the requests that entitle a leader of this term to make this change to a node. */
+  requestsFor(target: number, change: MemberChange, term: number): readonly OperatorRequest[] {
     const { now } = this.view;
     return this.requests.filter(
       (pending) =>
@@ -133,7 +142,7 @@ export class OperatorRequests implements ClusterMonitor {
   }
 }
 
-/** The highest term that a running node knows. */
+/** Returns the highest term that a running node knows. */
 function latestTerm(view: View): number {
   let latest = 0;
   for (let node = 0; node < view.nodeCount; node += 1)

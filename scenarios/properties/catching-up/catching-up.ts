@@ -1,6 +1,6 @@
 import type { Fault, PropertyInfo } from '../../../sim/index.ts';
 import { asMember, isBlank } from '../../raft-cluster/types.ts';
-import { livenessIsJudged, progressWithin } from '../bounds.ts';
+import { isLivenessChecked, progressWithin } from '../bounds.ts';
 import type {
   ClusterFamily,
   ClusterMonitor,
@@ -9,7 +9,7 @@ import type {
   View,
   ClusterContext,
 } from '../cluster.ts';
-import { lastIndexOf, memberOf, takesPart } from '../log-reading.ts';
+import { lastIndexOf, memberOf, isActiveAs } from '../log-reading.ts';
 import { Connectivity } from '../connectivity.ts';
 
 /** What {@link catchingUp} checks. */
@@ -62,7 +62,7 @@ class CatchingUp implements ClusterMonitor {
     this.connectivity = Connectivity.of(context, view);
     this.parts = [this.connectivity];
     this.bound = progressWithin(context);
-    if (livenessIsJudged(context)) report.wakeAt(this.bound);
+    if (isLivenessChecked(context)) report.wakeAt(this.bound);
   }
 
   onFault(fault: Fault): void {
@@ -119,7 +119,7 @@ class CatchingUp implements ClusterMonitor {
     const member = memberOf(leader.configuration, id);
     const node = this.view.state(id);
     const state = asMember(node);
-    if (member?.incarnation !== incarnation || !takesPart(state, member) || isBlank(node)) return undefined;
+    if (member?.incarnation !== incarnation || !isActiveAs(state, member) || isBlank(node)) return undefined;
     return state;
   }
 }

@@ -1,6 +1,6 @@
 import type { LogIndex } from '../../../core/raft/index.ts';
 import { asMember } from '../../raft-cluster/types.ts';
-import { entryWithin, leaderReturnsWithin, livenessIsJudged } from '../bounds.ts';
+import { entryWithin, leaderReturnsWithin, isLivenessChecked } from '../bounds.ts';
 import type { Micros } from '../../../sim/index.ts';
 import type { MemberState, Reporter, View, ClusterContext } from '../cluster.ts';
 import { inheritedBacklog, lastIndexOf } from '../log-reading.ts';
@@ -60,7 +60,7 @@ export class Answers {
     const longest = Math.ceil(given * (1 + MAX_DRIFT));
     this.bound = leaderReturnsWithin(context) + leaderLeaseTimeout + 2 * electionTimeout + longest;
     this.share = Math.floor(this.bound / (SLACK * entryWithin(context)));
-    this.judged = livenessIsJudged(context);
+    this.judged = isLivenessChecked(context);
   }
 
   asked(node: number, id: number, kind: string): void {
@@ -145,7 +145,7 @@ export class Answers {
   }
 
   private isClear(from: number, to: number): boolean {
-    return this.view.link(from, to).cut || this.connectivity.carries(from, to);
+    return this.view.link(from, to).cut || this.connectivity.linkWorks(from, to);
   }
 
   private awaken(): void {

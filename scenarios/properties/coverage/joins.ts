@@ -5,7 +5,7 @@ import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Payload, Reporter, View } from '../cluster.ts';
 import { STEPS } from '../join-validation/join-progress.ts';
 import type { JoinStep } from '../join-validation/join-progress.ts';
-import { parted } from '../connectivity.ts';
+import { areDisconnected } from '../connectivity.ts';
 import { sometimes } from './coverage.ts';
 
 type Audit = Extract<MembershipNote, { kind: 'join-audit' }>;
@@ -62,7 +62,7 @@ class Joins implements ClusterMonitor {
   onSend(from: number, to: number, payload: Payload): void {
     if (!isMembershipPayload(payload) || payload.kind !== 'join-check' || payload.layer !== 'network') return;
     if (this.of(from, to) === undefined) {
-      this.open.push({ leader: from, target: to, step: 0, whole: !parted(this.view, from, to) });
+      this.open.push({ leader: from, target: to, step: 0, whole: !areDisconnected(this.view, from, to) });
     }
   }
 
@@ -82,7 +82,7 @@ class Joins implements ClusterMonitor {
   onConditions(): void {
     if (this.open.length === 0) return;
     for (const each of this.open) {
-      if (each.whole && parted(this.view, each.leader, each.target)) this.interrupt(each);
+      if (each.whole && areDisconnected(this.view, each.leader, each.target)) this.interrupt(each);
     }
   }
 
@@ -93,7 +93,7 @@ class Joins implements ClusterMonitor {
     if (outcome !== 'passed' || next === STEPS.length) this.drop(node, target);
     else if (next > join.step) {
       join.step = next;
-      join.whole = !parted(this.view, node, target);
+      join.whole = !areDisconnected(this.view, node, target);
     }
   }
 

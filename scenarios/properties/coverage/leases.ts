@@ -3,7 +3,7 @@ import { asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, MemberState, Reporter, View } from '../cluster.ts';
 import { majorityOf } from '../log-reading.ts';
-import { parted } from '../connectivity.ts';
+import { areDisconnected } from '../connectivity.ts';
 import { sometimes } from './coverage.ts';
 
 const ISOLATED = sometimes(
@@ -76,7 +76,7 @@ class Leases implements ClusterMonitor {
       this.version = view.conditionVersion;
       let reached = 0;
       for (const { id, suffrage } of configuration.members) {
-        if (suffrage === 'voter' && (id === node || !parted(view, node, id))) reached += 1;
+        if (suffrage === 'voter' && (id === node || !areDisconnected(view, node, id))) reached += 1;
       }
       this.isolated = reached < majorityOf(configuration.members);
     }

@@ -2,7 +2,7 @@ import type { Micros } from '../../../sim/index.ts';
 import { asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } from '../cluster.ts';
-import { parted } from '../connectivity.ts';
+import { areDisconnected } from '../connectivity.ts';
 import { sometimes } from './coverage.ts';
 
 const INTERRUPTED = sometimes(
@@ -46,7 +46,7 @@ class Transfers implements ClusterMonitor {
     if (note.kind === 'transfer-started') {
       this.open = this.open.filter(({ leader }) => leader !== node);
       // A target that is unreachable from the start does not count.
-      if (parted(this.view, node, note.target)) return;
+      if (areDisconnected(this.view, node, note.target)) return;
       const until = this.view.now + this.timeout;
       this.open.push({ leader: node, target: note.target, term: note.term, until });
     } else if (note.kind === 'leadership-gained' && this.open.length > 0) {
@@ -61,7 +61,7 @@ class Transfers implements ClusterMonitor {
 
   onConditions(): void {
     if (this.open.length === 0) return;
-    this.end((each) => parted(this.view, each.leader, each.target));
+    this.end((each) => areDisconnected(this.view, each.leader, each.target));
   }
 
   private end(interrupted: (each: Begun) => boolean): void {

@@ -5,7 +5,7 @@ import { asController } from '../../raft-cluster/types.ts';
 import { memberNodes } from '../../facts/members.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } from '../cluster.ts';
 import { Connectivity } from '../connectivity.ts';
-import { reminder } from '../alarms.ts';
+import { wakeUpScheduler } from '../alarms.ts';
 
 /** What {@link failureDetection} checks. */
 const BURIES: readonly PropertyInfo[] = [
@@ -70,7 +70,7 @@ class Burying implements ClusterMonitor {
     this.parts = [this.connectivity];
     this.nodes = memberNodes(view);
     this.bound = buriesWithin(this.nodes.length, controller.gossip);
-    this.lookAgain = reminder(view, report, this.bound);
+    this.lookAgain = wakeUpScheduler(view, report, this.bound);
   }
 
   onStart(node: number): void {

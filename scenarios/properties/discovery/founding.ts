@@ -4,7 +4,12 @@ import type { Disk, PropertyInfo } from '../../../sim/index.ts';
 import type { AboveRaft } from '../../raft-cluster/system.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Payload, Reporter, View } from '../cluster.ts';
-import { AskedFoundings, FoundingRecord, foundingOn, sameCharter } from '../founding-record.ts';
+import {
+  OperatorBootstraps,
+  BootstrapHistory,
+  bootstrapStateOf,
+  isSameInitialConfiguration,
+} from '../founding-record.ts';
 import type { Ballot, BallotRecord } from '../founding-record.ts';
 
 /** What {@link founding} checks. */
@@ -32,8 +37,8 @@ class Agreeing implements ClusterMonitor {
   private readonly expect: number;
   private readonly view: View;
   private readonly report: Reporter;
-  private readonly record: FoundingRecord;
-  private readonly asked = new AskedFoundings();
+  private readonly record: BootstrapHistory;
+  private readonly asked = new OperatorBootstraps();
   readonly parts = [this.asked];
   /** Clusters that were there before the run, on prepared disks. */
   private readonly prepared = new Set<number>();
@@ -48,25 +53,25 @@ class Agreeing implements ClusterMonitor {
     this.expect = expect;
     this.view = view;
     this.report = report;
-    this.record = new FoundingRecord(expect);
+    this.record = new BootstrapHistory(expect);
   }
 
   onStart(node: number, disk: Disk<ClusterTypes>): void {
     if (this.view.starts(node) > 1 || disk.kind !== 'durable') return;
-    const charter = foundingOn(disk.durable)?.decided ?? null;
+    const charter = bootstrapStateOf(disk.durable)?.decided ?? null;
     if (charter !== null) this.prepared.add(charter.cluster);
   }
 
   onDurable(node: number, before: ClusterTypes['Durable'] | undefined, after: ClusterTypes['Durable']): void {
     if (!('membership' in after)) return;
-    const now = foundingOn(after);
-    const was = foundingOn(before);
+    const now = bootstrapStateOf(after);
+    const was = bootstrapStateOf(before);
     if (now === null || now === was) return;
     this.report.exercise('founding-agrees');
     if (was !== null && compareBallots(now.promised, was.promised) < 0) {
       this.violate(node, 'It withdraws a promise.', told(was.promised), told(now.promised));
     }
-    const record = this.record.take(after.membership.joining.incarnation, was, now);
+    const record = this.record.record(after.membership.joining.incarnation, was, now);
     if (record !== null && now.accepted !== null) {
       const { ballot, charter } = now.accepted;
       if (compareBallots(ballot, was?.promised ?? now.promised) < 0) {
@@ -79,7 +84,7 @@ class Agreeing implements ClusterMonitor {
 
   onSend(from: number, _to: number, payload: Payload): void {
     if (payload.kind !== 'founding-promise' && payload.kind !== 'founding-accepted') return;
-    const held = foundingOn(this.view.durable(from));
+    const held = bootstrapStateOf(this.view.durable(from));
     const { ballot } = payload;
     const vouched = payload.kind === 'founding-promise' ? held?.promised : held?.accepted?.ballot;
     const kept = vouched !== undefined && compareBallots(vouched, ballot) >= 0;
@@ -88,8 +93,8 @@ class Agreeing implements ClusterMonitor {
   }
 
   private accepts(node: number, charter: Charter, record: BallotRecord): void {
-    const { ballot, charter: first, disks } = record;
-    if (first !== null && !sameCharter(first, charter)) {
+    const { ballot, proposal: first, disks } = record;
+    if (first !== null && !isSameInitialConfiguration(first, charter)) {
       this.violate(node, 'Two charters are proposed in one ballot.', words(first), words(charter));
     }
     if (disks.size === 1 && !this.record.isProposable(record)) {
@@ -105,8 +110,8 @@ class Agreeing implements ClusterMonitor {
       if (disks.size >= this.expect) this.chosen = { ballot, charter, disks };
     } else if (
       compareBallots(ballot, chosen.ballot) > 0 &&
-      !sameCharter(chosen.charter, charter) &&
-      !this.record.isApartFrom(record, chosen.disks)
+      !isSameInitialConfiguration(chosen.charter, charter) &&
+      !this.record.hasDisjointQuorum(record, chosen.disks)
     ) {
       this.violate(
         node,
@@ -119,7 +124,7 @@ class Agreeing implements ClusterMonitor {
 
   /** An operator's charter, and one from before the run, need no quorum. */
   private decides(node: number, charter: Charter): void {
-    if (this.prepared.has(charter.cluster) || this.asked.isAskedFor(node, charter)) return;
+    if (this.prepared.has(charter.cluster) || this.asked.isRequested(node, charter)) return;
     if (this.expect > 0 && this.record.isChosen(charter)) return;
     this.violate(
       node,

@@ -214,7 +214,7 @@ class EvictionWatch implements ClusterMonitor {
   private departed(departure: Departure, state: MemberState): void {
     const { member } = departure;
     this.report.exercise('removed-for-a-reason');
-    if (this.requests.explaining(member.id, 'removed', state.durable.term).length > 0) return;
+    if (this.requests.requestsFor(member.id, 'removed', state.durable.term).length > 0) return;
     if (member.suffrage !== 'voter' && (!this.hearing.tookPart(member) || this.isJoining(member, state)))
       return;
     if (this.rule === null) {

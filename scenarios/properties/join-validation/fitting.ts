@@ -1,7 +1,7 @@
 import type { ControllerState, MembershipMessage } from '../../../core/controller/index.ts';
 import { asController } from '../../raft-cluster/types.ts';
 import type { Reporter, View } from '../cluster.ts';
-import { foundingOn } from '../founding-record.ts';
+import { bootstrapStateOf } from '../founding-record.ts';
 import type { JoinAudit } from './join-progress.ts';
 
 type Finding = Extract<MembershipMessage, { kind: 'join-finding' }>;
@@ -47,7 +47,7 @@ export class ConsistencyCheck {
   /** Records whether a node takes part in an undecided bootstrap when it responds to a consistency check. */
   onResponseSent(target: number, { join, finding }: Finding): void {
     if (finding.layer !== 'consistency') return;
-    const bootstrap = foundingOn(this.view.durable(target));
+    const bootstrap = bootstrapStateOf(this.view.durable(target));
     const isUndecided = bootstrap !== null && bootstrap.decided === null && bootstrap.promised.round > 0;
     if (!isUndecided) this.outsideBootstrap.add(`${join}/${target}`);
   }

@@ -283,7 +283,7 @@ class JoinValidationMonitor implements ClusterMonitor {
     for (const { id, incarnation } of was.configuration.members) {
       if (hasMember(now.configuration, id, incarnation) || this.explainedRemovals.has(`${id}/${incarnation}`))
         continue;
-      if (this.requests.explaining(id, 'removed', now.durable.term).length > 0) continue;
+      if (this.requests.requestsFor(id, 'removed', now.durable.term).length > 0) continue;
       this.atomicity.violate(leader, `removes ${this.view.name(id)} without a reason`, {
         expected: 'a change of suffrage that keeps the member, or a reason to remove it',
         seen: 'a configuration without it',

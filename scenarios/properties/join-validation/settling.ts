@@ -3,10 +3,10 @@ import { SECOND } from '../../../sim/index.ts';
 import type { Micros, ViolationDetail } from '../../../sim/index.ts';
 import { asController } from '../../raft-cluster/types.ts';
 import type { AboveRaft } from '../../raft-cluster/system.ts';
-import { livenessIsJudged, longestRoundTrip } from '../bounds.ts';
+import { isLivenessChecked, longestRoundTrip } from '../bounds.ts';
 import type { Member, Reporter, View, ClusterContext } from '../cluster.ts';
 import type { Connectivity } from '../connectivity.ts';
-import { reminder } from '../alarms.ts';
+import { wakeUpScheduler } from '../alarms.ts';
 import { joinStateOf } from './initialised.ts';
 import type { JoinAtomicity } from './promises.ts';
 import { memberKey } from './committed-members.ts';
@@ -83,12 +83,12 @@ export class JoinCompletion {
     const { bindTimeout, standingInterval, reservationTime } = controller.join;
     const { electionTimeout } = context.options;
     const trips = 5 * longestRoundTrip(context) + 10 * context.profile.disk.latency[1];
-    this.isChecked = livenessIsJudged(context);
+    this.isChecked = isLivenessChecked(context);
     this.reservationTime = reservationTime;
     this.bindBound = bindTimeout + 2 * electionTimeout + trips + 2 * SECOND;
     this.leaveBound = 2 * standingInterval + 3 * electionTimeout + trips + 2 * SECOND;
     this.releaseBound = trips + SECOND;
-    this.scheduleCheck = reminder(view, report, SECOND);
+    this.scheduleCheck = wakeUpScheduler(view, report, SECOND);
   }
 
   /** Records that a node has gained or lost leadership. */

@@ -1,72 +1,73 @@
 import type { LeaderlessEpisode, LeaderlessLevel } from '../../../core/controller/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 
-/** The levels, by how many of them have been reported. */
+/** The levels of an episode, indexed by the number of levels that have been reported. */
 export const LEVELS: readonly LeaderlessLevel[] = ['none', 'warning', 'critical'];
 
 /**
- * When one controller knew a leader, by its own clock, and the leaderless episodes that follow from it: an episode starts
- * when it stops knowing a leader, and ends when a leader has then been known without a break for a minimum, dated to the
- * start of that sighting. Kept from the released states of Raft alone: what the controller makes of them is not asked.
+ * Derives one controller's leaderless episodes from its visible Raft states, independently of the
+ * controller's own bookkeeping. An episode starts when the controller stops knowing a leader. It ends once a
+ * leader has been known without interruption for `settledAfter`, and its end is dated to the first contact
+ * with that leader. All times are local.
  */
-export class EpisodeAccount {
+export class EpisodeModel {
   private readonly settledAfter: Micros;
-  /** Own clock at which the present episode began; -1 while there is none. */
+  /** The local time at which the current episode began, or -1 if there is none. */
   since = -1;
-  /** Own clock at which the leader known now was sighted within the episode; -1 while none is known. */
-  sightedAt = -1;
-  /** How many levels have been reported in the present episode. */
-  said = 0;
-  /** Whether a leader was sighted, and lost again, within the present episode. */
-  flapped = false;
-  /** Episodes that have ended since the controller started, as they ought to be remembered. */
+  /** The local time within the episode since which a leader has been known, or -1 while none is known. */
+  leaderKnownSince = -1;
+  /** The number of levels that have been reported in the current episode. */
+  reportedLevels = 0;
+  /** Whether a leader has appeared and disappeared again within the current episode. */
+  hasFlapped = false;
+  /** The episodes that have ended since the controller started, as its history should record them. */
   readonly ended: LeaderlessEpisode[] = [];
 
   constructor(settledAfter: Micros) {
     this.settledAfter = settledAfter;
   }
 
-  /** Whether no leader is known by a controller that ought to mind. */
-  get leaderless(): boolean {
-    return this.since >= 0 && this.sightedAt < 0;
+  /** Whether an episode is in progress and the controller knows no leader at the moment. */
+  get isLeaderless(): boolean {
+    return this.since >= 0 && this.leaderKnownSince < 0;
   }
 
-  /** The controller starts: it remembers nothing. */
+  /** Forgets all episodes, as a restart of the controller does. */
   reset(): void {
     this.leave();
     this.ended.length = 0;
   }
 
-  /** The controller belongs to a cluster no more, and need not mind. */
+  /** Discards the current episode, because the controller no longer belongs to a cluster. */
   leave(): void {
     this.since = -1;
-    this.sightedAt = -1;
-    this.said = 0;
-    this.flapped = false;
+    this.leaderKnownSince = -1;
+    this.reportedLevels = 0;
+    this.hasFlapped = false;
   }
 
-  lost(at: Micros): void {
+  onLeaderLost(at: Micros): void {
     this.settle(at);
     if (this.since < 0) {
       this.since = at;
-      this.said = 0;
-      this.flapped = false;
-    } else if (this.sightedAt >= 0) {
-      this.flapped = true;
+      this.reportedLevels = 0;
+      this.hasFlapped = false;
+    } else if (this.leaderKnownSince >= 0) {
+      this.hasFlapped = true;
     }
-    this.sightedAt = -1;
+    this.leaderKnownSince = -1;
   }
 
-  sighted(at: Micros): void {
-    if (this.leaderless) this.sightedAt = at;
+  onLeaderKnown(at: Micros): void {
+    if (this.isLeaderless) this.leaderKnownSince = at;
   }
 
-  /** Ends the episode if the leader sighted has stayed by now. */
+  /** Ends the episode if the known leader has stayed for long enough by the local time `at`. */
   settle(at: Micros): void {
-    if (this.since < 0 || this.sightedAt < 0 || at - this.sightedAt < this.settledAfter) return;
-    const length = this.sightedAt - this.since;
-    this.ended.push({ since: this.since, length, level: LEVELS[this.said] ?? 'none' });
+    if (this.since < 0 || this.leaderKnownSince < 0 || at - this.leaderKnownSince < this.settledAfter) return;
+    const length = this.leaderKnownSince - this.since;
+    this.ended.push({ since: this.since, length, level: LEVELS[this.reportedLevels] ?? 'none' });
     this.since = -1;
-    this.sightedAt = -1;
+    this.leaderKnownSince = -1;
   }
 }

@@ -50,7 +50,7 @@ import type {
   ClusterContext,
 } from '../cluster.ts';
 import { Connectivity } from '../connectivity.ts';
-import { Watched } from './watched.ts';
+import { WarningTracker } from './watched.ts';
 
 const info = (
   id: string,
@@ -59,14 +59,14 @@ const info = (
   sentence: string,
 ): PropertyInfo => ({ id, sentence, requirements, kind });
 
-/** What {@link leaderlessWarning} checks. */
+/** The properties that {@link leaderlessWarning} checks. */
 const LEADERLESS_WARNING: readonly PropertyInfo[] = [
   {
     ...info(
       'warns-when-leaderless',
       'eventually',
       ['C4', 'S4.1', 'S4.2'],
-      'A controller warns, at each level, before 1 s of running time without a leader has accumulated past the threshold within the episode.',
+      'A controller reports each warning level before it has run for 1 s past the threshold of that level without a leader.',
     ),
     bounds: { leaderlessWarningDelayMs: 1_000 },
     measureDescriptions: { leaderlessWarningDelayMs: 'Delay of the warning after its threshold' },
@@ -75,7 +75,7 @@ const LEADERLESS_WARNING: readonly PropertyInfo[] = [
     'rearms',
     'eventually',
     ['C4', 'S4.3'],
-    'A controller also warns in an episode that follows an earlier, ended one.',
+    'A controller also warns in a new episode after an earlier one has ended.',
   ),
   info(
     'flapping-does-not-silence',
@@ -117,27 +117,36 @@ const LEADERLESS_WARNING: readonly PropertyInfo[] = [
 
 type State = ClusterTypes['State'];
 
-/** Whether controllers that know no leader warn, once and in time, and no others do (S4). */
+/**
+ * Returns the family of properties that ensure that controllers without a leader warn once and in time, and
+ * that no others warn (requirement S4).
+ */
 export function leaderlessWarning(context: ClusterContext, controller: AboveRaft): ClusterFamily {
   return {
     name: 'leaderless-warning',
     properties: LEADERLESS_WARNING,
-    monitor: (view, report) => new LeaderlessWarning(context, controller, view, report),
+    monitor: (view, report) => new LeaderlessWarningMonitor(context, controller, view, report),
   };
 }
 
 /** The monitor's record of one controller. */
 interface ControllerRecord {
-  readonly tracker: Watched;
+  readonly tracker: WarningTracker;
   /** The local time at which the step that is waiting for a save began, or -1 if no step is waiting. */
   savingSince: number;
   /** The last step that saved: the number of the event that released it, and the local time at which it began. */
   lastSavingStep: { readonly releasedIn: number; readonly beganAt: number } | undefined;
 }
 
-/** Tells each controller's own checker when it came to know a leader or knew none, and what it said. */
-class LeaderlessWarning implements ClusterMonitor {
-  /** The latter two, because a step that saves anything is dated to its beginning. */
+/**
+ * Passes each controller's changes of leader and its reports to its tracker, dated to the start of their
+ * steps.
+ */
+class LeaderlessWarningMonitor implements ClusterMonitor {
+  /**
+   * Steps that save are needed even if Raft's state is unchanged, because their reports are dated to the
+   * start of the step.
+   */
   readonly stepsOf = ['raft', 'saved'];
   readonly sendsOf = [];
   private readonly view: View;
@@ -154,7 +163,7 @@ class LeaderlessWarning implements ClusterMonitor {
     this.parts = [this.connectivity];
     for (let node = 0; node < view.nodeCount; node += 1) {
       if (!view.isMember(node)) continue;
-      const tracker = new Watched(view, report, this.connectivity, node, controller.leaderless);
+      const tracker = new WarningTracker(view, report, this.connectivity, node, controller.leaderless);
       this.controllers.push({ tracker, savingSince: -1, lastSavingStep: undefined });
     }
   }
@@ -177,19 +186,20 @@ class LeaderlessWarning implements ClusterMonitor {
     const now = asController(after);
     if (now === undefined) return;
     const was = asController(before);
-    if (was !== undefined && was.raft === now.raft && !tracker.waiting) return;
+    if (was !== undefined && was.raft === now.raft && !tracker.hasPendingReports) return;
     const beganAt = hasSaved ? savingSince : this.view.localClock(node);
     // If this step did not save, pending reports belong to earlier steps, and are checked against the earlier state.
-    if (!hasSaved) tracker.judge();
-    if (was === undefined) tracker.started(now.raft, beganAt);
-    else if (knowledgeChanged(was.raft, now.raft)) tracker.changed(was.raft, now.raft, beganAt);
-    tracker.judge();
+    if (!hasSaved) tracker.checkReports();
+    if (was === undefined) tracker.onStart(now.raft, beganAt);
+    else if (hasLeaderOrMembershipChanged(was.raft, now.raft))
+      tracker.onRaftChange(was.raft, now.raft, beganAt);
+    tracker.checkReports();
   }
 
   onNote(node: number, note: ClusterTypes['Note']): void {
     if (note.kind !== 'leaderless' && note.kind !== 'leaderless-ended') return;
     const record = this.controllers[node];
-    record?.tracker.said(note, this.stepStartOf(node, record), record.savingSince >= 0);
+    record?.tracker.onReport(note, this.stepStartOf(node, record), record.savingSince >= 0);
     // The report may belong to a step that is released later in this event, so check it again after the event.
     this.report.wakeAt(this.view.now);
   }
@@ -197,18 +207,18 @@ class LeaderlessWarning implements ClusterMonitor {
   onStop(node: number): void {
     const record = this.controllers[node];
     if (record === undefined) return;
-    if (record.savingSince === -1) record.tracker.judge();
+    if (record.savingSince === -1) record.tracker.checkReports();
     record.savingSince = -1;
-    record.tracker.stopped();
+    record.tracker.onStop();
   }
 
   onConditions(): void {
-    for (const { tracker } of this.controllers) tracker.conditionsChanged();
+    for (const { tracker } of this.controllers) tracker.onConditions();
   }
 
   onWake(): void {
     for (const { tracker, savingSince } of this.controllers) {
-      if (savingSince === -1) tracker.judge();
+      if (savingSince === -1) tracker.checkReports();
       tracker.wake();
     }
   }
@@ -222,7 +232,7 @@ class LeaderlessWarning implements ClusterMonitor {
   }
 }
 
-function knowledgeChanged(was: MemberState, now: MemberState): boolean {
+function hasLeaderOrMembershipChanged(was: MemberState, now: MemberState): boolean {
   return (
     was.leader !== now.leader ||
     was.configuration.members !== now.configuration.members ||

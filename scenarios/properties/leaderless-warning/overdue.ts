@@ -2,101 +2,110 @@ import type { Micros } from '../../../sim/index.ts';
 import type { View } from '../cluster.ts';
 import type { Connectivity } from '../connectivity.ts';
 import { SLOW_SAVE } from '../bounds.ts';
-import type { EpisodeAccount } from './episode.ts';
+import type { EpisodeModel } from './episode.ts';
 
-/** This much running time without a leader may go by past a threshold until it is reported. */
+/** The running time without a leader that may pass between a threshold and the report of its level. */
 const GRACE: Micros = 1_000_000;
 
 /**
- * For how long one controller has run without a leader past each threshold, within the present episode, without having
- * reported it. Time in which it is paused, waits for a blocked save, or knows a leader does not count.
+ * Accumulates, for each level, how long one controller has run past the threshold in the current episode
+ * without reporting it. Time in which the controller is paused, has a drifting clock, waits for a slow save,
+ * or knows a leader does not count.
  */
-export class Overdue {
+export class OverdueTimer {
   private readonly view: View;
   private readonly connectivity: Connectivity;
   private readonly node: number;
-  private readonly account: EpisodeAccount;
+  private readonly episodes: EpisodeModel;
   private readonly thresholds: readonly Micros[];
   private readonly accumulated: number[] = [];
   private countedFrom = 0;
   /**
-   * How long a save held up the step in which the leader was last lost, and the level that was to be reported next: its timer started
-   * as much later.
+   * The time by which a save delayed the step that last lost the leader. The timer for `delayedLevel`, the
+   * next level at that moment, started that much later.
    */
-  private heldUp: Micros = 0;
-  private heldLevel = 0;
-  private running = false;
+  private saveDelay: Micros = 0;
+  private delayedLevel = 0;
+  private isRunning = false;
 
   constructor(
     view: View,
     connectivity: Connectivity,
     node: number,
-    account: EpisodeAccount,
+    episodes: EpisodeModel,
     thresholds: readonly Micros[],
   ) {
     this.view = view;
     this.connectivity = connectivity;
     this.node = node;
-    this.account = account;
+    this.episodes = episodes;
     this.thresholds = thresholds;
     this.reset();
   }
 
-  /** An episode begins. */
+  /** Clears the accumulated times at the start of an episode. */
   reset(): void {
     this.accumulated.length = 0;
     for (let i = 0; i < this.thresholds.length; i += 1) this.accumulated.push(0);
     this.countedFrom = this.view.now;
-    this.heldUp = 0;
+    this.saveDelay = 0;
   }
 
-  /** A leader was lost in a step that began at this time of the node's own clock: the timer for the next level starts. */
-  lost(at: Micros): void {
-    this.heldUp = Math.max(0, this.view.localClock(this.node) - at);
-    this.heldLevel = this.account.said;
+  /** Records the save delay of the step that lost the leader, which began at the local time `at`. */
+  onLeaderLost(at: Micros): void {
+    this.saveDelay = Math.max(0, this.view.localClock(this.node) - at);
+    this.delayedLevel = this.episodes.reportedLevels;
   }
 
-  /** Counts up to now. To be called before anything changes that it depends on. */
-  count(): void {
-    const { view, node, account } = this;
+  /** Accumulates the time up to now. It must be called before the episode or the node's condition changes. */
+  accumulate(): void {
+    const { view, node, episodes } = this;
     const span = view.now - this.countedFrom;
     this.countedFrom = view.now;
-    if (!this.running || !account.leaderless) return;
+    if (!this.isRunning || !episodes.isLeaderless) return;
     const saving = view.savingSince(node);
     const blocked = saving >= 0 && view.now - saving > SLOW_SAVE ? view.now - saving : 0;
-    for (let level = account.said; level < this.thresholds.length; level += 1) {
-      const past = view.localClock(node) - account.since - this.after(level);
+    for (let level = episodes.reportedLevels; level < this.thresholds.length; level += 1) {
+      const past = view.localClock(node) - episodes.since - this.dueAgeOf(level);
       const counts = Math.min(span, past) - blocked;
       if (counts > 0) this.accumulated[level] = (this.accumulated[level] ?? 0) + counts;
     }
   }
 
-  /** When a level is due, counted from the beginning of the episode. */
-  private after(level: number): Micros {
-    return (this.thresholds[level] ?? 0) + (level === this.heldLevel ? this.heldUp : 0);
+  /** Returns the age of the episode at which a level is due. */
+  private dueAgeOf(level: number): Micros {
+    return (this.thresholds[level] ?? 0) + (level === this.delayedLevel ? this.saveDelay : 0);
   }
 
-  /** The conditions have changed. */
+  /** Updates whether the node is running after a change of the conditions. */
   refresh(): void {
-    this.running = this.connectivity.runs(this.node);
+    this.isRunning = this.connectivity.runs(this.node);
   }
 
-  /** Running time past the threshold of a level, as last counted. */
-  past(level: number): Micros {
+  /** Returns the running time past the threshold of a level, as of the last accumulation. */
+  timePast(level: number): Micros {
     return this.accumulated[level] ?? 0;
   }
 
-  /** Whether the next level ought to have been reported by now. */
-  get late(): boolean {
-    const { account } = this;
-    return account.leaderless && account.said < this.thresholds.length && this.past(account.said) >= GRACE;
+  /** Whether the next level should have been reported by now. */
+  get isOverdue(): boolean {
+    const { episodes } = this;
+    return (
+      episodes.isLeaderless &&
+      episodes.reportedLevels < this.thresholds.length &&
+      this.timePast(episodes.reportedLevels) >= GRACE
+    );
   }
 
-  /** True time at which the next level will be late, if nothing changes; -1 if that cannot be. */
+  /**
+   * The true time at which the next level will be overdue if nothing changes, or -1 if it cannot become
+   * overdue.
+   */
   get dueAt(): Micros {
-    const { account, view, node } = this;
-    if (!this.running || !account.leaderless || account.said >= this.thresholds.length) return -1;
-    const crossing = view.trueTimeOf(node, account.since + this.after(account.said));
-    return Math.max(crossing, view.now) + Math.max(1, GRACE - this.past(account.said));
+    const { episodes, view, node } = this;
+    if (!this.isRunning || !episodes.isLeaderless || episodes.reportedLevels >= this.thresholds.length)
+      return -1;
+    const crossing = view.trueTimeOf(node, episodes.since + this.dueAgeOf(episodes.reportedLevels));
+    return Math.max(crossing, view.now) + Math.max(1, GRACE - this.timePast(episodes.reportedLevels));
   }
 }

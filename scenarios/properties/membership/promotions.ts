@@ -59,7 +59,7 @@ export class Promotions {
   }
 
   private check(node: number, id: number, state: MemberState, role: Lead): void {
-    if (!this.trust.steady) return;
+    if (!this.trust.isTrusted) return;
     this.report.exercise('promoted-when-caught-up');
     const bar = this.committedBefore(this.view.now - this.sinceBar(node, role));
     const match = role.progress[id]?.match ?? 0;

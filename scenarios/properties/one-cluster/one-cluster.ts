@@ -4,9 +4,9 @@ import { asController } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { AboveRaft } from '../../raft-cluster/system.ts';
 import { memberNodes } from '../../facts/members.ts';
-import { leaderReturnsWithin, timeoutsLeaveTime } from '../bounds.ts';
+import { leaderReturnsWithin, areTimeoutsSufficient } from '../bounds.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } from '../cluster.ts';
-import { AskedFoundings, FoundingRecord, foundingOn } from '../founding-record.ts';
+import { OperatorBootstraps, BootstrapHistory, bootstrapStateOf } from '../founding-record.ts';
 import { Connectivity } from '../connectivity.ts';
 import { PossibleFounders, truthfulSince } from './possible-founders.ts';
 
@@ -53,8 +53,8 @@ class OneCluster implements ClusterMonitor {
   private readonly connectivity: Connectivity;
   private readonly bound: number;
   private readonly expect: number;
-  private readonly record: FoundingRecord;
-  private readonly asked = new AskedFoundings();
+  private readonly record: BootstrapHistory;
+  private readonly asked = new OperatorBootstraps();
   /** Who founds it themselves; elsewhere the cluster is there from the start. */
   private readonly founds: boolean;
   /** Whether the settings let a leader stay in contact: founding needs none, but only a leader joins the others. */
@@ -74,10 +74,10 @@ class OneCluster implements ClusterMonitor {
     this.connectivity = Connectivity.of(context, view);
     this.parts = [this.connectivity, this.asked];
     this.founds = controller.bootstrapExpect > 0;
-    this.leads = timeoutsLeaveTime(context);
+    this.leads = areTimeoutsSufficient(context);
     this.bound = WAITS * controller.retry.max + leaderReturnsWithin(context);
     this.expect = controller.bootstrapExpect;
-    this.record = new FoundingRecord(this.expect);
+    this.record = new BootstrapHistory(this.expect);
   }
 
   onConditions(): void {
@@ -86,12 +86,12 @@ class OneCluster implements ClusterMonitor {
   }
 
   onDurable(node: number, before: ClusterTypes['Durable'] | undefined, after: ClusterTypes['Durable']): void {
-    const now = foundingOn(after);
+    const now = bootstrapStateOf(after);
     if (!this.founds || now === null || !('membership' in after)) return;
-    const was = foundingOn(before);
+    const was = bootstrapStateOf(before);
     if (now === was) return;
-    this.record.take(after.membership.joining.incarnation, was, now);
-    if (now.decided !== null) this.asked.isAskedFor(node, now.decided);
+    this.record.record(after.membership.joining.incarnation, was, now);
+    if (now.decided !== null) this.asked.isRequested(node, now.decided);
   }
 
   onStep(node: number, before: ClusterTypes['State'] | undefined, after: ClusterTypes['State']): void {
@@ -180,6 +180,6 @@ class OneCluster implements ClusterMonitor {
   /** An operator's founding needs no quorum; for any other, a quorum must have known nothing of the first. */
   private isExcused(cluster: number): boolean {
     if (this.asked.has(cluster)) return true;
-    return this.record.isFoundedApart(cluster, this.cluster, this.asked.has(this.cluster));
+    return this.record.wasBootstrappedSeparately(cluster, this.cluster, this.asked.has(this.cluster));
   }
 }

@@ -1,7 +1,7 @@
 import { asController, asService } from '../../raft-cluster/types.ts';
 import { memberNodes } from '../../facts/members.ts';
 import type { View } from '../cluster.ts';
-import { foundingOn } from '../founding-record.ts';
+import { bootstrapStateOf } from '../founding-record.ts';
 import { WORKING_LOSS } from '../bounds.ts';
 
 /** Who can found a cluster together at this instant, and find each other. */
@@ -27,7 +27,7 @@ export class PossibleFounders {
   founders(): readonly number[] | null {
     const founders = new Set<number>();
     for (const node of this.all) {
-      const accepted = foundingOn(this.view.durable(node))?.accepted ?? null;
+      const accepted = bootstrapStateOf(this.view.durable(node))?.accepted ?? null;
       if (accepted === null) continue;
       founders.add(node);
       for (const founder of accepted.charter.founders) founders.add(founder.node);

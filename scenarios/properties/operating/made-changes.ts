@@ -1,15 +1,15 @@
 import type { OperatorOutcome } from '../../../core/controller/index.ts';
 import type { Configuration, Member, MemberState, Reporter, View } from '../cluster.ts';
 import { sameMembers } from '../log-reading.ts';
-import { isCertain } from '../operator-requests.ts';
-import type { Change, OperatorRequest, OperatorRequests } from '../operator-requests.ts';
+import { isDefiniteRefusal } from '../operator-requests.ts';
+import type { MemberChange, OperatorRequest, OperatorRequests } from '../operator-requests.ts';
 
 /** A change that a leader has appended, and the requests that explain it. */
 interface Made {
   readonly leader: number;
   readonly configuration: Configuration;
   readonly target: number;
-  readonly change: Change;
+  readonly change: MemberChange;
   readonly explainedBy: Set<number>;
   /** Every request that explained it was refused for certain. */
   blamed: boolean;
@@ -44,7 +44,7 @@ export class MadeChanges {
       const change = changeOf(member, configuration.members);
       if (change === undefined) continue;
       if (change === 'removed' && this.givenUp.has(`${member.id}/${member.incarnation}`)) continue;
-      const requests = this.requests.explaining(member.id, change, now.durable.term);
+      const requests = this.requests.requestsFor(member.id, change, now.durable.term);
       if (change !== 'removed') this.isExplained(leader, member, change, requests);
       if (requests.length === 0) continue;
       const explainedBy = new Set(requests.map(({ request }) => request));
@@ -56,7 +56,7 @@ export class MadeChanges {
   private isExplained(
     leader: number,
     { id, suffrage }: Member,
-    change: Change,
+    change: MemberChange,
     requests: readonly OperatorRequest[],
   ): void {
     this.report.exercise('suffrage-is-asked-for');
@@ -73,7 +73,7 @@ export class MadeChanges {
 
   /** An operator's request is answered. */
   answered(request: number, outcome: OperatorOutcome): void {
-    if (!isCertain(outcome)) return;
+    if (!isDefiniteRefusal(outcome)) return;
     this.report.exercise('refused-wish-changes-nothing');
     for (const each of this.made) {
       // Another request may explain the change, whether its outcome is known or not.
@@ -106,7 +106,7 @@ export class MadeChanges {
 }
 
 /** How a member has changed; undefined if that needs no request. A staging member becomes a voter by itself. */
-function changeOf(member: Member, after: readonly Member[]): Change | undefined {
+function changeOf(member: Member, after: readonly Member[]): MemberChange | undefined {
   const now = after.find(({ id, incarnation }) => id === member.id && incarnation === member.incarnation);
   if (now === undefined) return 'removed';
   if (now.suffrage === member.suffrage) return undefined;

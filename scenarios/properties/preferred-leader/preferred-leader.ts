@@ -5,11 +5,11 @@ import type { PropertyInfo } from '../../../sim/index.ts';
 import type { AboveRaft } from '../../raft-cluster/system.ts';
 import { asController } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
-import { leadersAreSteady, livenessIsJudged } from '../bounds.ts';
+import { leadersAreSteady, isLivenessChecked } from '../bounds.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } from '../cluster.ts';
 import { lastIndexOf, memberOf } from '../log-reading.ts';
 import { Connectivity } from '../connectivity.ts';
-import { reminder } from '../alarms.ts';
+import { wakeUpScheduler } from '../alarms.ts';
 
 /** What {@link PreferredLeader} checks. */
 const PREFERRED_LEADER: readonly PropertyInfo[] = [
@@ -87,8 +87,8 @@ class PreferredLeader implements ClusterMonitor {
     this.delay = controller.preference.preferredLeaderDelay;
     this.electionTimeout = context.options.electionTimeout;
     // A leader whose lease has gaps cannot judge whether another node would be a better one.
-    this.judged = livenessIsJudged(context) && leadersAreSteady(context);
-    this.lookAgain = reminder(view, report, LOOK);
+    this.judged = isLivenessChecked(context) && leadersAreSteady(context);
+    this.lookAgain = wakeUpScheduler(view, report, LOOK);
     for (let node = 0; node < view.nodeCount; node += 1) {
       this.leaderships.push(null);
       this.attemptedAt.push(0);

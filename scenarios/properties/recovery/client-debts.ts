@@ -1,6 +1,6 @@
 import type { ClientOutcome } from '../../raft-cluster/client-state.ts';
 import { memberNodes } from '../../facts/members.ts';
-import { isHeld } from '../balancer-of.ts';
+import { isKeptFromLeader } from '../balancer-of.ts';
 import type { View, ClusterContext } from '../cluster.ts';
 
 /** An operation that a client was asked for. */
@@ -74,10 +74,10 @@ export class ClientDebts {
     this.due = due;
     this.isSwarm = context.drawnTimeouts === true;
     // A client gives up at the first attempt that ends after its patience, by a clock that may run slow.
-    this.patience = SLOW_CLOCK * (context.clientPatience ?? 0) + 4 * (context.clientAttempt ?? 0);
-    const round = (memberNodes(view).length + 1) * (context.clientAttempt ?? 0);
-    this.attempt = SLOW_CLOCK * (context.clientAttempt ?? 0) + PAUSE;
-    this.persistent = (context.clientPatience ?? 0) >= round;
+    this.patience = SLOW_CLOCK * (context.clientTimeout ?? 0) + 4 * (context.clientAttemptTimeout ?? 0);
+    const round = (memberNodes(view).length + 1) * (context.clientAttemptTimeout ?? 0);
+    this.attempt = SLOW_CLOCK * (context.clientAttemptTimeout ?? 0) + PAUSE;
+    this.persistent = (context.clientTimeout ?? 0) >= round;
     this.inVain = ROUNDS * SLOW_CLOCK * round;
   }
 
@@ -118,7 +118,7 @@ export class ClientDebts {
     }
     // A client that gives up sooner may have asked none but members that are down.
     if (reason === 'TIMEOUT' && (unlucky || !this.persistent)) return;
-    if (isHeld(this.view, node)) return;
+    if (isKeptFromLeader(this.view, node)) return;
     if (reason === 'OVERLOADED' && this.view.now - Math.max(waiting, this.due) < this.inVain) return;
     const why = driven ? `${reason}: more clients write than \`maxSessions\` allows` : reason;
     const what = `a fresh ${operation.op} of ${this.view.name(node)} ended ${outcome.status} (${why})`;
@@ -153,7 +153,7 @@ export class ClientDebts {
       .filter(({ node, write }) => !(write ? this.wrote : this.read).has(node))
       .map(({ what }) => what);
     for (const { node, op, at } of this.open.values()) {
-      if (at + this.patience <= this.view.now && !isHeld(this.view, node))
+      if (at + this.patience <= this.view.now && !isKeptFromLeader(this.view, node))
         owed.push(`${this.view.name(node)} never got a response to its ${op}`);
     }
     return owed;

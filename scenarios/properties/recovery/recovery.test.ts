@@ -276,15 +276,15 @@ describe('recovers', () => {
   });
 
   it('does not hold it against the cluster that a client gives up before it has asked everybody', () => {
-    const asked = (clientPatience: number): readonly string[] => {
-      const b = bench({ clientPatience });
+    const asked = (clientTimeout: number): readonly string[] => {
+      const b = bench({ clientTimeout });
       settle(b);
       b.pass(2 * within);
       b.respond(CLIENT, b.request(CLIENT, put), unknown);
       later(b);
       return b.end().violated;
     };
-    const everybody = 4 * (context.clientAttempt ?? 0);
+    const everybody = 4 * (context.clientAttemptTimeout ?? 0);
     expect(asked(everybody)).toEqual(['recovers']);
     expect(asked(everybody - 1)).toEqual([]);
   });

@@ -7,7 +7,7 @@ import {
   everywhereWithin,
   leaderReturnsWithin,
   leadersAreSteady,
-  livenessIsJudged,
+  isLivenessChecked,
   longestRoundTrip,
 } from '../bounds.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } from '../cluster.ts';
@@ -85,7 +85,7 @@ class Recovery implements ClusterMonitor {
     this.report = report;
     this.connectivity = Connectivity.of(context, view);
     this.parts = [this.connectivity];
-    this.judged = livenessIsJudged(context);
+    this.judged = isLivenessChecked(context);
     this.steady = leadersAreSteady(context);
     this.bound = leaderReturnsWithin(context);
     const roundTrip = longestRoundTrip(context);

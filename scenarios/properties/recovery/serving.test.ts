@@ -4,7 +4,7 @@ import { replicatedMachine } from '../../../core/controller/index.ts';
 import { SECOND } from '../../../sim/index.ts';
 import type { Fault } from '../../../sim/index.ts';
 import type { ClientOutcome, ClientState } from '../../raft-cluster/client-state.ts';
-import { livenessIsJudged } from '../bounds.ts';
+import { isLivenessChecked } from '../bounds.ts';
 import type { ClusterContext } from '../cluster.ts';
 import { Bench } from '../testing/bench.ts';
 import { context, voters } from '../testing/building.ts';
@@ -87,7 +87,7 @@ describe('a cluster whose clients are served nothing', () => {
       { network, disk: { latency: [0, 200_000] }, clocks },
     ];
     for (const profile of settings) {
-      expect(livenessIsJudged({ ...context, profile })).toBe(false);
+      expect(isLivenessChecked({ ...context, profile })).toBe(false);
       const b = cluster({ profile });
       for (let a = 0; a <= CLIENT; a += 1) {
         const { loss, latency } = profile.network;

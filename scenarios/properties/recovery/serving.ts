@@ -5,8 +5,8 @@ import type { ClientOutcome } from '../../raft-cluster/client-state.ts';
 import { asClient, asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import { memberNodes } from '../../facts/members.ts';
-import { SLOW_SAVE, leaderReturnsWithin, leaseAllowsForLoss, timeoutsLeaveTime } from '../bounds.ts';
-import { isHeld } from '../balancer-of.ts';
+import { SLOW_SAVE, leaderReturnsWithin, leaseAllowsForLoss, areTimeoutsSufficient } from '../bounds.ts';
+import { isKeptFromLeader } from '../balancer-of.ts';
 import type {
   ClusterFamily,
   ClusterMonitor,
@@ -16,7 +16,7 @@ import type {
   ClusterContext,
 } from '../cluster.ts';
 import { hasRunningMajority } from '../single-leader/working-majority.ts';
-import { takesPart, votersIn } from '../log-reading.ts';
+import { isActiveAs, votersIn } from '../log-reading.ts';
 import { ServedShare } from './served-share.ts';
 import { Undisturbed } from './undisturbed.ts';
 
@@ -89,13 +89,13 @@ class Serving implements ClusterMonitor {
     const withoutLosses =
       leaderReturnsWithin(context) +
       SAVES * context.profile.disk.latency[1] +
-      SLOW_CLOCK * (members + 1) * (context.clientAttempt ?? 0);
+      SLOW_CLOCK * (members + 1) * (context.clientAttemptTimeout ?? 0);
     const arrives = 1 - context.profile.network.loss;
     // A request, an entry, and their answers: each of them may be lost.
     this.bound = Math.ceil(withoutLosses / (arrives * arrives * arrives * arrives));
     const hopeless =
-      context.drawnTimeouts === true && !(timeoutsLeaveTime(context) && leaseAllowsForLoss(context));
-    this.judged = context.clientAttempt !== undefined && !hopeless;
+      context.drawnTimeouts === true && !(areTimeoutsSufficient(context) && leaseAllowsForLoss(context));
+    this.judged = context.clientAttemptTimeout !== undefined && !hopeless;
     // Plain checks may well send all clients to followers, as the remarks on the run say.
     this.share =
       context.drawnTimeouts === true || context.balancer?.check === 'tcp' ? null : new ServedShare();
@@ -226,7 +226,7 @@ class Serving implements ClusterMonitor {
 
   /** Whether a client waits that its load balancer does not keep connected to a server marked down, as its settings say. */
   private isWaiting(): boolean {
-    for (const client of this.open.values()) if (!isHeld(this.view, client)) return true;
+    for (const client of this.open.values()) if (!isKeptFromLeader(this.view, client)) return true;
     return false;
   }
 
@@ -299,7 +299,7 @@ class VotersLost {
   cause(): string {
     this.look();
     const lost = this.latest.members.filter(
-      (member) => member.suffrage === 'voter' && !takesPart(asMember(this.view.state(member.id)), member),
+      (member) => member.suffrage === 'voter' && !isActiveAs(asMember(this.view.state(member.id)), member),
     );
     return 2 * lost.length >= this.most
       ? 'Too many voters have lost their disks.'

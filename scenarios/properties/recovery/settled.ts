@@ -3,7 +3,7 @@ import type { LogIndex } from '../../../core/raft/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 import { asMember } from '../../raft-cluster/types.ts';
 import type { MemberState, View } from '../cluster.ts';
-import { holds, lastIndexOf, sameMembers, takesPart, termOf } from '../log-reading.ts';
+import { hasEntry, lastIndexOf, sameMembers, isActiveAs, termOf } from '../log-reading.ts';
 import { digestOfMachine, digestOfSessions } from '../raft-safety/replicas/reference-fold.ts';
 import type { Connectivity } from '../connectivity.ts';
 
@@ -39,7 +39,7 @@ export function missingFrom(view: View, connectivity: Connectivity, growth: LogG
     if (peer !== undefined && peer.durable.incarnation === member.incarnation && peer.durable.removed) {
       return `${view.name(member.id)} is a member and believes that it was removed`;
     }
-    if (!takesPart(peer, member)) continue;
+    if (!isActiveAs(peer, member)) continue;
     const different = differenceOf(peer, state, due);
     if (different !== null) return `${view.name(member.id)} ${different}`;
     const progress = state.role.progress[member.id];
@@ -59,7 +59,7 @@ function differenceOf(peer: MemberState, leader: MemberState, due: number): stri
   if (peer.durable.term !== leader.durable.term) return `is in term ${peer.durable.term}`;
   if (last < due || last > lastIndexOf(leader.durable.log))
     return `has a log up to ${last} instead of ${due}`;
-  if (!holds(leader.durable, last, termOf(log, last))) return `has another entry at ${last}`;
+  if (!hasEntry(leader.durable, last, termOf(log, last))) return `has another entry at ${last}`;
   if (peer.commit < due) return `has committed ${peer.commit} of ${due}`;
   if (peer.replica.applied < due) return `has applied ${peer.replica.applied} of ${due}`;
   if (!sameMembers(peer.configuration.members, leader.configuration.members)) {

@@ -1,5 +1,5 @@
 import type { Micros } from '../../../sim/index.ts';
-import { answersLeave, longestTransit } from '../bounds.ts';
+import { leaseSlack, longestTransit } from '../bounds.ts';
 import type { MemberState, View, ClusterContext } from '../cluster.ts';
 import { votes } from '../log-reading.ts';
 
@@ -30,7 +30,7 @@ export class SaveBacklog {
     this.transit = longestTransit(context);
     // A heartbeat round waits at most three times: the heartbeat at the peer, the response at the leader, and
     // the leader's next timer.
-    this.maxWait = Math.floor(answersLeave(context) / 3);
+    this.maxWait = Math.floor(leaseSlack(context) / 3);
     // A message that was late before this window no longer affects the leader's quorum contact, which it
     // checks at each heartbeat.
     this.window = leaderLeaseTimeout + 2 * heartbeatInterval;

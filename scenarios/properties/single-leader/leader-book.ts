@@ -51,7 +51,7 @@ export class LeaderRegistry {
 
   /** Checks that no other node holds a lease when a leader's lease may have started or been extended. */
   onLeaseRenewal(node: number, state: MemberState): void {
-    if (this.active.length < 2 || state.role.kind !== 'leader' || !this.trust.steady) return;
+    if (this.active.length < 2 || state.role.kind !== 'leader' || !this.trust.isTrusted) return;
     if (this.view.localClock(node) >= leaseUntil(state)) return;
     for (const other of this.active) {
       if (other === node) continue;
@@ -62,7 +62,7 @@ export class LeaderRegistry {
 
   /** Checks that no other node holds a lease when a member returns 200 on the leader endpoint. */
   onLeaderResponse(node: number): void {
-    if (!this.trust.steady) return;
+    if (!this.trust.isTrusted) return;
     for (const other of this.active) {
       if (other === node) continue;
       this.report.exercise('one-answer-200');

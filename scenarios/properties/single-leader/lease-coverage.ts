@@ -5,10 +5,10 @@ import type { Configuration, Image, MemberState, Reporter, View } from '../clust
 import {
   configurationsIn,
   describeMembers,
-  holds,
+  hasEntry,
   majorityOf,
   sameMembers,
-  takesPart,
+  isActiveAs,
   termOf,
 } from '../log-reading.ts';
 
@@ -75,7 +75,7 @@ export class LeaseCoverage {
    * have changed.
    */
   check(node: number, state: MemberState): void {
-    if (!this.trust.steady) return;
+    if (!this.trust.isTrusted) return;
     const until = leaseUntil(state);
     if (this.view.localClock(node) >= until) return;
     this.report.exercise('lease-covered');
@@ -95,7 +95,7 @@ export class LeaseCoverage {
 
   /** Returns whether a member with this disk image has every entry that is known to be committed. */
   private isElectable(image: Image): boolean {
-    return holds(image, this.committed, this.committedTerm);
+    return hasEntry(image, this.committed, this.committedTerm);
   }
 
   /**
@@ -118,7 +118,7 @@ export class LeaseCoverage {
       const member = members[i];
       if (member === undefined || member.suffrage !== 'voter' || member.id === leader) continue;
       const state = asMember(this.view.state(member.id));
-      if (!takesPart(state, member)) continue;
+      if (!isActiveAs(state, member)) continue;
       if (this.view.trueTimeOf(member.id, guardEnd(state, this.guard)) < end) unguarded += 1;
     }
     return unguarded < majorityOf(members);

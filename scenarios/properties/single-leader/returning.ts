@@ -1,9 +1,9 @@
 import { leaseUntil } from '../../../core/raft/index.ts';
 import { asMember, isBlank } from '../../raft-cluster/types.ts';
 import type { Micros } from '../../../sim/index.ts';
-import { entryWithin, leaderReturnsWithin, livenessIsJudged } from '../bounds.ts';
+import { entryWithin, leaderReturnsWithin, isLivenessChecked } from '../bounds.ts';
 import type { MemberState, Reporter, View, ClusterContext } from '../cluster.ts';
-import { inheritedBacklog, describeMembers, lastIndexOf, takesPart } from '../log-reading.ts';
+import { inheritedBacklog, describeMembers, lastIndexOf, isActiveAs } from '../log-reading.ts';
 import type { Connectivity } from '../connectivity.ts';
 import { hasConnectedMajority } from './working-majority.ts';
 
@@ -41,7 +41,7 @@ export class LeaderLiveness {
     this.connectivity = connectivity;
     this.bound = leaderReturnsWithin(context);
     this.perEntry = entryWithin(context);
-    this.isChecked = livenessIsJudged(context);
+    this.isChecked = isLivenessChecked(context);
   }
 
   /** Restarts the bound after a change of the conditions or of a configuration. */
@@ -150,7 +150,7 @@ export class LeaderLiveness {
       const peer = asMember(there);
       // An initial member that is still blank learns of the bootstrap later; its configuration then changes,
       // which restarts the bound.
-      if (!takesPart(peer, member) || isBlank(there)) continue;
+      if (!isActiveAs(peer, member) || isBlank(there)) continue;
       if (peer.leader !== node || peer.durable.term !== state.durable.term) return false;
     }
     return true;

@@ -4,7 +4,7 @@ import { asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import { leadersAreSteady, longestRoundTrip } from '../bounds.ts';
 import type { Configuration, MemberState, Reporter, View, ClusterContext } from '../cluster.ts';
-import { configurationsIn, describeMembers, majorityOf, takesPart, votes } from '../log-reading.ts';
+import { configurationsIn, describeMembers, majorityOf, isActiveAs, votes } from '../log-reading.ts';
 import type { Connectivity } from '../connectivity.ts';
 import type { SaveBacklog } from './backlog.ts';
 
@@ -125,7 +125,7 @@ export class SteadyLeadership {
     let steady = 0;
     for (const member of configuration.members) {
       if (member.suffrage !== 'voter') continue;
-      if (!takesPart(asMember(this.view.state(member.id)), member)) continue;
+      if (!isActiveAs(asMember(this.view.state(member.id)), member)) continue;
       if (!this.connectivity.heldSince('steady', leader, member.id, from)) continue;
       if (!this.backlog.isBacklogged(leader, member.id, from)) steady += 1;
     }

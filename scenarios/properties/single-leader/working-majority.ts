@@ -1,12 +1,12 @@
 import { asMember, isBlank } from '../../raft-cluster/types.ts';
-import { fewEnough } from '../bounds.ts';
+import { isWithinVoterLimit } from '../bounds.ts';
 import type { Configuration, MemberState, View } from '../cluster.ts';
 import {
   configurationsIn,
   lastIndexOf,
   majorityOf,
   sameMembers,
-  takesPart,
+  isActiveAs,
   termOf,
   votersIn,
   votes,
@@ -26,7 +26,7 @@ export function hasConnectedMajority(view: View, connectivity: Connectivity, fro
   const runs = (node: number): boolean =>
     connectivity.heldSince('works', node, node, from) && !isBlank(view.state(node));
   const { found, inForce, running } = surveyCluster(view, runs);
-  if (found.length === 0 || found.some(({ members }) => !fewEnough(votersIn(members)))) return false;
+  if (found.length === 0 || found.some(({ members }) => !isWithinVoterLimit(votersIn(members)))) return false;
   const areConnected = (a: MemberState, b: MemberState): boolean =>
     connectivity.heldSince('works', a.fixed.self, b.fixed.self, from);
   return (
@@ -160,7 +160,7 @@ function countVoters(configuration: Configuration, among: readonly MemberState[]
   let count = 0;
   for (const member of configuration.members) {
     if (member.suffrage !== 'voter') continue;
-    if (among.some((state) => state.fixed.self === member.id && takesPart(state, member))) count += 1;
+    if (among.some((state) => state.fixed.self === member.id && isActiveAs(state, member))) count += 1;
   }
   return count;
 }

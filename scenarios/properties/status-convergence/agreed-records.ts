@@ -6,44 +6,61 @@ import type { RaftOptions } from '../../../core/raft/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 import { majorityOf } from '../log-reading.ts';
 
-/** With fewer entries in a message than this, or with longer between batches that are applied, records wait for others. */
-const FEW_ENTRIES = 16;
-const SHORT_APPLYING = 5_000;
+/**
+ * The smallest batch size at which a status record does not queue behind clients' entries, so that the bound
+ * applies.
+ */
+const MIN_BATCH_SIZE = 16;
+/** The longest delay between applied batches at which the bound applies, in microseconds. */
+const MAX_APPLY_DELAY = 5_000;
 
 /**
- * record-converges: what is agreed of each controller is the leader's view, on every member that works both ways with the
- * leader. A record is an entry of the log: it comes after what was lost before, which Raft sends again in its own time.
+ * Checks record-converges: on every member that can exchange messages with the leader, the agreed status
+ * record of each controller equals the leader's view. A record is a log entry, so it can be committed only
+ * after earlier lost entries, which Raft resends on its own schedule.
  */
 export class AgreedRecords {
   private readonly view: View;
   private readonly report: Reporter;
   private readonly truth: StatusTruth;
   private readonly options: ClusterContext['options'];
-  /** Whether the bound is promised: where many entries go at once, so that none waits for those of clients, and are applied at once. */
-  private readonly promised: boolean;
-  /** A commit round, and with it the bound. */
+  /**
+   * Whether the bound applies to this run. It requires large batches and a short apply delay, so that no
+   * record waits for clients' entries.
+   */
+  private readonly isBoundChecked: boolean;
+  /** The longest duration of one commit round, in microseconds. */
   private readonly round: number;
+  /** The bound for records: the bound for lists plus one commit round. */
   private readonly bound: number;
-  /** By pair: the beginning of the span whose record has been looked at. */
-  private readonly seen: number[] = [];
-  /** By node: true time since when it has not been handing leadership over, in which it may write nothing; Infinity while it is. */
+  /** By pair: the start of the last period whose deadline has been checked. */
+  private readonly checkedPeriods: number[] = [];
+  /**
+   * By node: the true time since which it has been able to write, or Infinity during a leadership transfer.
+   */
   private readonly writesSince: number[] = [];
-  /** By node: true time by which it has been sent again what was lost before the leader was in reach. */
-  private readonly sentAgain: number[] = [];
-  /** True time by which a majority has: what the leader writes until then is committed behind that. */
-  private majoritySentAgain = 0;
+  /**
+   * By node: the true time by which the leader has resent the messages that were lost before it became
+   * reachable.
+   */
+  private readonly resentBy: number[] = [];
+  /**
+   * The true time by which the leader has resent lost messages to a majority. Newer entries cannot be
+   * committed before then.
+   */
+  private majorityResentBy = 0;
   /** By node: true time at which a leader last listed it as offline after a raised timeout. */
   private readonly timedOutAt: number[] = [];
-  /** The first violation alone is told. */
-  private failed = false;
+  /** Whether the property has been violated. Only the first violation is reported. */
+  private hasFailed = false;
 
-  /** `bound`: within which lists are right. */
+  /** Creates the checker. `bound` is the time within which lists must be correct. */
   constructor(
     context: ClusterContext,
     view: View,
     report: Reporter,
     truth: StatusTruth,
-    promised: boolean,
+    isBoundChecked: boolean,
     bound: number,
   ) {
     this.view = view;
@@ -51,74 +68,85 @@ export class AgreedRecords {
     this.truth = truth;
     this.options = context.options;
     const { maxAppendEntries, applyDelay, heartbeatInterval } = context.options;
-    this.promised = promised && maxAppendEntries >= FEW_ENTRIES && applyDelay <= SHORT_APPLYING;
+    this.isBoundChecked =
+      isBoundChecked && maxAppendEntries >= MIN_BATCH_SIZE && applyDelay <= MAX_APPLY_DELAY;
     const { network, disk } = context.profile;
     this.round = 2 * 2 * network.latency[1] + heartbeatInterval + 4 * disk.latency[1];
     this.bound = bound + this.round;
-    for (let i = 0; i < view.nodeCount * view.nodeCount; i += 1) this.seen.push(-1);
+    for (let i = 0; i < view.nodeCount * view.nodeCount; i += 1) this.checkedPeriods.push(-1);
     for (let node = 0; node < view.nodeCount; node += 1) this.writesSince.push(0);
   }
 
-  /** The truth of some pairs is another, some of it from `latest` on: their bounds run anew. */
-  changed(latest: number): void {
+  /**
+   * Schedules checks for the deadlines that restart after a change of true statuses. `latest` is the latest
+   * of their start times.
+   */
+  onTruthChange(latest: number): void {
     const { view } = this;
     this.report.wakeAt(view.now + this.bound);
     if (latest > view.now) this.report.wakeAt(latest + this.bound);
     const leader = this.truth.leader.node;
-    const by = leader < 0 ? 0 : majoritySentAgainBy(view, leader, this.options, (node) => this.follows(node));
-    if (by === this.majoritySentAgain) return;
-    this.majoritySentAgain = by;
+    const by =
+      leader < 0 ? 0 : majorityResendTimeOf(view, leader, this.options, (node) => this.follows(node));
+    if (by === this.majorityResentBy) return;
+    this.majorityResentBy = by;
     this.report.wakeAt(Math.max(view.now, by + 2 * this.round));
   }
 
-  /** Another span of A and the leader begins: what was on its way to A may have been lost in the one before. */
-  reached(a: number, leader: number): void {
-    const by = sentAgainBy(this.view, leader, a, this.options);
-    this.sentAgain[a] = by;
+  /**
+   * Records when the leader will resend messages that were in flight to a member, and possibly lost, when
+   * their connection changed.
+   */
+  onLeaderLinkChange(a: number, leader: number): void {
+    const by = resendTimeOf(this.view, leader, a, this.options);
+    this.resentBy[a] = by;
     if (by + this.round > this.view.now + this.bound) this.report.wakeAt(by + this.round);
   }
 
-  /** A leader has begun to hand over, or is done with it. */
-  handingOver(node: number, handing: boolean): void {
-    this.writesSince[node] = handing ? Infinity : this.view.now;
-    if (!handing) this.report.wakeAt(this.view.now + this.bound);
+  /** Records that a leader has started or ended a leadership transfer. */
+  onTransfer(node: number, isTransferring: boolean): void {
+    this.writesSince[node] = isTransferring ? Infinity : this.view.now;
+    if (!isTransferring) this.report.wakeAt(this.view.now + this.bound);
   }
 
   /**
-   * A lists B as offline, after a timeout that delays beyond the profile have raised. That can use up the bound, and a leader
-   * cannot propose the record earlier, so the bound starts again. One commit round alone is too short: an entry that overtakes
-   * the one before it is rejected and sent again.
+   * Restarts the bound when the leader A lists B as offline after a timeout that slow messages have raised.
+   * That timeout can use up the bound, and the leader cannot propose the record earlier. One commit round
+   * would be too short, because an entry that overtakes its predecessor is rejected and resent.
    */
-  timedOutLate(a: number, b: number): void {
+  onLateTimeout(a: number, b: number): void {
     if (a !== this.truth.leader.node) return;
     this.timedOutAt[b] = this.view.now;
     this.report.wakeAt(this.view.now + this.bound);
   }
 
-  /** Some bounds may be over. */
+  /** Checks each pair whose deadline has just passed. */
   wake(): void {
-    if (!this.promised) return;
+    if (!this.isBoundChecked) return;
     const { nodeCount, now } = this.view;
     for (let a = 0; a < nodeCount; a += 1) {
       for (let b = 0; b < nodeCount; b += 1) {
-        const start = this.from(a, b);
-        if (now < this.due(a, start) || this.seen[a * nodeCount + b] === start) continue;
-        this.seen[a * nodeCount + b] = start;
-        this.judge(a, b);
+        const start = this.periodStartOf(a, b);
+        if (now < this.deadlineOf(a, start) || this.checkedPeriods[a * nodeCount + b] === start) continue;
+        this.checkedPeriods[a * nodeCount + b] = start;
+        this.check(a, b);
       }
     }
   }
 
-  /** The records that A has applied may have changed. */
-  recorded(a: number): void {
-    if (!this.promised) return;
+  /** Checks the records of member A whose deadlines have passed, after A has applied a change. */
+  onRecordsApplied(a: number): void {
+    if (!this.isBoundChecked) return;
     for (let b = 0; b < this.view.nodeCount; b += 1) {
-      if (this.view.now >= this.due(a, this.from(a, b))) this.judge(a, b);
+      if (this.view.now >= this.deadlineOf(a, this.periodStartOf(a, b))) this.check(a, b);
     }
   }
 
-  /** Since when A has worked both ways with one leader, and that leader has had reason to see B as it does; never if not. */
-  private from(a: number, b: number): number {
+  /**
+   * Returns the true time since which A has been connected to the same writable leader and that leader's true
+   * status of B has been constant. Returns Infinity if that is not the case now.
+   */
+  private periodStartOf(a: number, b: number): number {
     const truth = this.truth.of(a, b);
     const { leader } = this.truth;
     const ofLeader = leader.node < 0 ? undefined : this.truth.of(leader.node, b);
@@ -130,21 +158,22 @@ export class AgreedRecords {
   }
 
   /**
-   * When what A has applied is to agree with a view that nothing has changed since `start`. What a majority lacks is
-   * committed first, and may itself be a record that has become wrong meanwhile: correcting it takes another round.
+   * Returns the true time by which A's records must equal a view that has been constant since `start`.
+   * Entries that a majority lacks are committed first; one of them may be an outdated record, whose
+   * correction takes another round.
    */
-  private due(a: number, start: number): number {
-    const told = (this.sentAgain[a] ?? 0) + this.round;
-    return Math.max(start + this.bound, told, this.majoritySentAgain + 2 * this.round);
+  private deadlineOf(a: number, start: number): number {
+    const caughtUpAt = (this.resentBy[a] ?? 0) + this.round;
+    return Math.max(start + this.bound, caughtUpAt, this.majorityResentBy + 2 * this.round);
   }
 
-  /** Whether the node works both ways with the leader. */
+  /** Returns whether the node can exchange messages with the leader in both directions. */
   private follows(node: number): boolean {
     const leader = this.truth.leader.node;
     return this.truth.of(node, leader)?.reference === leader;
   }
 
-  private judge(a: number, b: number): void {
+  private check(a: number, b: number): void {
     const leader = this.truth.leader.node;
     const state = asController(this.view.state(a));
     const leading = asController(this.view.state(leader));
@@ -152,41 +181,45 @@ export class AgreedRecords {
     this.report.exercise('record-converges');
     const record = state.raft.replica.machine.status[b];
     const expected = isOnline(leading.status, leader, b);
-    if ((record?.online === true) === expected || this.failed) return;
-    this.failed = true;
+    if ((record?.online === true) === expected || this.hasFailed) return;
+    this.hasFailed = true;
     const { view } = this;
     this.report.violate('record-converges', {
       node: a,
       others: [b, leader],
       message: `The record of ${view.name(b)} on ${view.name(a)} differs from the view of the leader ${view.name(leader)}, although nothing has changed for ${this.bound} µs.`,
-      expected: word(expected),
-      seen: record === undefined ? 'no record' : word(record.online),
+      expected: formatStatus(expected),
+      seen: record === undefined ? 'no record' : formatStatus(record.online),
       since: view.now - this.bound,
     });
   }
 }
 
-/** What a list says of a controller. */
-export function word(online: boolean): string {
+/** Formats a status as `online` or `offline`. */
+export function formatStatus(online: boolean): string {
   return online ? 'online' : 'offline';
 }
 
 /**
- * True time by which a leader sends a member again what is on its way to it now and may be lost: a snapshot at the first
- * heartbeat after a heartbeat timeout, entries when a heartbeat sent two intervals later is answered. Until then nothing
- * that is agreed comes to the member, however well the link works again. 0 if nothing is on its way.
+ * Returns the true time by which a leader resends the messages now in flight to a member, or 0 if there are
+ * none. A snapshot is resent at the first heartbeat after a heartbeat timeout, and entries at the response to
+ * a heartbeat sent two intervals later. If they were lost, no new entry reaches the member before then, even
+ * over a healthy link.
  */
-function sentAgainBy(view: View, leader: number, member: number, options: RaftOptions): Micros {
+function resendTimeOf(view: View, leader: number, member: number, options: RaftOptions): Micros {
   const role = asMember(view.state(leader))?.role;
   const peer = role?.kind === 'leader' ? role.progress[member] : undefined;
   if (peer === undefined || (peer.mode !== 'snapshot' && peer.inflight.length === 0)) return 0;
   const { heartbeatInterval, heartbeatTimeout } = options;
-  const patience = peer.mode === 'snapshot' ? heartbeatTimeout : 2 * heartbeatInterval;
-  return view.trueTimeOf(leader, peer.sentAt + patience + heartbeatInterval);
+  const resendDelay = peer.mode === 'snapshot' ? heartbeatTimeout : 2 * heartbeatInterval;
+  return view.trueTimeOf(leader, peer.sentAt + resendDelay + heartbeatInterval);
 }
 
-/** True time by which the leader and enough voters that `follow` it for a majority hold what may be lost now. */
-function majoritySentAgainBy(
+/**
+ * Returns the true time by which the leader resends the messages now in flight to a majority, among the
+ * voters for which `follows` is true.
+ */
+function majorityResendTimeOf(
   view: View,
   leader: number,
   options: RaftOptions,
@@ -195,7 +228,7 @@ function majoritySentAgainBy(
   const members = asMember(view.state(leader))?.configuration.members ?? [];
   const times = members
     .filter(({ id, suffrage }) => suffrage === 'voter' && (id === leader || follows(id)))
-    .map(({ id }) => sentAgainBy(view, leader, id, options))
+    .map(({ id }) => resendTimeOf(view, leader, id, options))
     .sort((a, b) => a - b);
   return times[majorityOf(members) - 1] ?? 0;
 }

@@ -2,15 +2,15 @@ import { describe, expect, it } from 'vitest';
 import type { StatusAudit } from '../../../core/controller/index.ts';
 import type { ControllerBench } from '../testing/controllers.ts';
 import { documented } from '../testing/controllers.ts';
-import { fresh, records } from './testing/status-bench.ts';
+import { startedControllers, records } from './testing/status-bench.ts';
 
 describe('status-audit', () => {
   const audit = (node: number, before: StatusAudit['before'], after: StatusAudit['after']): StatusAudit => {
     return { number: 1, node, before, after, cause: 'observed', evidenceAge: 0 };
   };
-  const bare = (): ControllerBench => fresh(documented, 'active-sync');
+  const bare = (): ControllerBench => startedControllers(documented, 'active-sync');
 
-  it('holds where the audit tells the changes, several at once too, and counts them', () => {
+  it('passes if the audit log has every change, including several in one step, and counts the checks', () => {
     const bench = bare().applies(0, records(true), [audit(0, 'unknown', 'online')]);
     const second = [audit(0, 'online', 'offline'), audit(1, 'unknown', 'online')];
     bench.applies(0, records(false, true), second).end();
@@ -24,18 +24,18 @@ describe('status-audit', () => {
     ['a record of another change', [true], [audit(0, 'unknown', 'offline')]],
     ['a record of another controller', [true], [audit(1, 'unknown', 'online')]],
     ['a record of what was otherwise before', [true], [audit(0, 'offline', 'online')]],
-  ] as const)('sees %s', (_what, online, records_) => {
+  ] as const)('fails on %s', (_what, online, records_) => {
     const bench = bare().applies(0, records(...online), records_);
     expect(bench.violated).toEqual(['status-audit']);
   });
 
-  it('sees two records of one change', () => {
+  it('fails if one change has two audit records', () => {
     const bench = bare().applies(0, records(true), [audit(0, 'unknown', 'online')]);
     bench.applies(0, records(false), [audit(0, 'online', 'offline'), audit(0, 'online', 'offline')]);
     expect(bench.violated).toEqual(['status-audit']);
   });
 
-  it('lets another member on the same node begin as unknown', () => {
+  it('allows a new member on the same node to start with an unknown status', () => {
     const bench = bare().applies(0, records(true), [audit(0, 'unknown', 'online')]);
     bench.applies(0, [{ online: false, incarnation: 77 }], [audit(0, 'unknown', 'offline')]);
     expect(bench.violated).toEqual([]);

@@ -2,7 +2,10 @@ import type { StatusAudit, StatusRecord } from '../../../core/controller/index.t
 import type { MemberState, Reporter, View } from '../cluster.ts';
 import { entryOf } from '../log-reading.ts';
 
-/** status-audit: the audit's new records, played on the records as they were, give them as they are. */
+/**
+ * Checks status-audit: replaying the new audit records on the previous status records must yield the current
+ * ones.
+ */
 export class StatusAudits {
   private readonly view: View;
   private readonly report: Reporter;
@@ -12,26 +15,26 @@ export class StatusAudits {
     this.report = report;
   }
 
-  /** A controller has applied something; `was` is what it had applied before. */
-  applied(node: number, before: MemberState, after: MemberState): void {
+  /** Checks the audit records that a controller has added between two states. */
+  onApply(node: number, before: MemberState, after: MemberState): void {
     const was = before.replica.machine;
     const now = after.replica.machine;
     if (was.status === now.status && was.audited === now.audited) return;
-    const fresh = now.audited - was.audited;
-    // A snapshot may skip more than the audit remembers.
-    if (fresh < 0 || fresh > now.audit.length) return;
+    const newCount = now.audited - was.audited;
+    // A snapshot can skip more changes than the audit log retains.
+    if (newCount < 0 || newCount > now.audit.length) return;
     this.report.exercise('status-audit');
-    this.compare(node, before, after, now.audit.slice(now.audit.length - fresh));
-    const records: (string | undefined)[] = was.status.map(wordOf);
-    for (const audit of now.audit.slice(now.audit.length - fresh)) {
+    this.checkReasons(node, before, after, now.audit.slice(now.audit.length - newCount));
+    const records: (string | undefined)[] = was.status.map(formatRecord);
+    for (const audit of now.audit.slice(now.audit.length - newCount)) {
       const known = records[audit.node] ?? 'unknown';
-      // Another member on the same node begins as unknown.
+      // A new member on the same node starts with an unknown status.
       const isNew = was.status[audit.node]?.incarnation !== now.status[audit.node]?.incarnation;
       if (
         audit.before === audit.after ||
         (audit.before !== known && !(isNew && audit.before === 'unknown'))
       ) {
-        this.wrong(
+        this.violate(
           node,
           `${this.view.name(audit.node)} ${known} → another`,
           `${audit.before} → ${audit.after}`,
@@ -40,35 +43,38 @@ export class StatusAudits {
       }
       records[audit.node] = audit.after;
     }
-    const folded: string[] = [];
+    const replayed: string[] = [];
     const actual: string[] = [];
     for (let id = 0; id < Math.max(records.length, now.status.length); id += 1) {
-      folded.push(records[id] ?? 'unknown');
-      actual.push(wordOf(now.status[id]));
+      replayed.push(records[id] ?? 'unknown');
+      actual.push(formatRecord(now.status[id]));
     }
-    if (folded.join() !== actual.join())
-      this.wrong(node, `records ${folded.join()}`, `records ${actual.join()}`);
+    if (replayed.join() !== actual.join())
+      this.violate(node, `records ${replayed.join()}`, `records ${actual.join()}`);
   }
 
-  /** audit-reasons: each record gives the reason of the command that made the change, which the log tells. */
-  private compare(
+  /**
+   * Checks audit-reasons: each new audit record must have the cause and the evidence age of the log entry
+   * that made the change.
+   */
+  private checkReasons(
     node: number,
     before: MemberState,
     after: MemberState,
-    fresh: readonly StatusAudit[],
+    newRecords: readonly StatusAudit[],
   ): void {
     const records = before.replica.machine.status.slice();
     let next = 0;
     for (let index = before.replica.applied + 1; index <= after.replica.applied; index += 1) {
       const entry = entryOf(after.durable.log, index);
-      // What came with a snapshot was compared where it was applied.
+      // Entries that arrived in a snapshot were checked on the node that applied them.
       if (entry === undefined) return;
       if (entry.kind !== 'command' || entry.command.kind !== 'status') continue;
       const { node: about, incarnation, online, cause, evidenceAge } = entry.command;
       const known = records[about];
       if (known?.incarnation === incarnation && known.online === online) continue;
       records[about] = { online, incarnation };
-      const audit = fresh[next];
+      const audit = newRecords[next];
       next += 1;
       if (audit === undefined) return;
       this.report.exercise('audit-reasons');
@@ -76,7 +82,7 @@ export class StatusAudits {
       this.report.violate('audit-reasons', {
         node,
         others: about === node ? [] : [about],
-        message: `The audit of ${this.view.name(node)} gives another reason than the command that was applied.`,
+        message: `The audit log of ${this.view.name(node)} gives a different reason than the command that was applied.`,
         expected: `${cause}, with proof ${evidenceAge} µs old`,
         seen: `${audit.cause}, ${audit.evidenceAge} µs`,
       });
@@ -84,16 +90,16 @@ export class StatusAudits {
     }
   }
 
-  private wrong(node: number, expected: string, seen: string): void {
+  private violate(node: number, expected: string, seen: string): void {
     this.report.violate('status-audit', {
       node,
-      message: `The audit of ${this.view.name(node)} does not match the changes of its records.`,
+      message: `The audit log of ${this.view.name(node)} does not match the changes of its status records.`,
       expected,
       seen,
     });
   }
 }
 
-function wordOf(record: StatusRecord | undefined): string {
+function formatRecord(record: StatusRecord | undefined): string {
   return record === undefined ? 'unknown' : record.online ? 'online' : 'offline';
 }

@@ -2,8 +2,8 @@ import { isOnline } from '../../../core/controller/index.ts';
 import type { ControllerState } from '../../../core/controller/index.ts';
 import { asController } from '../../raft-cluster/types.ts';
 import type { Reporter, View, ClusterContext } from '../cluster.ts';
-import { AgreedRecords, word } from './agreed-records.ts';
-import type { StatusTruth, Truth } from './truth.ts';
+import { AgreedRecords, formatStatus } from './agreed-records.ts';
+import type { StatusTruth, TrueStatus } from './truth.ts';
 import type { Micros } from '../../../sim/index.ts';
 
 /** The time within which a list must show the true status (requirement S1.6), in microseconds. */
@@ -19,7 +19,7 @@ interface PairRecord {
   readonly observer: number;
   readonly subject: number;
   /** The true status on which the other fields are based. Undefined if a node of the pair is not a member. */
-  truth: Truth | undefined;
+  truth: TrueStatus | undefined;
   /** The true status before the latest change, or the current one once the list has shown it. Undefined if exempt. */
   previousStatus: boolean | undefined;
   /** Whether the observer's list shows the true status. */
@@ -100,7 +100,7 @@ export class Convergence {
   }
 
   /** Reports the measures `statusAccuracy` and `statusPromised` for the time since the last call. */
-  tell(): void {
+  flushMeasures(): void {
     for (const pair of this.pairs) this.countObservations(pair);
     this.accuracy.flush();
     if (this.deadlines > 0)
@@ -111,7 +111,7 @@ export class Convergence {
 
   /** Checks lists-are-right at the end of the run. */
   end(): void {
-    this.tell();
+    this.flushMeasures();
     const { correct, total } = this.accuracy.totals;
     if (!this.isAccuracyChecked || total < MIN_OBSERVATIONS) return;
     this.report.exercise('lists-are-right');
@@ -125,7 +125,7 @@ export class Convergence {
   }
 
   /** Restarts the 3 s deadline of each (observer, subject) pair whose true status, or one of its inputs, has changed. */
-  changed(): void {
+  onTruthChange(): void {
     const { view } = this;
     // On a link that preserves order, delayed messages can put the start of a deadline in the future.
     let latestStart = view.now;
@@ -143,16 +143,16 @@ export class Convergence {
       pair.isExcused = false;
       pair.isDeadlineCounted = false;
       latestStart = Math.max(latestStart, truth?.since ?? 0);
-      if (subject === this.truth.leader.node) this.records.reached(observer, subject);
-      this.look(observer, subject);
+      if (subject === this.truth.leader.node) this.records.onLeaderLinkChange(observer, subject);
+      this.check(observer, subject);
     }
-    this.records.changed(latestStart);
+    this.records.onTruthChange(latestStart);
     this.report.wakeAt(view.now + BOUND);
     if (latestStart > view.now) this.report.wakeAt(latestStart + BOUND);
   }
 
   /** Compares the status that the observer lists for the subject with the true status, unless the pair is exempt. */
-  look(observer: number, subject: number): void {
+  check(observer: number, subject: number): void {
     const truth = this.truth.of(observer, subject);
     if (truth?.online === undefined) return;
     const state = asController(this.view.state(observer));
@@ -180,25 +180,25 @@ export class Convergence {
         if (this.isInflated(pair, truth)) this.excusedDeadlines += 1;
         else this.report.exercise('converges-in-3s');
       }
-      this.look(pair.observer, pair.subject);
+      this.check(pair.observer, pair.subject);
     }
     this.records.wake();
   }
 
   /** Records that a leader has started or ended a leadership transfer. */
-  handingOver(node: number, isTransferring: boolean): void {
-    this.records.handingOver(node, isTransferring);
+  onTransfer(node: number, isTransferring: boolean): void {
+    this.records.onTransfer(node, isTransferring);
   }
 
   /** Checks record-converges for a node that has applied a change of the status records. */
-  recorded(node: number): void {
-    this.records.recorded(node);
+  onRecordsApplied(node: number): void {
+    this.records.onRecordsApplied(node);
   }
 
   /** Measures the convergence time of a pair whose list has just become correct. */
-  private onConverged(pair: PairRecord, truth: Truth): void {
+  private onConverged(pair: PairRecord, truth: TrueStatus): void {
     const { observer, subject, previousStatus } = pair;
-    if (!truth.online && this.isSlow(observer, subject)) this.records.timedOutLate(observer, subject);
+    if (!truth.online && this.isSlow(observer, subject)) this.records.onLateTimeout(observer, subject);
     // A change of the inputs that leaves the status as it was has no convergence time.
     const hasFlipped = previousStatus !== undefined && previousStatus !== truth.online;
     if (hasFlipped && !this.isInflated(pair, truth)) {
@@ -223,7 +223,7 @@ export class Convergence {
    * Returns whether an average delay on which the pair's status depends exceeds the profile's maximum latency. The
    * timeout grows with that average (dynamic-threshold), so the list may then need more than 3 s.
    */
-  private isInflated({ observer, subject }: PairRecord, { reference }: Truth): boolean {
+  private isInflated({ observer, subject }: PairRecord, { reference }: TrueStatus): boolean {
     if (this.isSlow(observer, subject)) return true;
     if (reference !== observer && (this.isSlow(reference, subject) || this.isSlow(observer, reference)))
       return true;
@@ -237,14 +237,14 @@ export class Convergence {
   }
 
   /** Reports a list that is wrong after its deadline, unless an exemption applies. */
-  private onWrongAfterDeadline(pair: PairRecord, truth: Truth, state: ControllerState): void {
+  private onWrongAfterDeadline(pair: PairRecord, truth: TrueStatus, state: ControllerState): void {
     const { observer, subject } = pair;
     const isExcused = this.isInflated(pair, truth);
     if (isExcused !== pair.isExcused) this.countObservations(pair);
     pair.isExcused = isExcused;
     if (isExcused || this.hasFailed || !this.isBoundChecked) return;
     this.hasFailed = true;
-    this.tell();
+    this.flushMeasures();
     const { view } = this;
     const reference =
       truth.reference === observer
@@ -260,8 +260,8 @@ export class Convergence {
       others:
         truth.reference === observer || truth.reference === subject ? [subject] : [subject, truth.reference],
       message: `${view.name(observer)} lists ${view.name(subject)} wrongly, although nothing has changed for ${view.now - truth.since} µs.`,
-      expected: `${word(truth.online === true)}, ${reference}`,
-      seen: `${word(isOnline(state.status, observer, subject))} ${source}; its own evidence says ${word(peer?.online === true)}`,
+      expected: `${formatStatus(truth.online === true)}, ${reference}`,
+      seen: `${formatStatus(isOnline(state.status, observer, subject))} ${source}; its own evidence says ${formatStatus(peer?.online === true)}`,
       since: truth.since,
     });
   }

@@ -2,38 +2,45 @@ import type { Fault } from '../../../sim/index.ts';
 import type { View } from '../cluster.ts';
 import type { Connectivity } from '../connectivity.ts';
 
-/** Whether two nodes work both ways; `unclear` where only worse links exist, or a disk or clock is out of order. */
-export type Reach = 'works' | 'broken' | 'unclear';
+/**
+ * The condition of a node, a link or a pair of nodes. `unclear` means degraded but not broken: a bad link, a
+ * slow disk or a drifting clock.
+ */
+export type Condition = 'works' | 'broken' | 'unclear';
 
-const RANKS: Readonly<Record<Reach, number>> = { broken: 0, unclear: 1, works: 2 };
+const RANKS: Readonly<Record<Condition, number>> = { broken: 0, unclear: 1, works: 2 };
 
-/** More than there are conditions of two nodes: 9 of one with itself, 81 of two. */
-export const CONDITIONS = 90;
+/**
+ * The number of values that {@link LinkStates.conditions} can return: 9 for a node with itself, and 81 for
+ * two nodes.
+ */
+export const CONDITION_CODES = 90;
 
 /** The connection from one node to another, as of the last refresh. */
 interface PairLink {
   /** The condition of the link in this direction. */
-  oneWay: Reach;
+  oneWay: Condition;
   /** The worst condition among both nodes and both directions. */
-  bothWays: Reach;
+  bothWays: Condition;
   /** The true time at which `bothWays` last changed. */
   changedAt: number;
 }
 
 /**
- * Which nodes run, and which pairs of them work both ways, as of the last refresh. Nothing is read from the world in
- * between: a node that is resumed steps before the change of conditions is announced, and a mixture of old and new would hide it.
+ * A snapshot of the condition of every node and link, as of the last refresh. The simulator is not read
+ * between refreshes: a resumed node takes a step before the change of conditions is announced, and a mixture
+ * of old and new values would hide that change.
  */
 export class LinkStates {
   private readonly view: View;
   private readonly connectivity: Connectivity;
   private readonly count: number;
-  /** {@link View.conditionVersion} at the last refresh; -1 before, and where a save or a stop has changed something since. */
+  /** The {@link View.conditionVersion} at the last refresh, or -1 if the next refresh must not be skipped. */
   private version = -1;
-  /** By node: it still waits for a save that it began while its disk was slow. */
+  /** By node: whether it still waits for a save that began while its disk was slow. */
   private readonly stuck: boolean[] = [];
-  /** By node. */
-  private readonly nodes: Reach[] = [];
+  /** The condition of each node. */
+  private readonly nodes: Condition[] = [];
   /** One record per ordered pair, at the index `from * nodeCount + to`. */
   private readonly pairs: PairLink[] = [];
 
@@ -49,24 +56,27 @@ export class LinkStates {
     }
   }
 
-  /** A fault struck or ended. */
-  fault(fault: Fault, ended: boolean): void {
+  /** Handles the start or end of a fault. Only the end of a slow disk matters here. */
+  onFault(fault: Fault, ended: boolean): void {
     if (fault.kind !== 'diskSlow' || !ended) return;
     const node = this.connectivity.nodeNamed(fault.node);
-    // What was begun on the slow disk may take long yet.
+    // A save that began on the slow disk can still take a long time.
     if (node >= 0) this.stuck[node] = this.view.savingSince(node) >= 0;
     this.version = -1;
   }
 
-  /** A save of the node is over, or the node went down. Returns whether that was what kept it from being judged. */
-  saved(node: number): boolean {
+  /**
+   * Records that a node has completed a save or stopped. Returns whether it had been waiting for a save on a
+   * slow disk.
+   */
+  onSaveEnd(node: number): boolean {
     const wasStuck = this.stuck[node] === true;
     this.stuck[node] = false;
     if (wasStuck || !this.view.isUp(node)) this.version = -1;
     return wasStuck;
   }
 
-  /** Looks at every node and link. */
+  /** Reads the condition of every node and link from the simulator, unless nothing has changed. */
   refresh(): void {
     if (this.version === this.view.conditionVersion) return;
     this.version = this.view.conditionVersion;
@@ -81,7 +91,7 @@ export class LinkStates {
           forward.oneWay = this.linkNow(a, b);
           backward.oneWay = this.linkNow(b, a);
         }
-        const reach = this.reachOf(a, b);
+        const reach = this.pairConditionOf(a, b);
         if (reach === forward.bothWays) continue;
         for (const pair of [forward, backward]) {
           pair.bothWays = reach;
@@ -91,51 +101,53 @@ export class LinkStates {
     }
   }
 
-  condition(node: number): Reach {
+  condition(node: number): Condition {
     return this.nodes[node] ?? 'broken';
   }
 
-  between(a: number, b: number): Reach {
+  between(a: number, b: number): Condition {
     return this.pairs[a * this.count + b]?.bothWays ?? 'broken';
   }
 
-  /** Since when they reach each other as they do now. */
+  /** Returns the true time at which the condition of a pair last changed. */
   since(a: number, b: number): number {
     return this.pairs[a * this.count + b]?.changedAt ?? 0;
   }
 
-  /** The condition of two nodes and of the links between them, as one number below {@link CONDITIONS}. */
+  /**
+   * Encodes the conditions of two nodes and of the links between them as one number below {@link CONDITION_CODES}.
+   */
   conditions(a: number, b: number): number {
     const runs = RANKS[this.condition(a)] * 3 + RANKS[this.condition(b)];
-    return a === b ? runs : (runs * 3 + RANKS[this.carries(a, b)]) * 3 + RANKS[this.carries(b, a)] + 9;
+    return a === b ? runs : (runs * 3 + RANKS[this.oneWay(a, b)]) * 3 + RANKS[this.oneWay(b, a)] + 9;
   }
 
-  private reachOf(a: number, b: number): Reach {
+  private pairConditionOf(a: number, b: number): Condition {
     if (a === b) return this.condition(a);
     const ends = worse(this.condition(a), this.condition(b));
     if (ends === 'broken') return 'broken';
-    return worse(ends, worse(this.carries(a, b), this.carries(b, a)));
+    return worse(ends, worse(this.oneWay(a, b), this.oneWay(b, a)));
   }
 
-  private conditionNow(node: number): Reach {
+  private conditionNow(node: number): Condition {
     const { view, connectivity } = this;
     if (!view.isUp(node) || view.isPaused(node)) return 'broken';
     const punctual = !connectivity.hasSlowDisk(node) && this.stuck[node] !== true;
-    return connectivity.hasRightClock(node) && punctual ? 'works' : 'unclear';
+    return connectivity.hasAccurateClock(node) && punctual ? 'works' : 'unclear';
   }
 
-  private carries(from: number, to: number): Reach {
+  private oneWay(from: number, to: number): Condition {
     return this.pairs[from * this.count + to]?.oneWay ?? 'broken';
   }
 
-  private linkNow(from: number, to: number): Reach {
+  private linkNow(from: number, to: number): Condition {
     if (this.view.link(from, to).cut) return 'broken';
-    return this.connectivity.carries(from, to) ? 'works' : 'unclear';
+    return this.connectivity.linkWorks(from, to) ? 'works' : 'unclear';
   }
 }
 
-/** What is broken is broken, whatever else is unclear. */
-function worse(a: Reach, b: Reach): Reach {
+/** Returns the worse of two conditions: `broken` is worse than `unclear`, which is worse than `works`. */
+function worse(a: Condition, b: Condition): Condition {
   if (a === 'broken' || b === 'broken') return 'broken';
   return a === 'unclear' || b === 'unclear' ? 'unclear' : 'works';
 }

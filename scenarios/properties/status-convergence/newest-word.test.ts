@@ -4,12 +4,12 @@ import type { Input } from '../../../sim/index.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ControllerBench } from '../testing/controllers.ts';
 import { documented } from '../testing/controllers.ts';
-import { fresh, heartbeat } from './testing/status-bench.ts';
+import { startedControllers, heartbeat } from './testing/status-bench.ts';
 
 describe('newest-word', () => {
   const word = (term: number): LeaderView => ({ term, online: [true, true, true] });
-  const bare = (): ControllerBench => fresh(documented, 'dynamic-threshold', 'active-sync');
-  /** Controller 0 is told something by controller 1, and goes by this. */
+  const bare = (): ControllerBench => startedControllers(documented, 'dynamic-threshold', 'active-sync');
+  /** Controller 0 receives a status update from controller 1, and then uses the given view. */
   const told = (
     bench: ControllerBench,
     sentAt: number,
@@ -24,14 +24,14 @@ describe('newest-word', () => {
     return bench.status(0, { told: by === null ? null : { from: 1, view: by } }, input);
   };
 
-  it('holds where what was said last counts, whatever arrives after it, and counts what was overtaken', () => {
+  it('passes if the update sent last is used regardless of arrival order, and counts the overtaken ones', () => {
     const [older, newer] = [word(1), word(2)];
     const bench = told(told(bare(), 20, newer, newer), 10, older, newer).end();
     expect(bench.violated).toEqual([]);
     expect(bench.exercised.get('newest-word')).toBe(1);
   });
 
-  it('sees a word that was overtaken and counts all the same, an answer as well as a heartbeat', () => {
+  it('fails if an overtaken update is used, whether it came in a sync response or a heartbeat', () => {
     const [older, newer] = [word(1), word(2)];
     expect(told(told(bare(), 20, newer, newer), 10, older, older).violated).toEqual(['newest-word']);
     const bench = told(bare(), 20, newer, newer);
@@ -40,13 +40,13 @@ describe('newest-word', () => {
     expect(bench.violated).toEqual(['newest-word']);
   });
 
-  it('sees a word that still counts although its leader has fallen silent', () => {
+  it('fails if an update is still used after its leader has sent a newer heartbeat without one', () => {
     const view = word(1);
     expect(told(told(bare(), 10, view, view), 20, null, view).violated).toEqual(['newest-word']);
     expect(told(told(bare(), 10, view, view), 20, null, null).violated).toEqual([]);
   });
 
-  it('leaves the words of others alone, and begins anew with a restart', () => {
+  it('tracks each sender separately, and forgets all updates at a restart', () => {
     const [older, newer] = [word(1), word(2)];
     const bench = told(bare(), 20, newer, newer);
     bench.stop(0).startController(0);

@@ -2,45 +2,55 @@ import type { LeaderView, StatusState } from '../../../core/controller/index.ts'
 import type { Micros } from '../../../sim/index.ts';
 import type { Reporter, View } from '../cluster.ts';
 
-/** What has arrived from one controller at another. */
-interface Word {
+/** The newest status update that one controller has received from another. */
+interface StatusUpdate {
   readonly incarnation: number;
-  /** The speaker's own clock. */
-  saidAt: Micros;
+  /** The time of sending, by the sender's clock. */
+  sentAt: Micros;
   view: LeaderView | null;
 }
 
-/** newest-word: what counts as a leader's word is what it said last, of all that has arrived, in whatever order. */
-export class NewestWord {
+/**
+ * Checks newest-word: of all status updates that have arrived from a leader, a controller uses the one sent
+ * last, regardless of arrival order.
+ */
+export class NewestUpdate {
   private readonly view: View;
   private readonly report: Reporter;
-  private readonly words: (Word | undefined)[] = [];
+  private readonly updates: (StatusUpdate | undefined)[] = [];
 
   constructor(view: View, report: Reporter) {
     this.view = view;
     this.report = report;
   }
 
-  /** The node has started: it has heard nothing. */
+  /** Forgets the updates of a node that has restarted. */
   reset(node: number): void {
-    for (let from = 0; from < this.view.nodeCount; from += 1) this.words[this.at(node, from)] = undefined;
+    for (let from = 0; from < this.view.nodeCount; from += 1)
+      this.updates[this.indexOf(node, from)] = undefined;
   }
 
-  /** A word has been taken in, and `status` is what has come of it. */
-  heard(node: number, from: number, saidAt: Micros, word: LeaderView | null, status: StatusState): void {
+  /** Records a status update that a node has processed, and checks the node's resulting `status`. */
+  onUpdate(
+    node: number,
+    from: number,
+    sentAt: Micros,
+    received: LeaderView | null,
+    status: StatusState,
+  ): void {
     const incarnation = status.peers[from]?.incarnation;
     if (incarnation === undefined) return;
-    const at = this.at(node, from);
-    const known = this.words[at];
-    let newest = word;
-    if (known?.incarnation === incarnation && saidAt < known.saidAt) {
+    const at = this.indexOf(node, from);
+    const known = this.updates[at];
+    let newest = received;
+    if (known?.incarnation === incarnation && sentAt < known.sentAt) {
       newest = known.view;
-      if (newest !== word) this.report.exercise('newest-word');
+      if (newest !== received) this.report.exercise('newest-word');
     } else if (known?.incarnation === incarnation) {
-      known.saidAt = saidAt;
-      known.view = word;
+      known.sentAt = sentAt;
+      known.view = received;
     } else {
-      this.words[at] = { incarnation, saidAt, view: word };
+      this.updates[at] = { incarnation, sentAt, view: received };
     }
     const { told } = status;
     if (told?.from !== from || told.view === newest) return;
@@ -54,7 +64,7 @@ export class NewestWord {
     });
   }
 
-  private at(node: number, from: number): number {
+  private indexOf(node: number, from: number): number {
     return node * this.view.nodeCount + from;
   }
 }

@@ -6,20 +6,26 @@ import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ControllerBench } from '../testing/controllers.ts';
 import { documented } from '../testing/controllers.ts';
 import { append } from '../testing/election.ts';
-import { MS, SECOND, fresh, heartbeat, records } from './testing/status-bench.ts';
+import { MS, SECOND, startedControllers, heartbeat, records } from './testing/status-bench.ts';
 
 type Cause = StatusCommand['cause'];
 const PROOF = SECOND;
 const PROPOSED = SECOND + 300 * MS;
 
-/** Node 2 leads, speaks, and has proof of node 1 alone. */
+/** Node 2 leads and sends status updates, and has a proof of life only from node 1. */
 function led(): ControllerBench {
-  const bench = fresh(documented, 'active-sync', 'dynamic-threshold', 'newest-word', 'status-audit').leads(2);
+  const bench = startedControllers(
+    documented,
+    'active-sync',
+    'dynamic-threshold',
+    'newest-word',
+    'status-audit',
+  ).leads(2);
   bench.status(2, { view: { term: 1, online: [false, true, true] } });
   return bench.peer(2, 1, { online: true, provenAt: PROOF });
 }
 
-/** It appends, in a step that this input began, a change of the record of a node. */
+/** Makes the leader append a change of a node's record, in a step that this input triggers. */
 function appends(
   bench: ControllerBench,
   node: number,
@@ -44,8 +50,8 @@ const asks = (periodic: boolean): Input<ClusterTypes> => {
 const repairs: Input<ClusterTypes> = { kind: 'timer', timer: REPAIR };
 const hears: Input<ClusterTypes> = { kind: 'receive', from: 1, message: heartbeat(1, 2, {}) };
 
-describe('audit-reasons: what a leader proposes', () => {
-  it('holds where the reason and the age are right, and counts them', () => {
+describe('audit-reasons: the commands that a leader proposes', () => {
+  it('passes if the cause and the evidence age are correct, and counts the checks', () => {
     const bench = led();
     appends(bench, 1, 'observed', PROPOSED - PROOF, hears);
     appends(bench, 1, 'sync', PROPOSED - PROOF, asks(false));
@@ -65,11 +71,11 @@ describe('audit-reasons: what a leader proposes', () => {
     ['sync', hears],
     ['elected', hears],
     ['observed', repairs],
-  ] as const)('sees %s for another reason', (cause, input) => {
+  ] as const)('fails if the cause %s is recorded as a different one', (cause, input) => {
     expect(appends(led(), 1, cause, PROPOSED - PROOF, input).violated).toEqual(['audit-reasons']);
   });
 
-  it('sees a first look that is told as one of many', () => {
+  it('fails if the first check after an election is recorded as an ordinary observation', () => {
     const bench = appends(led(), 1, 'observed', PROPOSED - PROOF, hears, { view: { term: 2, online: [] } });
     expect(bench.violated).toEqual(['audit-reasons']);
   });
@@ -79,12 +85,12 @@ describe('audit-reasons: what a leader proposes', () => {
     [1, PROPOSED - PROOF + 1],
     [0, 0],
     [2, 1],
-  ])('sees another age of the proof of node %i: %i', (node, age) => {
+  ])('fails if the evidence age for node %i is wrongly given as %i', (node, age) => {
     expect(appends(led(), node, 'observed', age, hears).violated).toEqual(['audit-reasons']);
   });
 });
 
-describe('audit-reasons: what the audit tells', () => {
+describe('audit-reasons: the audit log', () => {
   const applies = (change: Partial<StatusAudit>): ControllerBench => {
     const bench = appends(led(), 1, 'observed', PROPOSED - PROOF, hears);
     const { raft } = bench.controller(2);
@@ -103,14 +109,14 @@ describe('audit-reasons: what the audit tells', () => {
     return bench.raft(2, { replica: { ...replica, applied, machine } });
   };
 
-  it('holds where it gives the reason of the command', () => {
+  it('passes if an audit record has the cause of its command', () => {
     const bench = applies({});
     bench.end();
     expect(bench.violated).toEqual([]);
     expect(bench.exercised.get('audit-reasons')).toBe(2);
   });
 
-  it('sees another reason, and another age', () => {
+  it('fails if an audit record has a different cause or evidence age', () => {
     expect(applies({ cause: 'repair' }).violated).toEqual(['audit-reasons']);
     expect(applies({ evidenceAge: 0 }).violated).toEqual(['audit-reasons']);
   });

@@ -7,8 +7,11 @@ import { entryOf, lastIndexOf } from '../log-reading.ts';
 
 type Cause = StatusCommand['cause'];
 
-/** audit-reasons: what a leader proposes names what made it look, and how old its newest proof was then. */
-export class Proposals {
+/**
+ * Checks audit-reasons for the status commands that a leader proposes: each must name what triggered the
+ * check, and the age of the newest proof of life.
+ */
+export class StatusProposals {
   private readonly view: View;
   private readonly report: Reporter;
 
@@ -17,19 +20,19 @@ export class Proposals {
     this.report = report;
   }
 
-  /** A step of a controller: as leader it may have appended changes of records. */
-  stepped(node: number, was: ControllerState, now: ControllerState, input: Input<ClusterTypes> | null): void {
+  /** Checks the status commands that a leader has appended in a step. */
+  onStep(node: number, was: ControllerState, now: ControllerState, input: Input<ClusterTypes> | null): void {
     const { role, durable } = now.raft;
     if (role.kind !== 'leader' || was.raft.durable.log === durable.log) return;
     const last = lastIndexOf(durable.log);
     for (let index = lastIndexOf(was.raft.durable.log) + 1; index <= last; index += 1) {
       const entry = entryOf(durable.log, index);
       if (entry?.kind !== 'command' || entry.command.kind !== 'status') continue;
-      this.proposed(node, was, now, input, entry.command);
+      this.checkCommand(node, was, now, input, entry.command);
     }
   }
 
-  private proposed(
+  private checkCommand(
     node: number,
     was: ControllerState,
     now: ControllerState,
@@ -40,36 +43,42 @@ export class Proposals {
     const about = this.view.name(command.node);
     const cause = causeOf(was, now, input);
     if (command.cause !== cause)
-      this.wrong(node, command.node, `${about}: ${cause}`, `${about}: ${command.cause}`);
-    // When it was proposed, by the leader's own clock; forgotten at once if the members changed as well.
+      this.violate(node, command.node, `${about}: ${cause}`, `${about}: ${command.cause}`);
+    // The leader's local time of the proposal. It is missing if the membership changed in the same step.
     const at = now.status.proposed[command.node]?.at;
     if (at === undefined) return;
     const age = ageOf(now, command.node, at);
     if (command.evidenceAge !== age)
-      this.wrong(node, command.node, `proof of ${about} ${age} µs old`, `${command.evidenceAge} µs`);
+      this.violate(node, command.node, `proof of ${about} ${age} µs old`, `${command.evidenceAge} µs`);
   }
 
-  private wrong(node: number, about: number, expected: string, seen: string): void {
+  private violate(node: number, about: number, expected: string, seen: string): void {
     this.report.violate('audit-reasons', {
       node,
       others: node === about ? [] : [about],
-      message: `${this.view.name(node)} records another reason for a change than the actual one.`,
+      message: `${this.view.name(node)} records the wrong reason for a status change.`,
       expected,
       seen,
     });
   }
 }
 
-/** What made a leader compare: a task or a request that arrived, its election, or what it saw. */
+/**
+ * Returns what triggered a leader's comparison: the repair task, a sync request, its election, or its own
+ * observation.
+ */
 function causeOf(was: ControllerState, now: ControllerState, input: Input<ClusterTypes> | null): Cause {
   if (input?.kind === 'timer' && input.timer === REPAIR) return 'repair';
   if (input?.kind === 'receive' && input.message.kind === 'sync-request')
     return input.message.periodic ? 'repair' : 'sync';
-  const led = was.raft.leader === now.raft.leader && was.status.view?.term === now.status.view?.term;
-  return led ? 'observed' : 'elected';
+  const wasLeading = was.raft.leader === now.raft.leader && was.status.view?.term === now.status.view?.term;
+  return wasLeading ? 'observed' : 'elected';
 }
 
-/** How old the newest proof of a peer was; nothing, of the leader itself; -1 without any. */
+/**
+ * Returns the age of the newest proof of life of a peer at the local time `at`: 0 for the leader itself, and
+ * -1 if there is no proof.
+ */
 function ageOf(now: ControllerState, about: number, at: number): number {
   const peer = now.status.peers[about];
   if (peer === undefined) return 0;

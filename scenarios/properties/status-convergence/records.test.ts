@@ -5,11 +5,11 @@ import { DEFAULTS } from '../../file/defaults.ts';
 import { documented } from '../testing/controllers.ts';
 import type { ControllerBench } from '../testing/controllers.ts';
 import { peer } from '../testing/building.ts';
-import { MS, SECOND, lists, records } from './testing/status-bench.ts';
+import { MS, SECOND, connectedControllers, records } from './testing/status-bench.ts';
 
 describe('record-converges', () => {
   const bound = 3 * SECOND + 4 * 200 * MS + DEFAULTS.raft.heartbeatInterval + 4 * 10 * MS;
-  const led = (bench = lists()): ControllerBench => {
+  const led = (bench = connectedControllers()): ControllerBench => {
     bench.leads(2);
     const view: LeaderView = { term: 1, online: [true, true, true] };
     bench.status(2, { view });
@@ -29,14 +29,14 @@ describe('record-converges', () => {
     return bench;
   };
 
-  it("holds where every record is the leader's view", () => {
+  it("passes if every record equals the leader's view", () => {
     const bench = everywhere(led(), true, true, true);
     bench.reign(2, bound + SECOND).end();
     expect(bench.violated).toEqual([]);
     expect(bench.exercised.get('record-converges')).toBeGreaterThanOrEqual(9);
   });
 
-  it('sees a missing record, after the bound and not before', () => {
+  it('fails on a missing record after the bound, and not before', () => {
     const bench = led();
     bench.reign(2, bound - 1);
     expect(bench.violated).toEqual([]);
@@ -44,7 +44,7 @@ describe('record-converges', () => {
     expect(bench.violated).toEqual(['record-converges']);
   });
 
-  it('sees a record that is another than the view, or turns so later', () => {
+  it("fails if a record differs from the leader's view, at the deadline or later", () => {
     const other = everywhere(led(), true, false, true);
     other.reign(2, bound);
     expect(other.violated).toEqual(['record-converges']);
@@ -62,8 +62,8 @@ describe('record-converges', () => {
     expect(later.violated).toEqual(['record-converges']);
   });
 
-  it('waits for a leader: without one, or one that has no majority, nothing can be agreed', () => {
-    const leaderless = lists();
+  it('is not checked without a leader that has a majority', () => {
+    const leaderless = connectedControllers();
     leaderless.pass(3 * bound);
     const alone = led();
     for (const node of [0, 1]) alone.world.setLink(2, node, { cut: true, latency: [50_000, 200_000] });
@@ -73,7 +73,7 @@ describe('record-converges', () => {
     expect([leaderless.violated, alone.violated]).toEqual([[], []]);
   });
 
-  it('waits while the leader hands over, and then for a bound', () => {
+  it('restarts the bound after a leadership transfer', () => {
     const bench = led();
     const { role } = bench.controller(2).raft;
     if (role.kind !== 'leader') expect.unreachable();
@@ -85,8 +85,11 @@ describe('record-converges', () => {
     expect(bench.violated).toEqual(['record-converges']);
   });
 
-  describe('where a controller times out', () => {
-    /** Controller 0 is cut off, and the leader notices it that much later. `delay`: the leader's average for it. */
+  describe('when a controller times out', () => {
+    /**
+     * Cuts off controller 0; the leader notices that after the given time. `delay` is the leader's average
+     * delay for it.
+     */
     const noticed = (after: number, delay: number): ControllerBench => {
       const bench = everywhere(led(), true, true, true).peer(2, 0, { delay });
       bench.world.setLinks(0, { cut: true });
@@ -101,7 +104,7 @@ describe('record-converges', () => {
     it.each([
       ['just before', bound - MS],
       ['after', bound + SECOND],
-    ])('starts the bound again if a raised timeout expires %s its end', (_, after) => {
+    ])('restarts the bound if a raised timeout expires %s its end', (_, after) => {
       const bench = noticed(after, 2 * SECOND).reign(2, bound - 1);
       expect(bench.violated).toEqual([]);
       expect(bench.pass(1).violated).toEqual(['record-converges']);
@@ -114,14 +117,14 @@ describe('record-converges', () => {
     });
   });
 
-  describe('where Raft beats slowly', () => {
+  describe('with a long Raft heartbeat interval', () => {
     const interval = 2 * SECOND;
     const timeout = 6 * SECOND;
     const options = { ...documented.options, heartbeatInterval: interval, heartbeatTimeout: timeout };
     const round = 4 * 200 * MS + interval + 4 * 10 * MS;
-    /** Controller 0 is in reach again, and that much earlier something was sent to it. */
+    /** Makes controller 0 reachable again, the given time after a message was sent to it. */
     const healed = (sent: number, on: Partial<Progress>): ControllerBench => {
-      const bench = led(lists({ ...documented, options }));
+      const bench = led(connectedControllers({ ...documented, options }));
       bench.world.setLinks(0, { cut: true });
       bench.conditions().reign(2, SECOND);
       const { role } = bench.controller(2).raft;
@@ -133,22 +136,22 @@ describe('record-converges', () => {
       return bench.conditions();
     };
 
-    it('waits for a snapshot that was lost before to be sent again, and then for a commit round', () => {
+    it('waits until a lost snapshot is resent, plus one commit round', () => {
       const due = timeout + interval + round;
       const bench = healed(SECOND, { mode: 'snapshot' }).reign(2, due - SECOND - 1);
       expect(bench.violated).toEqual([]);
       expect(bench.pass(1).violated).toEqual(['record-converges']);
     });
 
-    it('waits for entries that were lost before', () => {
+    it('waits until lost entries are resent', () => {
       const due = 3 * interval + round;
       const bench = healed(SECOND, { mode: 'replicate', inflight: [7] }).reign(2, due - SECOND - 1);
       expect(bench.violated).toEqual([]);
       expect(bench.pass(1).violated).toEqual(['record-converges']);
     });
 
-    it('waits for what a majority lacks to be committed, and for the record that corrects it', () => {
-      const bench = led(lists({ ...documented, options }));
+    it('waits until the entries that a majority lacks are committed, and then for the correcting record', () => {
+      const bench = led(connectedControllers({ ...documented, options }));
       for (const node of [0, 1]) bench.world.setLink(2, node, { cut: true });
       bench.conditions().reign(2, SECOND);
       const { role } = bench.controller(2).raft;
@@ -163,7 +166,7 @@ describe('record-converges', () => {
       expect(bench.pass(1).violated).toEqual(['record-converges']);
     });
 
-    it('waits for nothing where nothing is on its way, or has been for long', () => {
+    it('does not extend the bound if no message is in flight, or if it was sent long ago', () => {
       for (const [sent, on] of [
         [0, { mode: 'replicate' }],
         [9 * SECOND, { mode: 'replicate', inflight: [7] }],

@@ -3,12 +3,19 @@ import { BEAT } from '../../../core/controller/index.ts';
 import type { LeaderView } from '../../../core/controller/index.ts';
 import type { ClusterContext } from '../cluster.ts';
 import type { ControllerBench } from '../testing/controllers.ts';
-import { SECOND, fresh, heartbeat, lists, records, within } from './testing/status-bench.ts';
+import {
+  SECOND,
+  startedControllers,
+  heartbeat,
+  connectedControllers,
+  records,
+  withNetwork,
+} from './testing/status-bench.ts';
 
 describe('nobody-offline-when-slow', () => {
-  const slow = within({ latency: [500_000, 1_500_000] });
+  const slow = withNetwork({ latency: [500_000, 1_500_000] });
   const warm = (of: ClusterContext = slow): ControllerBench => {
-    const bench = fresh(of, 'dynamic-threshold', 'active-sync', 'newest-word', 'status-audit');
+    const bench = startedControllers(of, 'dynamic-threshold', 'active-sync', 'newest-word', 'status-audit');
     for (let node = 0; node < 3; node += 1) bench.world.setLinks(node, { latency: [500_000, 1_500_000] });
     bench.conditions().allSee();
     for (let turn = 0; turn < 32; turn += 1) {
@@ -22,7 +29,7 @@ describe('nobody-offline-when-slow', () => {
     return bench;
   };
 
-  it('holds where all are online, and counts that from 10 s after the averages are warm', () => {
+  it('passes if all controllers are online, and counts checks from 10 s after the averages have warmed up', () => {
     const bench = warm().pass(10 * SECOND - 1);
     bench.sees(0, 1, true).end();
     expect(bench.exercised.get('nobody-offline-when-slow')).toBeUndefined();
@@ -31,7 +38,7 @@ describe('nobody-offline-when-slow', () => {
     expect(bench.exercised.get('nobody-offline-when-slow')).toBe(1);
   });
 
-  it('sees a controller that sees, lists or records another as offline', () => {
+  it('fails if a controller sees, lists or records another as offline', () => {
     const view: LeaderView = { term: 1, online: [true, false, true] };
     const turns: readonly ((bench: ControllerBench) => ControllerBench)[] = [
       (bench) => bench.sees(0, 1, false),
@@ -43,7 +50,7 @@ describe('nobody-offline-when-slow', () => {
     }
   });
 
-  it('expects a correct record under a leader, but not while a follower only names one', () => {
+  it('requires a correct record under a real leader, but not while a follower only believes in one', () => {
     const recordsOffline = (bench: ControllerBench): readonly string[] => {
       for (let second = 0; second < 12; second += 1) bench.pass(SECOND).sees(0, 1, true);
       return bench.applies(0, records(true, false)).violated;
@@ -52,7 +59,7 @@ describe('nobody-offline-when-slow', () => {
     expect(recordsOffline(warm().raft(0, { leader: 2 }))).not.toContain('nobody-offline-when-slow');
   });
 
-  it('says nothing while a node is down, a link does not carry, or an average is cold', () => {
+  it('is not checked while a node is down, a link is broken, or an average has not warmed up', () => {
     const down = warm()
       .pass(10 * SECOND)
       .stop(2)
@@ -69,10 +76,10 @@ describe('nobody-offline-when-slow', () => {
     expect([down.violated, cut.violated, cold.violated]).toEqual([[], [], []]);
   });
 
-  it('is about networks that are slow, not about those that lose something or are slower still', () => {
+  it('applies to slow networks, but not to lossy or extremely slow ones', () => {
     for (const of of [
-      within({ latency: [0, 1_500_001] }),
-      within({ latency: [500_000, 1_500_000], loss: 0.01 }),
+      withNetwork({ latency: [0, 1_500_001] }),
+      withNetwork({ latency: [500_000, 1_500_000], loss: 0.01 }),
     ]) {
       const bench = warm(of)
         .pass(20 * SECOND)
@@ -84,9 +91,9 @@ describe('nobody-offline-when-slow', () => {
 });
 
 describe('nobody-offline-when-calm', () => {
-  const calm = (of?: ClusterContext): ControllerBench => lists(of).pass(10 * SECOND - 1);
+  const calm = (of?: ClusterContext): ControllerBench => connectedControllers(of).pass(10 * SECOND - 1);
 
-  it('holds where all are online, and counts that from 10 s after all nodes run', () => {
+  it('passes if all controllers are online, and counts checks from 10 s after all nodes are running', () => {
     const bench = calm().status(0, {}, { kind: 'timer', timer: BEAT });
     bench.end();
     expect(bench.exercised.get('nobody-offline-when-calm')).toBeUndefined();
@@ -95,7 +102,7 @@ describe('nobody-offline-when-calm', () => {
     expect(bench.exercised.get('nobody-offline-when-calm')).toBe(3);
   });
 
-  it('sees a controller that sees or lists another as offline, if only for a moment', () => {
+  it('fails if a controller sees or lists another as offline, even briefly', () => {
     const view: LeaderView = { term: 1, online: [true, false, true] };
     const sees = calm().pass(1).sees(0, 1, false).sees(0, 1, true);
     const lists_ = calm()
@@ -106,25 +113,25 @@ describe('nobody-offline-when-calm', () => {
     expect(lists_.violated).toContain('nobody-offline-when-calm');
   });
 
-  it('says nothing while a node is down, where messages are lost, or where delays are longer', () => {
+  it('is not checked while a node is down, or if the network is lossy or slow', () => {
     const down = calm().pass(1).stop(2).sees(0, 1, false);
-    const lossy = calm(within({ loss: 0.01 }))
+    const lossy = calm(withNetwork({ loss: 0.01 }))
       .pass(1)
       .sees(0, 1, false);
-    const slow = calm(within({ latency: [50_000, 300_000] }))
+    const slow = calm(withNetwork({ latency: [50_000, 300_000] }))
       .pass(1)
       .sees(0, 1, false);
     for (const bench of [down, lossy, slow]) expect(bench.violated).not.toContain('nobody-offline-when-calm');
   });
 
-  it('waits where a link keeps order for what was slow to arrive, and then for 10 s', () => {
+  it('waits until delayed messages on an ordered link have arrived, and then for 10 s', () => {
     const heldUp = (): ControllerBench => {
-      const bench = lists();
+      const bench = connectedControllers();
       bench.world.setOneWay(1, 0, { latency: [0, 20 * SECOND] });
       bench.conditions();
       bench.world.holdUp(1, 0, bench.world.now + 15 * SECOND);
       bench.world.setOneWay(1, 0, { latency: [50_000, 200_000] });
-      // In reach of a leader the truth does not depend on that link.
+      // With a reachable leader, the true status does not depend on that link.
       return bench.conditions().leads(2);
     };
     const before = heldUp()

@@ -7,25 +7,37 @@ import { memberNodes } from '../../facts/members.ts';
 import type { Reporter, View, ClusterContext } from '../cluster.ts';
 import { Connectivity } from '../connectivity.ts';
 import type { StatusTruth } from './truth.ts';
-import { word } from './agreed-records.ts';
+import { formatStatus } from './agreed-records.ts';
 
-/** Delays up to here are documented: converges-in-3s has more to say of them. Microseconds. */
-const USUAL = 200_000;
-/** Longer delays are not promised anything. */
-const SLOWEST = 1_500_000;
-/** What was thought while the averages were cold is put right within this. */
-const AFTERWARDS = 10_000_000;
-/** Every change is looked at; what only time makes wrong, no sooner than this after the last look. */
-const AGAIN = 1_000_000;
-/** More than clocks differ by within a timeout. */
-const DRIFTED = 50_000;
+/**
+ * The maximum latency of the documented conditions, in microseconds. A network with higher latency counts as
+ * slow.
+ */
+const MAX_DOCUMENTED_LATENCY = 200_000;
+/** The maximum latency at which nobody-offline-when-slow applies, in microseconds. */
+const MAX_SLOW_LATENCY = 1_500_000;
+/**
+ * The time that controllers have to correct statuses after faults have ended and averages have warmed up, in
+ * microseconds.
+ */
+const SETTLING_TIME = 10_000_000;
+/**
+ * The minimum interval between periodic checks of a node, in microseconds. State changes are always checked
+ * at once.
+ */
+const RECHECK_INTERVAL = 1_000_000;
+/** An upper bound on the drift between two clocks during one timeout, in microseconds. */
+const MAX_DRIFT = 50_000;
 
-/** Whether these conditions are slow but healthy, and the settings the documented ones. */
+/**
+ * Returns whether the run has a slow network without loss, and heartbeat settings at least as tolerant as the
+ * documented ones.
+ */
 function isSlowAndHealthy({ profile }: ClusterContext, { heartbeat }: AboveRaft): boolean {
   const { network, disk } = profile;
   return (
-    network.latency[1] > USUAL &&
-    network.latency[1] <= SLOWEST &&
+    network.latency[1] > MAX_DOCUMENTED_LATENCY &&
+    network.latency[1] <= MAX_SLOW_LATENCY &&
     network.loss === 0 &&
     network.bandwidth === undefined &&
     disk.latency[1] <= 10_000 &&
@@ -36,14 +48,15 @@ function isSlowAndHealthy({ profile }: ClusterContext, { heartbeat }: AboveRaft)
 }
 
 /**
- * Whether no proof can be as old as the timeout here, whatever the averages: one is up to two heartbeats and a round trip
- * old when the next arrives, and what a disk holds up comes on top of that.
+ * Returns whether no proof of life can become as old as the timeout in this run, whatever the averages are.
+ * When the next proof arrives, the previous one is at most two heartbeat intervals, one round trip and a few
+ * saves old.
  */
 function isCalm({ profile }: ClusterContext, { heartbeat }: AboveRaft): boolean {
   const { network, disk } = profile;
-  const oldest = 2 * heartbeat.interval + 2 * network.latency[1] + 4 * disk.latency[1] + DRIFTED;
+  const oldest = 2 * heartbeat.interval + 2 * network.latency[1] + 4 * disk.latency[1] + MAX_DRIFT;
   return (
-    network.latency[1] <= USUAL &&
+    network.latency[1] <= MAX_DOCUMENTED_LATENCY &&
     network.loss === 0 &&
     network.bandwidth === undefined &&
     disk.latency[1] <= 10_000 &&
@@ -52,29 +65,36 @@ function isCalm({ profile }: ClusterContext, { heartbeat }: AboveRaft): boolean 
 }
 
 /**
- * nobody-offline-when-slow: once all averages are warm, and as long as all nodes run and all links carry, no node sees,
- * lists or records another as offline. nobody-offline-when-calm: the same of what is seen and listed where delays are as
- * documented, whatever the averages.
+ * Checks two properties that apply while all nodes run and all links work. nobody-offline-when-slow: once all
+ * average delays have warmed up, no controller sees, lists or records another as offline.
+ * nobody-offline-when-calm: with the documented delays, no controller sees or lists another as offline,
+ * whatever the averages are.
  */
 export class SlowNetwork {
   private readonly view: View;
   private readonly report: Reporter;
-  private readonly applies: boolean;
-  private readonly calm: boolean;
+  private readonly isSlowNetwork: boolean;
+  private readonly isCalmNetwork: boolean;
   private readonly truth: StatusTruth;
   private readonly connectivity: Connectivity;
   private readonly members: readonly number[];
-  /** By pair: when the second did not know yet that the first is a member, and so sent it no heartbeats. */
-  private readonly strangerAt: Micros[] = [];
-  /** By node. */
-  private readonly lookedAt: Micros[] = [];
-  /** By node: its term, and when it last had no leader or a new one before things had settled. Only a leader corrects records. */
-  private readonly led: { readonly term: number; readonly since: Micros }[] = [];
   /**
-   * True time since when all nodes have run and all links have carried messages in time, and since when every average
-   * has been warm.
+   * By pair: the last true time at which the subject did not know that the observer is a member, and so sent
+   * it no heartbeats.
+   */
+  private readonly nonMemberAt: Micros[] = [];
+  /** By node: the true time of its last check. */
+  private readonly checkedAt: Micros[] = [];
+  /**
+   * By node: its term, and the last true time at which it had no leader or a new one before the cluster
+   * settled. Only a leader corrects records.
+   */
+  private readonly leaderships: { readonly term: number; readonly since: Micros }[] = [];
+  /**
+   * The true time since which all nodes have run and all links have delivered messages in time, or Infinity.
    */
   private healthySince: Micros = Infinity;
+  /** The true time since which every average delay has been warm, or Infinity. */
   private warmSince: Micros = Infinity;
 
   constructor(
@@ -85,98 +105,106 @@ export class SlowNetwork {
     truth: StatusTruth,
   ) {
     this.truth = truth;
-    this.calm = isCalm(context, controller);
+    this.isCalmNetwork = isCalm(context, controller);
     this.view = view;
     this.report = report;
-    this.applies = isSlowAndHealthy(context, controller);
+    this.isSlowNetwork = isSlowAndHealthy(context, controller);
     this.connectivity = Connectivity.of(context, view);
     this.members = memberNodes(view);
   }
 
-  /** The conditions have changed. */
+  /** Updates the start of the healthy period after a change of the conditions. */
   refresh(): void {
-    if (!this.applies && !this.calm) return;
+    if (!this.isSlowNetwork && !this.isCalmNetwork) return;
     if (!this.isHealthy()) this.healthySince = Infinity;
     else if (this.healthySince === Infinity) this.healthySince = this.inTimeFrom();
   }
 
-  /** So many ordered pairs have a warm average now. */
-  warmed(pairs: number): void {
+  /** Updates the start of the warm period from the number of ordered pairs whose average is warm. */
+  updateWarmPairs(pairs: number): void {
     if (pairs < this.members.length * (this.members.length - 1)) this.warmSince = Infinity;
     else if (this.warmSince === Infinity) this.warmSince = this.view.now;
   }
 
-  /** Time has passed, and nothing else. */
-  lookAgain(node: number): void {
-    if (this.view.now >= (this.lookedAt[node] ?? -Infinity) + AGAIN) this.look(node);
+  /** Checks a node whose state has not changed, at most once per second. */
+  checkPeriodically(node: number): void {
+    if (this.view.now >= (this.checkedAt[node] ?? -Infinity) + RECHECK_INTERVAL) this.check(node);
   }
 
-  /** What a controller sees, lists or has applied may be another, or it is time to look. */
-  look(node: number): void {
+  /** Checks the statuses that a controller sees, lists and has recorded. */
+  check(node: number): void {
     const { view } = this;
-    this.lookedAt[node] = view.now;
-    if (this.calm && view.now >= this.healthySince + AFTERWARDS) this.lookCalmly(node);
-    const state = this.applies ? asController(view.state(node)) : undefined;
+    this.checkedAt[node] = view.now;
+    if (this.isCalmNetwork && view.now >= this.healthySince + SETTLING_TIME) this.checkCalm(node);
+    const state = this.isSlowNetwork ? asController(view.state(node)) : undefined;
     if (state === undefined) return;
     const ledSince = this.ledSince(node, state);
-    if (view.now < Math.max(this.healthySince, this.warmSince) + AFTERWARDS) return;
+    if (view.now < Math.max(this.healthySince, this.warmSince) + SETTLING_TIME) return;
     this.report.exercise('nobody-offline-when-slow');
     const records = state.raft.replica.machine.status;
     for (const { id } of state.raft.configuration.members) {
       const seen = isOnlineLocally(state.status, node, id);
       const listed = isOnline(state.status, node, id);
-      const recorded = records[id]?.online !== false || view.now < ledSince + AFTERWARDS;
+      const recorded = records[id]?.online !== false || view.now < ledSince + SETTLING_TIME;
       if (seen && listed && recorded) continue;
       this.report.violate('nobody-offline-when-slow', {
         node,
         others: [id],
-        message: `${view.name(node)} has ${view.name(id)} offline, although all controllers run and nothing is lost: the network is only slow.`,
+        message: `${view.name(node)} considers ${view.name(id)} offline, although all controllers are running and the network is slow but loses no messages.`,
         expected: 'online: seen, listed and recorded',
-        seen: `seen ${word(seen)}, listed ${word(listed)}, recorded ${word(recorded)}`,
+        seen: `seen ${formatStatus(seen)}, listed ${formatStatus(listed)}, recorded ${formatStatus(recorded)}`,
       });
       return;
     }
   }
 
-  /** An election that faults have brought about can outlast them; later ones excuse nothing. */
+  /**
+   * Returns the true time since which the node has had a leader that could correct records. An election that
+   * faults caused can outlast them, but later elections do not move this time.
+   */
   private ledSince(node: number, { raft: { leader, durable } }: ControllerState): Micros {
     const { now } = this.view;
-    const last = this.led[node] ?? { term: -1, since: now };
-    const isSettled = now >= Math.max(this.healthySince, last.since) + AFTERWARDS;
-    // A follower names a leader that has restarted or stepped down until its election timeout.
+    const last = this.leaderships[node] ?? { term: -1, since: now };
+    const isSettled = now >= Math.max(this.healthySince, last.since) + SETTLING_TIME;
+    // A follower keeps naming a leader that has restarted or stepped down until its own timeout expires.
     const hasLeader = leader >= 0 && asController(this.view.state(leader))?.raft.role.kind === 'leader';
     if (isSettled || (hasLeader && durable.term === last.term)) return last.since;
-    this.led[node] = { term: durable.term, since: now };
+    this.leaderships[node] = { term: durable.term, since: now };
     return now;
   }
 
-  /** Whom the truth has had online for long, a calm network does not hide. */
-  private lookCalmly(node: number): void {
+  /**
+   * Checks nobody-offline-when-calm for the controllers whose true status has been online for long enough.
+   */
+  private checkCalm(node: number): void {
     const { view } = this;
     const status = asController(view.state(node))?.status;
     if (status === undefined) return;
     for (let id = 0; id < view.nodeCount; id += 1) {
       const pair = node * view.nodeCount + id;
-      if (!this.truth.knows(id, node)) this.strangerAt[pair] = view.now;
+      if (!this.truth.knowsAsMember(id, node)) this.nonMemberAt[pair] = view.now;
       const truth = this.truth.of(node, id);
-      if (truth?.online !== true || view.now < truth.since + AFTERWARDS) continue;
+      if (truth?.online !== true || view.now < truth.since + SETTLING_TIME) continue;
       this.report.exercise('nobody-offline-when-calm');
-      const stranger = view.now < (this.strangerAt[pair] ?? -Infinity) + AFTERWARDS;
-      const seen = stranger || isOnlineLocally(status, node, id);
+      const wasNonMember = view.now < (this.nonMemberAt[pair] ?? -Infinity) + SETTLING_TIME;
+      const seen = wasNonMember || isOnlineLocally(status, node, id);
       const listed = isOnline(status, node, id);
       if (seen && listed) continue;
       this.report.violate('nobody-offline-when-calm', {
         node,
         others: id === node ? [] : [id],
-        message: `${view.name(node)} has ${view.name(id)} offline, although all controllers run, nothing is lost and delays are short.`,
+        message: `${view.name(node)} considers ${view.name(id)} offline, although all controllers are running, no messages are lost, and delays are short.`,
         expected: 'online: seen and listed',
-        seen: `seen ${word(seen)}, listed ${word(listed)}`,
+        seen: `seen ${formatStatus(seen)}, listed ${formatStatus(listed)}`,
       });
       return;
     }
   }
 
-  /** From when on nothing takes longer than the profile says: on a link that keeps order, what was slow holds up what follows. */
+  /**
+   * Returns the true time from which no message takes longer than the profile allows. On an ordered link, a
+   * slow message holds up later ones.
+   */
   private inTimeFrom(): Micros {
     const { connectivity, members } = this;
     let from = this.view.now;
@@ -186,9 +214,10 @@ export class SlowNetwork {
 
   private isHealthy(): boolean {
     const { view, connectivity, members } = this;
-    const runs = (a: number): boolean => view.isUp(a) && !view.isPaused(a) && connectivity.hasRightClock(a);
+    const runs = (a: number): boolean =>
+      view.isUp(a) && !view.isPaused(a) && connectivity.hasAccurateClock(a);
     const isClear = (a: number, b: number): boolean =>
-      connectivity.carries(a, b) && view.link(a, b).loss === 0;
+      connectivity.linkWorks(a, b) && view.link(a, b).loss === 0;
     return members.every((a) => runs(a) && members.every((b) => a === b || isClear(a, b)));
   }
 }

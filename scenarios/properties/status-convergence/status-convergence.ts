@@ -54,20 +54,20 @@ import { Connectivity } from '../connectivity.ts';
 import { WORKING_LOSS } from '../bounds.ts';
 import { StatusAudits } from './audit.ts';
 import { Convergence } from './convergence.ts';
-import { NewestWord } from './newest-word.ts';
-import { Proposals } from './proposals.ts';
+import { NewestUpdate } from './newest-word.ts';
+import { StatusProposals } from './proposals.ts';
 import { SlowNetwork } from './slow-network.ts';
 import { ActiveSync } from './sync.ts';
-import { Threshold } from './threshold.ts';
+import { DynamicThreshold } from './threshold.ts';
 import { StatusTruth } from './truth.ts';
-import { word } from './agreed-records.ts';
+import { formatStatus } from './agreed-records.ts';
 
-/** What {@link StatusConvergence} checks. */
+/** The properties that {@link statusConvergence} checks. */
 const STATUS_CONVERGENCE: readonly PropertyInfo[] = [
   {
     id: 'converges-in-3s',
     sentence:
-      "When everything that determines whether one controller is online for another has been constant for 3 s, the other's list shows the correct status. Cases in which delays beyond the profile still affect a deciding average are excused, and `statusPromised` is the share of the others.",
+      "When everything that determines whether one controller is online for another has been constant for 3 s, the other's list shows the correct status. A case is exempt while unusually slow messages still inflate an average delay on which the timeout depends.",
     requirements: ['C4', 'S1.5', 'S1.6', 'S1.7'],
     kind: 'eventually',
     bounds: { checkedConvergenceMs: 3_000 },
@@ -87,14 +87,14 @@ const STATUS_CONVERGENCE: readonly PropertyInfo[] = [
   {
     id: 'record-converges',
     sentence:
-      "Within 3 s and one commit round, while nothing changes, the agreed record of each controller equals the leader's view on every member that can exchange messages with the leader. After earlier message loss, the bound also includes the time until Raft resends and the commit rounds that this takes. If delays beyond the profile have raised the leader's timeout, the bound starts when that expires.",
+      "Within 3 s and one commit round, while nothing changes, the agreed record of each controller equals the leader's view on every member that can exchange messages with the leader. After earlier message loss, the bound also includes the time until Raft resends and the commit rounds that this takes. If unusually slow messages have raised the leader's timeout, the bound starts when that expires.",
     requirements: ['S1.1', 'S1.4'],
     kind: 'eventually',
   },
   {
     id: 'dynamic-threshold',
     sentence:
-      'A controller goes offline exactly when there has been no proof of life for base + 2 × the moving average of the observed one-way delay.',
+      'A controller goes offline exactly when there has been no proof of life for the base timeout plus twice the moving average of the observed one-way delay.',
     requirements: ['S1.3'],
     kind: 'always',
   },
@@ -115,7 +115,7 @@ const STATUS_CONVERGENCE: readonly PropertyInfo[] = [
   {
     id: 'newest-word',
     sentence:
-      'Of all status updates that have arrived from a leader, a controller uses the one sent last, in whatever order they arrived.',
+      'Of all status updates that have arrived from a leader, a controller uses the one that was sent last, regardless of the order of arrival.',
     requirements: ['S1.6'],
     kind: 'always',
   },
@@ -151,16 +151,19 @@ const STATUS_CONVERGENCE: readonly PropertyInfo[] = [
 
 type State = ClusterTypes['State'];
 
-/** Whether every list of controllers is right, and in time (S1). */
+/** Returns the family of properties that ensure correct and timely lists of controllers (requirement S1). */
 export function statusConvergence(context: ClusterContext, controller: AboveRaft): ClusterFamily {
   return {
     name: 'status-convergence',
     properties: STATUS_CONVERGENCE,
-    monitor: (view, report) => new StatusConvergence(context, controller, view, report),
+    monitor: (view, report) => new StatusConvergenceMonitor(context, controller, view, report),
   };
 }
 
-/** The documented conditions, apart from what the network loses: here it is measured how lists follow. */
+/**
+ * Returns whether convergence is measured in this run: the conditions are the documented ones, except for up
+ * to 5 % loss.
+ */
 function isMeasured({ profile }: ClusterContext): boolean {
   const { network, disk } = profile;
   return (
@@ -171,19 +174,25 @@ function isMeasured({ profile }: ClusterContext): boolean {
   );
 }
 
-/** Nothing is lost, and the settings are the articles': here it is promised. */
-function isPromised({ profile }: ClusterContext, controller: AboveRaft): boolean {
-  return profile.network.loss === 0 && hasArticlesSettings(controller);
+/**
+ * Returns whether the 3 s bound applies to a measured run: no messages are lost, and the settings are the
+ * documented ones.
+ */
+function isBoundChecked({ profile }: ClusterContext, controller: AboveRaft): boolean {
+  return profile.network.loss === 0 && hasDocumentedSettings(controller);
 }
 
-/** Whether the settings of the heartbeats are the articles' own (S1.7). */
-export function hasArticlesSettings({ heartbeat, stateSyncInterval }: AboveRaft): boolean {
+/**
+ * Returns whether the base timeout, the dynamic adjustment and the state sync interval have their documented
+ * values (requirement S1.7).
+ */
+export function hasDocumentedSettings({ heartbeat, stateSyncInterval }: AboveRaft): boolean {
   return (
     heartbeat.baseTimeout === 2_000_000 && heartbeat.dynamicAdjustment && stateSyncInterval === 5_000_000
   );
 }
 
-class StatusConvergence implements ClusterMonitor {
+class StatusConvergenceMonitor implements ClusterMonitor {
   readonly stepsOf = ['raft', 'contact', 'status'];
   readonly sendsOf = ['sync-request'];
   readonly deliversOf = ['heartbeat'];
@@ -191,15 +200,17 @@ class StatusConvergence implements ClusterMonitor {
   private readonly view: View;
   private readonly truth: StatusTruth;
   private readonly convergence: Convergence | null;
-  private readonly threshold: Threshold;
+  private readonly threshold: DynamicThreshold;
   private readonly slow: SlowNetwork;
-  private readonly words: NewestWord;
+  private readonly updates: NewestUpdate;
   private readonly sync: ActiveSync;
   private readonly audits: StatusAudits;
-  private readonly proposals: Proposals;
-  private readonly reach: WithinReach;
-  /** True time at which a save or a change of the conditions may last have kept each node from its timers. */
-  private readonly heldUpAt: number[] = [];
+  private readonly proposals: StatusProposals;
+  private readonly oneWayLeader: OneWayLeader;
+  /**
+   * By node: the last true time at which a save or a change of the conditions may have delayed its timers.
+   */
+  private readonly delayedAt: number[] = [];
 
   constructor(context: ClusterContext, controller: AboveRaft, view: View, report: Reporter) {
     this.view = view;
@@ -211,92 +222,93 @@ class StatusConvergence implements ClusterMonitor {
           view,
           report,
           this.truth,
-          isPromised(context, controller),
-          hasArticlesSettings(controller),
+          isBoundChecked(context, controller),
+          hasDocumentedSettings(controller),
         )
       : null;
-    this.threshold = new Threshold(controller.heartbeat, view, report);
+    this.threshold = new DynamicThreshold(controller.heartbeat, view, report);
     this.slow = new SlowNetwork(context, controller, view, report, this.truth);
-    this.words = new NewestWord(view, report);
+    this.updates = new NewestUpdate(view, report);
     this.sync = new ActiveSync(view, report);
     this.audits = new StatusAudits(view, report);
-    this.proposals = new Proposals(view, report);
-    this.reach = new WithinReach(view, report);
-    for (let node = 0; node < view.nodeCount; node += 1) this.heldUpAt.push(0);
+    this.proposals = new StatusProposals(view, report);
+    this.oneWayLeader = new OneWayLeader(view, report);
+    for (let node = 0; node < view.nodeCount; node += 1) this.delayedAt.push(0);
   }
 
   onStart(node: number): void {
-    this.threshold.started(node);
-    this.slow.warmed(this.threshold.warmPairs);
-    this.words.reset(node);
+    this.threshold.onStart(node);
+    this.slow.updateWarmPairs(this.threshold.warmPairs);
+    this.updates.reset(node);
     this.sync.reset(node);
   }
 
   onStop(node: number): void {
-    this.convergence?.handingOver(node, false);
+    this.convergence?.onTransfer(node, false);
     this.sync.reset(node);
-    const saved = this.truth.saved(node);
-    if (this.truth.lease(node) || saved) this.refresh();
+    const saved = this.truth.onSaveEnd(node);
+    if (this.truth.updateLease(node) || saved) this.refresh();
   }
 
   onFault(fault: Fault, ended: boolean): void {
-    this.truth.fault(fault, ended);
+    this.truth.onFault(fault, ended);
     // A resumed node first releases the step that the pause delayed, before the change of conditions is reported.
-    if (ended) this.heldUpAt.fill(this.view.now);
+    if (ended) this.delayedAt.fill(this.view.now);
   }
 
   onConditions(): void {
-    // A node that was paused until now processes what it has missed.
-    this.heldUpAt.fill(this.view.now);
+    // A node that was paused until now processes the inputs that it has missed.
+    this.delayedAt.fill(this.view.now);
     this.slow.refresh();
-    // A clock that runs faster or slower now ends a lease at another time.
-    for (let node = 0; node < this.view.nodeCount; node += 1) this.truth.lease(node);
+    // A change of a clock's rate moves the true time at which a lease ends.
+    for (let node = 0; node < this.view.nodeCount; node += 1) this.truth.updateLease(node);
     this.refresh();
-    this.convergence?.tell();
+    this.convergence?.flushMeasures();
   }
 
   onStep(node: number, before: State | undefined, after: State, input: Input<ClusterTypes> | null): void {
     const now = asController(after);
     if (now === undefined) return;
     const was = asController(before);
-    this.sync.settle();
+    this.sync.checkOverdue();
     if (was === undefined) {
-      this.started(node, now);
+      this.onFirstStep(node, now);
       return;
     }
     if (was === now) return;
-    if (input?.kind === 'timer' && input.timer === BEAT) this.slow.lookAgain(node);
+    if (input?.kind === 'timer' && input.timer === BEAT) this.slow.checkPeriodically(node);
     if (was.raft !== now.raft) {
-      this.proposals.stepped(node, was, now, input);
-      this.inRaft(node, was, now);
+      this.proposals.onStep(node, was, now, input);
+      this.onRaftChange(node, was, now);
     }
-    if (was.status !== now.status) this.statusChanged(node, was, now, input);
+    if (was.status !== now.status) this.onStatusChange(node, was, now, input);
   }
 
   onTimer(node: number, timer: number): void {
-    // Not in the step, which may be released much later: after all that it saves.
-    if (timer === BEAT && asController(this.view.state(node)) !== undefined) this.threshold.beat(node);
+    // Record the timer now and not with its step, which is released only after all of its saves.
+    if (timer === BEAT && asController(this.view.state(node)) !== undefined)
+      this.threshold.onHeartbeatTimer(node);
   }
 
   onDeliver(from: number, to: number, payload: Payload): void {
     if (payload.kind !== 'heartbeat') return;
     const state = asController(this.view.state(to));
     if (state?.raft.durable.incarnation === payload.to)
-      this.threshold.delivered(to, from, payload, state.status);
-    this.slow.warmed(this.threshold.warmPairs);
+      this.threshold.onDeliver(to, from, payload, state.status);
+    this.slow.updateWarmPairs(this.threshold.warmPairs);
   }
 
   onDurable(node: number): void {
-    this.heldUpAt[node] = this.view.now;
-    if (this.truth.saved(node)) this.refresh();
+    this.delayedAt[node] = this.view.now;
+    if (this.truth.onSaveEnd(node)) this.refresh();
   }
 
   onSend(from: number, to: number, payload: Payload): void {
-    this.sync.sent(from, to, payload);
+    this.sync.onSend(from, to, payload);
   }
 
   onWake(): void {
-    if (this.truth.woken()) this.refresh();
+    if (this.truth.wake()) this.refresh();
     this.convergence?.wake();
   }
 
@@ -304,45 +316,45 @@ class StatusConvergence implements ClusterMonitor {
     this.convergence?.end();
   }
 
-  private started(node: number, now: ControllerState): void {
-    this.sync.stepped(node, now);
-    this.truth.lease(node);
+  private onFirstStep(node: number, now: ControllerState): void {
+    this.sync.onStep(node, now);
+    this.truth.updateLease(node);
     this.refresh();
   }
 
-  private inRaft(node: number, was: ControllerState, now: ControllerState): void {
+  private onRaftChange(node: number, was: ControllerState, now: ControllerState): void {
     const before = was.raft;
     const after = now.raft;
-    const configured = before.configuration !== after.configuration || before.commit !== after.commit;
-    const handing = isHandingOver(after);
-    if (isHandingOver(before) !== handing) this.convergence?.handingOver(node, handing);
-    if (before.role !== after.role && this.truth.roleChanged(node)) {
+    const hasLogChanged = before.configuration !== after.configuration || before.commit !== after.commit;
+    const isTransferring = hasTransfer(after);
+    if (hasTransfer(before) !== isTransferring) this.convergence?.onTransfer(node, isTransferring);
+    if (before.role !== after.role && this.truth.onRoleChange(node)) {
       this.refresh();
-    } else if (configured && before.configuration.members !== after.configuration.members) {
+    } else if (hasLogChanged && before.configuration.members !== after.configuration.members) {
       this.refresh();
     } else if (before.durable.incarnation !== after.durable.incarnation) {
-      // It has been bound: it is the member now that others already list.
+      // The node has been bound, so it is now the member that the others already list.
       this.refresh();
     } else if (
-      configured &&
+      hasLogChanged &&
       after.configuration.index > before.commit &&
       after.configuration.index <= after.commit
     ) {
       this.refresh();
     }
     if (before.replica.machine !== after.replica.machine) {
-      this.audits.applied(node, before, after);
+      this.audits.onApply(node, before, after);
       if (before.replica.machine.status !== after.replica.machine.status) {
-        this.convergence?.recorded(node);
-        this.slow.look(node);
+        this.convergence?.onRecordsApplied(node);
+        this.slow.check(node);
       }
     }
     if (before.replica.machine.status !== after.replica.machine.status || before.leader !== after.leader) {
-      this.sync.stepped(node, now);
+      this.sync.onStep(node, now);
     }
   }
 
-  private statusChanged(
+  private onStatusChange(
     node: number,
     was: ControllerState,
     now: ControllerState,
@@ -350,41 +362,42 @@ class StatusConvergence implements ClusterMonitor {
   ): void {
     const before = was.status;
     const after = now.status;
-    // What is seen, heard and listed follows from these alone.
+    // The statuses that a controller sees and lists depend only on these three fields.
     if (before.peers === after.peers && before.told === after.told && before.view === after.view) return;
     if (input?.kind === 'receive') {
       const { from, message } = input;
       if (message.kind === 'heartbeat') {
-        this.threshold.counted(node, from, after);
-        this.words.heard(node, from, message.sentAt, message.view, after);
-        // A heartbeat is proof of its sender alone, unless a leader speaks.
-        if (before.told === after.told && before.view === after.view && isSteady(before, after, from)) return;
+        this.threshold.checkAverage(node, from, after);
+        this.updates.onUpdate(node, from, message.sentAt, message.view, after);
+        // A heartbeat without a leader's status update can change only the status of its sender.
+        if (before.told === after.told && before.view === after.view && isPeerUnchanged(before, after, from))
+          return;
       } else if (message.kind === 'sync-response') {
-        this.words.heard(node, from, message.sentAt, message.view, after);
+        this.updates.onUpdate(node, from, message.sentAt, message.view, after);
       }
     }
-    const punctual = input?.kind === 'timer' && this.view.now > (this.heldUpAt[node] ?? 0);
-    this.threshold.turned(node, before, after, punctual);
-    if (before.view !== after.view) this.threshold.told(node, after);
-    this.slow.look(node);
-    this.reach.look(node, after);
-    this.sync.stepped(node, now);
+    const isPunctual = input?.kind === 'timer' && this.view.now > (this.delayedAt[node] ?? 0);
+    this.threshold.checkTimeouts(node, before, after, isPunctual);
+    if (before.view !== after.view) this.threshold.checkLeaderView(node, after);
+    this.slow.check(node);
+    this.oneWayLeader.check(node, after);
+    this.sync.onStep(node, now);
     if (this.convergence === null) return;
     for (let about = 0; about < this.view.nodeCount; about += 1) {
-      if (this.view.isMember(about)) this.convergence.look(node, about);
+      if (this.view.isMember(about)) this.convergence.check(node, about);
     }
   }
 
   private refresh(): void {
-    if (this.truth.refresh()) this.convergence?.changed();
+    if (this.truth.refresh()) this.convergence?.onTruthChange();
   }
 }
 
-function isHandingOver({ role }: ControllerState['raft']): boolean {
+function hasTransfer({ role }: ControllerState['raft']): boolean {
   return role.kind === 'leader' && role.transfer !== null;
 }
 
-function isSteady(
+function isPeerUnchanged(
   before: ControllerState['status'],
   after: ControllerState['status'],
   from: number,
@@ -395,23 +408,27 @@ function isSteady(
 }
 
 /**
- * heard-leader-counts: a leader whose status message says that its receiver is offline does not hear the receiver: the
- * controller then lists what it sees itself. The bound of 3 s hides that, for such a leader is soon taken for offline.
+ * Checks heard-leader-counts. If a leader's status update reports its receiver as offline, the leader does
+ * not hear the receiver, which must then list the statuses that it observes itself. converges-in-3s would
+ * miss a bug here, because the receiver soon considers such a leader offline.
  */
-export class WithinReach {
+export class OneWayLeader {
   private readonly view: View;
   private readonly report: Reporter;
-  /** What a controller lists: the core's own word, unless a test plays one that is wrong. */
-  private readonly lists: typeof isOnline;
+  /**
+   * The function that computes a listed status. It is the core's `isOnline`, unless a test injects a faulty
+   * one.
+   */
+  private readonly isListedOnline: typeof isOnline;
 
   constructor(view: View, report: Reporter, lists = isOnline) {
     this.view = view;
     this.report = report;
-    this.lists = lists;
+    this.isListedOnline = lists;
   }
 
-  /** What a controller lists may be another. */
-  look(node: number, status: StatusState): void {
+  /** Checks a controller's list after a change of its status state. */
+  check(node: number, status: StatusState): void {
     const { told, peers } = status;
     if (status.view !== null || told === null || told.view.online[node] === true) return;
     this.report.exercise('heard-leader-counts');
@@ -419,15 +436,15 @@ export class WithinReach {
       const peer = peers[id];
       if (id !== node && peer === undefined) continue;
       const sees = id === node || peer?.online === true;
-      const lists = this.lists(status, node, id);
+      const lists = this.isListedOnline(status, node, id);
       if (lists === sees) continue;
       const { view } = this;
       this.report.violate('heard-leader-counts', {
         node,
         others: id === node || id === told.from ? [told.from] : [told.from, id],
         message: `${view.name(node)} uses the view of ${view.name(told.from)}, which does not hear it.`,
-        expected: `${view.name(id)} ${word(sees)}, as it sees it`,
-        seen: word(lists),
+        expected: `${view.name(id)} ${formatStatus(sees)}, as it sees it`,
+        seen: formatStatus(lists),
       });
       return;
     }

@@ -1,71 +1,78 @@
 import type { ControllerState } from '../../../core/controller/index.ts';
 import type { Payload, Reporter, View } from '../cluster.ts';
 
-/** A request that must leave in the very event in which two records began to differ. */
-interface Owed {
+/**
+ * A sync request that must be sent in the event in which a controller's view began to differ from the agreed
+ * record.
+ */
+interface ExpectedRequest {
   readonly node: number;
   readonly about: number;
   readonly leader: number;
   readonly event: number;
 }
 
-/** active-sync: at the moment at which both records begin to differ, a request leaves for the leader that is known. */
+/**
+ * Checks active-sync: as soon as a controller's view of a peer differs from the agreed record, it sends a
+ * sync request to the leader that it knows.
+ */
 export class ActiveSync {
   private readonly view: View;
   private readonly report: Reporter;
-  private owed: Owed[] = [];
-  /** By pair: the leader that was asked since both records began to differ; -1 for none. */
-  private readonly asked: number[] = [];
+  private expectedRequests: ExpectedRequest[] = [];
+  /** By pair: the leader that has been sent a request since the difference arose, or -1. */
+  private readonly requestedFrom: number[] = [];
 
   constructor(view: View, report: Reporter) {
     this.view = view;
     this.report = report;
   }
 
-  /** The node has started or gone down. */
+  /** Forgets the requests of a node that has started or stopped. */
   reset(node: number): void {
-    for (let about = 0; about < this.view.nodeCount; about += 1) this.asked[this.at(node, about)] = -1;
-    this.owed = this.owed.filter((each) => each.node !== node);
+    for (let about = 0; about < this.view.nodeCount; about += 1)
+      this.requestedFrom[this.indexOf(node, about)] = -1;
+    this.expectedRequests = this.expectedRequests.filter((each) => each.node !== node);
   }
 
-  /** A step in which something may have changed. */
-  stepped(node: number, now: ControllerState): void {
-    this.settle();
+  /** Records the sync requests that a controller must send after a step. */
+  onStep(node: number, now: ControllerState): void {
+    this.checkOverdue();
     const { raft, status } = now;
     for (let about = 0; about < status.peers.length; about += 1) {
       const peer = status.peers[about];
-      const at = this.at(node, about);
+      const at = this.indexOf(node, about);
       const record = raft.replica.machine.status[about];
       const agreed = record?.incarnation === peer?.incarnation && record?.online === true;
       if (peer === undefined || peer.online === agreed) {
-        this.asked[at] = -1;
+        this.requestedFrom[at] = -1;
         continue;
       }
-      // Until it has been heard once, what is not seen may just not have been seen yet.
+      // A peer that has never been heard from is not yet evidence of a difference.
       if (peer.provenAt < 0 || raft.leader < 0 || raft.leader === node || status.view !== null) continue;
-      if (this.asked[at] === raft.leader) continue;
-      this.asked[at] = raft.leader;
-      this.owed.push({ node, about, leader: raft.leader, event: this.view.events });
+      if (this.requestedFrom[at] === raft.leader) continue;
+      this.requestedFrom[at] = raft.leader;
+      this.expectedRequests.push({ node, about, leader: raft.leader, event: this.view.events });
     }
   }
 
-  sent(from: number, to: number, payload: Payload): void {
+  onSend(from: number, to: number, payload: Payload): void {
     if (payload.kind !== 'sync-request') return;
-    this.settle();
-    for (const about of payload.nodes) this.asked[this.at(from, about)] = to;
-    if (this.owed.length === 0) return;
-    const kept = this.owed.filter(
+    this.checkOverdue();
+    for (const about of payload.nodes) this.requestedFrom[this.indexOf(from, about)] = to;
+    if (this.expectedRequests.length === 0) return;
+    const kept = this.expectedRequests.filter(
       ({ node, about, leader }) => node !== from || leader !== to || !payload.nodes.includes(about),
     );
-    this.report.exercise('active-sync', this.owed.length - kept.length);
-    this.owed = kept;
+    this.report.exercise('active-sync', this.expectedRequests.length - kept.length);
+    this.expectedRequests = kept;
   }
 
-  /** Whatever was owed in an earlier event is overdue. */
-  settle(): void {
-    const [first] = this.owed;
+  /** Reports a violation if a request that was due in an earlier event has not been sent. */
+  checkOverdue(): void {
+    const [first] = this.expectedRequests;
     if (first === undefined || first.event === this.view.events) return;
-    this.owed = [];
+    this.expectedRequests = [];
     const { view } = this;
     this.report.violate('active-sync', {
       node: first.node,
@@ -77,7 +84,7 @@ export class ActiveSync {
     });
   }
 
-  private at(node: number, about: number): number {
+  private indexOf(node: number, about: number): number {
     return node * this.view.nodeCount + about;
   }
 }

@@ -5,14 +5,15 @@ import type { Input } from '../../../sim/index.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ControllerBench } from '../testing/controllers.ts';
 import { documented } from '../testing/controllers.ts';
-import { MS, SECOND, fresh, heartbeat } from './testing/status-bench.ts';
+import { MS, SECOND, startedControllers, heartbeat } from './testing/status-bench.ts';
 
-/** Base, and twice what the average begins with. */
+/** The base timeout plus twice the initial average delay. */
 const TIMEOUT = 2 * SECOND + 2 * 125 * MS;
 
 describe('dynamic-threshold', () => {
-  const bare = (): ControllerBench => fresh(documented, 'converges-in-3s', 'active-sync', 'newest-word');
-  /** Controller 0 hears controller 1, and counts what it hears like this. */
+  const bare = (): ControllerBench =>
+    startedControllers(documented, 'converges-in-3s', 'active-sync', 'newest-word');
+  /** Controller 0 receives a heartbeat from controller 1, and updates its state as given. */
   const hears = (bench: ControllerBench, message: StatusHeartbeat, delay: number): ControllerBench => {
     bench.deliver(1, 0, message);
     const input: Input<ClusterTypes> = { kind: 'receive', from: 1, message };
@@ -21,13 +22,13 @@ describe('dynamic-threshold', () => {
   const beats = (bench: ControllerBench): ControllerBench =>
     bench.status(0, {}, { kind: 'timer', timer: BEAT });
 
-  /** Controller 0 has proof of controller 1 from the beginning, and is punctual. */
+  /** Controller 0 has a proof of life of controller 1 from the start, and its timers fire on time. */
   const proven = (): ControllerBench => {
     const bench = bare().pass(200 * MS);
     return hears(beats(bench), heartbeat(1, 0, { echo: 0, latest: 0, held: 0 }), 125 * MS - 3125);
   };
 
-  it('holds where a controller goes offline at the deadline, and counts it', () => {
+  it('passes if a peer goes offline at the deadline, and counts the check', () => {
     const bench = proven();
     bench
       .pass(TIMEOUT - 2 * 3125 - 200 * MS)
@@ -37,7 +38,7 @@ describe('dynamic-threshold', () => {
     expect(bench.exercised.get('dynamic-threshold')).toBe(1);
   });
 
-  it('sees who goes offline a microsecond early, or more than two late', () => {
+  it('fails if a peer goes offline one microsecond early, or more than two late', () => {
     for (const late of [-1, 3]) {
       const bench = proven();
       bench.pass(TIMEOUT - 2 * 3125 - 200 * MS + late).sees(0, 1, false);
@@ -45,13 +46,13 @@ describe('dynamic-threshold', () => {
     }
   });
 
-  it('sees an average that is not the one of the delays observed', () => {
+  it('fails if the average does not match the observed delays', () => {
     const bench = bare().pass(200 * MS);
     hears(beats(bench), heartbeat(1, 0, { echo: 0, latest: 0, held: 0 }), 125 * MS);
     expect(bench.violated).toEqual(['dynamic-threshold']);
   });
 
-  it('expects no observation of what waited for either of the two, nor of what is meant for another incarnation', () => {
+  it('expects no delay sample from a heartbeat that waited at either end or is addressed to another incarnation', () => {
     const held = bare().pass(200 * MS);
     hears(beats(held), heartbeat(1, 0, { echo: 0, latest: 0 }), 125 * MS);
     const paused = bare().pass(5 * SECOND);
@@ -63,7 +64,7 @@ describe('dynamic-threshold', () => {
     expect(other.violated).toEqual(['dynamic-threshold']);
   });
 
-  it('excuses who is late because it was paused', () => {
+  it('allows a late timeout on a node that was paused', () => {
     const bench = proven();
     bench
       .pass(9 * SECOND)
@@ -72,7 +73,7 @@ describe('dynamic-threshold', () => {
     expect(bench.violated).toEqual([]);
   });
 
-  it('excuses who took the step before a pause, which is released as the pause ends', () => {
+  it('allows a late timeout whose step was taken before a pause and released at its end', () => {
     const released = (pause: boolean): readonly string[] => {
       const bench = proven().pass(9 * SECOND);
       if (pause) bench.faultEnds({ kind: 'pause', node: 'ctrl1', for: 9 * SECOND });
@@ -82,7 +83,7 @@ describe('dynamic-threshold', () => {
     expect(released(false)).toEqual(['dynamic-threshold']);
   });
 
-  it('sees a leader that reports a node as offline before the timeout', () => {
+  it('fails if a leader reports a node as offline before the timeout', () => {
     const view: LeaderView = { term: 1, online: [true, false, undefined] };
     const early = bare()
       .pass(TIMEOUT - 1)

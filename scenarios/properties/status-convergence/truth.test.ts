@@ -7,10 +7,10 @@ import { FakeWorld } from '../testing/fake-world.ts';
 import { StatusTruth } from './truth.ts';
 
 const COUNT = 5;
-/** A lease in these tests lasts for a little less than this. */
+/** A lease in these tests is slightly shorter than this time. */
 const LEASE = context.options.leaderLeaseTimeout;
 
-/** Five members that run and work both ways with each other, and the truth about them. */
+/** Five running, fully connected members, and their true statuses. */
 class Stand {
   readonly world = new FakeWorld(COUNT);
   readonly truth = new StatusTruth(context, this.world, { wakeAt: () => undefined });
@@ -28,14 +28,14 @@ class Stand {
     return follower(node, prepared(node, COUNT));
   }
 
-  /** The node leads; a quorum answered what it sent then. */
+  /** Makes the node a leader whose heartbeat of the given time a quorum has acknowledged. */
   lead(node: number, quorumSentAt = this.world.now): this {
     this.world.node(node).state = leading(this.member(node), [], { quorumSentAt });
-    this.truth.lease(node);
+    this.truth.updateLease(node);
     return this.settle();
   }
 
-  /** What the world says after each change of its conditions. */
+  /** Refreshes the true statuses, as the monitor does after each change of the conditions. */
   settle(): this {
     this.world.conditionVersion += 1;
     this.truth.refresh();
@@ -44,7 +44,7 @@ class Stand {
 
   fault(fault: Fault, ended: boolean): void {
     Connectivity.of(context, this.world).onFault(fault, ended);
-    this.truth.fault(fault, ended);
+    this.truth.onFault(fault, ended);
   }
 
   cut(from: number, to: number): this {
@@ -61,24 +61,24 @@ class Stand {
   }
 }
 
-describe('the reference', () => {
-  it('is A itself without a leader', () => {
+describe('the reference node of an observer', () => {
+  it('is the observer itself if there is no leader', () => {
     const stand = new Stand().cut(0, 1);
     expect([stand.reference(0, 1), stand.online(0, 1), stand.online(1, 0)]).toEqual([0, false, false]);
     expect([stand.reference(2, 1), stand.online(2, 1), stand.online(2, 0)]).toEqual([2, true, true]);
   });
 
-  it('is the leader that A works both ways with: a broken link between two followers makes neither offline', () => {
+  it('is a leader that is connected to the observer, so a broken link between two followers makes neither offline', () => {
     const stand = new Stand().lead(4).cut(0, 1).cut(1, 0);
     expect([stand.reference(0, 1), stand.online(0, 1), stand.online(1, 0)]).toEqual([4, true, true]);
   });
 
-  it('decides who is offline for A, although A sees it well', () => {
+  it('determines that a node is offline even if the observer can reach that node', () => {
     const stand = new Stand().lead(4).cut(4, 1);
     expect([stand.online(0, 1), stand.online(4, 1)]).toEqual([false, false]);
   });
 
-  it('is A itself where the leader can be heard and cannot be reached, or the other way about', () => {
+  it('is the observer itself if its link to the leader works in only one direction', () => {
     for (const [from, to] of [
       [0, 4],
       [4, 0],
@@ -88,7 +88,7 @@ describe('the reference', () => {
     }
   });
 
-  it('is no leader whose lease is over, or was never begun', () => {
+  it('is never a leader whose lease has expired or has not started', () => {
     for (const quorumSentAt of [-1, 0]) {
       const stand = new Stand();
       stand.world.now = LEASE;
@@ -97,7 +97,7 @@ describe('the reference', () => {
     }
   });
 
-  it('changes when a lease ends, which is known beforehand', () => {
+  it('changes at the precomputed time when a lease ends', () => {
     const stand = new Stand().lead(4);
     const end = stand.truth.leaseEnd(4);
     expect(end).toBeGreaterThan(0);
@@ -108,7 +108,7 @@ describe('the reference', () => {
     expect(stand.settle().reference(0, 1)).toBe(0);
   });
 
-  it('counts as leader for the records only while it works both ways with a majority', () => {
+  it('counts as the leader for status records only while it is connected to a majority', () => {
     const stand = new Stand().lead(4);
     expect(stand.truth.leader).toEqual({ node: 4, since: 0 });
     stand.world.now = 10;
@@ -118,7 +118,7 @@ describe('the reference', () => {
     expect(stand.truth.leader).toEqual({ node: -1, since: 10 });
   });
 
-  it('has no majority where a voter that it needs has lost its disk', () => {
+  it('has no majority if a voter that it needs has lost its disk', () => {
     const stand = new Stand().lead(4).cut(4, 0).cut(4, 1);
     expect(stand.truth.leader.node).toBe(4);
     const member = stand.member(2);
@@ -128,8 +128,8 @@ describe('the reference', () => {
   });
 });
 
-describe('online', () => {
-  it('is who runs: not who is down or paused', () => {
+describe('the true status', () => {
+  it('is online for a running node, and offline for one that is down or paused', () => {
     const stand = new Stand();
     stand.world.node(1).up = false;
     stand.world.node(2).paused = true;
@@ -142,7 +142,7 @@ describe('online', () => {
     ]);
   });
 
-  it('is not judged for an observer that is down or paused itself', () => {
+  it('is undefined if the observer is down or paused', () => {
     const stand = new Stand();
     stand.world.node(0).paused = true;
     stand.world.node(1).state = undefined;
@@ -150,7 +150,7 @@ describe('online', () => {
     expect([stand.online(0, 3), stand.online(1, 3)]).toEqual([undefined, undefined]);
   });
 
-  it('is not judged where a link is unclear: clogged, slower than the profile, or losing more than 5 %', () => {
+  it('is undefined if a link is clogged, slower than the profile, or loses more than 5 %', () => {
     for (const change of [{ clogged: true }, { latency: [0, 5_001] as const }, { loss: 0.051 }]) {
       const stand = new Stand();
       stand.world.setOneWay(1, 0, change);
@@ -166,19 +166,19 @@ describe('online', () => {
     expect(stand.settle().online(0, 1)).toBe(true);
   });
 
-  it('is not judged while it is unclear whether the leader is in reach', () => {
+  it('is undefined while the link to the leader is degraded', () => {
     const stand = new Stand().lead(4);
     stand.world.setOneWay(0, 4, { clogged: true });
     expect(stand.settle().online(0, 1)).toBeUndefined();
   });
 
-  it('is broken where one direction is cut, however unclear the other', () => {
+  it('is offline if one direction is cut, even if the other is only degraded', () => {
     const stand = new Stand();
     stand.world.setOneWay(0, 1, { clogged: true });
     expect(stand.cut(1, 0).online(0, 1)).toBe(false);
   });
 
-  it('is not judged where a clock is beyond the drift bound, or a disk slow', () => {
+  it('is undefined if a clock is beyond the drift bound or a disk is slow', () => {
     const stand = new Stand();
     stand.world.node(1).ppm = context.options.clockDriftPpm + 1;
     stand.world.node(2).ppm = -context.options.clockDriftPpm;
@@ -191,8 +191,8 @@ describe('online', () => {
   });
 });
 
-describe('members', () => {
-  it('are those of the configuration that A has applied, not of one that is only in its log', () => {
+describe('the members whose status is checked', () => {
+  it("come from the observer's committed configuration, not from an uncommitted one in its log", () => {
     const stand = new Stand();
     const [first, ...rest] = voters(COUNT);
     if (first === undefined) throw new Error('no voters');
@@ -204,14 +204,14 @@ describe('members', () => {
     expect(stand.online(2, 0)).toBe(true);
   });
 
-  it('are of an incarnation: a node that runs in the place of one, with another disk, is not it', () => {
+  it('are identified by incarnation, so a node with a new disk is not the old member', () => {
     const stand = new Stand();
     stand.world.node(1).state = follower(1, { ...prepared(1, COUNT), incarnation: 77 });
     stand.settle();
     expect([stand.online(0, 1), stand.online(1, 0)]).toEqual([false, undefined]);
   });
 
-  it('are not judged, without a leader, about one that has not learned yet that A is a member, and does not answer it', () => {
+  it('exclude, without a leader, a subject that does not know yet that the observer is a member', () => {
     const stand = new Stand();
     const [, ...rest] = voters(COUNT);
     stand.world.node(1).state = follower(1, withEntries(prepared(1, COUNT), configure(1, rest)));
@@ -220,7 +220,7 @@ describe('members', () => {
     expect(stand.lead(4).online(0, 1)).toBe(true);
   });
 
-  it('are not judged by or about one that knows it was removed', () => {
+  it('exclude an observer or subject that knows that it was removed', () => {
     const stand = new Stand();
     stand.world.node(1).state = follower(1, { ...prepared(1, COUNT), removed: true });
     stand.settle();
@@ -228,17 +228,17 @@ describe('members', () => {
   });
 });
 
-describe('a span', () => {
-  it('lasts while everything that the truth follows from is as it was', () => {
+describe('the period of a true status', () => {
+  it('lasts while all of its inputs are constant', () => {
     const stand = new Stand();
     stand.world.now = 50;
     expect(stand.truth.refresh()).toBe(false);
     expect(stand.truth.of(0, 1)?.since).toBe(0);
   });
 
-  it('begins anew with each input, although the truth stays the same', () => {
+  it('restarts when any input changes, even if the status stays the same', () => {
     const stand = new Stand();
-    // The link between two followers is nothing that the leader's word follows from; who is paused does not run anyway.
+    // The link between two followers is not an input under a leader, and a paused node is offline anyway.
     const changes: (readonly [since: number, change: () => void])[] = [
       [10, () => void stand.lead(4)],
       [10, () => void stand.cut(0, 1)],
@@ -255,7 +255,7 @@ describe('a span', () => {
     }
   });
 
-  it('is that of one pair: what happens elsewhere leaves it alone', () => {
+  it('is not restarted by changes that concern only other pairs', () => {
     const stand = new Stand();
     stand.world.now = 10;
     stand.cut(2, 3);
@@ -263,8 +263,8 @@ describe('a span', () => {
   });
 });
 
-describe('a step between a change of links and its announcement', () => {
-  it('does not hide that change', () => {
+describe('a step between a link change and its announcement', () => {
+  it('does not hide the link change', () => {
     const stand = new Stand().cut(0, 1);
     stand.world.setOneWay(0, 1, {});
     stand.truth.refresh();

@@ -3,51 +3,58 @@ import type { Fault } from '../../../sim/index.ts';
 import { asController, asMember } from '../../raft-cluster/types.ts';
 import type { Configuration, Member, MemberState, View, ClusterContext } from '../cluster.ts';
 import { Connectivity } from '../connectivity.ts';
-import { settledConfiguration, memberOf, takesPart } from '../log-reading.ts';
+import { settledConfiguration, memberOf, isActiveAs } from '../log-reading.ts';
 import { NodeAlarms } from '../alarms.ts';
 import type { Waker } from '../alarms.ts';
-import { CONDITIONS, LinkStates } from './link-states.ts';
-import type { Reach } from './link-states.ts';
+import { CONDITION_CODES, LinkStates } from './link-states.ts';
+import type { Condition } from './link-states.ts';
 
-/** What is true of one ordered pair, and since when everything that it follows from has been as it is. */
-export interface Truth {
-  /** Whether B is online, as A ought to list it; undefined where that is not judged. */
+/**
+ * The true status of a subject B for an observer A, and the true time since which all of its inputs have been
+ * constant.
+ */
+export interface TrueStatus {
+  /** Whether A should list B as online. Undefined if the pair is exempt. */
   readonly online: boolean | undefined;
-  /** Who decides it: the leader with a lease that A works both ways with, or else A itself. */
+  /**
+   * The node whose connection to B decides: the leaseholder if A is connected to it in both directions,
+   * otherwise A.
+   */
   readonly reference: number;
   readonly since: number;
 }
 
-/** Who both of a pair are, as far as the first knows. */
+/** The identities of an observer and a subject, according to the observer's committed configuration. */
 interface Membership {
-  /** How often the first has been started. */
+  /** The number of times that the observer has started. */
   readonly starts: number;
-  /** Their incarnations. */
-  readonly own: number;
-  readonly other: number;
-  /** Another member than the one of the configuration runs on the second's node. */
-  readonly impostor: boolean;
+  /** The observer's incarnation. */
+  readonly observerIncarnation: number;
+  /** The subject's incarnation. */
+  readonly subjectIncarnation: number;
+  /** Whether the subject's node now runs a different incarnation than the configuration names. */
+  readonly isReplaced: boolean;
 }
 
-/** The first of a pair, and what is the same for each second. */
+/** The facts about an observer that are the same for all of its subjects. */
 interface Observer {
   readonly node: number;
   readonly state: MemberState | undefined;
-  /** The members that it knows to be committed. */
+  /** The configuration that the observer knows to be committed. */
   readonly configuration: Configuration | undefined;
-  /** Itself among them. */
+  /** The observer's own entry in that configuration. */
   readonly own: Member | undefined;
-  readonly toLeader: Reach;
+  readonly toLeader: Condition;
   readonly reference: number;
-  /** The leader's state, if that is the reference. */
+  /** The leader's state, if the reference is a leader other than the observer. */
   readonly leading: MemberState | undefined;
-  /** Between it and the reference, see {@link LinkStates.conditions}. */
+  /** The encoded conditions of the observer and the reference; see {@link LinkStates.conditions}. */
   readonly conditions: number;
 }
 
 /** The true status of one ordered pair, with the inputs from which it was derived. A new input restarts the deadline. */
 interface PairTruth {
-  readonly truth: Truth;
+  readonly truth: TrueStatus;
   /** The conditions of the observer, the reference, the subject and their links, encoded as one number. */
   readonly conditions: number;
   /** Whether the pair is checked, that is, not exempt. */
@@ -57,23 +64,26 @@ interface PairTruth {
 }
 
 /**
- * Who is online, for each ordered pair (A, B) of members, as the world knows it: the reference is the leader, if A works
- * both ways with one that holds its lease, otherwise A itself; truth is that B runs and works both ways with the
- * reference. With a leader in reach its word counts, so a broken link between two followers makes neither offline;
- * without one, the node's own word.
+ * Computes the true status for each ordered pair (A, B) of members from the simulator's state. The reference
+ * is the leaseholder if A is connected to it in both directions, otherwise A itself. B is online if it runs
+ * and is connected to the reference in both directions. Under a reachable leader, a broken link between two
+ * followers therefore makes neither offline.
  *
- * Recomputed when the conditions, a lease or a configuration change, which is rare: between changes it is constant.
+ * The statuses are recomputed only when the conditions, a lease or a configuration change, which is rare.
  */
 export class StatusTruth {
   private readonly links: LinkStates;
   private readonly view: View;
   private readonly connectivity: Connectivity;
-  /** Set to the end of each lease, as of when it began or last seemed to end. */
+  /**
+   * By node: an alarm at the expected end of its lease. If the lease has been renewed by then, the alarm is
+   * set again.
+   */
   private readonly alarms: NodeAlarms;
   private readonly count: number;
   /** One record per ordered pair of members, at the index `observer * nodeCount + subject`. */
   private readonly pairs: (PairTruth | undefined)[];
-  /** True time at which the node's lease ends; 0 for none. */
+  /** By node: the true time at which its lease ends, or 0 if it has none. */
   private readonly leaseEnds: number[] = [];
   private holder = { node: -1, since: 0 };
   private lastLeader = -1;
@@ -89,23 +99,29 @@ export class StatusTruth {
     this.pairs = Array.from({ length: this.count * this.count }, () => undefined);
   }
 
-  /** A fault struck or ended. */
-  fault(fault: Fault, ended: boolean): void {
-    this.links.fault(fault, ended);
+  /** Handles the start or end of a fault. */
+  onFault(fault: Fault, ended: boolean): void {
+    this.links.onFault(fault, ended);
   }
 
-  /** A save of the node is over, or the node went down. Returns whether that was what kept it from being judged. */
-  saved(node: number): boolean {
-    return this.links.saved(node);
+  /**
+   * Records that a node has completed a save or stopped. Returns whether it had been exempt because of that
+   * save.
+   */
+  onSaveEnd(node: number): boolean {
+    return this.links.onSaveEnd(node);
   }
 
-  /** The present truth about B for A; undefined where it is not judged at all. */
-  of(a: number, b: number): Truth | undefined {
+  /** Returns the current true status of B for A, or undefined if one of them is not a member node. */
+  of(a: number, b: number): TrueStatus | undefined {
     return this.pairs[a * this.count + b]?.truth;
   }
 
-  /** A node's lease as of its latest state. Returns whether it has begun or ended, and with it the truth may be another. */
-  lease(node: number): boolean {
+  /**
+   * Reads a node's lease from its latest state. Returns whether the lease has started or ended, which can
+   * change the true statuses.
+   */
+  updateLease(node: number): boolean {
     const had = (this.leaseEnds[node] ?? 0) > this.view.now;
     const state = asMember(this.view.state(node));
     const until = state === undefined ? -1 : leaseUntil(state);
@@ -114,15 +130,18 @@ export class StatusTruth {
     return had !== end > this.view.now;
   }
 
-  /** True time at which the node's lease ends, if it is not renewed; 0 for none. */
+  /** Returns the true time at which a node's lease ends unless it is renewed, or 0 if it has none. */
   leaseEnd(node: number): number {
     return this.leaseEnds[node] ?? 0;
   }
 
-  /** The same as {@link lease} after a change of the node's role; the monitor is woken when a new or shortened lease ends. */
-  roleChanged(node: number): boolean {
+  /**
+   * Calls {@link updateLease} after a change of a node's role, and schedules a wake-up for the end of a new
+   * or shortened lease.
+   */
+  onRoleChange(node: number): boolean {
     const before = this.leaseEnd(node);
-    const hasChanged = this.lease(node);
+    const hasChanged = this.updateLease(node);
     const end = this.leaseEnd(node);
     // A lease becomes shorter when a voter that supported it is removed.
     const needsAlarm = end < before || (hasChanged && !this.alarms.isSet(node));
@@ -130,8 +149,8 @@ export class StatusTruth {
     return hasChanged;
   }
 
-  /** The monitor was woken. Returns whether a lease has ended. */
-  woken(): boolean {
+  /** Handles a wake-up of the monitor. Returns whether a lease has ended. */
+  wake(): boolean {
     let ended = false;
     this.alarms.ring((node) => {
       const end = this.leaseEnd(node);
@@ -141,19 +160,22 @@ export class StatusTruth {
     return ended;
   }
 
-  /** The node that holds a lease now; -1 for none. */
+  /** Returns the node that holds a lease now, or -1. */
   private leaseholder(): number {
     for (let node = 0; node < this.count; node += 1)
       if ((this.leaseEnds[node] ?? 0) > this.view.now) return node;
     return -1;
   }
 
-  /** The node that holds the lease and works both ways with a majority, and since when without a break; -1 for none. */
+  /**
+   * The node that holds the lease and is connected to a majority (-1 if there is none), and the true time
+   * since which that has been so.
+   */
   get leader(): { readonly node: number; readonly since: number } {
     return this.holder;
   }
 
-  /** Works everything out anew. Returns whether anything has changed. */
+  /** Recomputes all true statuses. Returns whether the leaseholder or the input of any pair has changed. */
   refresh(): boolean {
     this.links.refresh();
     const leader = this.leaseholder();
@@ -165,15 +187,15 @@ export class StatusTruth {
     this.quorate = quorate;
     for (let a = 0; a < this.count; a += 1) {
       if (!this.view.isMember(a)) continue;
-      const observer = this.observer(a, leader);
+      const observer = this.observerOf(a, leader);
       for (let b = 0; b < this.count; b += 1) {
-        if (this.view.isMember(b) && this.pair(observer, b, leader)) changed = true;
+        if (this.view.isMember(b) && this.refreshPair(observer, b, leader)) changed = true;
       }
     }
     return changed;
   }
 
-  private observer(node: number, leader: number): Observer {
+  private observerOf(node: number, leader: number): Observer {
     const state = asMember(this.view.state(node));
     const settled = asController(this.view.state(node))?.settled ?? 0;
     const configuration = state === undefined ? undefined : settledConfiguration({ raft: state, settled });
@@ -193,24 +215,27 @@ export class StatusTruth {
     for (const member of state.configuration.members) {
       if (member.suffrage !== 'voter') continue;
       voters += 1;
-      // Who runs in a voter's place with another disk answers the leader, but acknowledges nothing.
+      // A voter's node with a new disk responds to the leader, but acknowledges no entries.
       const peer = asMember(this.view.state(member.id));
-      if (peer !== undefined && !takesPart(peer, member)) continue;
+      if (peer !== undefined && !isActiveAs(peer, member)) continue;
       if (this.links.between(leader, member.id) === 'works') reached += 1;
     }
     return 2 * reached > voters;
   }
 
-  private pair(observer: Observer, b: number, leader: number): boolean {
+  /** Recomputes the true status of B for one observer. Returns whether its deadline restarts. */
+  private refreshPair(observer: Observer, b: number, leader: number): boolean {
     const { node: a, toLeader, reference } = observer;
     const at = a * this.count + b;
-    const membership = this.membership(observer, b);
-    // A node that runs in a member's place, with another disk, is not that member.
-    const reach = membership?.impostor === true ? 'broken' : this.links.between(reference, b);
-    const clear = toLeader !== 'unclear' && reach !== 'unclear' && this.links.condition(a) === 'works';
+    const membership = this.membershipOf(observer, b);
+    // A node with a new disk is not the old member, which is therefore offline.
+    const reach = membership?.isReplaced === true ? 'broken' : this.links.between(reference, b);
+    const isUnambiguous =
+      toLeader !== 'unclear' && reach !== 'unclear' && this.links.condition(a) === 'works';
     // A removed node that does not know of its removal gets no status from any node.
-    const isChecked = clear && membership !== undefined && this.knows(reference === a ? b : reference, a);
-    const conditions = observer.conditions * CONDITIONS + this.links.conditions(reference, b);
+    const isChecked =
+      isUnambiguous && membership !== undefined && this.knowsAsMember(reference === a ? b : reference, a);
+    const conditions = observer.conditions * CONDITION_CODES + this.links.conditions(reference, b);
     const online = isChecked ? reach === 'works' : undefined;
     // Compare all inputs, not only the result: a node that was reachable a moment ago may still be listed as online.
     const known = this.pairs[at];
@@ -234,36 +259,49 @@ export class StatusTruth {
     return true;
   }
 
-  /** Whether B, if it runs, has A in its own configuration: it does not answer nodes that are no members. */
-  knows(b: number, a: number): boolean {
+  /**
+   * Returns whether B is down or has A in its own configuration. A running controller does not respond to
+   * non-members.
+   */
+  knowsAsMember(b: number, a: number): boolean {
     const peer = asMember(this.view.state(b));
     const own = asMember(this.view.state(a))?.durable.incarnation;
     return peer === undefined || a === b || memberOf(peer.configuration, a)?.incarnation === own;
   }
 
   /**
-   * Who both are, if they are members as far as A knows, and as far as the reference's log goes, and whether
-   * another node runs as B; else undefined.
+   * Returns the identities of the observer and B, or undefined if the membership of either is not settled
+   * (exemption 4 in status-convergence.ts).
    */
-  private membership(observer: Observer, b: number): Membership | undefined {
+  private membershipOf(observer: Observer, b: number): Membership | undefined {
     const { node: a, state, configuration, own, leading } = observer;
     if (state === undefined || configuration === undefined || state.durable.removed) return undefined;
     if (own === undefined || own.incarnation !== state.durable.incarnation) return undefined;
     const other = memberOf(configuration, b);
     if (other === undefined) return undefined;
-    // Its log may already hold that the node came back as another member.
+    // The observer's log may already have the node as a new member.
     const active = memberOf(state.configuration, b);
     if (active !== undefined && active.incarnation !== other.incarnation) return undefined;
-    // A leader's status leaves out members that it has already removed.
+    // A leader's status update omits members that it has already removed.
     if (leading !== undefined && memberOf(leading.configuration, b)?.incarnation !== other.incarnation)
       return undefined;
     const peer = asMember(this.view.state(b));
     if (peer?.durable.removed === true) return undefined;
-    const impostor = peer !== undefined && peer.durable.incarnation !== other.incarnation;
-    return { starts: this.view.starts(a), own: own.incarnation, other: other.incarnation, impostor };
+    const isReplaced = peer !== undefined && peer.durable.incarnation !== other.incarnation;
+    return {
+      starts: this.view.starts(a),
+      observerIncarnation: own.incarnation,
+      subjectIncarnation: other.incarnation,
+      isReplaced,
+    };
   }
 }
 
 function isSameMembership(a: Membership | undefined, b: Membership | undefined): boolean {
-  return a?.starts === b?.starts && a?.own === b?.own && a?.other === b?.other && a?.impostor === b?.impostor;
+  return (
+    a?.starts === b?.starts &&
+    a?.observerIncarnation === b?.observerIncarnation &&
+    a?.subjectIncarnation === b?.subjectIncarnation &&
+    a?.isReplaced === b?.isReplaced
+  );
 }

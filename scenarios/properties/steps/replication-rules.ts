@@ -1,6 +1,6 @@
 import type { Progress } from '../../../core/raft/index.ts';
 import type { MemberState } from '../cluster.ts';
-import { holds, lastIndexOf, majorityOf, termOf, votersIn } from '../log-reading.ts';
+import { hasEntry, lastIndexOf, majorityOf, termOf, votersIn } from '../log-reading.ts';
 import { raftRule, sentTo } from './step.ts';
 import type { Rule, Step } from './step.ts';
 import { isFromLeader } from './term-rules.ts';
@@ -20,7 +20,7 @@ export const REPLICATION_RULES: readonly Rule<Step>[] = [
       if (answer === undefined) return `does not respond to an append of ${step.name(from)}`;
       if (answer.round !== message.round || answer.sentAt !== message.sentAt)
         return 'responds with another round or time than that of the append';
-      if (answer.success !== holds(before.durable, prevIndex, message.prevTerm))
+      if (answer.success !== hasEntry(before.durable, prevIndex, message.prevTerm))
         return answer.success
           ? 'accepts an append that does not fit its log'
           : 'refuses an append that fits its log';
@@ -47,14 +47,14 @@ export const REPLICATION_RULES: readonly Rule<Step>[] = [
     on: ['append'],
     when: isFromLeader,
     wrong({ message: { prevIndex, prevTerm, entries, commit }, before, after }) {
-      const fits = holds(before.durable, prevIndex, prevTerm);
+      const fits = hasEntry(before.durable, prevIndex, prevTerm);
       const end = prevIndex + entries.length;
       const due = fits ? Math.max(before.commit, Math.min(commit, end)) : before.commit;
       if (after.commit !== due) return `commits up to ${after.commit} instead of ${due}`;
       const endTerm = entries[entries.length - 1]?.term ?? prevTerm;
-      const isNew = fits && !holds(before.durable, end, endTerm);
+      const isNew = fits && !hasEntry(before.durable, end, endTerm);
       const last = isNew ? end : lastIndexOf(before.durable.log);
-      if (lastIndexOf(after.durable.log) === last && (!isNew || holds(after.durable, end, endTerm)))
+      if (lastIndexOf(after.durable.log) === last && (!isNew || hasEntry(after.durable, end, endTerm)))
         return null;
       return isNew
         ? `does not end its log with the entries up to ${end}`

@@ -54,8 +54,8 @@ export const profile: WorldProfile = {
 export const context: ClusterContext = {
   options,
   profile,
-  clientPatience: 1_000_000,
-  clientAttempt: 100_000,
+  clientTimeout: 1_000_000,
+  clientAttemptTimeout: 100_000,
 };
 
 /** Members 0 … count−1, all voters, with incarnations from 1. */

@@ -1,6 +1,6 @@
 import { asMember } from '../../raft-cluster/types.ts';
 import type { ClusterEntry, MemberState } from '../cluster.ts';
-import { holds, lastIndexOf, termOf } from '../log-reading.ts';
+import { hasEntry, lastIndexOf, termOf } from '../log-reading.ts';
 import type { Bench } from './bench.ts';
 import { inOffice, inTerm, leading, noop, options, withImage } from './building.ts';
 
@@ -153,7 +153,7 @@ export function commit(bench: Bench, node: number, index: number): void {
   const term = termOf(state.durable.log, index);
   const progress = state.role.progress.map((known, id) => {
     const image = known === undefined ? undefined : bench.world.node(id).durable;
-    if (known === undefined || image === undefined || !holds(image, index, term)) return known;
+    if (known === undefined || image === undefined || !hasEntry(image, index, term)) return known;
     const match = Math.max(known.match, index);
     return { ...known, match, next: Math.max(known.next, match + 1) };
   });

@@ -8,18 +8,18 @@ import type { ControllerBench } from '../../testing/controllers.ts';
 
 const SECOND = 1_000_000;
 
-/** The settings in these tests. */
-export const watch: LeaderlessSettings = {
+/** The warning thresholds in the tests. */
+export const thresholds: LeaderlessSettings = {
   warnAfter: 10 * SECOND,
   criticalAfter: 30 * SECOND,
   settledAfter: 5 * SECOND,
 };
 
-/** What the property is told of the controllers. */
-export const above: AboveRaft = { ...DEFAULTS.controller, leaderless: watch };
+/** The controller settings that the monitor is given in the tests. */
+export const controllerSettings: AboveRaft = { ...DEFAULTS.controller, leaderless: thresholds };
 
-/** The first controller of a bench, told what it knows and made to say things. */
-export class Knowing {
+/** Drives the first controller of a fixture: sets the leader that it knows, and makes it emit reports. */
+export class WarningDriver {
   readonly bench: ControllerBench;
 
   constructor(bench: ControllerBench) {
@@ -31,27 +31,27 @@ export class Knowing {
     return this;
   }
 
-  /** It knows a leader from now on. */
-  sights(leader = 1): this {
+  /** Makes the controller know a leader. */
+  gainLeader(leader = 1): this {
     this.bench.raft(0, { leader });
     return this;
   }
 
-  /** It knows no leader from now on. */
-  loses(): this {
+  /** Makes the controller know no leader. */
+  loseLeader(): this {
     this.bench.raft(0, { leader: -1 });
     return this;
   }
 
-  /** It reports a level, `since` so many seconds. */
-  warns(level: 'warning' | 'critical', since: Micros): this {
+  /** Makes the controller report a level, with `since` as its time without a leader. */
+  warn(level: 'warning' | 'critical', since: Micros): this {
     this.bench.note(0, { kind: 'leaderless', level, timeSinceLeader: since });
     this.bench.pass(0);
     return this;
   }
 
-  /** It tells and remembers an episode that has ended. */
-  tells(episode: LeaderlessEpisode): this {
+  /** Makes the controller report an ended episode and add it to its history. */
+  reportEpisode(episode: LeaderlessEpisode): this {
     const state = this.state();
     const history = [...state.leaderless.history, episode];
     this.bench.release(0, { ...state, leaderless: { ...state.leaderless, history } });

@@ -1,7 +1,7 @@
 // Properties: durable-quorum, message-term, durable-before-send.
 import { isMembershipPayload } from '../../../raft-cluster/membership-words.ts';
 import type { Image, Member, MemberState, Payload } from '../../cluster.ts';
-import { describeMembers, holds, lastIndexOf, majorityOf, termOf } from '../../log-reading.ts';
+import { describeMembers, hasEntry, lastIndexOf, majorityOf, termOf } from '../../log-reading.ts';
 import type { Ballots } from '../elections/ballots.ts';
 import type { CommittedLog } from './committed-log.ts';
 import type { Voting } from '../elections/voting.ts';
@@ -66,7 +66,7 @@ export class Durability {
       const member = members[i];
       if (member === undefined || member.suffrage !== 'voter') continue;
       const image = this.imageOf(member);
-      if (image !== undefined && holds(image, index, term)) holders += 1;
+      if (image !== undefined && hasEntry(image, index, term)) holders += 1;
     }
     return holders;
   }
@@ -87,7 +87,7 @@ export class Durability {
       if (member === undefined || member.suffrage !== 'voter') continue;
       const image: Image | undefined = this.watch.images[member.id];
       if (image === undefined || image.incarnation !== member.incarnation || image.removed) continue;
-      if (!holds(image, last, lastTerm)) lacking += 1;
+      if (!hasEntry(image, last, lastTerm)) lacking += 1;
     }
     const limit = majorityOf(members) - 1;
     if (lacking <= limit) return;

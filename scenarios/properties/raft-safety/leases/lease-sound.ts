@@ -34,7 +34,7 @@ export class LeaseSound {
   private check(node: number, state: MemberState): void {
     const until = leaseUntil(state);
     const now = this.watch.view.localClock(node);
-    if (now >= until || !this.trust.steady) return;
+    if (now >= until || !this.trust.isTrusted) return;
     this.watch.violate(
       'lease-sound',
       node,

@@ -1,7 +1,7 @@
 // Properties: leader-append-only, truncation-discipline, index-order, leader-completeness, commit-own-term,
 //   commit-applied-monotonic.
 import type { Image, MemberState } from '../../cluster.ts';
-import { entryOf, holds, lastIndexOf, termOf } from '../../log-reading.ts';
+import { entryOf, hasEntry, lastIndexOf, termOf } from '../../log-reading.ts';
 import type { CommittedLog } from '../commitment/committed-log.ts';
 import type { Watch } from '../watch.ts';
 
@@ -135,7 +135,7 @@ export class Logs {
 
   private complete(node: number, state: MemberState, index: number, term: number): void {
     this.watch.exercised['leader-completeness'].add();
-    if (holds(state.durable, index, term)) return;
+    if (hasEntry(state.durable, index, term)) return;
     const entry = entryOf(state.durable.log, index);
     this.watch.violate(
       'leader-completeness',

@@ -2,7 +2,7 @@
 import type { Leader, Progress, Proposal } from '../../../../core/raft/index.ts';
 import type { Replicated } from '../../../../core/controller/index.ts';
 import type { Image, MemberState } from '../../cluster.ts';
-import { entryOf, holds, lastIndexOf, termOf } from '../../log-reading.ts';
+import { entryOf, hasEntry, lastIndexOf, termOf } from '../../log-reading.ts';
 import type { Watch } from '../watch.ts';
 
 type Lead = Leader<Replicated>;
@@ -133,7 +133,7 @@ export class Replication {
     // Below the leader's base its own term is no longer known; there only the length can be compared.
     const term = known.match < log.baseIndex ? termOf(image.log, known.match) : termOf(log, known.match);
     const longEnough = lastIndexOf(image.log) >= known.match;
-    if (image.term === state.durable.term && longEnough && holds(image, known.match, term)) return;
+    if (image.term === state.durable.term && longEnough && hasEntry(image, known.match, term)) return;
     this.watch.violate(
       'match-index-sound',
       node,

@@ -3,7 +3,7 @@ import type { Replicated } from '../../../../core/controller/index.ts';
 import type { RaftRequest } from '../../../../core/raft/index.ts';
 import { asImage } from '../../../raft-cluster/types.ts';
 import type { Configuration, Image, Member } from '../../cluster.ts';
-import { holds, lastIndexOf, majorityOf } from '../../log-reading.ts';
+import { hasEntry, lastIndexOf, majorityOf } from '../../log-reading.ts';
 import type { CommittedLog } from '../commitment/committed-log.ts';
 import { latestUpTo } from '../commitment/configurations.ts';
 import type { Watch } from '../watch.ts';
@@ -67,7 +67,7 @@ export class AcknowledgedWrites {
     const gone = voters.filter((member) => images[member.id]?.incarnation !== member.incarnation);
     const copies = left.filter(({ id }) => {
       const image = images[id];
-      return image !== undefined && holds(image, this.last, this.lastTerm);
+      return image !== undefined && hasEntry(image, this.last, this.lastTerm);
     });
     const writes = `${this.count} acknowledged ${this.count === 1 ? 'write' : 'writes'}`;
     const outcome =

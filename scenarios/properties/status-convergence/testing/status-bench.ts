@@ -9,29 +9,35 @@ export const MS = 1000;
 /** One second, in microseconds. */
 export const SECOND = 1000 * MS;
 
-/** Controllers that have started and have no contacts. `ignored`: properties that a test may violate. */
-export function fresh(of: ClusterContext = documented, ...ignored: readonly string[]): ControllerBench {
+/**
+ * Returns a fixture of started controllers that have had no contact. `ignored` lists the properties that the
+ * test may violate.
+ */
+export function startedControllers(
+  of: ClusterContext = documented,
+  ...ignored: readonly string[]
+): ControllerBench {
   const bench = new ControllerBench(statusConvergence(of, DEFAULTS.controller));
   for (const property of ignored) bench.ignoring(property);
   return bench.startControllers();
 }
 
-/** Controllers that see each other, without a leader; only lists are looked at. */
-export function lists(of: ClusterContext = documented): ControllerBench {
-  return fresh(of, 'dynamic-threshold', 'active-sync').allSee();
+/** Returns a fixture of controllers that see each other and have no leader, for tests of their lists only. */
+export function connectedControllers(of: ClusterContext = documented): ControllerBench {
+  return startedControllers(of, 'dynamic-threshold', 'active-sync').allSee();
 }
 
-/** A network like this. */
-export function within(network: Partial<ClusterContext['profile']['network']>): ClusterContext {
+/** Returns the documented context with these changes to its network profile. */
+export function withNetwork(network: Partial<ClusterContext['profile']['network']>): ClusterContext {
   const { profile } = documented;
   return { ...documented, profile: { ...profile, network: { ...profile.network, ...network } } };
 }
 
-/** Records of these, by node; undefined where there is none. */
+/** Returns the status records for these statuses, by node. Undefined stands for a missing record. */
 export const records = (...online: readonly (boolean | undefined)[]): (StatusRecord | undefined)[] =>
   online.map((each, id) => (each === undefined ? undefined : { online: each, incarnation: id + 1 }));
 
-/** Input: a heartbeat of one controller for another. */
+/** Returns a heartbeat message from one controller to another, with the given changes. */
 export function heartbeat(from: number, to: number, change: Partial<StatusHeartbeat>): StatusHeartbeat {
   return {
     kind: 'heartbeat',
