@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { Stream } from '../sim/random/stream.ts';
-import { drawnKeyValue } from '../sim/linearizability/testing/drawings.ts';
+import { keyValueGenerator } from '../sim/linearizability/testing/drawings.ts';
 import { randomHistory } from '../sim/linearizability/testing/random-history.ts';
 
 const LAUNCHER = fileURLToPath(new URL('launch.mjs', import.meta.url));
@@ -60,7 +60,7 @@ function hardHistory(): string {
     unknown,
     { readonly f: string; readonly key: string | number; readonly value: unknown }
   >();
-  return randomHistory(drawnKeyValue({ values: 3, keys: 1 }), shape, (bound) => stream.int(0, bound - 1))
+  return randomHistory(keyValueGenerator({ values: 3, keys: 1 }), shape, (bound) => stream.int(0, bound - 1))
     .map((event) => {
       const { process, kind: type } = event;
       if (event.kind === 'invoke') {

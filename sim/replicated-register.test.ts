@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { registerRun } from './testing/register-run.ts';
 import { run } from './world/run.ts';
 
-describe('the simulator on a protocol that is not Raft: a register with a primary and backups', () => {
-  it('passes it under chaos, with every property exercised', () => {
+describe('the simulator with a primary-backup register', () => {
+  it('passes the correct protocol under chaos, with every property exercised', () => {
     for (let seed = 0; seed < 60; seed += 1) {
       const result = run(registerRun(seed));
       expect(result.violation).toBe(null);
@@ -12,7 +12,7 @@ describe('the simulator on a protocol that is not Raft: a register with a primar
     }
   });
 
-  it('finds the backup that answers before its save is durable', () => {
+  it('finds a backup that responds before its save is durable', () => {
     const seeds = Array.from({ length: 60 }, (_, seed) => seed);
     const violations = seeds.map(
       (seed) => run(registerRun(seed, 'backup-answers-before-its-save')).violation,
@@ -25,7 +25,7 @@ describe('the simulator on a protocol that is not Raft: a register with a primar
     }
   });
 
-  it('strikes with every kind of fault that the plans hold', () => {
+  it('injects every kind of fault that the plans contain', () => {
     const struck = new Set<string>();
     for (let seed = 0; seed < 60; seed += 1) {
       const { faults } = run(registerRun(seed)).counts;

@@ -30,10 +30,10 @@ function table(titles: readonly string[], rows: readonly Cell[][], paint: Paint)
 }
 
 function summaryRow(name: string, { n, min, p50, p99, max, mean }: Summary): Cell[] {
-  const { words, format } = measureFormatOf(name);
-  return [words, count(n), format(min), format(p50), format(p99), format(max), format(mean)];
+  const { label, format } = measureFormatOf(name);
+  return [label, count(n), format(min), format(p50), format(p99), format(max), format(mean)];
 }
 
 function shareRow(name: string, { n, right }: Share): Cell[] {
-  return [measureFormatOf(name).words, count(n), count(n - right), exactPercentage(right, n)];
+  return [measureFormatOf(name).label, count(n), count(n - right), exactPercentage(right, n)];
 }

@@ -11,10 +11,10 @@ import type { ScalarState } from './models/scalar.ts';
 import { ANYTHING } from './models/scalar.ts';
 import type { SequentialModel } from './spec/sequential-model.ts';
 import { bruteForce } from './testing/brute-force.ts';
-import { drawnCompareAndSet, drawnKeyValue, drawnRegister } from './testing/drawings.ts';
-import { manyOrders, twoWrongAnswers } from './testing/hard-histories.ts';
+import { compareAndSetGenerator, keyValueGenerator, registerGenerator } from './testing/drawings.ts';
+import { manyOrders, twoWrongResults } from './testing/hard-histories.ts';
 import { randomHistory } from './testing/random-history.ts';
-import type { Dice, Drawing, HistoryShape } from './testing/random-history.ts';
+import type { RandomInt, OperationGenerator, HistoryProfile } from './testing/random-history.ts';
 
 type Events = History<RegisterInput, RegisterOutput>;
 
@@ -35,9 +35,16 @@ const write = (value: number): RegisterInput => ({ kind: 'write', value });
 const read: RegisterInput = { kind: 'read' };
 const verdictOf = (history: Events): string => checkLinearizability(register, history).verdict;
 
-const FAIR: HistoryShape = { operations: 2_000, processes: 50, guessed: 0, failed: 2, unknown: 2, silent: 0 };
+const FAIR: HistoryProfile = {
+  operations: 2_000,
+  processes: 50,
+  guessed: 0,
+  failed: 2,
+  unknown: 2,
+  silent: 0,
+};
 
-function diceOf(seed: string): Dice {
+function diceOf(seed: string): RandomInt {
   const stream = new Stream(seed);
   return (bound) => stream.int(0, bound - 1);
 }
@@ -142,7 +149,7 @@ describe('a key-value store', () => {
 
 describe('the verdicts match brute force on random histories of up to 7 operations', () => {
   function compare<State, Input, Output>(
-    make: (choice: { values: number; keys: number }) => Drawing<State, Input, Output>,
+    make: (choice: { values: number; keys: number }) => OperationGenerator<State, Input, Output>,
   ): { good: number; bad: number } {
     const found = { good: 0, bad: 0 };
     const dice = diceOf(make.name);
@@ -159,7 +166,7 @@ describe('the verdicts match brute force on random histories of up to 7 operatio
     return found;
   }
 
-  function shapeOf(dice: Dice): HistoryShape {
+  function shapeOf(dice: RandomInt): HistoryProfile {
     return {
       operations: 1 + dice(7),
       processes: 1 + dice(6),
@@ -171,9 +178,9 @@ describe('the verdicts match brute force on random histories of up to 7 operatio
   }
 
   it.each([
-    ['register', () => compare(drawnRegister)],
-    ['compare-and-set register', () => compare(drawnCompareAndSet)],
-    ['key-value store', () => compare(drawnKeyValue)],
+    ['register', () => compare(registerGenerator)],
+    ['compare-and-set register', () => compare(compareAndSetGenerator)],
+    ['key-value store', () => compare(keyValueGenerator)],
   ])('for the model %s', (_, found) => {
     const { good, bad } = found();
     expect(good + bad).toBe(10_000);
@@ -185,7 +192,7 @@ describe('long histories', () => {
   it.each([1, 2, 3])(
     'of 50 clients on one register, as in Jepsen, are decided within the step limit: %i',
     (seed) => {
-      const drawing = drawnCompareAndSet({ values: 5, keys: 1 });
+      const drawing = compareAndSetGenerator({ values: 5, keys: 1 });
       const history = randomHistory(drawing, FAIR, diceOf(`jepsen/${seed}`));
       const result = checkLinearizability(drawing.model, history, { steps: 5_000_000 });
       expect(result).toEqual({ verdict: 'linearizable', operations: 2_000 });
@@ -193,13 +200,13 @@ describe('long histories', () => {
   );
 
   it('in which every value is written once are decided by lookahead', () => {
-    const drawing = drawnRegister({ values: 1_000_000, keys: 1 });
+    const drawing = registerGenerator({ values: 1_000_000, keys: 1 });
     const history = randomHistory(drawing, FAIR, diceOf('unique'));
     expect(checkLinearizability(drawing.model, history, { steps: 5_000_000 }).verdict).toBe('linearizable');
   });
 
   it('that reach the search limit end as unknown', () => {
-    const drawing = drawnKeyValue({ values: 3, keys: 1 });
+    const drawing = keyValueGenerator({ values: 3, keys: 1 });
     const history = randomHistory(drawing, { ...FAIR, guessed: 1 }, diceOf('hard'));
     expect(checkLinearizability(drawing.model, history, { steps: 1_000 })).toEqual({
       verdict: 'unknown',
@@ -208,7 +215,7 @@ describe('long histories', () => {
   });
 
   it('of a hundred keys report the violating key although other keys reach the search limit', () => {
-    const drawing = drawnRegister({ values: 5, keys: 100 });
+    const drawing = registerGenerator({ values: 5, keys: 100 });
     const sound = randomHistory(drawing, { ...FAIR, operations: 5_000 }, diceOf('keys'));
     const history = [...sound, asks('late', { ...read, key: 7 }), ok('late', 'never written')];
     const { verdict, window } = checkLinearizability(drawing.model, history);
@@ -237,7 +244,7 @@ describe('the window of a history that is not linearizable', () => {
   });
 
   it('ends with the first violating result, even if a later one is much easier to detect', () => {
-    const { window } = checkLinearizability(keyValueStore, twoWrongAnswers, { steps: 100_000 });
+    const { window } = checkLinearizability(keyValueStore, twoWrongResults, { steps: 100_000 });
     expect(window).toMatchObject({ culprit: { answeredAt: 29 } });
     expect(window).not.toHaveProperty('mayBeSmaller');
   });
@@ -245,7 +252,7 @@ describe('the window of a history that is not linearizable', () => {
   it('is non-linearizable with any step limit, and reports whether a smaller one may exist', () => {
     let bounded = 0;
     for (let steps = 600; steps < 60_000; steps = Math.ceil(steps * 1.2)) {
-      const { verdict, window } = checkLinearizability(keyValueStore, twoWrongAnswers, { steps });
+      const { verdict, window } = checkLinearizability(keyValueStore, twoWrongResults, { steps });
       if (verdict === 'unknown') continue;
       const shown = (window?.operations ?? []).flatMap(
         ({ input, output, invokedAt, answeredAt }, process) => [
@@ -267,7 +274,7 @@ describe('the window of a history that is not linearizable', () => {
 describe('the running time of a check', () => {
   it('grows linearly with the length of the history, not quadratically', () => {
     const stepsOf = (operations: number): number => {
-      const drawing = drawnRegister({ values: 5, keys: 1 });
+      const drawing = registerGenerator({ values: 5, keys: 1 });
       const shape = { ...FAIR, operations, processes: 5, failed: 0, unknown: 0 };
       const history = randomHistory(drawing, shape, diceOf('long'));
       let calls = 0;

@@ -10,7 +10,7 @@ import { LinearizationSearch } from './search/order-search.ts';
 import { searchInSlices } from './search/searched.ts';
 import type { SequentialModel } from './spec/sequential-model.ts';
 import type { BadWindow } from './window.ts';
-import { badWindow, firstBadAnswer } from './window.ts';
+import { findBadWindow, findFirstViolatingResult } from './window.ts';
 
 /** Options of {@link checkLinearizability}. */
 export interface LinearizabilityOptions<State = never> {
@@ -92,11 +92,11 @@ export function* checkInSlices<State, Input, Output>(
   for (const [at, { object, resultCount }] of bad.entries()) {
     const share = { left: Math.ceil(total.left / (bad.length - at + 1)) };
     const before = share.left;
-    const end = yield* firstBadAnswer(model, object, resultCount, share);
+    const end = yield* findFirstViolatingResult(model, object, resultCount, share);
     total.left -= before - share.left;
     if (end.position < first.end.position) first = { object, end };
   }
-  const window = yield* badWindow(model, first.object, first.end, total);
+  const window = yield* findBadWindow(model, first.object, first.end, total);
   const other = yield* findOtherInitial(model, first.object, objects, { left: steps });
   if (other !== undefined) return { verdict: 'not-linearizable', operations, window, otherInitial: other };
   const until = sliceHistory(first.object, 0, first.end.position);

@@ -11,7 +11,7 @@ import { keyValueStore } from './models/key-value-store.ts';
 import type { Scalar, ScalarState } from './models/scalar.ts';
 import type { SequentialModel } from './spec/sequential-model.ts';
 import { bruteForce } from './testing/brute-force.ts';
-import { drawnCompareAndSet } from './testing/drawings.ts';
+import { compareAndSetGenerator } from './testing/drawings.ts';
 import { randomHistory } from './testing/random-history.ts';
 
 /** One move of a process: it invokes an operation, or receives its outcome. */
@@ -154,7 +154,7 @@ describe('a watch', () => {
   it('takes a number of steps that is linear in the length of the history', () => {
     const stream = new Stream('long');
     const dice = (bound: number): number => stream.int(0, bound - 1);
-    const drawing = drawnCompareAndSet({ values: 1_000, keys: 1 });
+    const drawing = compareAndSetGenerator({ values: 1_000, keys: 1 });
     const shape = { operations: 20_000, processes: 4, guessed: 0, failed: 1, unknown: 0, silent: 0 };
     let steps = 0;
     const model: typeof drawing.model = {

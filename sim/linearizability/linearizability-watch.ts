@@ -6,7 +6,7 @@ import { LinearizationSearch } from './search/order-search.ts';
 import { Timeline } from './search/timeline.ts';
 import type { SequentialModel } from './spec/sequential-model.ts';
 import type { BadWindow } from './window.ts';
-import { badWindow } from './window.ts';
+import { findBadWindow } from './window.ts';
 
 /** Options of {@link LinearizabilityWatch}. */
 export interface WatchOptions<State = never> {
@@ -133,7 +133,7 @@ export class LinearizabilityWatch<State, Input, Output> {
     else this.undecided.delete(key);
     if (isLinearizable === false) {
       const position = operations[timeline.returns.at(-1) ?? 0]?.answeredAt ?? 0;
-      this.bad = atOnce(badWindow(this.model, object, { position, isFirst }, { left: WINDOW_STEPS }));
+      this.bad = atOnce(findBadWindow(this.model, object, { position, isFirst }, { left: WINDOW_STEPS }));
     }
     return this.verdict;
   }

@@ -20,71 +20,75 @@ export interface BadWindow<Input, Output> {
   /** The operation whose result makes the window non-linearizable. */
   readonly culprit: Operation<Input, Output>;
   /**
-   * Whether the window starts with the history, and depends on the initial state. Otherwise it is bad after any state.
+   * Whether the window starts at the beginning of the history, and depends on the initial state. Otherwise it
+   * is non-linearizable from any state.
    */
   readonly fromStart: boolean;
-  /** Set if the step limit ended the search for a smaller or earlier window. This one is still proven bad. */
+  /**
+   * Set if the step limit ended the search for a smaller or earlier window. This window is still proven to be
+   * non-linearizable.
+   */
   readonly mayBeSmaller?: true;
 }
 
-/** An answer after which no order is left. */
-interface BadAnswer {
-  /** In the history. */
+/** A result that makes a history non-linearizable. */
+interface ViolatingResult {
+  /** The result's position in the history. */
   readonly position: number;
-  /** Whether it is known that there is an order without it. */
+  /** Whether the history before this result is known to be linearizable. */
   readonly isFirst: boolean;
 }
 
 /**
- * The first answer that no order of what had happened by then explains, in a history that is known not to be linearizable;
- * or a later one, if the budget ends before that is known. It is looked for by halving, from the place where the search of
- * the whole came to an end: that is near it nearly always.
+ * Finds the first result that makes a non-linearizable history so, or a later one if the budget runs out. It
+ * uses an exponential and then a binary search, starting where the search of the whole history got stuck,
+ * which is almost always close.
  *
- * @param near number of answers, of which the last is tried first
+ * @param near the length, in results, of the first prefix to try
  */
-export function* firstBadAnswer<State, Input, Output>(
+export function* findFirstViolatingResult<State, Input, Output>(
   model: SequentialModel<State, Input, Output>,
   history: ObjectHistory<Input, Output>,
   near: number,
   budget: StepBudget,
-): Sliced<BadAnswer> {
+): Sliced<ViolatingResult> {
   const { operations, order } = history;
-  const answers = order.flatMap((moment) =>
-    (moment & 1) === 0 ? [] : (operations[moment >>> 1]?.answeredAt ?? []),
+  const resultPositions = order.flatMap((event) =>
+    (event & 1) === 0 ? [] : (operations[event >>> 1]?.answeredAt ?? []),
   );
-  // Numbers of answers: with the first there is an order; with the second there may be one; with the third there is
-  // none.
+  // Prefix lengths in results: `good` is linearizable, `low` is linearizable or undecided, and `bad` is not
+  // linearizable.
   let good = 0;
   let low = 0;
-  let bad = answers.length;
+  let bad = resultPositions.length;
   let stride = 1;
   let at = near;
   while (bad - low > 1) {
     at = Math.min(Math.max(at, low + 1), bad - 1);
-    const part = sliceHistory(history, 0, answers[at - 1] ?? 0);
-    // An object that reaches the search limit must not take the steps of the others.
+    const part = sliceHistory(history, 0, resultPositions[at - 1] ?? 0);
+    // A prefix that reaches the search limit must leave steps for the others.
     const share = { left: Math.ceil(budget.left / 4) };
     const before = share.left;
-    const covered = yield* searchInSlices(
+    const isLinearizable = yield* searchInSlices(
       new LinearizationSearch(model, yield* timelineOf(model, part)),
       share,
     );
     budget.left -= before - share.left;
-    if (covered === false) bad = at;
+    if (isLinearizable === false) bad = at;
     else low = at;
-    if (covered === true) good = at;
+    if (isLinearizable === true) good = at;
     stride *= 2;
-    const next = covered === false ? at - stride + 1 : at + stride - 1;
+    const next = isLinearizable === false ? at - stride + 1 : at + stride - 1;
     at = next > low && next < bad ? next : (low + bad) >>> 1;
   }
-  return { position: answers[bad - 1] ?? 0, isFirst: good === bad - 1 };
+  return { position: resultPositions[bad - 1] ?? 0, isFirst: good === bad - 1 };
 }
 
-/** The smallest window that ends with a bad answer, as far as the budget allows. */
-export function* badWindow<State, Input, Output>(
+/** Finds the smallest non-linearizable window that ends with the given result, within the budget. */
+export function* findBadWindow<State, Input, Output>(
   model: SequentialModel<State, Input, Output>,
   history: ObjectHistory<Input, Output>,
-  { position: end, isFirst }: BadAnswer,
+  { position: end, isFirst }: ViolatingResult,
   budget: StepBudget,
 ): Sliced<BadWindow<Input, Output>> {
   const whole = sliceHistory(history, 0, end);
@@ -102,9 +106,9 @@ export function* badWindow<State, Input, Output>(
   const isBadAfterAny = model.anything === undefined ? null : isBadFrom(model.anything);
   const start = isBadAfterAny === null ? null : yield* latestStart(whole, end, isBadAfterAny);
   const isBad = start === null || isBadAfterAny === null ? isBadFrom(model.initial) : isBadAfterAny;
-  const looks = (operation: Operation<Input, Output>): boolean =>
+  const isRemovableRead = (operation: Operation<Input, Output>): boolean =>
     operation !== culprit && model.observes?.(operation.input, operation.output) === true;
-  const { operations } = yield* withoutIdle(start ?? whole, looks, isBad);
+  const { operations } = yield* removeIrrelevantReads(start ?? whole, isRemovableRead, isBad);
   return {
     key: history.key,
     operations,
@@ -114,26 +118,32 @@ export function* badWindow<State, Input, Output>(
   };
 }
 
-/** Whether a part is known to be bad; false, too, if the budget ends before that is known. */
+/**
+ * Checks whether part of a history is proven non-linearizable. The result is false if the budget runs out
+ * first.
+ */
 type IsBad<Input, Output> = (part: ObjectHistory<Input, Output>) => Sliced<boolean>;
 
-/** Leaves out as much from the beginning as can be; null if the whole is bad only because of how it began. */
+/**
+ * Drops as many operations from the start of a window as possible. Returns null if the violation depends on
+ * the initial state.
+ */
 function* latestStart<Input, Output>(
   whole: ObjectHistory<Input, Output>,
   end: number,
   isBad: IsBad<Input, Output>,
 ): Sliced<ObjectHistory<Input, Output> | null> {
-  const answers = whole.operations
+  const resultPositions = whole.operations
     .map(({ answeredAt }) => answeredAt ?? end)
     .filter((position) => position < end)
     .sort((a, b) => a - b);
   let best: ObjectHistory<Input, Output> | null = null;
-  // How many answers are left out; with -1 the whole counts with its beginning.
+  // Binary search for the number of results to drop. -1 stands for the whole history with its initial state.
   let low = -1;
-  let high = answers.length;
+  let high = resultPositions.length;
   while (low < high) {
     const middle = Math.ceil((low + high) / 2);
-    const part = sliceHistory(whole, (answers[middle - 1] ?? -1) + 1, end);
+    const part = sliceHistory(whole, (resultPositions[middle - 1] ?? -1) + 1, end);
     if (yield* isBad(part)) {
       best = part;
       low = middle;
@@ -143,18 +153,18 @@ function* latestStart<Input, Output>(
 }
 
 /**
- * Leaves out what only looks, where the window is bad without it: all at once if that will do, otherwise each half by
- * itself. What is left is the same as if each were tried alone.
+ * Removes the read-only operations that the violation does not need. It tries all at once, and otherwise each
+ * half recursively, which gives the same result as trying them one by one.
  */
-function* withoutIdle<Input, Output>(
+function* removeIrrelevantReads<Input, Output>(
   window: ObjectHistory<Input, Output>,
-  looks: (operation: Operation<Input, Output>) => boolean,
+  isRemovableRead: (operation: Operation<Input, Output>) => boolean,
   isBad: IsBad<Input, Output>,
 ): Sliced<ObjectHistory<Input, Output>> {
-  const idle = window.operations.filter(looks);
-  // Of those whose answer is unknown nothing follows.
-  let best = without(window, new Set(idle.filter(({ output }) => output === undefined)));
-  const left = [idle.filter(({ output }) => output !== undefined)];
+  const reads = window.operations.filter(isRemovableRead);
+  // A read with an unknown result constrains nothing.
+  let best = without(window, new Set(reads.filter(({ output }) => output === undefined)));
+  const left = [reads.filter(({ output }) => output !== undefined)];
   for (let group = left.pop(); group !== undefined; group = left.pop()) {
     if (group.length === 0) continue;
     const less = without(best, new Set(group));
@@ -173,9 +183,9 @@ function without<Input, Output>(
 ): ObjectHistory<Input, Output> {
   const kept: Operation<Input, Output>[] = [];
   const numbers = operations.map((operation) => (gone.has(operation) ? -1 : kept.push(operation) - 1));
-  const moments = order.flatMap((moment) => {
-    const number = numbers[moment >>> 1] ?? -1;
-    return number < 0 ? [] : [2 * number + (moment & 1)];
+  const events = order.flatMap((event) => {
+    const number = numbers[event >>> 1] ?? -1;
+    return number < 0 ? [] : [2 * number + (event & 1)];
   });
-  return { key, operations: kept, order: moments };
+  return { key, operations: kept, order: events };
 }

@@ -30,16 +30,22 @@ interface Interruptible {
  */
 export type EventOrder = readonly OrderedStep[];
 
-/** What the clocks show when an order begins. */
+/** The reading of all clocks at the start of an explicit order of events. */
 export const FIRST_READING: Micros = 60_000_000;
 
-/** The incarnation of a node in an order. `starts` includes this one. */
+/**
+ * Returns the incarnation number of a node in an explicit order of events. `starts` counts the node's starts,
+ * including this one.
+ */
 export function incarnationInOrder(node: number, starts: number): number {
   return starts * 1000 + node;
 }
 
-/** The order with only some of its steps, given by position. A delivery goes with the step that has sent its message. */
-export function someSteps(order: EventOrder, kept: readonly number[]): EventOrder {
+/**
+ * Returns the order with only the steps at the `kept` positions. A delivery is dropped if the step that sent
+ * its message is dropped.
+ */
+export function selectSteps(order: EventOrder, kept: readonly number[]): EventOrder {
   const numbers = new Map([[0, 0]]);
   const steps: OrderedStep[] = [];
   for (const position of kept) {

@@ -173,7 +173,7 @@ export interface FaultPlan {
   readonly skipped?: readonly SkippedItem[];
 }
 
-/** Something that cannot happen in a run. */
+/** A planned fault or request that cannot occur in a run. */
 export interface SkippedItem {
   readonly what: TimedFault | TimedRequest;
   /**

@@ -1,9 +1,13 @@
 /**
- * A process does what no pure state machine does. That is a mistake in the program and no behaviour of the node: it ends the
- * run without a verdict. The cause of the error has the place in the process.
+ * Thrown when a process does something that a pure state machine must not do. It is a programming error and
+ * not a behaviour of the node, so the run ends without a verdict. The error's `cause` has the stack trace
+ * within the process.
  */
 export class ImpureProcessError extends Error {
-  /** `call`: it calls a clock or a random number, or a program what is not simulated. `change`: it changes a value in place. */
+  /**
+   * `call`: the process used a clock or randomness, or a program used an API that is not simulated. `change`:
+   * it mutated a value in place.
+   */
   readonly kind: 'call' | 'change';
 
   constructor(kind: 'call' | 'change', message: string, cause: Error) {

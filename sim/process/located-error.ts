@@ -1,12 +1,12 @@
-/** An error that a process has thrown, with its place in the files of the process. */
+/** An error thrown by a process, with its location in the process's own source files. */
 export class LocatedError extends Error {
-  /** The innermost first: `decide (lock.ts:12:5), called by step (lock.ts:40:9)`. */
+  /** The call chain, innermost first: `decide (lock.ts:12:5), called by step (lock.ts:40:9)`. */
   readonly places: string;
 
-  /** What to change in the system that runs it; absent: not known. */
+  /** A hint about what to change in the system's definition, if one is known. */
   readonly remedy: string | undefined;
 
-  /** The text of the file in which it was made; absent: not known. */
+  /** The source text of the file in which the error was created, if known. */
   readonly source: string | undefined;
 
   constructor(places: string, thrown: Error, remedy?: string, source?: string) {

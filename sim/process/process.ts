@@ -83,14 +83,17 @@ export interface Process<T extends ProcessTypes> {
   step(state: T['State'], input: Input<T>, now: Micros, out: Outbox<T>): T['State'];
 }
 
-/** The state of a running program that has exported none so far: undefined to properties, and without fields in reports. */
+/**
+ * The placeholder state of a running program that has not exported its state yet. Properties see undefined,
+ * and reports show no fields.
+ */
 export class UnseenState {
   toJSON(): object {
     return {};
   }
 }
 
-/** The state of a program that is to show none to properties: `{}` to them, and in reports. */
+/** The placeholder state of a program that exposes no state. Properties and reports see `{}`. */
 export class HiddenState {
   toJSON(): object {
     return {};
@@ -128,104 +131,125 @@ export interface NamedProcess<T extends ProcessTypes> extends Process<T> {
   step(state: T['State'], input: Input<T>, now: Micros, out: NamedOutbox<T>): T['State'];
 }
 
-/** How a disk behaves at present. */
+/** The current condition of a node's disk. */
 export interface DiskCondition {
   readonly isFull: boolean;
-  /** How long it takes to make something durable. */
+  /** The time that a write takes to become durable. */
   readonly latency: MicrosRange;
 }
 
-/** Another node, and the way to it and back, at present. */
+/** The current condition of another node, and of the links to and from it. */
 export interface PeerCondition<T extends ProcessTypes> {
   readonly process: Process<T>;
-  /** Whether it runs, and messages get through in both directions. */
+  /** Whether the peer is running, and messages get through in both directions. */
   readonly isReached: boolean;
-  /** Whether its machine has lost power. Absent: no. */
+  /** Whether the peer's machine has lost power. Default: false. */
   readonly isPoweredOff?: boolean;
-  /** Of the worse direction. */
+  /** The latency of the slower direction. */
   readonly latency: MicrosRange;
   readonly loss: number;
-  /** What its clock shows. */
+  /** The reading of the peer's clock. */
   readonly clock: Micros;
   readonly disk: DiskCondition;
 }
 
-/** What a process does with its disk, and a fault can wait for. */
+/** A disk event that can trigger a fault: a save starts, a save becomes durable, or a file changes. */
 export type DiskMoment = 'save' | 'saved' | 'change';
 
-/** The versions of a node that a deployment changes. It lasts through crashes. */
+/** The deployment state of a node that has two versions. It survives crashes. */
 export interface NodeVersion {
-  /** Whether its old version does nothing, and its next one runs until it has succeeded once. */
+  /**
+   * Whether the node is a migration: its old version does nothing, and its next version runs until it has
+   * succeeded once.
+   */
   readonly isMigration: boolean;
-  /** What it starts with from now on. */
+  /** The version that the node uses for future starts. */
   installed: Version;
-  /** What it has started with last. */
+  /** The version that the node last started with. */
   running: Version;
-  /** Whether the installed version has yet to start, or a migration to succeed: other nodes wait for that. */
+  /**
+   * Whether the installed version has yet to start, or the migration has yet to succeed. Later steps of the
+   * deployment wait for that.
+   */
   isChanging: boolean;
 }
 
-/** An outbox that knows the nodes, and the disk of its own. */
+/**
+ * An extended outbox for processes that host programs. It also gives access to the other nodes, the node's
+ * disk and the faults.
+ */
 export interface HostOutbox<T extends ProcessTypes> extends NamedOutbox<T> {
-  /** The names of all nodes, by their position. */
+  /** The names of all nodes, by index. */
   readonly nodes: readonly string[];
   readonly disk: DiskCondition;
   /**
-   * Replaces the durable image at once, and the process goes on: for processes that write down in it what a crash can still
-   * lose, and wait for their disk by a timer. `moment`: faults that wait for a save take this for its begin, or its end.
+   * Replaces the durable image immediately, without blocking the process. It is for processes that record
+   * unsynced data in the image, and model disk latency with their own timer. With `moment`, the call triggers
+   * the faults that wait for the start or the end of a save.
    */
   keep(durable: T['Durable'], moment?: 'save' | 'saved'): void;
-  /** How often its machine has lost power. */
+  /** The number of times that the node's machine has lost power. */
   readonly powerLosses?: number;
   /**
-   * Null or absent: its node has one version. A program gets SIGTERM when another one is installed. It starts again by itself, and
-   * writes down here what it runs and when the change is over.
+   * The node's deployment state, or null or absent if it has only one version. A program receives SIGTERM
+   * when another version is installed. It restarts by itself, and records here which version it runs and when
+   * the change is complete.
    */
   readonly version?: NodeVersion | null;
-  /** The requests that the system states, whichever of them the plan has. */
+  /** All requests that the system declares, whether or not the plan contains them. */
   readonly statedRequests?: readonly unknown[];
-  /** Whether any fault has struck in this run. */
+  /** Whether any fault has been injected in this run so far. */
   followsFault?(): boolean;
-  /** Whether the time of faults is over. */
+  /** Whether the recovery phase has begun, so that no more faults are injected. */
   isRecovering?(): boolean;
-  /** Has the first timer of another node on its machine fire at once. */
+  /** Fires the first timer of another node on the same machine immediately. */
   wake?(node: NodeIndex): void;
-  /** For a process that uses the disk of another node without messages. */
+  /**
+   * Returns the condition of another node, for a process that uses that node's disk without sending messages.
+   */
   peer?(node: NodeIndex): PeerCondition<T>;
-  /** The process has changed a file: faults can wait for that. */
+  /** Reports that the process has changed a file, which can trigger a fault. */
   changed?(): void;
   /**
-   * The crash that has waited for the moment which the process has just reached; null if none has. The process has to end itself
-   * then, in the middle of its step. `handled`: signals that do not end it, and arrive after the step.
+   * Returns the armed crash that this disk event triggers, or null. The process must then terminate itself in
+   * the middle of its step. `handled` lists the signals that do not terminate it; those are delivered after
+   * the step.
    */
   takeCrash?(moment: DiskMoment, handled: readonly string[]): { readonly signal?: string } | null;
   /**
-   * A database session with a client has reached a phase. A kill that waits for it strikes after the step. Returns what the
-   * process has to end itself; null if nothing.
+   * Reports that a database session with a client has reached a phase. A kill that waits for the phase is
+   * injected after the step. Returns what the process itself must close because of a triggered fault, or
+   * null.
    */
   reach?(phase: SessionPhase, client: NodeIndex): 'connection' | 'session' | null;
-  /** Whether a fault makes its name lookups fail. */
+  /** Whether a fault currently makes the node's name lookups fail. */
   isDnsDown?(): boolean;
-  /** The number of the event that the process handles. Absent: events have none. */
+  /** The number of the event that the process is handling. Absent if events are not numbered. */
   readonly event?: number;
   /**
-   * Tells the trace what the process does on its own machine: no property sees it, and the run is the same without. `action` is
-   * called only if there is a trace. Absent: there never is one.
+   * Records a local action of the process in the trace. No property sees it, and it does not affect the run.
+   * `action` is called only if the run is traced. The method is absent if the run can never be traced.
    */
   tell?(action: () => ToldAction): void;
 }
 
-/** An effect of a step that stands in the trace alone. */
+/** A local action of a step, which appears only in the trace. */
 export interface ToldAction {
-  /** What was done, in the process's own terms: {@link SystemWords.action} has words for it. */
+  /** The action, in the process's own data format. {@link SystemWords.action} formats it. */
   readonly did?: unknown;
-  /** What it has read, and what it has changed, such as files by their paths: an answer follows from the last change. */
+  /**
+   * The resources that the action read, such as file paths; `changes` lists those that it changed. The causal
+   * chain links a read to the last change.
+   */
   readonly reads?: readonly string[];
   readonly changes?: readonly string[];
-  /** The machine or server that has these things, where several nodes use them. Absent: they are the node's own. */
+  /** The machine or server that owns the resources, if several nodes share them. Default: the node itself. */
   readonly on?: string;
-  /** What it is a part of, such as a transaction: who tells of one part tells of all. */
+  /**
+   * The group that the action belongs to, such as a transaction. A report that shows one action of a group
+   * shows all of them.
+   */
   readonly of?: string;
-  /** The number of the event that has set the timer which has fired. */
+  /** For a timer that fired, the number of the event that set it. */
   readonly since?: number;
 }

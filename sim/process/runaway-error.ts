@@ -1,9 +1,12 @@
 import type { Clue } from './clue.ts';
 
-/** The `cause` of a violation by a program that has exhausted the memory. When that is detected depends on the machine. */
+/**
+ * The `cause` of a violation by a program that ran out of memory. The point at which that is detected depends
+ * on the real machine.
+ */
 export const OUT_OF_MEMORY = 'out of memory';
 
-/** A step that was stopped from outside, because it exceeded a limit of the real machine. */
+/** Thrown when a step is aborted from outside because it exceeded a limit of the real machine. */
 export class RunawayError extends Error {
   readonly detail: {
     readonly expected: string;

@@ -1,6 +1,6 @@
 import type { PropertyInfo } from './property.ts';
 
-/** A process that throws, or whose assertion fails, is wrong. */
+/** The built-in property that no process throws an error or fails an assertion. */
 export const NO_CRASH: PropertyInfo = {
   id: 'no-crash',
   sentence: 'No process throws an error or fails an assertion.',
@@ -8,7 +8,10 @@ export const NO_CRASH: PropertyInfo = {
   kind: 'always',
 };
 
-/** Nodes that only keep each other busy would make a run crawl, or never end. */
+/**
+ * The built-in property that limits the event rate. Nodes that only keep each other busy would make a run
+ * very slow, or endless.
+ */
 export const NO_STORM: PropertyInfo = {
   id: 'no-storm',
   sentence: "The number of events per second of virtual time stays within the run's limit.",

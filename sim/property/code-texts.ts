@@ -1,32 +1,37 @@
-/** A text in a source, as the parts between the values that are put into it. */
-export type CodeText = readonly string[];
+/**
+ * A string template in source code, represented by its literal parts. A value is inserted between each two
+ * parts.
+ */
+export type StringTemplate = readonly string[];
 
-/** The texts in a source, also those that it adds up: `'no seat for ' + name`. */
-export function textsIn(source: string): readonly CodeText[] {
+/**
+ * Extracts the string templates from source code, including concatenations such as `'no seat for ' + name`.
+ */
+export function extractTemplates(source: string): readonly StringTemplate[] {
   const found: string[][] = [];
   for (let at = 0; at < source.length;) at = readCode(source, at, found);
   return found;
 }
 
-/** Reads code up to the end of the block that it is in. Returns the position after that. */
+/** Scans code up to the end of the enclosing block, and returns the position after it. */
 function readCode(source: string, from: number, found: string[][]): number {
   let depth = 0;
   let at = from;
   while (at < source.length) {
-    const letter = source.charAt(at);
+    const char = source.charAt(at);
     at += 1;
-    if (letter === '{') depth += 1;
-    else if (letter === '}') {
+    if (char === '{') depth += 1;
+    else if (char === '}') {
       if (depth === 0) return at;
       depth -= 1;
-    } else if (letter === '/' && source.charAt(at) === '/') at = lineEnd(source, at);
-    else if (isMark(letter)) at = readSum(source, at, found);
+    } else if (char === '/' && source.charAt(at) === '/') at = lineEnd(source, at);
+    else if (isQuote(char)) at = readConcatenation(source, at, found);
   }
   return at;
 }
 
-function isMark(letter: string): boolean {
-  return letter === "'" || letter === '"' || letter === '`';
+function isQuote(char: string): boolean {
+  return char === "'" || char === '"' || char === '`';
 }
 
 function lineEnd(source: string, from: number): number {
@@ -34,21 +39,27 @@ function lineEnd(source: string, from: number): number {
   return end === -1 ? source.length : end;
 }
 
-/** A value to which a text is added. */
+/**
+ * Matches source that ends with an operand and a plus sign, so that a following string is appended to a
+ * value.
+ */
 const VALUE_BEFORE = /[^+\s]\s*\+\s*$/;
 const PLUS = /\s*\+(?![+=])\s*/y;
 
-/** Reads a text whose mark has been read, and what is added to it. Returns the position after that. */
-function readSum(source: string, from: number, found: string[][]): number {
+/**
+ * Scans a string literal from after its opening quote, and everything that is concatenated to it. Returns the
+ * position after the expression.
+ */
+function readConcatenation(source: string, from: number, found: string[][]): number {
   const parts = VALUE_BEFORE.test(source.slice(Math.max(0, from - 20), from - 1)) ? ['', ''] : [''];
   found.push(parts);
-  let at = readText(source, from, parts, found);
+  let at = readLiteral(source, from, parts, found);
   for (;;) {
     PLUS.lastIndex = at;
     const [plus = ''] = PLUS.exec(source) ?? [];
     if (plus === '') return at;
     at += plus.length;
-    if (isMark(source.charAt(at))) at = readText(source, at + 1, parts, found);
+    if (isQuote(source.charAt(at))) at = readLiteral(source, at + 1, parts, found);
     else {
       parts.push('');
       at = readValue(source, at, found);
@@ -56,43 +67,46 @@ function readSum(source: string, from: number, found: string[][]): number {
   }
 }
 
-/** Reads a value that is added to a text, up to the next plus, or to the end of the sum. Returns the position of that. */
+/**
+ * Scans an operand of a concatenation, and returns the position of the next plus sign or of the end of the
+ * expression.
+ */
 function readValue(source: string, from: number, found: string[][]): number {
   let depth = 0;
   let at = from;
   while (at < source.length) {
-    const letter = source.charAt(at);
-    if (depth === 0 && /[+,;:?)\]}\n]/.test(letter)) return at;
+    const char = source.charAt(at);
+    if (depth === 0 && /[+,;:?)\]}\n]/.test(char)) return at;
     at += 1;
-    if (isMark(letter)) at = readSum(source, at, found);
-    else if (/[([{]/.test(letter)) depth += 1;
-    else if (/[)\]}]/.test(letter)) depth -= 1;
+    if (isQuote(char)) at = readConcatenation(source, at, found);
+    else if (/[([{]/.test(char)) depth += 1;
+    else if (/[)\]}]/.test(char)) depth -= 1;
   }
   return at;
 }
 
 /**
- * Reads a text up to its closing mark, or the end of the line: a quote in a regular expression or in a comment begins none. Returns the
- * position after that.
+ * Scans a string literal, and returns the position after its closing quote. It also stops at the end of the
+ * line, because the opening quote may have been inside a regular expression or a comment.
  */
-function readText(source: string, from: number, parts: string[], found: string[][]): number {
-  const mark = source.charAt(from - 1);
-  const add = (letter: string): void => {
-    parts.push(`${parts.pop() ?? ''}${letter}`);
+function readLiteral(source: string, from: number, parts: string[], found: string[][]): number {
+  const quote = source.charAt(from - 1);
+  const add = (char: string): void => {
+    parts.push(`${parts.pop() ?? ''}${char}`);
   };
   let at = from;
   while (at < source.length) {
-    const letter = source.charAt(at);
+    const char = source.charAt(at);
     at += 1;
-    if (letter === mark || (letter === '\n' && mark !== '`')) break;
-    if (letter === '\\') {
+    if (char === quote || (char === '\n' && quote !== '`')) break;
+    if (char === '\\') {
       const escaped = source.charAt(at);
       add(escaped === 'n' ? '\n' : escaped);
       at += 1;
-    } else if (mark === '`' && letter === '$' && source.charAt(at) === '{') {
+    } else if (quote === '`' && char === '$' && source.charAt(at) === '{') {
       at = readCode(source, at + 1, found);
       parts.push('');
-    } else add(letter);
+    } else add(char);
   }
   return at;
 }

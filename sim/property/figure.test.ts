@@ -27,7 +27,7 @@ describe('parseFigure', () => {
     expect(parseFigure(text)).toEqual([{ kind: 'invalid', text }]);
   });
 
-  it('loses nothing of any text', () => {
+  it('preserves every character of any text', () => {
     const piece = fc.oneof(
       fc.string(),
       fc.constantFrom('{', '}', '(s)', '.', 'checks', 'limit', '.p99}', '\n'),

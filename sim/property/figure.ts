@@ -1,6 +1,6 @@
 import type { Summary } from './measure.ts';
 
-/** One piece of the figure of a headline. */
+/** A literal or a placeholder in the `figure` template of a headline. */
 export type FigurePart =
   | { readonly kind: 'text'; readonly text: string }
   | { readonly kind: 'checks' | 'limit' | 'plural' }

@@ -29,7 +29,7 @@ export interface Headline {
   readonly related?: readonly (string | { readonly property: string; readonly figure: string })[];
 }
 
-/** A property's part in a {@link Headline}, as plain data. */
+/** The role of a property in a {@link Headline}, as plain data. */
 export interface HeadlineRole {
   readonly title: string;
   /** Index of the headline among those of its system. */
@@ -39,7 +39,7 @@ export interface HeadlineRole {
   readonly measure?: string;
 }
 
-/** The properties, each with its part in a headline if it has one. */
+/** Returns the properties, each annotated with its role in a headline if it has one. */
 export function withHeadlines(
   properties: readonly PropertyInfo[],
   headlines: readonly Headline[],
@@ -51,7 +51,10 @@ export function withHeadlines(
   });
 }
 
-/** The properties with these ids. Each keeps the headlines of the others, since its violation may name one with `protects`. */
+/**
+ * Returns the properties with the given ids. Each also gets the headline titles of the unselected ones,
+ * because its violation may refer to one through `protects`.
+ */
 export function selectProperties(
   all: readonly PropertyInfo[],
   ids: readonly string[],
@@ -65,7 +68,7 @@ export function selectProperties(
   return selected.map((info) => ({ ...info, uncheckedHeadlines }));
 }
 
-/** Ids of the headline's property and of those related to it. */
+/** Returns the ids of a headline's main property and of its related properties. */
 export function propertiesUnder(headline: Headline): readonly string[] {
   return rolesIn(headline, 0).map(([id]) => id);
 }

@@ -1,4 +1,4 @@
-/** A summary of observations, everywhere in the same shape. Percentiles are nearest-rank. */
+/** Summary statistics of a measure's observations. Percentiles use the nearest-rank method. */
 export interface Summary {
   readonly n: number;
   readonly min: number;
@@ -8,22 +8,22 @@ export interface Summary {
   readonly mean: number;
 }
 
-/** How many of `n` observations were right; `share` is right ÷ n. */
+/** The number of successes (`right`) in `n` observations, and their ratio (`share`). */
 export interface Share {
   readonly n: number;
   readonly right: number;
   readonly share: number;
 }
 
-/** What was measured under one name: quantities, summarised, or observations that are right or wrong. */
+/** The result of a measure: summary statistics of its values, or a share of successes. */
 export type Measure = Summary | Share;
 
-/** Whether it counts what was right. */
+/** Whether a measure is a {@link Share} and not a {@link Summary}. */
 export function isShare(measure: Measure): measure is Share {
   return 'share' in measure;
 }
 
-/** The share of `right` in `n`; null when there are no observations. */
+/** Returns the share of `right` successes in `n` observations, or null if there are none. */
 export function shareOf(right: number, n: number): Share | null {
   return n === 0 ? null : { n, right, share: right / n };
 }

@@ -6,7 +6,7 @@ import { patternOf, patternOfError } from './message-pattern.ts';
 const kindOf = (message: string, invariant: () => unknown, data: unknown): string =>
   signatureOf({ property: 'p', node: 'ann', message, pattern: patternOf(message, invariant, data) });
 
-it('takes keys, names and lists of them for one failure', () => {
+it('groups messages that differ only in keys, names or lists of them', () => {
   const twice = (key = ''): unknown => ({ seen: `key ${key} was charged twice` });
   const kind = kindOf('key a was charged twice', twice, { charges: ['a', 'a'], body: 'charged' });
   expect(kind).toBe(kindOf('key b was charged twice', twice, { charges: ['c', 'b', 'b'] }));
@@ -19,7 +19,7 @@ it('takes keys, names and lists of them for one failure', () => {
   );
 });
 
-it('takes names of several words for one failure, also where the message is made outside of the invariant', () => {
+it('groups messages that differ in multi-word names, even if the message is built outside the invariant', () => {
   const kind = (message: string, ...names: string[]): string =>
     kindOf(message, () => ({ seen: 'made elsewhere' }), { names, said: [message] });
   const paid = kind('Ann Smith was paid twice', 'Ann Smith');
@@ -29,13 +29,13 @@ it('takes names of several words for one failure, also where the message is made
   expect(kind('lost', 'Bob')).toBe(kind('lost'));
 });
 
-it('keeps failures apart whose words are fixed, whatever the data is', () => {
+it('separates messages whose literal words differ, whatever the data is', () => {
   const states = (isLost = false): unknown => (isLost ? 'the order is lost' : "the order is 'open'");
   const data = { orders: ['lost', 'open'] };
   expect(kindOf('the order is lost', states, data)).not.toBe(kindOf("the order is 'open'", states, data));
 });
 
-it('knows the text that a message was made from, whatever the values are', () => {
+it('finds the template of a message, whatever its values are', () => {
   const rooms = ['blue', 'red'];
   const booked = (room: string, guests: string[]): unknown => ({
     seen: `room ${room} is booked by ${guests.length > 1 ? `${guests.length} guests: ` : ''}${guests.join(', ')}`,
@@ -49,7 +49,7 @@ it('knows the text that a message was made from, whatever the values are', () =>
   expect(kind('room blue is closed')).not.toBe(kind('room blue is booked by A'));
 });
 
-describe('a message that a program has made and kept', () => {
+describe('a message that a program built and stored', () => {
   const program = `
     const twice = (a, b) => \`\${a} and \${b} both hold \${seat}\`;
     const lost = "no seat for " + name.trim() + ' of ' + JSON.stringify(group);
@@ -82,7 +82,7 @@ describe('a message that a program has made and kept', () => {
   it.each([
     ['as it is', '', () => ({ seen: 'made elsewhere' })],
     ['within another text', 'the server says: ', says as () => unknown],
-  ])('is one failure, whatever names it holds, and two are two, %s', (_how, before, invariant) => {
+  ])('is grouped by its template and not by the names in it, %s', (_how, before, invariant) => {
     const kinds = messages.map((alike) =>
       kindsOf(
         alike.map((message) => before + message),
@@ -94,7 +94,7 @@ describe('a message that a program has made and kept', () => {
   });
 });
 
-it('takes errors for one failure whose messages differ in single words', () => {
+it('groups errors whose messages differ in single-word values', () => {
   const source = `
     const QUOTES = /['"]/; // doesn't matter
     if (full) throw new Error(\`cannot charge \${name}: \${reason}\`);
@@ -109,7 +109,7 @@ it('takes errors for one failure whose messages differ in single words', () => {
   expect(kind('connect ECONNREFUSED 10.0.0.1:80')).toBeUndefined();
 });
 
-it('takes any source and any message', () => {
+it('accepts any source and any message', () => {
   const source = fc.string({ unit: fc.constantFrom('`', '$', '{', '}', "'", '"', '\\', 'a', ' ') });
   fc.assert(
     fc.property(source, source, (code, message) => {

@@ -1,21 +1,24 @@
 import { traceLine } from '../values/trace-line.ts';
-import { textsIn } from './code-texts.ts';
-import type { CodeText } from './code-texts.ts';
+import { extractTemplates } from './code-texts.ts';
+import type { StringTemplate } from './code-texts.ts';
 
-/** Stands for a name or a value of a run. */
+/** The placeholder for a run-specific name or value in a pattern. */
 const ANY = 'any1';
 
-/** A word as messages have it: `o1`, `ann-3`, `/orders/7`. */
+/** Matches one token of a message, such as `o1`, `ann-3` or `/orders/7`. */
 const WORD = /[\p{L}\p{N}_.:@/-]*[\p{L}\p{N}_]/gu;
 
-/** Names and values in a row, as in a list. */
+/** Matches consecutive placeholders, as in a list. */
 const VALUES = new RegExp(`${ANY}(?:[^\\p{L}\\p{N}]+(?:(?:and|or) )?${ANY})+`, 'gu');
 
 /**
- * A message without names and values of its run, by which failures are counted as one: `key a was charged twice` and `key b was
- * charged twice` are the same. Where the invariant has a text from which the message can be made, that is the pattern. The message, or
- * a value in it, may also be one that a program has made: `programs` has the code of those that run. Otherwise words are taken for a
- * value if the data of the run has them, as in `Ann Smith`, and the texts of the code do not.
+ * Returns a message without its run-specific names and values, so that failures can be grouped: `key a was
+ * charged twice` and `key b was charged twice` have the same pattern.
+ *
+ * If a string template in the invariant's source can produce the message, that template is the pattern. The
+ * message, or a value in it, may also come from a template in `programs`, the sources of the running
+ * programs. Otherwise, words such as `Ann Smith` count as a value if they occur in the run's data but in no
+ * template.
  */
 export function patternOf(
   message: string,
@@ -23,64 +26,67 @@ export function patternOf(
   data: unknown,
   programs: readonly string[] = [],
 ): string {
-  const texts = textsIn(invariant.toString());
-  const wording = new Wording(texts, programs.flatMap(textsOfProgram), data);
-  const made = madeFrom(texts, message);
-  return made === null
-    ? (wording.ofProgram(message) ?? wording.byData(message))
-    : joined(made, (value) => wording.ofProgram(value) ?? ANY);
+  const templates = extractTemplates(invariant.toString());
+  const classifier = new MessageClassifier(templates, programs.flatMap(templatesOfProgram), data);
+  const match = matchTemplate(templates, message);
+  return match === null
+    ? (classifier.ofProgram(message) ?? classifier.byData(message))
+    : fillTemplate(match, (value) => classifier.ofProgram(value) ?? ANY);
 }
 
-/** Long sources take time, and each failure of a campaign asks for the same. */
-const READ = new Map<string, readonly CodeText[]>();
+/**
+ * Caches the templates of each source, because long sources are slow to scan and every failure of a campaign
+ * needs them.
+ */
+const TEMPLATE_CACHE = new Map<string, readonly StringTemplate[]>();
 
-function textsOfProgram(source: string): readonly CodeText[] {
-  const texts = READ.get(source) ?? textsIn(source).filter(hasWords);
-  READ.set(source, texts);
-  return texts;
+function templatesOfProgram(source: string): readonly StringTemplate[] {
+  const templates = TEMPLATE_CACHE.get(source) ?? extractTemplates(source).filter(hasWords);
+  TEMPLATE_CACHE.set(source, templates);
+  return templates;
 }
 
-/** Whether a text has words of its own: `a${id}` could make too much. */
-function hasWords(parts: CodeText): boolean {
+/** Whether a template has literal words. One without, such as `a${id}`, would match too many messages. */
+function hasWords(parts: StringTemplate): boolean {
   return /\p{L}\s|\s\p{L}/u.test(parts.join('#'));
 }
 
-/** Tells the words of a message from its values. */
-class Wording {
-  /** Texts of the programs. */
-  private readonly theirs: readonly CodeText[];
-  /** The words of theirs. */
-  private readonly known: ReadonlySet<string>;
-  private readonly fixed: ReadonlySet<string>;
+/** Distinguishes the literal words of a message from its run-specific values. */
+class MessageClassifier {
+  /** The string templates in the programs' sources. */
+  private readonly programTemplates: readonly StringTemplate[];
+  /** The words that occur in the programs' templates. */
+  private readonly programWords: ReadonlySet<string>;
+  private readonly literalWords: ReadonlySet<string>;
   private readonly values: string;
 
-  constructor(own: readonly CodeText[], theirs: readonly CodeText[], data: unknown) {
+  constructor(own: readonly StringTemplate[], programTemplates: readonly StringTemplate[], data: unknown) {
     this.values = traceLine({ data });
-    // Names of several words may stand in the code, too.
-    this.theirs = theirs.filter(
+    // A string literal that also occurs in the data is a value, such as a multi-word name.
+    this.programTemplates = programTemplates.filter(
       (parts) => parts.length > 1 || !this.values.includes(JSON.stringify(parts[0])),
     );
-    this.known = new Set(this.theirs.flat().join(' ').match(WORD));
-    this.fixed = new Set([...this.known, ...(own.flat().join(' ').match(WORD) ?? [])]);
+    this.programWords = new Set(this.programTemplates.flat().join(' ').match(WORD));
+    this.literalWords = new Set([...this.programWords, ...(own.flat().join(' ').match(WORD) ?? [])]);
   }
 
-  /** The pattern of a text that a program has made; null if none has. */
+  /** Returns the pattern of a text that a program built, or null if no program did. */
   ofProgram(text: string): string | null {
     if (!/\s/.test(text) || isJson(text)) return null;
-    const made = madeFrom(this.theirs, text);
-    if (made !== null) return joined(made, (value) => this.ofProgram(value) ?? ANY);
-    return (text.match(WORD) ?? []).some((word) => this.known.has(word)) ? this.byData(text) : null;
+    const match = matchTemplate(this.programTemplates, text);
+    if (match !== null) return fillTemplate(match, (value) => this.ofProgram(value) ?? ANY);
+    return (text.match(WORD) ?? []).some((word) => this.programWords.has(word)) ? this.byData(text) : null;
   }
 
-  /** The text without what the data has. */
+  /** Returns the text with a placeholder for each value that occurs in the run's data. */
   byData(text: string): string {
     const words = [...text.matchAll(WORD)];
     const elsewhere =
-      this.known.size === 0 ? '' : this.values.replaceAll(JSON.stringify(text).slice(1, -1), '');
+      this.programWords.size === 0 ? '' : this.values.replaceAll(JSON.stringify(text).slice(1, -1), '');
     const isValue = (some: readonly RegExpExecArray[]): boolean =>
-      // A message that is a value as a whole says by its words what is wrong.
+      // If the whole message is a value of the data, keep its words: they describe the failure.
       some.length < words.length &&
-      some.some(([word]) => !this.fixed.has(word)) &&
+      some.some(([word]) => !this.literalWords.has(word)) &&
       (this.values.includes(JSON.stringify(textOf(some, text))) ||
         (some.length === 1 && hasPart(elsewhere, some[0]?.[0] ?? '')));
     let pattern = '';
@@ -107,48 +113,52 @@ function isJson(text: string): boolean {
   }
 }
 
-/** Whether a word, or a part of it such as the name in `/home/ann`, stands in these values by itself. */
+/**
+ * Whether a word, or a part of it such as the name in `/home/ann`, occurs as a separate word in the
+ * serialized values.
+ */
 function hasPart(values: string, word: string): boolean {
   return (word.match(/\p{L}+/gu) ?? []).some((part) =>
     new RegExp(`(?<!\\p{L})${part}(?!\\p{L})`, 'u').test(values),
   );
 }
 
-/** So many words has a value at the most, such as a name. */
+/** The maximum number of words in one value, such as a name. */
 const MAX_WORDS = 6;
 
-/** The part of a message from the first of these words to the last. */
+/** Returns the part of a message from the first of the given words to the last. */
 function textOf(words: readonly RegExpExecArray[], message: string): string {
   const last = words.at(-1);
   return last === undefined ? '' : message.slice(words[0]?.index, last.index + last[0].length);
 }
 
 /**
- * The same for the message of an error that was thrown. `source`: the file in which it was made. Its values are single words there; what
- * has more of them is mostly the message of the error behind it, which tells one failure from another.
+ * Returns the pattern of a thrown error's message, or undefined if no template in `source`, the file that
+ * created the error, matches. Only single-word values are replaced. A longer value is usually the message of
+ * an underlying error, which distinguishes failures.
  */
 export function patternOfError(message: string, source: string): string | undefined {
-  const made = madeFrom(textsIn(source), message);
-  return made === null ? undefined : joined(made, (value) => (/\s/.test(value) ? value : ANY));
+  const match = matchTemplate(extractTemplates(source), message);
+  return match === null ? undefined : fillTemplate(match, (value) => (/\s/.test(value) ? value : ANY));
 }
 
-/** A text from which a message can be made, and the values that it has there. */
-interface Made {
-  readonly parts: CodeText;
+/** A template that matches a message, with the values that fill its gaps. */
+interface TemplateMatch {
+  readonly parts: StringTemplate;
   readonly values: readonly string[];
 }
 
-/** The text, with something in the place of each value. */
-function joined(
-  { parts: [first = '', ...rest], values }: Made,
-  inPlaceOf: (value: string) => string,
+/** Fills a matched template, replacing each value with the result of `replace`. */
+function fillTemplate(
+  { parts: [first = '', ...rest], values }: TemplateMatch,
+  replace: (value: string) => string,
 ): string {
-  return rest.reduce((text, part, index) => `${text}${inPlaceOf(values[index] ?? '')}${part}`, first);
+  return rest.reduce((text, part, index) => `${text}${replace(values[index] ?? '')}${part}`, first);
 }
 
-/** The text with the most fixed letters; null: none can make the message. */
-function madeFrom(texts: readonly CodeText[], message: string): Made | null {
-  const [longest = null] = texts
+/** Returns the matching template with the most literal characters, or null if none matches the message. */
+function matchTemplate(templates: readonly StringTemplate[], message: string): TemplateMatch | null {
+  const [longest = null] = templates
     .flatMap((parts) => {
       const values = /[\p{L}\p{N}]/u.test(parts.join('')) ? valuesIn(parts, message) : null;
       return values === null ? [] : [{ parts, values }];
@@ -157,8 +167,11 @@ function madeFrom(texts: readonly CodeText[], message: string): Made | null {
   return longest;
 }
 
-/** What is between these parts in a message that has them in this order, begins with the first, and ends with the last; null if not. */
-function valuesIn(parts: CodeText, message: string): readonly string[] | null {
+/**
+ * Returns the values between a template's literal parts in a message, or null if the message does not match
+ * the template.
+ */
+function valuesIn(parts: StringTemplate, message: string): readonly string[] | null {
   const [first = '', ...rest] = parts;
   const last = rest.pop();
   if (last === undefined) return message === first ? [] : null;

@@ -49,7 +49,7 @@ export interface Monitor<T extends ProcessTypes> {
   readonly stepsOf?: readonly string[];
   /** A step was released. `before` is undefined and `input` is null for the start. */
   onStep?(node: NodeIndex, before: T['State'] | undefined, after: T['State'], input: Input<T> | null): void;
-  /** The node starts a save. Until that is durable, it sends nothing and takes no input. */
+  /** The node starts a save. Until the save is durable, the node sends nothing and takes no input. */
   onSaving?(node: NodeIndex, image: T['Durable']): void;
   /** The durable image was replaced. */
   onDurable?(node: NodeIndex, before: T['Durable'] | undefined, after: T['Durable']): void;
@@ -92,9 +92,14 @@ export interface Monitor<T extends ProcessTypes> {
   onConditions?(): void;
   /** A time requested with {@link Reporter.wakeAt} has come. */
   onWake?(): void;
-  /** The run is about to end at this time. Returns a later one if the monitor needs that for its verdict. */
+  /**
+   * Called when the run is about to end at `end`. Returns a later time if the monitor needs more time for its
+   * verdict.
+   */
   overtime?(end: Micros): Micros;
-  /** A property is violated, by any monitor. Returns observations that may explain it. */
+  /**
+   * Called when any monitor has reported a violation of `property`. Returns observations that may explain it.
+   */
   clues?(property: PropertyInfo, node: NodeIndex | null): readonly Clue[];
   /** The run has ended without a violation. Final checks go here. */
   onEnd?(): void;
@@ -123,7 +128,10 @@ export interface Counter {
   add(): void;
 }
 
-/** For checks that run at nearly every event: finding a property by its id each time can take a tenth of a run. */
+/**
+ * Returns a counter of a property's exercises, for checks that run at nearly every event. Looking the
+ * property up by id each time can take a tenth of a run's time.
+ */
 export function counterOf(report: Reporter, property: string): Counter {
   return (
     report.counter?.(property) ?? {
@@ -134,7 +142,7 @@ export function counterOf(report: Reporter, property: string): Counter {
   );
 }
 
-/** Makes a monitor that checks nothing, and collects data of a run for its report. */
+/** Creates a monitor that checks no property, and only collects data for the run's report. */
 export type Watch<T extends ProcessTypes> = (
   view: WorldView<T>,
   report: Pick<Reporter, 'wakeAt'>,
@@ -161,11 +169,11 @@ export interface ViolationDetail {
   readonly remedy?: string;
   /** The message without this run's names and values, by which failures are grouped. Default: the message. */
   readonly pattern?: string;
-  /** Numbers of earlier events that prove it. */
+  /** The numbers of earlier events that prove the violation. */
   readonly evidence?: readonly number[];
   /** For a missed deadline: the true time at which its clock started. Reports mark the event at that time. */
   readonly since?: Micros;
-  /** Observations that may explain it. A replay does not compare them. */
+  /** Observations that may explain the violation. A replay does not compare them. */
   readonly clues?: readonly Clue[];
   /** Computes expensive details. Called only for the violation that counts. */
   readonly more?: () => Pick<ViolationDetail, 'remedy' | 'pattern' | 'evidence'>;

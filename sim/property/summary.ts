@@ -1,6 +1,9 @@
 import type { Summary } from './measure.ts';
 
-/** Summarises observations; null when there are none. Percentiles are nearest-rank: always one of the observations. */
+/**
+ * Returns summary statistics of the values, or null if there are none. Percentiles use the nearest-rank
+ * method, so each is one of the values.
+ */
 export function summarise(values: readonly number[]): Summary | null {
   const sorted = Float64Array.from(values).sort();
   const n = sorted.length;
@@ -13,7 +16,7 @@ export function summarise(values: readonly number[]): Summary | null {
   return { n, min, p50: nearestRank(sorted, 50), p99: nearestRank(sorted, 99), max, mean: sum / n };
 }
 
-/** The smallest value such that at least `percent` of all values are no larger. */
+/** Returns the smallest value such that at least `percent` of all values are no larger. */
 function nearestRank(sorted: Float64Array, percent: number): number {
   const rank = Math.ceil((sorted.length * percent) / 100);
   return sorted[Math.max(rank, 1) - 1] ?? NaN;

@@ -24,12 +24,15 @@ export interface Violation {
   readonly pattern?: string;
   /** Number of the event after which it was detected. */
   readonly event: number;
-  /** Numbers of earlier events that prove it. Missing if it follows from the nodes' states. */
+  /**
+   * The numbers of earlier events that prove the violation. Absent if it follows from the nodes' states
+   * alone.
+   */
   readonly evidence?: readonly number[];
   /** For a missed deadline: the true time at which its clock started, if the property states it. */
   readonly since?: Micros;
   /** The version that each upgradable node was running, by name. */
   readonly versions?: Readonly<Record<string, VersionState>>;
-  /** What else was observed that may explain it. */
+  /** Other observations that may explain the violation. */
   readonly clues?: readonly Clue[];
 }

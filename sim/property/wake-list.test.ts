@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { WakeList } from './wake-list.ts';
 
 describe('the list of wake-ups', () => {
-  it('gives them in order of time, ties in order of asking', () => {
+  it('pops them in order of time, with ties in insertion order', () => {
     const asked = fc.array(fc.option(fc.nat({ max: 3 }), { freq: 3 }), { maxLength: 80, size: 'max' });
     fc.assert(
       fc.property(asked, (operations) => {
@@ -13,7 +13,7 @@ describe('the list of wake-ups', () => {
           if (at !== null) {
             list.add(at, monitor);
             model.push({ at, monitor });
-            // A stable sort: ties stay in order of asking.
+            // A stable sort keeps ties in insertion order.
             model.sort((a, b) => a.at - b.at);
           } else {
             const [first] = model;
@@ -28,7 +28,7 @@ describe('the list of wake-ups', () => {
     );
   });
 
-  it('has nothing to pop when no monitor asked', () => {
+  it('has nothing to pop if no monitor requested a wake-up', () => {
     expect(() => new WakeList().pop()).toThrow('nothing to pop');
   });
 });

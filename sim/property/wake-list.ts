@@ -1,19 +1,22 @@
 import type { Micros } from '../clock/micros.ts';
 
-/** The times at which monitors want to be woken: a binary heap by time, ties by order of asking. */
+/**
+ * The times at which monitors have requested to be woken: a binary min-heap by time, with ties in insertion
+ * order.
+ */
 export class WakeList {
   private readonly times: Micros[] = [];
   private readonly orders: number[] = [];
   private readonly monitors: number[] = [];
-  private asked = 0;
+  private nextSequence = 0;
 
-  /** The earliest time asked for; infinite when there is none. */
+  /** The earliest requested time, or Infinity if there is none. */
   next: Micros = Infinity;
 
   add(at: Micros, monitor: number): void {
     let child = this.times.length;
-    const order = this.asked;
-    this.asked += 1;
+    const order = this.nextSequence;
+    this.nextSequence += 1;
     this.times.push(at);
     this.orders.push(order);
     this.monitors.push(monitor);
@@ -27,7 +30,10 @@ export class WakeList {
     this.next = this.times[0] ?? Infinity;
   }
 
-  /** Removes the earliest, and returns the monitor that asked for it. The list must not be empty. */
+  /**
+   * Removes the earliest wake-up, and returns the index of the monitor that requested it. The list must not
+   * be empty.
+   */
   pop(): number {
     const monitor = this.monitors[0];
     const at = this.times.pop();
@@ -42,7 +48,7 @@ export class WakeList {
       for (;;) {
         let child = 2 * parent + 1;
         if (child >= size) break;
-        if (child + 1 < size && this.before(child + 1, child)) child += 1;
+        if (child + 1 < size && this.isBefore(child + 1, child)) child += 1;
         const time = this.times[child] ?? 0;
         if (time > at || (time === at && (this.orders[child] ?? 0) > order)) break;
         this.move(child, parent);
@@ -54,7 +60,7 @@ export class WakeList {
     return monitor;
   }
 
-  private before(a: number, b: number): boolean {
+  private isBefore(a: number, b: number): boolean {
     const timeA = this.times[a] ?? 0;
     const timeB = this.times[b] ?? 0;
     return timeA !== timeB ? timeA < timeB : (this.orders[a] ?? 0) < (this.orders[b] ?? 0);

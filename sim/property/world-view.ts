@@ -52,10 +52,10 @@ export interface WorldView<T extends ProcessTypes> {
   readonly recoveryFrom: Micros;
 }
 
-/** How far a deployment has come at a node. */
+/** The progress of a deployment at one node: the version that it runs, or the state of a migration. */
 export type VersionState = Version | 'unmigrated' | 'migrating' | 'migrated';
 
-/** A directed link's present condition. */
+/** The current condition of a directed link. */
 export interface LinkView {
   readonly cut: boolean;
   readonly clogged: boolean;

@@ -3,12 +3,16 @@ import { streams } from './streams.ts';
 import type { Streams } from './streams.ts';
 
 /**
- * The draws of a run, for others that are like it in part: what is drawn for a purpose at a time is the same as in the first run. So a
- * message that is not sent there changes no delay of later ones.
+ * Records the random draws of a first run, and replays them in later runs that resemble it. A draw is keyed
+ * by its stream and its time, so a message that is omitted from a later run does not change the delays of
+ * other messages.
  */
 export class RepeatedDraws {
   private readonly seed: number | string;
-  /** What has come true by chance in the first run, in order: its purpose, and a key for {@link set}. */
+  /**
+   * The `chance` draws that came out true in the first run, in order. Each has the name of its stream, and a
+   * key for {@link set}.
+   */
   readonly came: { readonly name: string; readonly key: string }[] = [];
   private readonly drawn = new Map<string, unknown>();
   private isFirst = true;
@@ -17,19 +21,19 @@ export class RepeatedDraws {
     this.seed = seed;
   }
 
-  /** Decides what all later runs draw there. */
+  /** Overrides the value of one draw for all later runs. */
   set(key: string, value: number | boolean): void {
     this.drawn.set(key, value);
   }
 
-  /** The streams of the next run. `now`: its time. */
+  /** Returns the random streams for the next run. `now` returns that run's current time. */
   next(now: () => number): Streams {
-    const { drawn, came, isFirst } = this;
+    const { drawn, came: hits, isFirst } = this;
     this.isFirst = false;
     const own = streams(this.seed);
     const built = new Map<string, Stream>();
     const times = new Map<string, number>();
-    const again = <V>(name: string, draw: () => V): V => {
+    const replay = <V>(name: string, draw: () => V): V => {
       const moment = `${name} ${now()}`;
       const time = times.get(moment) ?? 0;
       times.set(moment, time + 1);
@@ -37,12 +41,12 @@ export class RepeatedDraws {
       if (!isFirst && drawn.has(key)) return drawn.get(key) as V;
       const value = draw();
       if (isFirst && !drawn.has(key)) drawn.set(key, value);
-      if (isFirst && value === true) came.push({ name, key });
+      if (isFirst && value === true) hits.push({ name, key });
       return value;
     };
     return {
       stream(name) {
-        const known = built.get(name) ?? new RepeatedStream(own.stream(name), (draw) => again(name, draw));
+        const known = built.get(name) ?? new RepeatedStream(own.stream(name), (draw) => replay(name, draw));
         built.set(name, known);
         return known;
       },
@@ -51,26 +55,26 @@ export class RepeatedDraws {
   }
 }
 
-/** The key of a draw for a purpose at a time: the first one there, or a later one (`again`: 0 is the first). */
-export function drawKey(name: string, at: number, again: number): string {
-  return `${name} ${at} ${again}`;
+/** Returns the key of a draw. `index` counts the draws of the same stream at the same time, from 0. */
+export function drawKey(name: string, at: number, replay: number): string {
+  return `${name} ${at} ${replay}`;
 }
 
 class RepeatedStream extends Stream {
   private readonly own: Stream;
-  private readonly again: <V>(draw: () => V) => V;
+  private readonly replay: <V>(draw: () => V) => V;
 
-  constructor(own: Stream, again: <V>(draw: () => V) => V) {
+  constructor(own: Stream, replay: <V>(draw: () => V) => V) {
     super('');
     this.own = own;
-    this.again = again;
+    this.replay = replay;
   }
 
   override int(min: number, max: number): number {
-    return this.again(() => this.own.int(min, max));
+    return this.replay(() => this.own.int(min, max));
   }
 
   override chance(p: number): boolean {
-    return this.again(() => this.own.chance(p));
+    return this.replay(() => this.own.chance(p));
   }
 }

@@ -8,7 +8,7 @@ function draws(stream: Stream, count: number, min: number, max: number): number[
 }
 
 describe('a random stream', () => {
-  it('draws integers from the range, both ends included, however wide', () => {
+  it('draws integers from an inclusive range of any width', () => {
     fc.assert(
       fc.property(
         fc.string(),
@@ -30,14 +30,14 @@ describe('a random stream', () => {
     ['a small range', 0, 6],
     ['a range beyond 2^21', 10, 10 + 7 * 2 ** 22 - 1],
     ['a range beyond 2^32', 0, 7 * 2 ** 40 - 1],
-  ])('draws every part of %s as often as any other', (_name, min, max) => {
+  ])('draws uniformly from %s', (_name, min, max) => {
     const counts = new Array<number>(7).fill(0);
     const part = (max - min + 1) / 7;
     for (const drawn of draws(new Stream('fair'), 70_000, min, max)) {
       const at = Math.floor((drawn - min) / part);
       counts[at] = (counts[at] ?? 0) + 1;
     }
-    // Each is binomial with a standard deviation of 93.
+    // Each count is binomial, with a standard deviation of 93.
     for (const count of counts) expect(Math.abs(count - 10_000)).toBeLessThan(500);
   });
 
@@ -55,14 +55,14 @@ describe('a random stream', () => {
     expect(calls).toBe(2);
   });
 
-  it('takes a chance as often as it says', () => {
+  it('returns true with the given probability', () => {
     const stream = new Stream('chance');
     const hits = Array.from({ length: 10_000 }, () => stream.chance(0.2)).filter(Boolean).length;
     expect(Math.abs(hits - 2_000)).toBeLessThan(200);
     expect([stream.chance(0), stream.chance(1)]).toEqual([false, true]);
   });
 
-  it('picks by weight, and never what has none', () => {
+  it('picks by weight, and never picks an item of weight 0', () => {
     const stream = new Stream('weights');
     const items = [
       ['never', 0],
@@ -76,14 +76,14 @@ describe('a random stream', () => {
     expect(() => stream.weighted([['half', 0.5]])).toThrow('non-negative integer');
   });
 
-  it('picks each item of a list, and none of an empty one', () => {
+  it('picks each item of a list, and throws for an empty list', () => {
     const stream = new Stream('pick');
     const picked = new Set(Array.from({ length: 100 }, () => stream.pick(['a', 'b', 'c'])));
     expect([...picked].sort()).toEqual(['a', 'b', 'c']);
     expect(() => stream.pick([])).toThrow('nothing to pick from');
   });
 
-  it('shuffles into any order, all as likely', () => {
+  it('shuffles into every order with equal probability', () => {
     const stream = new Stream('shuffle');
     const counts = new Map<string, number>();
     for (let i = 0; i < 6_000; i += 1) {
@@ -103,7 +103,7 @@ describe('the streams of a seed', () => {
     expect(draws(streams(42).stream('b'), 10, 0, 1_000_000)).not.toEqual(first);
   });
 
-  it('take a number and its decimal text for the same seed', () => {
+  it('treat a number and its decimal string as the same seed', () => {
     expect(streams('42').stream('a').int(0, 1e9)).toBe(streams(42).stream('a').int(0, 1e9));
   });
 
@@ -111,14 +111,14 @@ describe('the streams of a seed', () => {
     expect(streams('1/a').stream('b').int(0, 1e9)).not.toBe(streams('1').stream('a/b').int(0, 1e9));
   });
 
-  it('go on where they were when asked for again', () => {
+  it('continue their sequence when they are requested again', () => {
     const random = streams(1);
     const first = random.stream('a').int(0, 1e9);
     expect(random.stream('a').int(0, 1e9)).not.toBe(first);
   });
 
-  it('are unrelated to those of neighbouring names, over many seeds', () => {
-    // A generator with linear seeding (xor128) gives the same answer here for every seed.
+  it('are independent of streams with similar names, over many seeds', () => {
+    // A generator with linear seeding (xor128) gives the same result here for every seed.
     const greater = Array.from({ length: 400 }, (_, seed) => {
       const random = streams(seed);
       return (

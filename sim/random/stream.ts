@@ -2,7 +2,7 @@ import alea from 'seedrandom/lib/alea.js';
 
 const TWO_32 = 2 ** 32;
 const TWO_53 = 2 ** 53;
-/** Ranges up to here multiply with a 32-bit draw without rounding. */
+/** The largest range that can be multiplied by a 32-bit draw without rounding. */
 const SMALL_RANGE = 2 ** 21;
 
 /**
@@ -21,30 +21,34 @@ export class Stream {
     this.next = alea(seed);
   }
 
-  /** A uniform integer in `[min, max]`. The range holds at most 2^53 integers. */
+  /** Returns a uniform integer in `[min, max]`. The range may hold at most 2^53 integers. */
   int(min: number, max: number): number {
     const range = max - min + 1;
     if (range <= SMALL_RANGE && range > 0) {
-      // Lemire's method: the integer part of draw × range, unless the remainder says that it is one too many.
+      // Lemire's method: take the integer part of draw × range, unless the fractional part shows that the
+      // draw may be biased.
       const product = this.next() * range;
       const whole = Math.floor(product);
-      return (product - whole) * TWO_32 < range ? this.checked(min, range, product) : min + whole;
+      return (product - whole) * TWO_32 < range ? this.rejectBiased(min, range, product) : min + whole;
     }
-    return this.wide(min, range);
+    return this.wideInt(min, range);
   }
 
-  /** True with probability `p`, from 0 to 1, rounded up to a multiple of 2^-32. */
+  /** Returns true with probability `p`, from 0 to 1, rounded up to a multiple of 2^-32. */
   chance(p: number): boolean {
     return this.next() < p;
   }
 
-  /** A uniformly chosen item. The list must not be empty. */
+  /** Returns a uniformly chosen item. The list must not be empty. */
   pick<A>(items: readonly A[]): A {
     if (items.length === 0) throw new Error('random stream: nothing to pick from');
     return items[this.int(0, items.length - 1)] as A;
   }
 
-  /** An item chosen with a probability proportional to its integer weight. Weight 0 is never chosen. */
+  /**
+   * Returns an item chosen with a probability proportional to its integer weight. An item of weight 0 is
+   * never chosen.
+   */
   weighted<A>(items: readonly (readonly [item: A, weight: number])[]): A {
     let sum = 0;
     for (const [, weight] of items) {
@@ -62,7 +66,7 @@ export class Stream {
     throw new Error('random stream: a draw lies outside the weights');
   }
 
-  /** A uniformly shuffled copy of the list. */
+  /** Returns a uniformly shuffled copy of the list. */
   shuffle<A>(items: readonly A[]): A[] {
     const order: A[] = [];
     for (const item of items) {
@@ -77,14 +81,14 @@ export class Stream {
     return order;
   }
 
-  private checked(min: number, range: number, first: number): number {
+  private rejectBiased(min: number, range: number, first: number): number {
     const surplus = TWO_32 % range;
     let product = first;
     while ((product - Math.floor(product)) * TWO_32 < surplus) product = this.next() * range;
     return min + Math.floor(product);
   }
 
-  private wide(min: number, range: number): number {
+  private wideInt(min: number, range: number): number {
     if (!(range >= 1 && range <= TWO_53) || !Number.isSafeInteger(min)) {
       throw new Error(`random stream: no integers to draw from between ${min} and ${min + range - 1}`);
     }

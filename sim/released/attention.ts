@@ -6,7 +6,7 @@ import type { Outage } from '../results/outage.ts';
  * has its own, in `scenarios/findings/attention.ts`.
  */
 
-/** What an operator has to look at after a run of the cluster that ships. */
+/** The findings that need an operator's attention after a run of the built-in controller cluster. */
 export interface Attention {
   readonly refused: readonly RefusedRequest[];
   readonly nonMembers: readonly NonMember[];
@@ -15,7 +15,7 @@ export interface Attention {
   readonly remarks?: readonly Remark[];
 }
 
-/** Something that an operator would notice, in a sentence. */
+/** An observation for the operator, in one sentence. */
 export interface Remark {
   readonly kind: string;
   readonly text: string;

@@ -1,39 +1,47 @@
-/** What can be tried in a run: requests of the plan, operations of clients, and connections of programs to each other. */
+/**
+ * The kinds of attempt that a run counts: requests of the plan, operations of clients, and connections
+ * between programs.
+ */
 export type AttemptKind = 'requests' | 'operations' | 'connections';
 
-/** What was tried, and what came of it. What was still open as the run ended does not count. */
+/**
+ * The numbers of attempts and their outcomes. Attempts that were still pending at the end of the run are not
+ * counted.
+ */
 interface Outcomes {
   readonly tried: number;
   readonly succeeded: number;
-  /** Why the others did not succeed, the most frequent reason first. */
+  /** The failed attempts, grouped by reason, the most frequent first. */
   readonly failures: readonly FailedAttempts[];
 }
 
-/** What was tried in a run of one kind. */
+/** The attempts of one kind in a run, with their outcomes. */
 export interface Attempts extends Outcomes {
   readonly kind: AttemptKind;
-  /** The same for each thing that was asked for; absent: these are not told apart. */
+  /**
+   * The outcomes for each distinct target, such as an HTTP route. Absent if targets are not distinguished.
+   */
   readonly alike?: readonly AlikeAttempts[];
-  /** Set if a request with credentials that were never refused has succeeded. */
+  /** Set if a request succeeded with credentials that were never rejected. */
   readonly hasAuthenticated?: true;
 }
 
-/** Attempts to do the same. */
+/** The attempts that have the same target, with their outcomes. */
 export interface AlikeAttempts extends Outcomes {
-  /** Such as `POST http://server:8080/orders`. */
+  /** The target, such as `POST http://server:8080/orders`. */
   readonly what: string;
 }
 
 /** Attempts that failed for the same reason. */
 export interface FailedAttempts {
-  /** In the same words for all of them, such as `ECONNREFUSED`. */
+  /** The reason that all of them share, such as `ECONNREFUSED`. */
   readonly reason: string;
-  /** What the first of them was told. */
+  /** The full error message of the first one. */
   readonly first: string;
   readonly times: number;
 }
 
-/** Other reasons, and other things that were asked for, are counted together: they can have any text. */
+/** Reasons and targets can be arbitrary text, so those beyond these limits are counted together. */
 const MAX_REASONS = 20;
 const MAX_SIMILAR = 100;
 const OTHERS = 'other reasons';
@@ -56,7 +64,7 @@ class OutcomeCounter {
     this.failures.set(known, { ...before, times: before.times + times });
   }
 
-  /** Adds what was counted elsewhere. */
+  /** Adds the outcomes of another counter. */
   add({ succeeded, failures }: Outcomes): void {
     this.succeed(succeeded);
     for (const { reason, first, times } of failures) this.fail(reason, first, times);
@@ -68,12 +76,12 @@ class OutcomeCounter {
   }
 }
 
-/** Adds up attempts of one kind. */
+/** Counts the attempts of one kind, in total and for each target. */
 export class AttemptCounter {
   private readonly kind: AttemptKind;
   private readonly all = new OutcomeCounter();
   private readonly alike = new Map<string, OutcomeCounter>();
-  /** Whether something was added that does not tell them apart: then it is not known of any whether it has succeeded. */
+  /** Whether attempts without targets were added, which makes the counts for each target incomplete. */
   private isMixed = false;
   /** See {@link Attempts.hasAuthenticated}. */
   hasAuthenticated = false;
@@ -90,7 +98,7 @@ export class AttemptCounter {
     this.all.fail(reason, first, times);
   }
 
-  /** Counts those that ask for the same; they count among all only if they are counted there, too. */
+  /** Returns the counter for one target. It does not update the total, which the caller must count too. */
   of(what: string): OutcomeCounter {
     const known = this.alike.has(what) || this.alike.size < MAX_SIMILAR ? what : OTHER_ATTEMPTS;
     const counter = this.alike.get(known) ?? new OutcomeCounter();
@@ -98,7 +106,7 @@ export class AttemptCounter {
     return counter;
   }
 
-  /** Adds what was counted elsewhere. */
+  /** Adds the attempts of another counter. */
   add(attempts: Attempts): void {
     this.all.add(attempts);
     this.hasAuthenticated ||= attempts.hasAuthenticated === true;
@@ -106,7 +114,7 @@ export class AttemptCounter {
     for (const each of attempts.alike ?? []) this.of(each.what).add(each);
   }
 
-  /** Null: nothing was tried. */
+  /** The counted attempts, or null if there were none. */
   get attempts(): Attempts | null {
     const { kind, alike, isMixed } = this;
     const { outcomes } = this.all;

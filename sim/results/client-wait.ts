@@ -1,15 +1,15 @@
 import type { Micros } from '../clock/micros.ts';
 import type { NodeIndex } from '../process/process.ts';
 
-/** One thing that a client asked for. */
+/** One request of a client, and how long the client waited for its response. */
 export interface ClientWait {
   readonly client: NodeIndex;
-  /** See {@link ClientTerms.asks}. */
+  /** The label of the operation: see {@link ClientTerms.asks}. */
   readonly what: string;
   readonly from: Micros;
-  /** The number of the last event before that. */
+  /** The number of the last event before the request. */
   readonly after: number;
-  /** When it was answered; Infinity: never. */
+  /** The time of the response, or Infinity if there was none. */
   until: Micros;
   isServed: boolean;
 }

@@ -16,41 +16,41 @@ export interface Finding {
   readonly times?: number;
 }
 
-/** Findings below a heading of their own, where a report has all of them. */
+/** A group of findings under one heading of the full report. */
 export interface FindingSection {
   readonly title: string;
-  /** The same in a few words: `2 refused requests`. */
+  /** A short summary of the section, such as `2 refused requests`. */
   readonly inShort: string;
-  /** Each with what stands before it, such as a time; empty: nothing does. */
+  /** The findings, each with a label to print before it, such as a time. The label may be empty. */
   readonly entries: readonly (readonly [
     label: string,
     finding: Pick<Finding, 'text' | 'reason' | 'remedy'>,
   ])[];
 }
 
-/** What a system says of a single run in a form of its own. */
+/** A system's own report of a single run. */
 export interface RunAccount {
-  /** Its findings as a summary has them, the most useful first. */
+  /** The findings for the summary, the most useful first. */
   readonly summary: readonly Finding[];
-  /** The same in full. */
+  /** All findings in full, grouped into sections. */
   readonly sections: readonly FindingSection[];
   /**
-   * What there is to say of any run, by title: `{ servers: [['ctrl1 down at the end of the plan']] }`. The parts of a line stand below
-   * each other where there is no room.
+   * Facts that are reported for every run, keyed by title: `{ servers: [['ctrl1 down at the end of the
+   * plan']] }`. The parts of a line are stacked if they do not fit side by side.
    */
   readonly facts: Readonly<Record<string, readonly (readonly string[])[]>>;
-  /** Fields of the JSON document: of what was found, and of what there is to say of any run. */
+  /** The fields that the findings and the facts contribute to the JSON output. */
   readonly documents: { readonly findings: object; readonly facts: object };
 }
 
-/** What a campaign adds up over its runs: each entry stands for all that are alike. */
+/** The counts that a campaign sums over its runs. Each entry aggregates all cases of one kind. */
 export interface RunCounts {
-  /** Requests that were refused, by what was asked for and the reason. */
+  /** The refused requests, grouped by operation and error code. */
   readonly refused?: readonly { readonly verb: string; readonly code: string; readonly times: number }[];
-  /** Nodes that ran in the end without belonging to the system, by how that came about. */
+  /** The nodes that were running at the end without being members, grouped by reason. */
   readonly nonMembers?: readonly { readonly status: 'removed' | 'never-joined'; readonly nodes: number }[];
-  /** Operations of clients; absent: all were served. */
+  /** The numbers of requested and of unserved client operations. Absent if all were served. */
   readonly unserved?: { readonly asked: number; readonly unserved: number };
-  /** The longest time of a second or more in which clients asked and none was served; absent: there was none. */
+  /** The longest outage of at least one second, if there was one. */
   readonly outage?: Outage;
 }

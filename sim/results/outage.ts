@@ -1,19 +1,22 @@
 import type { Micros } from '../clock/micros.ts';
 
-/** A time in which clients asked and none was served. */
+/** A period in which clients sent requests and none was served. */
 export interface Outage {
   readonly from: Micros;
   readonly length: Micros;
-  /** Absent: no fault was injected before it ended. */
+  /** The fault that preceded the outage. Absent if none was injected before the outage ended. */
   readonly fault?: OutageFault;
 }
 
 /** The fault before an outage. It need not be the cause, which `explain` finds. */
 export interface OutageFault {
-  /** Its key in a scenario file, with its nodes: `crash stock`. */
+  /** The fault's key in a scenario file, followed by its nodes: `crash stock`. */
   readonly name: string;
-  /** When it was injected. */
+  /** The time at which the fault was injected. */
   readonly at: Micros;
-  /** How long the outage went on after this fault had ended, while no other was active. 0 if one was active throughout. */
+  /**
+   * How long the outage continued after this fault had ended, while no other fault was active. It is 0 if a
+   * fault was active throughout.
+   */
   readonly outlastedBy: Micros;
 }

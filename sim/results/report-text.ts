@@ -1,7 +1,7 @@
 import type { Measure } from '../property/measure.ts';
 
 /**
- * Writes a system's own part of the report of a run, as lines of text.
+ * Formats a system's own part of a run's report as lines of text.
  *
  * ```ts
  * const holders: ReportText = ({ paint, columns }) => [
@@ -15,23 +15,26 @@ export type ReportText = (
   measures: Readonly<Record<string, Measure>>,
 ) => readonly string[];
 
-/** What the command lays text out with. */
+/** The layout functions that the command passes to a {@link ReportText}. */
 export interface ReportLayout {
   readonly paint: Paint;
-  /** Rows in columns as wide as their content, indented by two. A cell that is too wide for its column is broken into lines. */
+  /**
+   * Formats rows as a table that is indented by two spaces. Columns are as wide as their content, and a cell
+   * that exceeds its column's maximum is wrapped.
+   */
   readonly columns: (
     layout: readonly Column[],
     rows: readonly (readonly Cell[])[],
     paintTitle: Ink,
   ) => readonly string[];
-  /** A text broken at spaces into lines of at most `width`. */
+  /** Wraps a text at spaces into lines of at most `width` characters. */
   readonly wrapped: (text: string, width: number) => readonly string[];
 }
 
-/** Marks up one text. */
+/** Applies one terminal style, such as bold or red, to a text. */
 export type Ink = (text: string) => string;
 
-/** Marks up text for a terminal. Where there is none, every function returns its text as it is. */
+/** The terminal styles. If the output is not a terminal, every function returns its text unchanged. */
 export interface Paint {
   readonly bold: Ink;
   readonly dim: Ink;
@@ -41,14 +44,14 @@ export interface Paint {
   readonly cyan: Ink;
 }
 
-/** A text of a table, and how it is painted once its width has been settled. */
+/** A table cell: a text, optionally with a style that is applied after the layout. */
 export type Cell = string | { readonly text: string; readonly paint: Ink };
 
 /** A column of a table. */
 export interface Column {
-  /** Empty for a column that needs no heading. */
+  /** The column's heading, which may be empty. */
   readonly title: string;
   readonly align: 'left' | 'right';
-  /** A longer text is broken into lines of at most this width; absent: as wide as it needs. */
+  /** The width at which longer texts are wrapped. Default: unlimited. */
   readonly maxWidth?: number;
 }

@@ -1,78 +1,85 @@
 import type { Micros } from '../clock/micros.ts';
 import type { Outage } from './outage.ts';
 
-/** What there is to say of any run, however well it went. */
+/** The facts that are reported for every run, whatever its verdict. */
 export interface RunFacts {
-  /** Absent: clients asked for nothing. */
+  /** The service that clients received. Absent if they sent no requests. */
   readonly service?: ServiceLevel;
-  /** Absent: all voters ran when the plan ended, or a violation ended the run. */
+  /**
+   * The voters that were down when the plan ended. Absent if there were none, or if a violation ended the
+   * run.
+   */
   readonly down?: DownServers;
-  /** Members that were down before the plan ended, with the longest time first; absent: there were none, as for the next. */
+  /**
+   * The members that were down before the plan ended, the longest downtime first. Absent if there were none.
+   */
   readonly absences?: readonly Absence[];
-  /** Members that stood still. */
+  /** The members that were paused. Absent if there were none. */
   readonly paused?: readonly Absence[];
-  /** Members that reached no other one. */
+  /** The members that could reach no other member. Absent if there were none. */
   readonly cutOff?: readonly Absence[];
 }
 
-/** What the clients of a run got, however good it was. */
+/** The availability and latency that the clients of a run experienced. */
 export interface ServiceLevel extends ServedOperations {
-  /** Absent: none were asked for. */
+  /** The statistics of the reads alone. Absent if there were none. */
   readonly reads?: ServedOperations;
   readonly writes?: ServedOperations;
-  /** The times of a second or more in which clients asked and none was served; absent: there was none. */
+  /** The outages of at least one second. Absent if there were none. */
   readonly outages?: { readonly times: number; readonly longest: Outage; readonly all: readonly Outage[] };
-  /** Absent: all clients fared the same. */
+  /** The clients that got the worst service. Absent if all got the same. */
   readonly worst?: WorstClients;
-  /** The operation that took longest to be served; absent: none was. */
+  /** The served operation that took longest. Absent if none was served. */
   readonly slowest?: SlowestOperation;
-  /** How each client fared; absent: there was one. */
+  /** The statistics of each client. Absent if there is only one. */
   readonly clients?: readonly ServedClient[];
 }
 
-/** How one client fared. */
+/** The operation counts and latencies of one client. */
 export interface ServedClient extends ServedOperations {
   readonly client: string;
 }
 
-/** One operation, by its client and the time at which that asked for it. */
+/** The slowest operation of a run: its client, its start time and its duration. */
 export interface SlowestOperation {
   readonly client: string;
   readonly from: Micros;
   readonly took: Micros;
 }
 
-/** Operations of clients, and the response times of those that were served. */
+/** The numbers of requested and of served client operations, and the latencies of the served ones. */
 export interface ServedOperations {
-  /** An operation that was still open when a violation ended the run does not count. */
+  /**
+   * The number of requested operations, without those that were still pending when a violation ended the run.
+   */
   readonly asked: number;
   readonly served: number;
-  /** Half of them took no longer; absent: none was served, as for the next. */
+  /** The median latency. Like `p99`, it is absent if no operation was served. */
   readonly p50?: Micros;
   readonly p99?: Micros;
 }
 
-/** Who waited longer than the others, or was not served. */
+/** The clients that waited longer than the others, or were not served. */
 export interface WorstClients {
   readonly clients: readonly string[];
-  /** The time within which 99 % of all that was served was served. */
+  /** The 99th percentile of the latency of all served operations. */
   readonly within: Micros;
-  /** The share of their operations that were not served within that time, from 0 to 1. */
+  /** The fraction of these clients' operations that were not served `within` that time, from 0 to 1. */
   readonly late: number;
-  /** The same of the other clients. */
+  /** The corresponding fraction for all other clients. */
   readonly lateOfOthers: number;
 }
 
-/** How often a server was down, and for how long in all. */
+/** The number of times that a server was unavailable, and the total duration. */
 export interface Absence {
   readonly server: string;
   readonly times: number;
   readonly length: Micros;
 }
 
-/** Voters that were down when the plan ended; the recovery has started them. */
+/** The voters that were down when the plan ended. The recovery phase then restarted them. */
 export interface DownServers {
   readonly servers: readonly string[];
-  /** Whether enough others ran to serve clients. */
+  /** Whether the running voters formed a majority, and could therefore serve clients. */
   readonly hasMajority: boolean;
 }

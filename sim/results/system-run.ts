@@ -10,71 +10,94 @@ import type { Finding, RunAccount, RunCounts } from './finding.ts';
 import type { ReportText } from './report-text.ts';
 import type { ServiceLevel } from './service-level.ts';
 
-/** One run of a system: everything that the command needs to make, report, trace and replay it. */
+/** One run of a system: everything that the command needs to execute, report, trace and replay it. */
 export interface SystemRun<T extends ProcessTypes> {
-  /** What the run is called: the name of its scenario or of its system. */
+  /** The name of the run's scenario, or of its system. */
   readonly scenario: string;
-  /** The scenario that ran under that name instead; absent: none. */
+  /** The scenario that actually ran under that name, if it was a different one. */
   readonly substitute?: string;
   readonly seed: number | string;
   readonly plan: FaultPlan;
-  /** How many clients reports count. Default: all nodes that are not members. */
+  /** The number of clients that reports state. Default: the number of nodes that are not members. */
   readonly clients?: number;
-  /** What reports call a member, in the singular. Default: `node`. */
+  /** The singular noun for a member in reports. Default: `node`. */
   readonly nodeNoun?: string;
   /** The properties that are checked. */
   readonly properties: readonly PropertyInfo[];
-  /** What the header of a trace says beside seed and plan, as JSON: the same run follows from it. */
+  /** JSON for the trace's header. With the seed and the plan, it determines the run. */
   readonly configuration: unknown;
   readonly words?: SystemWords;
-  /** The run as the world takes it. Each call gives a new one: a system may remember what it has seen of a run. */
+  /**
+   * Returns the specification from which a world is created. Each call returns a new one, because a system
+   * may keep state during a run.
+   */
   spec(): RunSpec<T>;
-  /** Observes a run for its report. `whole`: also for what is only reported of single runs. */
+  /**
+   * Creates an observer for the run's report. If `whole` is true, it also collects the details that are
+   * reported only for single runs.
+   */
   observe?(whole: boolean): RunObserver<T>;
 }
 
-/** Observes one run. */
+/** Collects data during one run, and derives the run's findings from it. */
 export interface RunObserver<T extends ProcessTypes> {
-  /** To be given to the world. */
+  /** The watches to attach to the run's world. */
   readonly watches: readonly Watch<T>[];
-  /** What was found, once the run is over. */
+  /** Returns the findings, after the run has ended. */
   findings(result: RunResult): RunFindings;
 }
 
-/** What a report has beside the verdict. */
+/** The content of a run's report apart from the verdict. */
 export interface RunFindings {
-  /** The system's own part of the report: what operators would have seen, for instance. */
+  /** The system's own part of the report, such as what operators would have seen. */
   readonly operator?: ReportText;
-  /** What needs attention, whatever the verdict is. Absent: nothing, as for the next. */
+  /** Observations that need attention, whatever the verdict is. Absent if there are none. */
   readonly findings?: readonly Finding[];
-  /** The findings and counts are all expected effects of faults that the seed generated: only `--verbose` lists them. */
+  /**
+   * Set if all findings and counts are expected effects of generated faults. Only `--verbose` then lists
+   * them.
+   */
   readonly isRoutine?: true;
   /** One-way latency of the network without a fault. */
   readonly latency?: MicrosRange;
   /** The planned time with faults, which scenarios call `duration`. The rest of the run is its recovery. */
   readonly duration?: Micros;
-  /** What a campaign adds up beside findings of the same kind. */
+  /** The counts that a campaign sums over its runs, in addition to the findings of each kind. */
   readonly counts?: RunCounts;
-  /** What clients got; absent: they asked for nothing, or the run is one of a campaign. */
+  /**
+   * The service that clients received. Absent if they sent no requests, or if the run is part of a campaign.
+   */
   readonly service?: ServiceLevel;
-  /** Each of their waits. Absent where {@link RunFindings.service} is. */
+  /** Every client request with its waiting time. Present only together with {@link RunFindings.service}. */
   readonly waits?: readonly ClientWait[];
-  /** What a report says in a form of the system's own; worked out only where it is told. Absent: the findings are all there is. */
+  /**
+   * Computes the system's own report of the run, and is called only if that is printed. By default, the
+   * report shows just the findings.
+   */
   readonly account?: () => RunAccount;
-  /** What became of the programs that nodes run, in the order of their first start. Absent: the system has none. */
+  /**
+   * The starts and exits of each program, in the order of their first start. Absent if the system has no
+   * programs.
+   */
   readonly programs?: readonly ProgramRecord[];
-  /** What was tried, and what came of it: where nothing succeeds, whatever holds has shown nothing. Absent: nothing, or it is not known. */
+  /**
+   * The attempted requests, operations and connections, with their outcomes. If none succeeds, the properties
+   * hold vacuously. Absent if there were none, or if they are not counted.
+   */
   readonly attempts?: readonly Attempts[];
 }
 
-/** How often a program has started and ended in a run. */
+/** The starts and exits of one program in a run. */
 export interface ProgramRecord {
-  /** The name of its node. */
+  /** The name of the program's node. */
   readonly node: string;
   readonly starts: number;
-  /** How often it has ended by itself: not by a loss of power, nor by a signal. */
+  /** The number of times that the program exited by itself, and not because of a power loss or a signal. */
   readonly ends: number;
-  /** Why it ended last, if by an error. `place`: the innermost line of its own files, `server.ts:3:7`; null: not known. */
+  /**
+   * The error that last terminated the program, or null. `place` is the innermost location in its own files,
+   * such as `server.ts:3:7`, or null if that is unknown.
+   */
   readonly lastError: { readonly message: string; readonly place: string | null } | null;
   /** Set if the run ended because every start failed. `log`: the last lines before the last exit. */
   readonly neverStarted?: { readonly log: readonly string[] };

@@ -2,19 +2,22 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { always, defineSystem } from '../index.ts';
 import type { StateView } from '../index.ts';
-import { someSteps } from '../plan/event-order.ts';
+import { selectSteps } from '../plan/event-order.ts';
 import { runInOrder, searchHere } from './testing/search-here.ts';
 import type { Small } from './testing/search-here.ts';
 
 /*
- * Random protocols of three nodes, each a table, are searched by the plainest means that there are: whole states as texts, and
- * every move from every state. The search, with all that it saves, has to come to the same.
+ * A differential test. A naive search explores random table-driven protocols of three nodes, storing whole
+ * states as strings and trying every move from every state. The optimized search must get the same results.
  */
 
 const NODES = [0, 1, 2];
 const VALUES = 4;
 
-/** What a node does with a value and an input: 0 and 1 are messages, 2 its timer. `lowest` tells the nodes apart. */
+/**
+ * A node's transition for a value and an input. Inputs 0 and 1 are messages, and 2 is its timer. `lowest`
+ * breaks the symmetry of the nodes.
+ */
 const reaction = fc.record({
   value: fc.nat(VALUES - 1),
   sends: fc.constantFrom('none', 'none', 'back', 'all', 'lowest'),
@@ -25,7 +28,7 @@ const reaction = fc.record({
 const protocols = fc.record({
   table: fc.array(reaction, { minLength: 3 * VALUES, maxLength: 3 * VALUES }),
   isAlike: fc.boolean(),
-  /** Sorted values that the nodes must never have. */
+  /** The sorted node values that violate the invariant. */
   forbidden: fc.option(fc.array(fc.nat(VALUES - 1), { minLength: 3, maxLength: 3 }), { freq: 2 }),
   bounds: fc.record({
     timers: fc.integer({ min: 1, max: 2 }),
@@ -79,7 +82,7 @@ function systemOf(protocol: Protocol) {
 }
 
 interface Plain {
-  /** `value` is null while it is down. */
+  /** `value` is null while the node is down. */
   readonly nodes: readonly { value: number | null; disk: number | null; isSet: boolean }[];
   readonly network: readonly (readonly [from: number, to: number, message: number])[];
   readonly used: { timers: number; crashes: number; duplicates: number };
@@ -93,7 +96,7 @@ function* successors(protocol: Protocol, { nodes, network, used }: Plain): Gener
     const { value, to, message, saves } = react(protocol, self, node.value ?? 0, input, from);
     const sent = [...rest, ...to.map((other) => [self, other, message] as const)];
     const after = { value, disk: saves === 'no' ? node.disk : value, isSet: node.isSet && input < 2 };
-    // To use up a message, or a duplicate, for nothing is left out.
+    // A delivery without any effect is skipped, because it only consumes a message or a duplicate.
     if (JSON.stringify(after) !== JSON.stringify(node) || to.length > 0)
       yield { nodes: nodes.with(self, after), network: sent, used: spent };
     if (mayCrash && saves === 'last' && to.length > 0)
@@ -145,7 +148,10 @@ function textOf({ bounds }: Protocol, { nodes, network, used }: Plain, order: re
 
 const DEPTH = 5;
 
-/** The numbers of states and of their classes of mirror images up to the depth, or the steps to the first violation. */
+/**
+ * Returns the numbers of states and of symmetry classes up to the depth, or the number of steps to the first
+ * violation.
+ */
 function naive(protocol: Protocol): { states: number; classes: number } | number {
   const first: Plain = {
     nodes: NODES.map(() => ({ value: 0, disk: null, isSet: true })),
@@ -187,7 +193,7 @@ it('finds the states and the shortest violations that a naive search finds, with
         expect(runInOrder(system, order)).toMatchObject({ violation: { property: 'allowed' } });
         for (const spared of order.keys())
           expect(
-            runInOrder(system, someSteps(order, [...order.keys()].toSpliced(spared, 1))).violation,
+            runInOrder(system, selectSteps(order, [...order.keys()].toSpliced(spared, 1))).violation,
           ).toBeNull();
         return;
       }

@@ -1,23 +1,31 @@
 /**
- * What a system may or may not look at. The search begins without each of them, because it multiplies the states.
+ * An input that a system may depend on. The model checker first assumes that the system uses none of them,
+ * because each multiplies the number of states.
+ *
  * - `now`: a process reads its clock.
  * - `times`: a property reads a clock.
  * - `incarnation`: a process uses its incarnation.
- * - `id`: a process keeps the id of a request from outside.
- * - `responses`: a property reads what was answered.
+ * - `id`: a process stores the id of an external request.
+ * - `responses`: a property reads the responses.
  */
 export type Need = 'now' | 'times' | 'incarnation' | 'id' | 'responses';
 
-/** What a search takes for granted. Every step checks it, and the search begins anew where it turns out wrong. */
+/**
+ * The optimistic assumptions of the model checker. Every step checks them, and the search restarts if one
+ * turns out to be wrong.
+ */
 export interface Assumptions {
-  /** The system looks at nothing else. */
+  /** The optional inputs that the system is known to use. It is assumed to use no others. */
   readonly needs: readonly Need[];
-  /** Pairs of nodes that cannot be exchanged for each other, the lower one first; all others can. Null: none can. */
+  /**
+   * The pairs of nodes that are known not to be interchangeable, lower index first. All other pairs are
+   * assumed to be. Null disables symmetry reduction.
+   */
   readonly unlike: readonly (readonly [number, number])[] | null;
 }
 
-/** Thrown where an assumption has turned out wrong. */
-export class WrongAssumption extends Error {
+/** Thrown when an assumption of the search turns out to be wrong. It carries the corrected assumptions. */
+export class WrongAssumptionError extends Error {
   readonly corrected: Assumptions;
 
   constructor(corrected: Assumptions) {
@@ -26,8 +34,8 @@ export class WrongAssumption extends Error {
   }
 }
 
-/** Stands in for a number that the system is assumed not to look at, and notices every use of it. */
-export class Unread {
+/** A placeholder for a number that the system is assumed not to read. Any use of it calls `onRead`. */
+export class ReadTrap {
   private readonly onRead: () => never;
 
   constructor(onRead: () => never) {
@@ -47,10 +55,10 @@ export class Unread {
   }
 }
 
-/** Checks what code of a system looks at. */
+/** Detects whether a system's code uses an input that the search assumes it does not. */
 export class NeedWatch {
   private readonly assumptions: Assumptions;
-  private wrong: WrongAssumption | null = null;
+  private error: WrongAssumptionError | null = null;
 
   constructor(assumptions: Assumptions) {
     this.assumptions = assumptions;
@@ -60,25 +68,36 @@ export class NeedWatch {
     return this.assumptions.needs.includes(need);
   }
 
-  /** @throws {WrongAssumption} unless the search reckons with all of them */
+  /**
+   * Asserts that the search models all the given inputs.
+   *
+   * @throws {WrongAssumptionError} if it does not
+   */
   expect(...needs: readonly Need[]): void {
     if (!needs.every((need) => this.has(need))) this.fail(needs);
   }
 
-  /** What a process gets instead of a number; null if it needs the number. */
-  standIn(need: Need): number | null {
-    const unread: unknown = new Unread(() => this.fail([need]));
+  /**
+   * Returns the placeholder that a process receives instead of a number, or null if it is known to need the
+   * real number.
+   */
+  placeholder(need: Need): number | null {
+    const unread: unknown = new ReadTrap(() => this.fail([need]));
     return this.has(need) ? null : (unread as number);
   }
 
-  /** @throws {WrongAssumption} again, in case the system has caught it */
+  /**
+   * Rethrows a wrong assumption, in case the system's code has caught it.
+   *
+   * @throws {WrongAssumptionError} if one was detected
+   */
   check(): void {
-    if (this.wrong !== null) throw this.wrong;
+    if (this.error !== null) throw this.error;
   }
 
   private fail(needs: readonly Need[]): never {
     const all = [...new Set([...this.assumptions.needs, ...needs])];
-    this.wrong ??= new WrongAssumption({ ...this.assumptions, needs: all });
-    throw this.wrong;
+    this.error ??= new WrongAssumptionError({ ...this.assumptions, needs: all });
+    throw this.error;
   }
 }

@@ -3,50 +3,50 @@ import { SearchError } from './search-error.ts';
 import { SeenStates, wordsWithin } from './seen-states.ts';
 import type { Move, StateSpace, SystemState } from './state-space.ts';
 
-/** States of one depth, by their numbers: from the first up to the one before `to`. */
+/** A range of states at one depth, by their indexes in the log: from `from` up to but excluding `to`. */
 export interface StateRange {
   readonly depth: number;
   readonly from: number;
   readonly to: number;
 }
 
-/** What follows from some states. */
+/** The result of expanding a range of states. */
 export interface Expansion {
-  /** The states that were not known, as entries of the log. Another thread may have found some of them meanwhile. */
+  /** The new states, as entries for the log. Another thread may have found some of them in the meantime. */
   readonly found: Int32Array;
   readonly moves: number;
-  /** The codes of the moves from the first state to a violation; null if there is none. */
-  readonly way: readonly number[] | null;
+  /** The codes of the moves from the initial state to a violation, or null if none was found. */
+  readonly path: readonly number[] | null;
 }
 
-/** A state, and how it was reached. */
+/** A reconstructed state, with its index in the log and the move that reached it. */
 interface Visit {
   readonly number: number;
   readonly state: SystemState;
   readonly move: Move | null;
 }
 
-/** Enough for what most ranges lead to. */
+/** The size of the table of recent states, which is enough for the successors of most ranges. */
 const SCRATCH_BYTES = 2 ** 20;
 
-/** Finds the successors of states. */
-export class Breadth {
+/** Expands states for the breadth-first search, by computing their successors. */
+export class StateExpander {
   private readonly space: StateSpace;
   private readonly seen: SeenStates;
   private readonly skipsCommuting: boolean;
-  /** The way to the state that was visited last. States that follow each other in the log share most of it. */
-  private readonly way: Visit[];
-  /** What the present range has led to. */
+  /** The path to the most recently visited state. Consecutive states in the log share most of their paths. */
+  private readonly path: Visit[];
+  /** The successors that the current range has produced so far. */
   private readonly recent: SeenStates;
 
-  /** `reduces`: whether deliveries that commute are tried in one order only. */
+  /** `reduces` enables partial-order reduction: commuting deliveries are tried in one order only. */
   constructor(space: StateSpace, seen: SeenStates, reduces: boolean) {
     const words = wordsWithin(SCRATCH_BYTES);
     this.space = space;
     this.seen = seen;
-    // A memory may depend on the order.
+    // An invariant's history variable may depend on the order.
     this.skipsCommuting = reduces && !space.checks.remembers;
-    this.way = [{ number: 0, state: space.first, move: null }];
+    this.path = [{ number: 0, state: space.first, move: null }];
     this.recent = new SeenStates({ log: new Int32Array(words.log), table: new Int32Array(words.table) });
   }
 
@@ -68,28 +68,28 @@ export class Breadth {
         const { low, high } = space;
         if (!move.outcome.hasThrown && (recent.has(low, high) || seen.has(low, high))) continue;
         if (space.isViolated(state, move)) {
-          const way = [...this.way.slice(1, depth + 1).map((each) => each.move?.code ?? 0), move.code];
-          return { found: Int32Array.from(found), moves: count, way };
+          const path = [...this.path.slice(1, depth + 1).map((each) => each.move?.code ?? 0), move.code];
+          return { found: Int32Array.from(found), moves: count, path };
         }
         if (!recent.isFull) recent.add(low, high, 0, 0);
         found.push(low, high, number, move.code);
       }
     }
-    return { found: new Int32Array(found), moves: count, way: null };
+    return { found: new Int32Array(found), moves: count, path: null };
   }
 
-  /** Makes a state again, from the nearest of its ancestors that is at hand. */
+  /** Reconstructs a state by replaying moves from its nearest ancestor on the current path. */
   private visit(number: number, depth: number): Visit {
-    const { space, seen, way } = this;
+    const { space, seen, path } = this;
     const missing: number[] = [];
     for (
       let at = number;
-      way[depth - missing.length]?.number !== at && missing.length < depth;
+      path[depth - missing.length]?.number !== at && missing.length < depth;
       at = seen.parentOf(at)
     )
       missing.push(at);
-    way.length = depth - missing.length + 1;
-    let visit = way[way.length - 1] as Visit;
+    path.length = depth - missing.length + 1;
+    let visit = path[path.length - 1] as Visit;
     for (let next = missing.pop(); next !== undefined; next = missing.pop()) {
       const before = visit.state;
       const move = space.move(before, seen.moveTo(next));
@@ -98,7 +98,7 @@ export class Breadth {
       if (move === undefined || state === null || !seen.isAt(next, space.low, space.high))
         throw new SearchError('the same steps led to a different state than before', true);
       visit = { number: next, state, move };
-      way.push(visit);
+      path.push(visit);
     }
     return visit;
   }
@@ -109,10 +109,13 @@ function isPlainDelivery({ stimulus, code }: Move): boolean {
 }
 
 /**
- * Whether a move can be left out because it is tried before the one that has led here. Two deliveries to different nodes lead to
- * the same state in either order, so the one of lower rank goes first. No state is lost, nor found later: the state in between is
- * at most as deep as this one, and if the other delivery is left out there, then for one of a higher rank still, which cannot go on
- * for ever.
+ * Whether partial-order reduction can skip `move`, because the order in which it precedes `last` is explored
+ * instead.
+ *
+ * Two deliveries to different nodes commute, so only the order with the lower rank first is tried. No state
+ * is lost or found at a greater depth. The intermediate state of that order is at most as deep as this one,
+ * and if the other delivery is skipped there too, it is in favour of one of still higher rank, which cannot
+ * continue forever.
  */
 function isTriedFirst(move: Move, last: Move): boolean {
   const own = move.stimulus;
@@ -125,7 +128,10 @@ function isTriedFirst(move: Move, last: Move): boolean {
   );
 }
 
-/** The same for mirrored messages, for the state in between may be known by an image only. */
+/**
+ * Returns a message's rank for partial-order reduction. Symmetric messages share a rank, because the
+ * intermediate state may be stored only as a symmetric image.
+ */
 function rankOf(message: Stimulus): number {
   if (Number.isNaN(message.rank)) message.rank = Math.min(...message.images.map(({ low }) => low));
   return message.rank;

@@ -3,7 +3,7 @@ import type { Watch } from '../property/property.ts';
 import { kindOfPayload } from '../values/payloads.ts';
 import type { SearchSubject } from './search-subject.ts';
 
-/** What has occurred in a search or a run, by name. Each list is sorted. */
+/** The state labels, message kinds and timers that occurred in a search or a run. Each list is sorted. */
 export interface Coverage {
   /** Labels of node states, with `N` for each number. */
   readonly labels: readonly string[];
@@ -15,7 +15,7 @@ export interface Coverage {
 
 const KINDS = ['labels', 'messages', 'timers'] as const;
 
-/** A string field with such a value is taken for an enumeration. */
+/** A string field whose value matches this pattern is treated as an enumeration. */
 const WORD = /^[a-z][a-z_-]{0,39}$/i;
 
 /** Collects a {@link Coverage}. */
@@ -65,7 +65,10 @@ export class CoverageSet {
     for (const kind of KINDS) this.names[kind].clear();
   }
 
-  /** The system's label; if it defines none, the fields of the state that hold a word, as in `phase: committed`. */
+  /**
+   * Returns a state's labels: the system's own label or, if it defines none, the state's single-word fields,
+   * such as `phase: committed`.
+   */
   private labelsOf(state: unknown): readonly string[] {
     const { label } = this.subject;
     if (state === undefined) return [];
@@ -92,7 +95,10 @@ function isWord(value: unknown): value is string {
   return typeof value === 'string' && WORD.test(value);
 }
 
-/** What a search has missed: labels and messages that occur in runs of seeds, and timers that the system declares. */
+/**
+ * Returns what a search did not cover, among the labels and messages that occur in seeded runs and the timers
+ * that the system declares.
+ */
 export function missedBy(searched: Coverage, seeds: Coverage, { nodes }: SearchSubject): Coverage {
   const without = (all: readonly string[], known: readonly string[]): readonly string[] => {
     const missed = new Set(all);

@@ -1,9 +1,9 @@
 import { keysAsWritten } from '../values/as-written.ts';
 import { refuseChanges } from '../values/deep-freeze.ts';
-import { Unread } from './assumptions.ts';
+import { ReadTrap } from './assumptions.ts';
 import { SearchError } from './search-error.ts';
 
-/** 64 bits that stand for a value. They follow from its content alone, so they are the same in every thread. */
+/** A 64-bit hash of a value. It depends only on the value's content, so it is the same in every thread. */
 export interface Digest {
   readonly low: number;
   readonly high: number;
@@ -23,8 +23,8 @@ function mixHigh(hash: number, word: number): number {
   return mixed ^ (mixed >>> 16);
 }
 
-/** The digest of a sequence of digests and 32-bit integers. */
-export function joined(...parts: readonly (Digest | number)[]): Digest {
+/** Returns the digest of a sequence of digests and 32-bit integers. */
+export function combineDigests(...parts: readonly (Digest | number)[]): Digest {
   let low = 1;
   let high = 1;
   for (const part of parts) {
@@ -34,37 +34,50 @@ export function joined(...parts: readonly (Digest | number)[]): Digest {
   return { low, high };
 }
 
-/** The types of value, so that `1`, `'1'` and `[1]` differ. */
+/** Type tags, so that `1`, `'1'` and `[1]` have different digests. */
 const [INTEGER, FLOAT, TEXT, LIST, RECORD, OTHER] = [11, 12, 13, 14, 15, 16];
 
-/** A value that is nested deeper holds itself. */
-const DEEPEST = 500;
+/** A value that is nested deeper than this is assumed to be cyclic. */
+const MAX_DEPTH = 500;
 
-/** Computes digests. It knows those of the values that are kept, so the parts that states share are looked at once. */
-export class Digests {
+/**
+ * Computes the digests of values. It caches those of retained objects, so that parts which states share are
+ * hashed only once.
+ */
+export class DigestCache {
   private readonly objects = new Map<object, Digest>();
-  /** The objects that were new in the values since the last {@link Digests.settle}, and how many fields and items they have. */
+  /**
+   * The objects that were first hashed since the last {@link DigestCache.commit}. `fields` counts their
+   * fields and items.
+   */
   private fresh: (Digest & { readonly value: object })[] = [];
   private fields = 0;
   private readonly texts = new Map<string, Digest>();
   private readonly functions = new Map<string, object>();
   private readonly float = new Float64Array(1);
   private readonly words = new Int32Array(this.float.buffer);
-  /** The digest of the value that was read last. Most values are numbers, and get no object of their own. */
+  /**
+   * The digest of the most recently read value. It is kept in two fields to avoid allocating an object for
+   * every number.
+   */
   private low = 0;
   private high = 0;
 
-  /** @throws {SearchError} if the content of the value cannot be seen */
+  /**
+   * Returns the digest of a value.
+   *
+   * @throws {SearchError} if the value's content cannot be inspected
+   */
   of(value: unknown): Digest {
     this.read(value, 0);
     return { low: this.low, high: this.high };
   }
 
   /**
-   * Says whether the values since the last call are kept: most are not, for there is an equal one already. Those that are get
-   * frozen. Returns roughly the bytes that they take.
+   * Retains or discards the values that were hashed since the last call. Most are discarded, because an equal
+   * value already exists. Retained values are frozen and cached. Returns their approximate size in bytes.
    */
-  settle(areKept: boolean): number {
+  commit(areKept: boolean): number {
     const bytes = areKept ? 160 * this.fresh.length + 12 * this.fields : 0;
     if (areKept)
       for (const digest of this.fresh) {
@@ -86,7 +99,8 @@ export class Digests {
     else if (value === null || value === undefined) this.set(OTHER, value === null ? 2 : 3);
     else if (typeof value === 'object' || typeof value === 'function')
       this.take(this.objects.get(value) ?? this.object(value, depth));
-    else this.take(joined(OTHER, this.text(`${typeof value} ${(value as bigint | symbol).toString()}`)));
+    else
+      this.take(combineDigests(OTHER, this.text(`${typeof value} ${(value as bigint | symbol).toString()}`)));
   }
 
   private take({ low, high }: Digest): void {
@@ -124,7 +138,7 @@ export class Digests {
   }
 
   private object(value: object, depth: number): Digest {
-    if (depth > DEEPEST) throw new SearchError('a state or a message contains a cycle');
+    if (depth > MAX_DEPTH) throw new SearchError('a state or a message contains a cycle');
     const { low, high } = this.content(value, depth + 1);
     const digest = { low, high, value };
     this.fresh.push(digest);
@@ -135,20 +149,25 @@ export class Digests {
     if (Array.isArray(value)) return this.list(value, depth);
     const prototype: unknown = Object.getPrototypeOf(value);
     if (prototype === Object.prototype || prototype === null) return this.record(value, depth);
-    if (value instanceof Unread) return value.read();
+    if (value instanceof ReadTrap) return value.read();
     if (typeof value === 'function') return this.code(value);
     const type = this.text(value.constructor.name);
-    if (Symbol.iterator in value) return joined(type, this.list([...(value as Iterable<unknown>)], depth));
+    if (Symbol.iterator in value)
+      return combineDigests(type, this.list([...(value as Iterable<unknown>)], depth));
     const hasPrivateFields = /\.#\w/.test(value.constructor.toString());
-    if (Object.keys(value).length > 0 && !hasPrivateFields) return joined(type, this.record(value, depth));
+    if (Object.keys(value).length > 0 && !hasPrivateFields)
+      return combineDigests(type, this.record(value, depth));
     if ('toJSON' in value && typeof value.toJSON === 'function')
-      return joined(type, this.list([(value.toJSON as () => unknown)()], depth));
+      return combineDigests(type, this.list([(value.toJSON as () => unknown)()], depth));
     throw new SearchError(
       `a state or a message contains a ${value.constructor.name}, whose content cannot be compared: use objects, arrays, Maps and Sets`,
     );
   }
 
-  /** A function counts by its text, so there must not be two with the same: each may have captured other values. */
+  /**
+   * Hashes a function by its source text. Two functions with the same text are rejected, because they may
+   * have captured different values.
+   */
   private code(value: object): Digest {
     const text = (value as () => unknown).toString();
     if ((this.functions.get(text) ?? value) !== value)
@@ -156,7 +175,7 @@ export class Digests {
         'a state or a message contains a closure, whose content cannot be compared: keep its values instead',
       );
     this.functions.set(text, value);
-    return joined(OTHER, this.text(text));
+    return combineDigests(OTHER, this.text(text));
   }
 
   private list(items: readonly unknown[], depth: number): Digest {
@@ -174,7 +193,7 @@ export class Digests {
   private record(fields: object, depth: number): Digest {
     let low = RECORD;
     let high = RECORD;
-    // Their order counts, for a process can see it.
+    // The order of keys is significant, because a process can observe it.
     for (const key of keysAsWritten(fields)) {
       const name = this.text(key);
       this.read((fields as Readonly<Record<string, unknown>>)[key], depth);
@@ -186,9 +205,9 @@ export class Digests {
   }
 }
 
-/** Things by their digest. */
+/** A hash map of values that are keyed by their own digest. */
 export class DigestMap<V extends Digest & { next: V | null }> {
-  /** The keys are small integers, which a Map finds quickest; what shares one is chained. */
+  /** The keys are small integers, which a Map looks up fastest. Values that share a key are chained. */
   private readonly chains = new Map<number, V>();
 
   get(low: number, high: number): V | null {

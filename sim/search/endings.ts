@@ -5,28 +5,33 @@ import type { EffectList } from '../world/state/effects.ts';
 import { NOT_SET } from './parts.ts';
 import type { NodeCondition } from './parts.ts';
 
-/** What has left a node in a step: a message, or the response to a request. */
+/** An output of a step: a message, or the response to a request. */
 export type Output =
   | { readonly to: NodeIndex; readonly payload: unknown }
   | { readonly request: number; readonly payload: unknown };
 
-/** One way in which a step can end. */
+/** One way in which a step can end: normally, or with a crash at one of its saves. */
 export interface Ending {
   readonly condition: NodeCondition;
   readonly outputs: readonly Output[];
-  /** The save, counted from 1, at whose begin the node has crashed; 0: it has not. */
+  /** The number of the save, from 1, at whose start the node crashed, or 0 if it did not crash. */
   readonly crashAtSave: number;
 }
 
-/** The node after a crash. */
-export function stopped(condition: NodeCondition, disk: Disk<ProcessTypes> = condition.disk): NodeCondition {
+/** Returns the condition of a node after a crash. */
+export function afterCrash(
+  condition: NodeCondition,
+  disk: Disk<ProcessTypes> = condition.disk,
+): NodeCondition {
   return { ...condition, state: undefined, disk, timers: condition.timers.map(() => NOT_SET) };
 }
 
 /**
- * The ways in which a step with these effects can end, first the one without a crash. A crash between two messages is no other
- * than a loss of the later ones and a crash after the step, and one before any effect no other than a crash before the step. So
- * only crashes at saves are left. `after`: the node with its new state. `keepsDelays`: whether it matters how long timers take.
+ * Lists the ways in which a step with these effects can end, the one without a crash first.
+ *
+ * Only crashes at saves need to be listed. A crash between two sends is equivalent to losing the later
+ * messages and crashing after the step, and a crash before any effect is equivalent to one before the step.
+ * `after` is the node with its new state. `keepsDelays` specifies whether timer delays are part of the state.
  */
 export function endingsOf(
   after: NodeCondition,
@@ -46,11 +51,12 @@ export function endingsOf(
     else if (op === RESPOND) outputs.push({ request: target, payload: body });
     else if (op === SET_TIMER) timers[target] = keepsDelays ? (effects.max[at] ?? 0) : 0;
     else if (op === CLEAR_TIMER) timers[target] = NOT_SET;
-    else if (op === HALT) return [{ condition: stopped(after, disk), outputs, crashAtSave: 0 }, ...crashes];
+    else if (op === HALT)
+      return [{ condition: afterCrash(after, disk), outputs, crashAtSave: 0 }, ...crashes];
     else if (op === SAVE) {
       saves += 1;
       if (saves > 1 || outputs.length > 0)
-        crashes.push({ condition: stopped(after, disk), outputs: [...outputs], crashAtSave: saves });
+        crashes.push({ condition: afterCrash(after, disk), outputs: [...outputs], crashAtSave: saves });
       disk = { kind: 'durable', durable: body };
     }
   }

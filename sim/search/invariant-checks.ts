@@ -3,45 +3,48 @@ import type { InvariantView } from '../invariants/always.ts';
 import type { AnsweredRequest } from '../invariants/responses.ts';
 import type { NeedWatch } from './assumptions.ts';
 import { DigestMap } from './digest.ts';
-import type { Digest, Digests } from './digest.ts';
-import type { Exchange, Local, Moment } from './parts.ts';
+import type { Digest, DigestCache } from './digest.ts';
+import type { Exchange, LocalState, ClockReading } from './parts.ts';
 import type { SearchSubject } from './search-subject.ts';
 import type { Mirrored, Symmetry } from './symmetry.ts';
 
-/** What properties know of the past. */
-export interface Memory extends Mirrored<Memory> {
-  /** By invariant. */
+/** The history that invariants can see: their history variables, and the requests and responses so far. */
+export interface InvariantMemory extends Mirrored<InvariantMemory> {
+  /** The history variable of each invariant. */
   readonly values: readonly unknown[];
   readonly history: readonly Exchange[];
-  next: Memory | null;
+  next: InvariantMemory | null;
 }
 
-/** What the invariants make of the nodes' states and a memory. */
-export interface Verdict extends Digest {
-  readonly memory: Memory;
+/** The cached result of all invariants for one combination of node states and history. */
+export interface InvariantVerdict extends Digest {
+  readonly memory: InvariantMemory;
   readonly isViolated: boolean;
-  next: Verdict | null;
+  next: InvariantVerdict | null;
 }
 
-/** Checks invariants, once for all states of the system that look the same to them. */
+/**
+ * Evaluates the invariants for the model checker, once for each class of system states that they cannot
+ * distinguish.
+ */
 export class InvariantChecks {
-  /** Roughly the memory that the verdicts take, in bytes. */
+  /** The approximate size of the cached verdicts, in bytes. */
   bytes = 0;
-  /** Whether each invariant has had something to check. */
+  /** For each invariant, whether it was exercised in any state. */
   readonly exercised: boolean[];
-  /** Whether the past is a part of the state. */
+  /** Whether history variables or responses are part of the search state. */
   readonly remembers: boolean;
   readonly readsTime: boolean;
-  readonly firstMemory: Memory;
+  readonly firstMemory: InvariantMemory;
   private readonly subject: SearchSubject;
   private readonly names: readonly string[];
-  private readonly digests: Digests;
+  private readonly digests: DigestCache;
   private readonly needs: NeedWatch;
   private readonly symmetry: Symmetry;
-  private readonly memories = new DigestMap<Memory>();
-  private readonly verdicts = new DigestMap<Verdict>();
+  private readonly memories = new DigestMap<InvariantMemory>();
+  private readonly verdicts = new DigestMap<InvariantVerdict>();
 
-  constructor(subject: SearchSubject, digests: Digests, needs: NeedWatch, symmetry: Symmetry) {
+  constructor(subject: SearchSubject, digests: DigestCache, needs: NeedWatch, symmetry: Symmetry) {
     const { invariants, nodes } = subject;
     this.subject = subject;
     this.names = Object.freeze(nodes.map(({ name }) => name));
@@ -58,8 +61,16 @@ export class InvariantChecks {
     symmetry.relate(symmetry.permutations.map(() => this.firstMemory));
   }
 
-  /** The verdict on the nodes, one of which has just become `changed`. `memory`: as it was before. */
-  verdict(locals: readonly Local[], changed: Local, memory: Memory, moment: Moment): Verdict {
+  /**
+   * Returns the verdict for the given nodes after one of them has changed to `changed`. `memory` is the
+   * history before the step.
+   */
+  verdict(
+    locals: readonly LocalState[],
+    changed: LocalState,
+    memory: InvariantMemory,
+    moment: ClockReading,
+  ): InvariantVerdict {
     let { low, high } = memory;
     for (const each of locals) {
       const { seen } = each.node === changed.node ? changed : each;
@@ -72,12 +83,14 @@ export class InvariantChecks {
     }
     return (
       this.verdicts.get(low, high) ??
-      this.judge(locals.with(changed.node, changed), memory, moment, { low, high })
+      this.computeVerdict(locals.with(changed.node, changed), memory, moment, { low, high })
     );
   }
 
-  /** The memory with more requests and responses. A request is answered once. */
-  withExchanges(memory: Memory, exchanges: readonly Exchange[]): Memory {
+  /**
+   * Returns the history with further requests and responses. Only the first response to a request is kept.
+   */
+  withExchanges(memory: InvariantMemory, exchanges: readonly Exchange[]): InvariantMemory {
     const history = [...memory.history];
     for (const exchange of exchanges)
       if ('request' in exchange || history.filter(({ id }) => id === exchange.id).length === 1)
@@ -85,7 +98,12 @@ export class InvariantChecks {
     return this.memoryOf(memory.values, history);
   }
 
-  private judge(locals: readonly Local[], before: Memory, moment: Moment, { low, high }: Digest): Verdict {
+  private computeVerdict(
+    locals: readonly LocalState[],
+    before: InvariantMemory,
+    moment: ClockReading,
+    { low, high }: Digest,
+  ): InvariantVerdict {
     const { symmetry } = this;
     const found = before.images.map((memory, at) => {
       const states: unknown[] = locals.map(() => undefined);
@@ -99,17 +117,20 @@ export class InvariantChecks {
     return this.verdicts.add({ low, high, memory, isViolated, next: null });
   }
 
-  private evaluate(world: InvariantView<unknown>, before: Memory): Pick<Verdict, 'memory' | 'isViolated'> {
+  private evaluate(
+    world: InvariantView<unknown>,
+    before: InvariantMemory,
+  ): Pick<InvariantVerdict, 'memory' | 'isViolated'> {
     let isViolated = false;
     const values = this.subject.invariants.map(({ holds, remember }, at) => {
       try {
         const value = remember?.(world, before.values[at]);
-        const answer = holds(world, value);
-        if (answer !== null) this.exercised[at] = true;
-        isViolated ||= answer !== null && answer !== true;
+        const result = holds(world, value);
+        if (result !== null) this.exercised[at] = true;
+        isViolated ||= result !== null && result !== true;
         return value;
       } catch {
-        // The run of this way throws it again, and tells where.
+        // The replay of this path throws the error again, and reports its location.
         isViolated = true;
         return undefined;
       }
@@ -119,14 +140,18 @@ export class InvariantChecks {
     return { memory: isSame ? before : this.memoryOf(values, before.history), isViolated };
   }
 
-  private viewOf(states: readonly unknown[], { history }: Memory, { time }: Moment): InvariantView<unknown> {
+  private viewOf(
+    states: readonly unknown[],
+    { history }: InvariantMemory,
+    { time }: ClockReading,
+  ): InvariantView<unknown> {
     return new StatesView(this.names, states, history, time, this.needs);
   }
 
-  private memoryOf(values: readonly unknown[], history: readonly Exchange[]): Memory {
+  private memoryOf(values: readonly unknown[], history: readonly Exchange[]): InvariantMemory {
     const { low, high } = this.digests.of([values, history]);
     const known = this.memories.get(low, high);
-    this.bytes += this.digests.settle(known === null);
+    this.bytes += this.digests.commit(known === null);
     if (known !== null) return known;
     this.bytes += 300;
     return this.symmetry.introduce(
@@ -135,7 +160,7 @@ export class InvariantChecks {
   }
 }
 
-/** What an invariant sees of a state of the search. */
+/** The view of a search state that is passed to an invariant. */
 class StatesView implements InvariantView<unknown> {
   readonly nodes: readonly string[];
   private readonly states: readonly unknown[];
@@ -161,20 +186,20 @@ class StatesView implements InvariantView<unknown> {
     return this.clock() - FIRST_READING;
   }
 
-  /** Their times are positions in the history: they say what came first, and no more. */
+  /** The responses so far. Their times are positions in the history, which indicate only their order. */
   get responses(): readonly AnsweredRequest[] {
     const { history, nodes } = this;
     this.needs.expect('responses', 'id');
-    return history.flatMap((answer, answeredAt) => {
-      const askedAt = history.findIndex(({ id }) => id === answer.id);
-      const asked = history[askedAt];
-      if (!('response' in answer) || asked === undefined || !('request' in asked)) return [];
-      const { request, node } = asked;
-      return [{ node: nodes[node] ?? '', request, response: answer.response, askedAt, answeredAt }];
+    return history.flatMap((result, answeredAt) => {
+      const askedAt = history.findIndex(({ id }) => id === result.id);
+      const requestEntry = history[askedAt];
+      if (!('response' in result) || requestEntry === undefined || !('request' in requestEntry)) return [];
+      const { request, node } = requestEntry;
+      return [{ node: nodes[node] ?? '', request, response: result.response, askedAt, answeredAt }];
     });
   }
 
-  // Properties may take these two out of the view.
+  // These are arrow functions, because an invariant may destructure the view.
   readonly state = (name: string): unknown => {
     const node = this.nodes.indexOf(name);
     if (node < 0) throw new Error(`there is no node '${name}'`);

@@ -3,98 +3,108 @@ import { FIRST_READING, incarnationInOrder } from '../plan/event-order.ts';
 import type { Input, NodeIndex, ProcessTypes } from '../process/process.ts';
 import { EffectList, RecordingOutbox } from '../world/state/effects.ts';
 import type { NeedWatch } from './assumptions.ts';
-import { DigestMap, joined } from './digest.ts';
-import type { Digests } from './digest.ts';
-import { endingsOf, stopped } from './endings.ts';
+import { DigestMap, combineDigests } from './digest.ts';
+import type { DigestCache } from './digest.ts';
+import { endingsOf, afterCrash } from './endings.ts';
 import type { Ending } from './endings.ts';
 import { NOT_SET } from './parts.ts';
-import type { Exchange, Local, Moment, NodeCondition, Outcome, Stimulus } from './parts.ts';
+import type { Exchange, LocalState, ClockReading, NodeCondition, StepOutcome, Stimulus } from './parts.ts';
 import { SearchError } from './search-error.ts';
 import type { SearchSubject, SearchedNode } from './search-subject.ts';
 import type { Symmetry } from './symmetry.ts';
 
-/** More conditions of nodes than fit into memory. */
-const LOCALS = 2 ** 22;
+/** An upper bound on the number of distinct node conditions, which is more than fit into memory. */
+const MAX_LOCAL_STATES = 2 ** 22;
 
 const NONE: readonly never[] = [];
 
-/** Who has made a request from outside. */
-const OUTSIDE = -1;
+/** The origin of an external request, which no node has sent. */
+const EXTERNAL = -1;
 
-/** The steps of single nodes. Each is taken once, however many states of the system it is a part of. */
+/**
+ * Executes and memoizes the steps of single nodes. Each step is executed once, however many system states it
+ * occurs in.
+ */
 export class NodeSteps {
-  /** Roughly the memory that all this takes, in bytes. */
+  /** The approximate size of the memoized steps, in bytes. */
   bytes = 0;
-  readonly firstMoment: Moment;
+  readonly firstMoment: ClockReading;
   private readonly subject: SearchSubject;
-  private readonly digests: Digests;
+  private readonly digests: DigestCache;
   private readonly needs: NeedWatch;
   private readonly symmetry: Symmetry;
   private readonly outbox: RecordingOutbox<ProcessTypes>;
-  private readonly locals = new DigestMap<Local>();
+  private readonly locals = new DigestMap<LocalState>();
   private readonly stimuli = new DigestMap<Stimulus>();
-  private readonly moments = new Map<Micros, Moment>();
-  /** Who has made each request, by its id. */
+  private readonly moments = new Map<Micros, ClockReading>();
+  /** The origin of each request, keyed by its id. */
   private readonly origins = new Map<number, NodeIndex>();
-  private readonly standIns: Readonly<Record<'now' | 'incarnation' | 'id', number | null>>;
+  private readonly placeholders: Readonly<Record<'now' | 'incarnation' | 'id', number | null>>;
   private readonly hasTime: boolean;
   private count = 0;
 
-  constructor(subject: SearchSubject, digests: Digests, needs: NeedWatch, symmetry: Symmetry) {
+  constructor(subject: SearchSubject, digests: DigestCache, needs: NeedWatch, symmetry: Symmetry) {
     this.subject = subject;
     this.digests = digests;
     this.needs = needs;
     this.symmetry = symmetry;
     const names = subject.nodes.map(({ name }) => name);
     this.outbox = new RecordingOutbox(new EffectList(), names);
-    this.standIns = {
-      now: needs.standIn('now'),
-      incarnation: needs.standIn('incarnation'),
-      id: needs.standIn('id'),
+    this.placeholders = {
+      now: needs.placeholder('now'),
+      incarnation: needs.placeholder('incarnation'),
+      id: needs.placeholder('id'),
     };
     this.hasTime = needs.has('now') || needs.has('times');
     this.firstMoment = this.momentAt(FIRST_READING);
   }
 
-  /** A node before its first start. */
-  fresh(node: NodeIndex): Local {
-    return this.mirrored(node, (each) => {
+  /** Returns the condition of a node before its first start. */
+  fresh(node: NodeIndex): LocalState {
+    return this.withImages(node, (each) => {
       const { disk, process } = this.node(each);
       const timers = process.timers.map(() => NOT_SET);
       return this.localOf({ node: each, state: undefined, disk, timers, starts: 0, asked: 0 });
     });
   }
 
-  /** What can happen to a node but for messages. `which`: the position of the timer, or of the request in its list. */
-  outside(kind: Exclude<Stimulus['kind'], 'deliver'>, node: NodeIndex, which = 0): Stimulus {
-    return this.mirrored(node, (each) =>
+  /**
+   * Returns a stimulus other than a message: a start, crash, timer or request. `which` is the index of the
+   * timer or request.
+   */
+  externalStimulus(kind: Exclude<Stimulus['kind'], 'deliver'>, node: NodeIndex, which = 0): Stimulus {
+    return this.withImages(node, (each) =>
       this.stimulusOf(kind, each, which, kind === 'request' ? this.node(each).requests[which] : null),
     );
   }
 
-  /** The ways in which a step can end. */
-  outcomes(local: Local, stimulus: Stimulus, moment: Moment): readonly Outcome[] {
-    const key = moment.id * LOCALS + local.id;
+  /** Returns the possible outcomes of a stimulus at a node. */
+  outcomes(local: LocalState, stimulus: Stimulus, moment: ClockReading): readonly StepOutcome[] {
+    const key = moment.id * MAX_LOCAL_STATES + local.id;
     if (stimulus.lastKey !== key) {
-      stimulus.lastOutcomes = stimulus.steps.get(key) ?? this.takeEverywhere(local, stimulus, moment);
+      stimulus.lastOutcomes = stimulus.steps.get(key) ?? this.executeWithImages(local, stimulus, moment);
       stimulus.lastKey = key;
     }
     return stimulus.lastOutcomes;
   }
 
-  private mirrored<P extends Local | Stimulus>(node: NodeIndex, partOf: (node: NodeIndex) => P): P {
+  private withImages<P extends LocalState | Stimulus>(node: NodeIndex, partOf: (node: NodeIndex) => P): P {
     const images = this.symmetry.permutations.map((_, at) => partOf(this.symmetry.place(at, node)));
-    this.symmetry.relate(images as readonly Local[]);
+    this.symmetry.relate(images as readonly LocalState[]);
     return partOf(node);
   }
 
-  /** Takes a step and its images, and sees that they mirror each other. */
-  private takeEverywhere(local: Local, stimulus: Stimulus, moment: Moment): readonly Outcome[] {
+  /** Executes a step and all its symmetric images, and checks that their outcomes are symmetric too. */
+  private executeWithImages(
+    local: LocalState,
+    stimulus: Stimulus,
+    moment: ClockReading,
+  ): readonly StepOutcome[] {
     const { symmetry } = this;
     const steps = local.images.map((image, at) => {
       const { steps: known } = stimulus.images[at] ?? stimulus;
-      const key = moment.id * LOCALS + image.id;
-      const outcomes = known.get(key) ?? this.take(image, stimulus.images[at] ?? stimulus, moment);
+      const key = moment.id * MAX_LOCAL_STATES + image.id;
+      const outcomes = known.get(key) ?? this.execute(image, stimulus.images[at] ?? stimulus, moment);
       known.set(key, outcomes);
       return outcomes;
     });
@@ -103,7 +113,7 @@ export class NodeSteps {
     symmetry.expectSame(steps, ({ length }) => length === own.length);
     for (const [variant, outcome] of own.entries()) {
       const images = steps.map((step) => step[variant] ?? outcome);
-      symmetry.expectSame(images, (image) => isAlike(image, outcome));
+      symmetry.expectSame(images, (image) => isEquivalent(image, outcome));
       symmetry.relate(images.map((image) => image.local));
       for (const [position, message] of outcome.sent.entries()) {
         const earlier = outcome.sent.slice(0, position).filter(({ node }) => node === message.node).length;
@@ -117,10 +127,10 @@ export class NodeSteps {
     return own;
   }
 
-  private take(local: Local, stimulus: Stimulus, before: Moment): readonly Outcome[] {
+  private execute(local: LocalState, stimulus: Stimulus, before: ClockReading): readonly StepOutcome[] {
     const { kind, node, from: which, payload } = stimulus;
     const moment = kind === 'timer' ? this.momentAt(before.time + (local.timers[which] ?? 0)) : before;
-    const silent = (after: Local, hasThrown: boolean): readonly Outcome[] => [
+    const silent = (after: LocalState, hasThrown: boolean): readonly StepOutcome[] => [
       { local: after, moment, sent: NONE, exchanges: NONE, crashAtSave: 0, hasThrown, isCovered: false },
     ];
     const { state, disk, timers, starts, asked } = local;
@@ -133,63 +143,73 @@ export class NodeSteps {
       asked,
     };
     this.bytes += 200;
-    if (kind === 'crash') return silent(this.localOf(stopped(condition)), false);
+    if (kind === 'crash') return silent(this.localOf(afterCrash(condition)), false);
     const { process } = this.node(node);
-    const { outbox, standIns } = this;
-    const now = standIns.now ?? moment.time;
+    const { outbox, placeholders } = this;
+    const now = placeholders.now ?? moment.time;
     const input = kind === 'start' ? null : this.inputOf(stimulus, local);
     outbox.timers = process.timers;
     outbox.list.clear();
     try {
       if (input !== null) condition.state = process.step(state, input, now, outbox);
       else {
-        condition.starts = standIns.incarnation === null ? starts + 1 : 1;
-        const incarnation = standIns.incarnation ?? incarnationInOrder(node, condition.starts);
+        condition.starts = placeholders.incarnation === null ? starts + 1 : 1;
+        const incarnation = placeholders.incarnation ?? incarnationInOrder(node, condition.starts);
         condition.state = process.start(node, disk, incarnation, now, outbox);
       }
     } catch {
       this.needs.check();
-      // It may have refused a stand-in for not being a number.
+      // The process may have thrown because a placeholder is not a real number.
       this.needs.expect('now', 'incarnation', 'id');
       return silent(local, true);
     }
     this.needs.check();
     if (kind === 'deliver' && condition.state === state && outbox.list.length === 0)
       return silent(local, false);
-    const asks =
+    const externalRequest =
       kind === 'request' && input?.kind === 'request' ? { id: input.id, node, request: payload } : null;
     return endingsOf(condition, outbox.list, this.hasTime).map((ending) =>
-      this.outcomeOf(local, ending, moment, asks),
+      this.outcomeOf(local, ending, moment, externalRequest),
     );
   }
 
-  private inputOf({ kind, node, from, payload, low }: Stimulus, { asked }: Local): Input<ProcessTypes> {
+  private inputOf({ kind, node, from, payload, low }: Stimulus, { asked }: LocalState): Input<ProcessTypes> {
     const { nodes } = this.subject;
     if (kind === 'timer') return { kind, timer: from, name: this.node(node).process.timers[from] ?? '' };
-    const isOutside = kind === 'request';
-    if (!isOutside && !(this.node(from).group === 'client' && this.node(node).group === 'member'))
+    const isExternal = kind === 'request';
+    if (!isExternal && !(this.node(from).group === 'client' && this.node(node).group === 'member'))
       return { kind: 'receive', from, message: payload };
-    // A client's request has its id from its content: one that arrives again does not make another state by that alone.
-    const id = isOutside ? (this.standIns.id ?? 1 + asked * nodes.length + node) : 2 ** 32 + (low >>> 0);
-    this.origins.set(id, isOutside ? OUTSIDE : from);
+    // The id of a client's request is derived from its content, so that a duplicate does not create a new
+    // state by its id alone.
+    const id = isExternal ? (this.placeholders.id ?? 1 + asked * nodes.length + node) : 2 ** 32 + (low >>> 0);
+    this.origins.set(id, isExternal ? EXTERNAL : from);
     return { kind: 'request', id, body: payload };
   }
 
-  private outcomeOf(before: Local, ending: Ending, moment: Moment, asks: Exchange | null): Outcome {
+  private outcomeOf(
+    before: LocalState,
+    ending: Ending,
+    moment: ClockReading,
+    externalRequest: Exchange | null,
+  ): StepOutcome {
     const { condition, outputs, crashAtSave } = ending;
     const sent: Stimulus[] = [];
-    const exchanges = asks === null ? [] : [asks];
+    const exchanges = externalRequest === null ? [] : [externalRequest];
     for (const output of outputs) {
       const to = 'to' in output ? output.to : this.origins.get(output.request);
-      if (to !== undefined && to !== OUTSIDE)
+      if (to !== undefined && to !== EXTERNAL)
         sent.push(this.stimulusOf('deliver', to, before.node, output.payload));
-      else if (to === OUTSIDE && 'request' in output)
+      else if (to === EXTERNAL && 'request' in output)
         exchanges.push({ id: output.request, response: output.payload });
     }
     const hasHistory = this.needs.has('responses');
     let local = this.localOf(condition);
-    // The id of a request that has left no trace can be given again.
-    if (asks !== null && this.standIns.id === null && (hasHistory || local !== before || sent.length > 0))
+    // The id of a request that had no effect can be reused.
+    if (
+      externalRequest !== null &&
+      this.placeholders.id === null &&
+      (hasHistory || local !== before || sent.length > 0)
+    )
       local = this.localOf({ ...condition, asked: before.asked + 1 });
     return {
       local,
@@ -202,12 +222,12 @@ export class NodeSteps {
     };
   }
 
-  private localOf({ node, state, disk, timers, starts, asked }: NodeCondition): Local {
+  private localOf({ node, state, disk, timers, starts, asked }: NodeCondition): LocalState {
     const { digests } = this;
-    const seen = joined(node, digests.of(state));
-    const { low, high } = joined(seen, digests.of(disk), digests.of(timers), starts, asked);
+    const seen = combineDigests(node, digests.of(state));
+    const { low, high } = combineDigests(seen, digests.of(disk), digests.of(timers), starts, asked);
     const known = this.locals.get(low, high);
-    this.bytes += digests.settle(known === null);
+    this.bytes += digests.commit(known === null);
     if (known !== null) return known;
     const { faultModel, defaults } = this.subject;
     const { name, group } = this.node(node);
@@ -243,12 +263,12 @@ export class NodeSteps {
 
   private stimulusOf(kind: Stimulus['kind'], node: NodeIndex, from: number, payload: unknown): Stimulus {
     const { digests } = this;
-    const { low, high } = joined(digests.of(kind), node, from, digests.of(payload));
+    const { low, high } = combineDigests(digests.of(kind), node, from, digests.of(payload));
     const known = this.stimuli.get(low, high);
-    this.bytes += digests.settle(known === null);
+    this.bytes += digests.commit(known === null);
     if (known !== null) return known;
     this.bytes += 600;
-    const steps = new Map<number, readonly Outcome[]>();
+    const steps = new Map<number, readonly StepOutcome[]>();
     const stimulus = {
       kind,
       node,
@@ -268,8 +288,8 @@ export class NodeSteps {
     return this.symmetry.introduce(this.stimuli.add(stimulus));
   }
 
-  private momentAt(time: Micros): Moment {
-    const { low, high } = joined(-1, this.digests.of(time));
+  private momentAt(time: Micros): ClockReading {
+    const { low, high } = combineDigests(-1, this.digests.of(time));
     const moment = this.moments.get(time) ?? { low, high, id: this.moments.size, time };
     this.moments.set(time, moment);
     return moment;
@@ -282,8 +302,8 @@ export class NodeSteps {
   }
 }
 
-/** Whether the search treats the outcomes of two mirrored steps in the same way. */
-function isAlike(one: Outcome, other: Outcome): boolean {
+/** Whether the search treats the outcomes of two symmetric steps identically. */
+function isEquivalent(one: StepOutcome, other: StepOutcome): boolean {
   const [a, b] = [one.local, other.local];
   return (
     one.hasThrown === other.hasThrown &&

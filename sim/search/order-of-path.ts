@@ -1,10 +1,10 @@
 import type { EventOrder, OrderedStep } from '../plan/event-order.ts';
 import { kindOfPayload } from '../values/payloads.ts';
-import type { Outcome, Stimulus } from './parts.ts';
+import type { StepOutcome, Stimulus } from './parts.ts';
 import type { SearchSubject } from './search-subject.ts';
 import type { StateSpace } from './state-space.ts';
 
-/** One sending of a message. */
+/** One sent copy of a message. */
 interface Copy {
   readonly message: Stimulus;
   readonly sent: number;
@@ -12,10 +12,16 @@ interface Copy {
   hasArrived: boolean;
 }
 
-/** The order of events that makes the world go a way of the search. `way`: the codes of its moves. */
-export function orderOfWay({ nodes }: SearchSubject, space: StateSpace, way: readonly number[]): EventOrder {
+/**
+ * Converts a path of the search, given by the codes of its moves, to an order of events that a world can run.
+ */
+export function orderOfPath(
+  { nodes }: SearchSubject,
+  space: StateSpace,
+  path: readonly number[],
+): EventOrder {
   const copies: Copy[] = [];
-  const record = ({ sent: messages }: Outcome, sent: number): void => {
+  const record = ({ sent: messages }: StepOutcome, sent: number): void => {
     for (const message of messages) {
       const n =
         1 + copies.filter((each) => each.sent === sent && areCountedTogether(each.message, message)).length;
@@ -45,7 +51,7 @@ export function orderOfWay({ nodes }: SearchSubject, space: StateSpace, way: rea
   };
   for (const outcome of space.starts) record(outcome, 0);
   let state = space.first;
-  const steps = way.map((code, position): OrderedStep => {
+  const steps = path.map((code, position): OrderedStep => {
     const move = space.move(state, code);
     if (move === undefined) throw new Error('a path of the search cannot be replayed');
     const { crashAtSave } = move.outcome;
@@ -54,7 +60,7 @@ export function orderOfWay({ nodes }: SearchSubject, space: StateSpace, way: rea
     state = space.after(state, move);
     return crashAtSave === 0 ? step : ({ ...step, crashAtSave } as OrderedStep);
   });
-  // A node that no step starts would do so by itself, before all others.
+  // A node that no step starts would start by itself before all others, so start it at the end.
   const waiting = space.late.filter((node) => state.locals[node]?.starts === 0);
   return [...steps, ...waiting.map((node) => ({ kind: 'start', node: nodes[node]?.name ?? '' }) as const)];
 }

@@ -14,7 +14,7 @@ interface Counter {
   readonly heard: number;
 }
 
-/** Nodes in a ring that count their timers, each up to a limit, and tell the next one. */
+/** Nodes in a ring. Each counts its timer expiries up to a limit, and sends the count to the next node. */
 function counters(most: number, properties = [fine], more: Partial<SystemParts> = {}): DefinedSystem {
   const counter: Small<Counter, number> = {
     timers: ['tick'],
@@ -32,7 +32,7 @@ function counters(most: number, properties = [fine], more: Partial<SystemParts> 
   return defineSystem({ nodes: { a: counter, b: counter, c: counter }, properties, ...more });
 }
 
-/** One node, which does something when it is asked. It starts with what it has saved, or with `first`. */
+/** A single node that acts on each request. It starts with its saved state, or with `first`. */
 function single<State>(
   first: State,
   process: Partial<Small<State>>,
@@ -52,9 +52,9 @@ const kindsOf = ({ found }: SearchProgress): string | undefined =>
 
 const ALL = { timers: 'any', crashes: 0 } as const;
 
-describe('the answer', () => {
-  it('counts every state, and says how deep the last one is', () => {
-    // Each node has sent 0 to 3 numbers, and the next one has heard one of them, or none.
+describe('the result of a search', () => {
+  it('counts every state, and reports the greatest depth', () => {
+    // Each node has sent 0 to 3 numbers, and the next one has received one of them, or none.
     expect(searchHere(counters(3), ALL)).toMatchObject({
       isComplete: true,
       states: (1 + 2 + 3 + 4) ** 3,
@@ -62,7 +62,7 @@ describe('the answer', () => {
     });
   });
 
-  it('is the same with many threads, and when steps are forgotten', () => {
+  it('is the same with many threads, and when the step cache is evicted', () => {
     const notAll = always<Counter>('not all hear 5', (world) =>
       world.nodes.some((name) => world.state(name)?.heard !== 5),
     );
@@ -72,7 +72,7 @@ describe('the answer', () => {
     expect(searchHere(counters(6, [notAll]), ALL, { sideBySide: true, cacheBytes: 0 })).toEqual(alone);
   });
 
-  it('claims only the depth that was finished when the memory is full, and goes on with walks', () => {
+  it('claims only the completed depth when memory is full, and continues with random walks', () => {
     const full = searchHere(counters(6), ALL, { bytes: 2 ** 16, strategy: 'both', walks: 300 });
     expect(full).toMatchObject({ isFull: true, isComplete: false, walks: 300 });
     const statesTo = (depth: number): number => searchHere(counters(6), ALL, { depth }).states;
@@ -80,18 +80,18 @@ describe('the answer', () => {
     expect(statesTo(full.depth + 1)).toBeGreaterThan(full.states);
   });
 
-  it('has no step to spare where a walk has found it, and is not called the shortest', () => {
+  it('has no redundant step if a walk found it, but is not reported as the shortest', () => {
     const far = always<Counter>('b never hears 7', (world) => world.state('b')?.heard !== 7);
     const { found } = searchHere(counters(9, [far]), ALL, { strategy: 'walks' });
     expect(found).toMatchObject({ by: 'walk', isShortest: false });
     expect(found?.order.map(({ node }) => node).join('')).toBe('aaaaaaab');
   });
 
-  it('names the invariants that had nothing to check', () => {
+  it('names the invariants that were never exercised', () => {
     expect(searchHere(counters(1, [fine, always('idle', () => null)]), ALL).neverExercised).toEqual(['idle']);
   });
 
-  it('keeps to the bounds by name, and to the states that the system allows', () => {
+  it("respects the bounds of named timers, and the system's state constraint", () => {
     expect(searchHere(counters(3), { crashes: 0, timers: { tick: 1 } }).states).toBe(1 + 3 * 2);
     expect(searchHere(counters(3), { crashes: 0, timers: {} }).states).toBe(1);
     const within = ({ count }: Counter, node: string): boolean => count === 0 || node === 'a';
@@ -99,8 +99,8 @@ describe('the answer', () => {
   });
 });
 
-describe('what a system looks at', () => {
-  it('lets the longest delay pass before a timer fires, and no time otherwise', () => {
+describe('the model checker', () => {
+  it('advances time only before a timer fires, by its longest delay', () => {
     const step: Small<number>['step'] = (since, input, now, out) => {
       if (input.kind === 'request') out.setTimer(0, SECOND, 3 * SECOND);
       return input.kind === 'request' ? now : now - since;
@@ -117,7 +117,7 @@ describe('what a system looks at', () => {
     expect(waits(SECOND)).toMatchObject({ isComplete: true });
   });
 
-  it('shows properties the same clocks', () => {
+  it('shows properties the same clocks as processes', () => {
     const step: Small<number>['step'] = (until, input, now, out) => {
       out.setTimer(0, SECOND, SECOND);
       return input.kind === 'request' ? now + SECOND : until;
@@ -129,7 +129,7 @@ describe('what a system looks at', () => {
     expect(kindsOf(searchHere(single(Infinity, { step }, lasts)))).toBe('request timer');
   });
 
-  it('ends with any number of crashes unless incarnations are used, and gives a new one to each start', () => {
+  it('terminates with unbounded crashes unless incarnations are used, and gives each start a new incarnation', () => {
     expect(searchHere(single(0, {}), { crashes: 'any' })).toMatchObject({ isComplete: true, states: 2 });
     const start: Small<Set<number>>['start'] = (_self, disk, incarnation, _now, out) => {
       const all = new Set([...(disk.kind === 'durable' ? disk.durable : []), incarnation]);
@@ -142,7 +142,7 @@ describe('what a system looks at', () => {
     );
   });
 
-  it('crashes a node between a response and the save behind it', () => {
+  it('crashes a node between a response and the following save', () => {
     const distinct = always<number, number>('distinct', ({ responses }) => {
       return new Set(responses.map(({ response }) => response)).size === responses.length;
     });
@@ -186,7 +186,7 @@ describe('what a system looks at', () => {
     expect(searchHere(system, { duplicates: 0, crashes: 0 }).isComplete).toBe(true);
   });
 
-  it('tells states apart by the memory of an invariant', () => {
+  it("distinguishes states by an invariant's history variable", () => {
     const neverFalls = always<number, number>('it never falls', {
       initial: 0,
       remember: (world, most) => Math.max(most, world.state('node') ?? 0),
@@ -206,7 +206,7 @@ describe('what a system looks at', () => {
     expect(searchHere(counter(true)).isComplete).toBe(true);
   });
 
-  it('tells objects apart by the order of their keys', () => {
+  it('distinguishes objects by the order of their keys', () => {
     const step: Small<object>['step'] = (state, input) =>
       input.kind === 'request' ? { ...state, [String(input.body)]: true } : state;
     const notLast = always<object>(
@@ -228,7 +228,7 @@ describe('what a system looks at', () => {
     expect(violation).toMatchObject({ property: 'no-crash', message: 'the second' });
   });
 
-  it('refuses a change in place, a state that cannot be compared, and one that comes from elsewhere', () => {
+  it('rejects a mutation, a state that cannot be compared, and a state that comes from outside the process', () => {
     expect(() => searchHere(single([0], { step: (list) => list.fill(1) }))).toThrow(
       'changes a value in place',
     );
@@ -263,7 +263,7 @@ describe('the fault model', () => {
   const old = (world: StateView<string>): number =>
     world.nodes.filter((name) => world.state(name) !== 'new').length;
 
-  /** The steps that it takes until more than so many nodes have failed. */
+  /** Returns the number of steps until more than the given number of nodes have failed. */
   function stepsBeyond(most: number, more: Partial<SystemParts>): number | undefined {
     const few = always<string, boolean>('few fail', {
       initial: false,
@@ -274,7 +274,7 @@ describe('the fault model', () => {
     return searchHere(system, { crashes: 3 }).found?.order.length;
   }
 
-  it('limits the nodes that are down, with those that recover', () => {
+  it('limits the nodes that are down, including those that are recovering', () => {
     expect(stepsBeyond(1, {})).toBe(2);
     expect(stepsBeyond(1, { atMost: { down: 1 } })).toBe(3);
     expect(
@@ -283,7 +283,7 @@ describe('the fault model', () => {
     expect(stepsBeyond(1, { atMost: { crashes: 1 } })).toBeUndefined();
   });
 
-  it('crashes nodes only where the system says so', () => {
+  it('crashes only the nodes that the system allows to crash', () => {
     const nodes = { a: { process: node, group: 'client' } } as const;
     expect(stepsBeyond(0, { nodes })).toBeUndefined();
     expect(stepsBeyond(0, { nodes, atMost: { clientsDown: 1 } })).toBe(1);
@@ -292,7 +292,7 @@ describe('the fault model', () => {
   });
 });
 
-it('gives up the symmetry of nodes that only a property tells apart', () => {
+it('disables symmetry reduction for nodes that only a property distinguishes', () => {
   const flag: Small<boolean> = { timers: [], start: () => false, step: () => true };
   const notAlone = always(
     'c is never set alone',

@@ -4,36 +4,39 @@ import { CoverageSet } from './coverage.ts';
 import type { Coverage } from './coverage.ts';
 import type { BoundName, SearchSubject } from './search-subject.ts';
 import type { SearchSetup, SearchTask, TaskAnswer, TaskResult } from './search-worker.ts';
-import { ENTRY, SeenStates } from './seen-states.ts';
+import { WORDS_PER_STATE, SeenStates } from './seen-states.ts';
 
-/** How a search goes about it. */
+/** The strategy and depth limit of a model-checking search. */
 export interface SearchCourse {
-  /** `both`: walks first, then breadth first with walks in between. */
+  /**
+   * Breadth-first search, random walks, or `both`: walks first, and then breadth-first search interleaved
+   * with walks.
+   */
   readonly strategy: 'both' | 'breadth' | 'walks';
-  /** The most steps of a way that breadth first tries. */
+  /** The maximum path length of the breadth-first search. */
   readonly depth: number;
-  /** An order that fails in the same way and has no step to spare. */
+  /** Shrinks an order of events to one that fails in the same way and has no redundant step. */
   shortened(order: EventOrder): EventOrder;
 }
 
-/** How far a search has come. */
+/** The progress and result of a model-checking search. */
 export interface SearchProgress {
-  /** The distinct states that breadth first has found. */
+  /** The number of distinct states that the breadth-first search has found. */
   readonly states: number;
   readonly transitions: number;
-  /** Every way of at most so many steps has been checked. */
+  /** The depth up to which every path has been checked. */
   readonly depth: number;
-  /** Whether there is no other state within the bounds. */
+  /** Whether all states within the bounds have been explored. */
   readonly isComplete: boolean;
-  /** Whether breadth first has ended for lack of memory. */
+  /** Whether the breadth-first search stopped because its memory is full. */
   readonly isFull: boolean;
   readonly walks: number;
-  /** The sets of nodes whose mirror images count as one state, by name. */
+  /** The sets of interchangeable nodes, by name. States that differ only by permuting them count as one. */
   readonly alike: readonly (readonly string[])[];
   readonly needs: readonly Need[];
-  /** Ids of the invariants that had nothing to check in any state. */
+  /** The ids of the invariants that were not exercised in any state. */
   readonly neverExercised: readonly string[];
-  /** The way to a violation. `isShortest`: no way within the bounds has fewer steps. */
+  /** The path to a violation, or null. `isShortest` is true if no path within the bounds has fewer steps. */
   readonly found: {
     readonly order: EventOrder;
     readonly by: 'breadth' | 'walk';
@@ -45,21 +48,27 @@ const STATES_PER_TASK = 1024;
 const WALKS_PER_TASK = 100;
 const TASKS_PER_ROUND = 64;
 
-/** Once a walk has found a violation, breadth first looks for a shorter way while so many more states may settle it. */
+/**
+ * After a walk has found a violation, the breadth-first search looks for a shorter path only if it expects to
+ * need at most this many further states.
+ */
 const STATES_FOR_SHORTER = 2_000_000;
 
 /**
- * Shares a search out as tasks, and adds up their results. It takes them in the order of the tasks, and a round does not depend
- * on the number of threads: so neither does the answer.
+ * Coordinates a model-checking search: divides it into rounds of tasks, and merges their results. Results are
+ * merged in task order, and a round does not depend on the number of threads, so neither does the outcome.
  */
 export class OrderSearch {
   private readonly subject: SearchSubject;
-  private readonly course: SearchCourse;
+  private readonly options: SearchCourse;
   private readonly seen: SeenStates;
   private readonly covered: CoverageSet;
   private readonly boundsReached = new Set<BoundName>();
   private assumptions: Assumptions;
-  /** The states of `depth` end before `levelEnd`; those before `expanded` have been gone on from. */
+  /**
+   * The current depth. Its states end before index `levelEnd`, and those before index `expanded` have been
+   * expanded.
+   */
   private depth = 0;
   private levelEnd = 0;
   private expanded = 0;
@@ -70,15 +79,15 @@ export class OrderSearch {
   private alike: TaskResult['alike'] = [];
   private exercised: readonly boolean[] = [];
   private found: { readonly order: EventOrder; readonly by: 'breadth' | 'walk' } | null = null;
-  /** The steps of that way before the world has shortened it, as breadth first counts them. */
+  /** The length of the violating path before it was shortened, in steps of the breadth-first search. */
   private foundAfter = Infinity;
 
-  constructor(subject: SearchSubject, { memory, reduces }: SearchSetup, course: SearchCourse) {
+  constructor(subject: SearchSubject, { memory, reduces }: SearchSetup, options: SearchCourse) {
     this.subject = subject;
-    this.course = course;
+    this.options = options;
     this.seen = new SeenStates(memory);
     this.covered = new CoverageSet(subject);
-    this.assumptions = { needs: [], unlike: reduces && course.strategy !== 'walks' ? [] : null };
+    this.assumptions = { needs: [], unlike: reduces && options.strategy !== 'walks' ? [] : null };
     this.seen.clear();
   }
 
@@ -94,27 +103,27 @@ export class OrderSearch {
     };
   }
 
-  /** What the search has reached so far. `bounds`: those that have ruled out a step, sorted. */
+  /** The coverage of the search so far. `bounds` lists the bounds that have ruled out a step, sorted. */
   get reached(): Coverage & { readonly bounds: readonly BoundName[] } {
     return { ...this.covered.coverage, bounds: [...this.boundsReached].sort() };
   }
 
-  /** The tasks that can be done side by side now; none when the search is over. */
+  /** Returns the next tasks, which can run in parallel. The list is empty when the search is over. */
   round(): readonly SearchTask[] {
-    const { assumptions, course, found, walks } = this;
+    const { assumptions, options, found, walks } = this;
     if (found?.by === 'breadth' || this.isExhausted) return [];
     if (this.seen.size === 0) return [{ kind: 'first', assumptions }];
-    const walking = (count: number): SearchTask[] =>
+    const walkTasks = (count: number): SearchTask[] =>
       Array.from({ length: count }, (_, at) => {
         const from = walks + at * WALKS_PER_TASK;
         return { kind: 'walks', assumptions, from, to: from + WALKS_PER_TASK };
       });
-    const deepest = Math.min(course.depth, this.foundAfter - 1);
-    const canExpand = course.strategy !== 'walks' && !this.isFull && this.isInReach(deepest);
-    if (!canExpand) return found === null ? walking(TASKS_PER_ROUND) : [];
+    const deepest = Math.min(options.depth, this.foundAfter - 1);
+    const canExpand = options.strategy !== 'walks' && !this.isFull && this.isInReach(deepest);
+    if (!canExpand) return found === null ? walkTasks(TASKS_PER_ROUND) : [];
     if (this.depth >= deepest) return [];
-    const owed = found === null && course.strategy === 'both' ? this.walkTasksOwed() : 0;
-    if (owed > 0) return walking(Math.min(TASKS_PER_ROUND, owed));
+    const due = found === null && options.strategy === 'both' ? this.dueWalkTasks() : 0;
+    if (due > 0) return walkTasks(Math.min(TASKS_PER_ROUND, due));
     const end = Math.min(this.levelEnd, this.expanded + TASKS_PER_ROUND * STATES_PER_TASK);
     const tasks: SearchTask[] = [];
     for (let from = this.expanded; from < end; from += STATES_PER_TASK)
@@ -128,29 +137,29 @@ export class OrderSearch {
     return tasks;
   }
 
-  /** Takes the answer to the next task of the round. Returns whether the rest of the round is still wanted. */
-  take(task: SearchTask, answer: TaskAnswer): boolean {
-    if ('corrected' in answer) {
-      this.assumptions = answer.corrected;
+  /** Merges the result of the round's next task. Returns whether the rest of the round is still needed. */
+  take(task: SearchTask, result: TaskAnswer): boolean {
+    if ('corrected' in result) {
+      this.assumptions = result.corrected;
       this.seen.clear();
       this.covered.clear();
       this.boundsReached.clear();
       [this.depth, this.levelEnd, this.expanded, this.transitions, this.isFull] = [0, 0, 0, 0, false];
       return false;
     }
-    this.exercised = answer.exercised.map((is, at) => is || this.exercised[at] === true);
-    this.covered.addAll(answer.coverage);
-    for (const bound of answer.boundsReached) this.boundsReached.add(bound);
+    this.exercised = result.exercised.map((is, at) => is || this.exercised[at] === true);
+    this.covered.addAll(result.coverage);
+    for (const bound of result.boundsReached) this.boundsReached.add(bound);
     if (task.kind === 'walks') {
       this.walks = task.to;
-      this.walkMoves += answer.moves;
-    } else this.add(task, answer);
-    if (answer.order === null) return task.kind === 'walks' || !this.isFull;
+      this.walkMoves += result.moves;
+    } else this.add(task, result);
+    if (result.order === null) return task.kind === 'walks' || !this.isFull;
     this.found = {
-      order: this.course.shortened(answer.order),
+      order: this.options.shortened(result.order),
       by: task.kind === 'walks' ? 'walk' : 'breadth',
     };
-    this.foundAfter = answer.order.length;
+    this.foundAfter = result.order.length;
     return false;
   }
 
@@ -158,7 +167,10 @@ export class OrderSearch {
     return this.seen.size > 0 && this.expanded === this.seen.size;
   }
 
-  /** Whether a shorter way is worth looking for: each level up to that depth will have at least about as many states as wait now. */
+  /**
+   * Whether a search for a shorter path is affordable. Each level up to `depth` is estimated to have at least
+   * as many states as are queued now.
+   */
   private isInReach(depth: number): boolean {
     const waiting = this.seen.size - this.expanded;
     return this.found === null || waiting * (depth - this.depth) <= STATES_FOR_SHORTER;
@@ -171,7 +183,7 @@ export class OrderSearch {
     const { seen } = this;
     this.alike = alike;
     this.transitions += moves;
-    for (let at = 0; at < found.length; at += ENTRY) {
+    for (let at = 0; at < found.length; at += WORDS_PER_STATE) {
       const low = found[at] ?? 0;
       const high = found[at + 1] ?? 0;
       if (!seen.isFull) seen.add(low, high, found[at + 2] ?? 0, found[at + 3] ?? 0);
@@ -188,8 +200,11 @@ export class OrderSearch {
     this.levelEnd = seen.size;
   }
 
-  /** The more states wait for breadth first, the less likely it is to end: walks take a step for every second one. */
-  private walkTasksOwed(): number {
+  /**
+   * Returns the number of walk tasks that are due. Walks get one step for every two queued states, because a
+   * longer queue makes it less likely that the breadth-first search finishes.
+   */
+  private dueWalkTasks(): number {
     const { walks, walkMoves } = this;
     if (walks === 0) return 1;
     const moves = (this.seen.size - this.expanded) / 2 - walkMoves;

@@ -4,80 +4,89 @@ import type { Disk, NodeIndex, ProcessTypes } from '../process/process.ts';
 import type { Digest } from './digest.ts';
 import type { Mirrored } from './symmetry.ts';
 
-/* The parts that the states of a search are made of. Equal parts are one object, which many states share. */
+/*
+ * The components of the model checker's states. Equal components are interned, so many states share one
+ * object.
+ */
 
-/** All that a node is. */
+/** The complete condition of one node: its state, disk, timers and counters. */
 export interface NodeCondition {
   readonly node: NodeIndex;
-  /** Undefined while it is down. */
+  /** The process's state, or undefined while the node is down. */
   readonly state: unknown;
   readonly disk: Disk<ProcessTypes>;
-  /** The longest delay of each timer, or {@link NOT_SET}. */
+  /** The maximum delay of each timer, or {@link NOT_SET}. */
   readonly timers: readonly Micros[];
-  /** How often it has started, as far as that matters. */
+  /** The number of the node's starts. It stops at 1 unless the system uses incarnations. */
   readonly starts: number;
-  /** How many requests from outside it has had, as far as that matters. */
+  /** The number of the node's external requests. It stays 0 unless the system uses request ids. */
   readonly asked: number;
 }
 
-/** Stands for a timer that is not set. */
+/** The delay of a timer that is not set. */
 export const NOT_SET = -1;
 
-/** A condition of a node that the search has come across. */
-export interface Local extends NodeCondition, Mirrored<Local> {
+/** An interned condition of one node, which the search has encountered. */
+export interface LocalState extends NodeCondition, Mirrored<LocalState> {
   readonly id: number;
-  /** Of what properties see of it. */
+  /** The digest of the part that invariants can see: the node's index and state. */
   readonly seen: Digest;
-  /** Whether it counts as down in the fault model. */
+  /** Whether the node counts as down in the fault model. */
   readonly isFailed: boolean;
-  /** Whether the search may bring a node into it. */
+  /** Whether the condition satisfies the system's state constraint. */
   readonly isWithin: boolean;
-  next: Local | null;
+  next: LocalState | null;
 }
 
-/** What can happen to a node. A message in the network is one of these. */
+/**
+ * An event that can happen to a node: a delivery, timer, request, start or crash. A message in the network is
+ * stored as its delivery.
+ */
 export interface Stimulus extends Mirrored<Stimulus> {
   readonly kind: OrderedStep['kind'];
   readonly node: NodeIndex;
-  /** The sender of a message; the position of a timer, or of a request in the node's list. */
+  /** The sender of a message, the index of a timer, or the index of a request in the node's list. */
   readonly from: number;
   /** The message, or the body of the request. */
   readonly payload: unknown;
-  /** What it leads to, by the time and the condition of the node. */
-  readonly steps: Map<number, readonly Outcome[]>;
-  /** The entry of {@link Stimulus.steps} that was looked up last: the next state has most of its nodes in the same condition. */
+  /** The memoized outcomes, keyed by the time and the node's condition. */
+  readonly steps: Map<number, readonly StepOutcome[]>;
+  /**
+   * The most recently used key of {@link Stimulus.steps}. It is cached because consecutive states share most
+   * node conditions.
+   */
   lastKey: number;
-  lastOutcomes: readonly Outcome[];
-  /** Marks the messages of the state that is looked at. */
+  lastOutcomes: readonly StepOutcome[];
+  /** A stamp that identifies the messages in the network of the current state. */
   mark: number;
-  /** The same number for all its images; NaN until it is asked for. */
+  /** The rank for partial-order reduction, which all symmetric images share. NaN until it is first needed. */
   rank: number;
   next: Stimulus | null;
 }
 
-/** A reading of the clocks. */
-export interface Moment extends Digest {
+/** An interned reading of the clocks, which all show the same time. */
+export interface ClockReading extends Digest {
   readonly id: number;
   readonly time: Micros;
 }
 
-/** A request from outside, or its response. */
+/** An external request, or its response. */
 export type Exchange =
   | { readonly id: number; readonly node: NodeIndex; readonly request: unknown }
   | { readonly id: number; readonly response: unknown };
 
 /** One way in which a step can end. The first of a step's outcomes is the one without a crash. */
-export interface Outcome {
-  readonly local: Local;
-  readonly moment: Moment;
-  /** In the order in which they were sent. */
+export interface StepOutcome {
+  readonly local: LocalState;
+  readonly moment: ClockReading;
+  /** The messages that the step sent, in order. */
   readonly sent: readonly Stimulus[];
-  /** Empty unless properties look at responses. */
+  /** The step's external requests and responses. Empty unless invariants read responses. */
   readonly exchanges: readonly Exchange[];
-  /** The save, counted from 1, at whose begin the node has crashed; 0: it has not. */
+  /** The number of the save, from 1, at whose start the node crashed, or 0 if it did not crash. */
   readonly crashAtSave: number;
   /** Whether the process has thrown an error. */
   readonly hasThrown: boolean;
-  /** Whether the coverage of the search includes it. */
+  /** Whether this outcome has been added to the search's coverage. */
   isCovered: boolean;
 }

@@ -1,6 +1,6 @@
-/** A system cannot be searched as it is. */
+/** Thrown if the model checker cannot search a system as it is written. */
 export class SearchError extends Error {
-  /** Whether a process or a property has given another result for the same arguments. */
+  /** Whether a process or a property returned different results for the same arguments. */
   readonly isImpure: boolean;
 
   constructor(message: string, isImpure = false) {

@@ -31,7 +31,7 @@ const NO_CRASHES: Partial<SystemParts> = { faults: [] };
 
 describe('the bounds that a search has reached', () => {
   it.each<[SearchBounds, Partial<SystemParts>, string[]]>([
-    // A bound that is used up, but rules nothing out.
+    // This bound is exhausted, but rules out no step.
     [{ timers: 2 }, NO_CRASHES, []],
     [{ timers: 1 }, NO_CRASHES, ['timers']],
     [{ timers: { send: 2 } }, NO_CRASHES, []],
@@ -43,14 +43,14 @@ describe('the bounds that a search has reached', () => {
     [{ timers: 'any', crashes: 1 }, {}, ['crashes']],
     [{}, { ...NO_CRASHES, explore: { within: (state: Peer) => state.pings < 2 } }, ['within']],
     [{}, { ...NO_CRASHES, explore: { within: (state: Peer) => state.pings < 3 } }, []],
-  ])('%j of %j: %j', (bounds, parts, expected) => {
+  ])('with the bounds %j for %j are %j', (bounds, parts, expected) => {
     const { isComplete, reached } = searchHere(pings(parts), bounds);
     expect([isComplete, reached.bounds]).toEqual([true, expected]);
   });
 });
 
 describe('the coverage of a search', () => {
-  it('has the fields that hold a word, if the system has no labels', () => {
+  it('lists the single-word fields of states if the system has no labels', () => {
     expect(searchHere(pings(NO_CRASHES), { timers: 0 }).reached).toMatchObject({
       labels: ['phase: waiting'],
       messages: [],
@@ -63,7 +63,7 @@ describe('the coverage of a search', () => {
     });
   });
 
-  it('has labels without their numbers, and none where the label throws', () => {
+  it('lists labels with their numbers masked, and none if the label function throws', () => {
     const label = ({ pings: count }: Peer): string => {
       if (count === 0) throw new Error('no label');
       return `${count} pings`;

@@ -1,10 +1,10 @@
 import { CoverageSet } from './coverage.ts';
 import type { Coverage } from './coverage.ts';
 import { NOT_SET } from './parts.ts';
-import type { Outcome, Stimulus } from './parts.ts';
+import type { StepOutcome, Stimulus } from './parts.ts';
 import type { BoundName, SearchBounds, SearchSubject } from './search-subject.ts';
 
-/** What the steps that one thread has taken have reached. */
+/** Records the coverage of the steps that one search thread has taken, and the bounds that it has hit. */
 export class SearchReach {
   /** The bounds that have ruled out a step. */
   readonly bounds = new Set<BoundName>();
@@ -19,14 +19,14 @@ export class SearchReach {
   }
 
   /** Records a step, once for all the states in which it is taken. */
-  add({ kind, node, from }: Stimulus, outcome: Outcome): void {
+  add({ kind, node, from }: Stimulus, outcome: StepOutcome): void {
     if (outcome.isCovered) return;
     outcome.isCovered = true;
     const { covered, timers } = this;
     const { local, sent } = outcome;
     if (kind === 'timer') covered.addTimer(node, from);
     for (const { payload } of sent) covered.addMessage(payload);
-    // A state stands for its mirror images.
+    // A state also represents its symmetric images.
     for (const { state } of local.images) covered.addState(state);
     if (typeof timers !== 'object') return;
     // Timers that the bounds do not name have a bound of 0, and no move that could hit it.
@@ -34,7 +34,7 @@ export class SearchReach {
       if (local.timers[at] !== NOT_SET && !Object.hasOwn(timers, name)) this.bounds.add(`timers.${name}`);
   }
 
-  /** What the steps since the last call have covered. */
+  /** Returns the coverage since the last call, and resets it. */
   takeCoverage(): Coverage {
     const { coverage } = this.covered;
     this.covered.clear();

@@ -3,7 +3,7 @@ import type { ProcessTypes } from '../process/process.ts';
 import type { FaultModel } from '../world/spec/fault-limits.ts';
 import type { NodeSpec } from '../world/spec/system.ts';
 
-/** Max occurrences on one path of a search. */
+/** The maximum number of occurrences of an event on one path of a search. */
 export type Bound = number | 'any';
 
 /**
@@ -35,10 +35,10 @@ export interface SearchDefaults extends SearchBounds {
   within?(this: void, state: never, node: string): boolean;
 }
 
-/** All that a search needs of a system. */
+/** The description of a system that the model checker searches. */
 export interface SearchSubject {
   readonly nodes: readonly SearchedNode[];
-  /** By id. */
+  /** The invariants, each with its property id. */
   readonly invariants: readonly (Invariant & { readonly id: string })[];
   readonly faultModel: FaultModel;
   readonly defaults: SearchDefaults;
@@ -46,7 +46,7 @@ export interface SearchSubject {
   readonly label?: (state: unknown) => string | undefined;
 }
 
-/** A node, with what may happen to it from outside. */
+/** A node for the model checker, with the requests that it can receive and whether it can crash. */
 export interface SearchedNode extends NodeSpec<ProcessTypes> {
   readonly requests: readonly unknown[];
   readonly mayCrash: boolean;
@@ -54,7 +54,10 @@ export interface SearchedNode extends NodeSpec<ProcessTypes> {
 
 const DEFAULT_BOUNDS = { requests: 2, crashes: 1, timers: 2, duplicates: 'any' } as const;
 
-/** The bounds of a search: those that are given, else the system's, else the usual ones. */
+/**
+ * Returns the bounds of a search. The given bounds take precedence over the system's, and those over the
+ * defaults.
+ */
 export function boundsOf(
   { nodes, defaults, faultModel }: SearchSubject,
   given: SearchBounds,
@@ -70,12 +73,15 @@ export function boundsOf(
   };
 }
 
-/** A bound as a number. */
+/** Converts a bound to a number, with Infinity for `'any'`. */
 export function timesOf(bound: Bound): number {
   return bound === 'any' ? Infinity : bound;
 }
 
-/** What is wrong with bounds, which may come from JavaScript; null if nothing is. `timers`: the names that there are. */
+/**
+ * Validates search bounds, which may come from untyped JavaScript. Returns an error message, or null if they
+ * are valid. `timers` lists the system's timer names.
+ */
 export function complaintAboutBounds(bounds: SearchBounds, timers: readonly string[]): string | null {
   for (const key of Object.keys(bounds).sort()) {
     const value: unknown = bounds[key as keyof SearchBounds];
@@ -93,7 +99,7 @@ export function complaintAboutBounds(bounds: SearchBounds, timers: readonly stri
   return null;
 }
 
-/** Whether a value counts something. */
+/** Whether a value is a non-negative safe integer. */
 export function isCount(value: unknown): value is number {
   return typeof value === 'number' && Number.isSafeInteger(value) && value >= 0;
 }

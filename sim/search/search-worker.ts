@@ -1,11 +1,11 @@
 import type { EventOrder } from '../plan/event-order.ts';
 import { Stream } from '../random/stream.ts';
-import { WrongAssumption } from './assumptions.ts';
+import { WrongAssumptionError } from './assumptions.ts';
 import type { Assumptions } from './assumptions.ts';
-import { Breadth } from './breadth.ts';
+import { StateExpander } from './breadth.ts';
 import type { StateRange } from './breadth.ts';
 import type { Coverage } from './coverage.ts';
-import { orderOfWay } from './order-of-path.ts';
+import { orderOfPath } from './order-of-path.ts';
 import type { BoundName, SearchBounds, SearchSubject } from './search-subject.ts';
 import { SeenStates } from './seen-states.ts';
 import type { SeenMemory } from './seen-states.ts';
@@ -13,92 +13,96 @@ import { shorterWalk } from './shorter-walk.ts';
 import { StateSpace } from './state-space.ts';
 import { Walk } from './walks.ts';
 
-/** What all threads of a search have in common. */
+/** The configuration that all threads of a search share. */
 export interface SearchSetup {
   readonly bounds: Required<SearchBounds>;
-  /** Decides the walks. */
+  /** The seed of the random walks. */
   readonly seed: number | string;
-  /** Whether mirror images count as one state, and deliveries that commute are tried in one order. */
+  /** Whether symmetry reduction and partial-order reduction are enabled. */
   readonly reduces: boolean;
   readonly memory: SeenMemory;
-  /** What each thread may keep of steps and verdicts, in bytes. */
+  /** The size limit of each thread's cache of steps and verdicts, in bytes. */
   readonly cacheBytes: number;
 }
 
-/** A piece of a search. It comes out the same in any thread. */
+/** A unit of work of the model checker. Its result is the same in every thread. */
 export type SearchTask = { readonly assumptions: Assumptions } & (
   | { readonly kind: 'first' }
   | { readonly kind: 'walks'; readonly from: number; readonly to: number }
   | ({ readonly kind: 'expand' } & StateRange)
 );
 
-/** What has come of a task. */
+/** The result of a completed search task. */
 export interface TaskResult {
-  /** Entries for the log of states. */
+  /** The new states, as entries for the log of states. */
   readonly found: Int32Array;
   readonly moves: number;
-  /** The way to a violation, or null. */
+  /** The order of events that leads to a violation, or null. */
   readonly order: EventOrder | null;
-  /** Whether each invariant has had something to check. */
+  /** For each invariant, whether it was exercised. */
   readonly exercised: readonly boolean[];
   /** The bounds that have ruled out a step in this thread. */
   readonly boundsReached: readonly BoundName[];
-  /** Of the steps that this thread has not taken before. */
+  /** The coverage of the steps that this thread took for the first time. */
   readonly coverage: Coverage;
-  /** The sets of nodes that were taken to be alike. */
+  /** The sets of nodes that were treated as interchangeable. */
   readonly alike: readonly (readonly number[])[];
 }
 
-/** The result of a task, or what has to be assumed instead. */
+/** The result of a search task, or the corrected assumptions with which the search must restart. */
 export type TaskAnswer = TaskResult | { readonly corrected: Assumptions };
 
-/** Does the tasks of a search in one thread. */
+/** Executes the tasks of a search in one thread. */
 export class SearchWorker {
   private readonly subject: SearchSubject;
   private readonly setup: SearchSetup;
-  /** What the two spaces were made for. */
+  /** The serialized assumptions for which the cached state spaces were built. */
   private assumed = '';
-  private breadth: { readonly space: StateSpace; readonly breadth: Breadth } | null = null;
-  /** Without mirror images, which walks gain nothing from. */
-  private walked: StateSpace | null = null;
+  private breadth: { readonly space: StateSpace; readonly breadth: StateExpander } | null = null;
+  /** The state space for random walks. It has no symmetry reduction, which would not help them. */
+  private walkSpace: StateSpace | null = null;
 
   constructor(subject: SearchSubject, setup: SearchSetup) {
     this.subject = subject;
     this.setup = setup;
   }
 
-  /** @throws {SearchError} if the system cannot be searched */
+  /**
+   * Executes a task.
+   *
+   * @throws {SearchError} if the system cannot be searched
+   */
   answer(task: SearchTask): TaskAnswer {
     const assumed = JSON.stringify(task.assumptions);
-    const bytes = (this.breadth?.space.bytes ?? 0) + (this.walked?.bytes ?? 0);
-    // All that is kept can be made again from the log of states.
-    if (assumed !== this.assumed || bytes > this.setup.cacheBytes) this.forget(assumed);
+    const bytes = (this.breadth?.space.bytes ?? 0) + (this.walkSpace?.bytes ?? 0);
+    // The caches can be dropped at any time, because the log of states is enough to rebuild them.
+    if (assumed !== this.assumed || bytes > this.setup.cacheBytes) this.resetCaches(assumed);
     try {
       return task.kind === 'walks' ? this.walks(task) : this.expand(task);
     } catch (error) {
-      this.forget('');
-      if (!(error instanceof WrongAssumption)) throw error;
+      this.resetCaches('');
+      if (!(error instanceof WrongAssumptionError)) throw error;
       const { needs, unlike } = error.corrected;
       return { corrected: { needs, unlike: task.kind === 'walks' ? task.assumptions.unlike : unlike } };
     }
   }
 
-  private forget(assumed: string): void {
+  private resetCaches(assumed: string): void {
     this.assumed = assumed;
     this.breadth = null;
-    this.walked = null;
+    this.walkSpace = null;
   }
 
   private expand(task: Exclude<SearchTask, { readonly kind: 'walks' }>): TaskResult {
     const { bounds, memory, reduces } = this.setup;
     if (this.breadth === null) {
       const space = new StateSpace(this.subject, bounds, task.assumptions);
-      this.breadth = { space, breadth: new Breadth(space, new SeenStates(memory), reduces) };
+      this.breadth = { space, breadth: new StateExpander(space, new SeenStates(memory), reduces) };
     }
     const { space, breadth } = this.breadth;
     if (task.kind === 'expand') {
-      const { found, moves, way } = breadth.expand(task);
-      return this.result(space, found, moves, way);
+      const { found, moves, path } = breadth.expand(task);
+      return this.result(space, found, moves, path);
     }
     space.fingerprint(space.first, null);
     return this.result(
@@ -111,7 +115,7 @@ export class SearchWorker {
 
   private walks({ from, to, assumptions }: SearchTask & { readonly kind: 'walks' }): TaskResult {
     const { bounds, seed } = this.setup;
-    const space = (this.walked ??= new StateSpace(this.subject, bounds, { ...assumptions, unlike: null }));
+    const space = (this.walkSpace ??= new StateSpace(this.subject, bounds, { ...assumptions, unlike: null }));
     const random = new Stream(`${seed}/walks/${from}`);
     let moves = 0;
     for (let number = from; number < to; number += 1) {
@@ -119,8 +123,8 @@ export class SearchWorker {
       const isViolated = walk.go();
       moves += walk.moves.length;
       if (!isViolated) continue;
-      const way = shorterWalk(space, walk.moves).map(({ code }) => code);
-      return this.result(space, new Int32Array(0), moves, way);
+      const path = shorterWalk(space, walk.moves).map(({ code }) => code);
+      return this.result(space, new Int32Array(0), moves, path);
     }
     return this.result(space, new Int32Array(0), moves, null);
   }
@@ -129,9 +133,9 @@ export class SearchWorker {
     space: StateSpace,
     found: Int32Array,
     moves: number,
-    way: readonly number[] | null,
+    path: readonly number[] | null,
   ): TaskResult {
-    const order = way === null ? null : orderOfWay(this.subject, space, way);
+    const order = path === null ? null : orderOfPath(this.subject, space, path);
     return {
       found,
       moves,

@@ -1,32 +1,41 @@
-/** The memory of {@link SeenStates}, which threads can share. Pages that are never written take no room. */
+/**
+ * The storage of {@link SeenStates}, which threads can share. Pages that are never written use no physical
+ * memory.
+ */
 export interface SeenMemory {
-  /** Four words for each state, in the order in which they were found: its fingerprint, its parent, and the move from there. */
+  /**
+   * Four 32-bit words for each state, in order of discovery: two for its fingerprint, its parent's index, and
+   * the move from the parent.
+   */
   readonly log: Int32Array;
-  /** A hash table of the fingerprints. Its first word says how many slots are in use. */
+  /** A hash table of the fingerprints. Its first word is the current number of slots. */
   readonly table: Int32Array;
 }
 
-/** Words for each state in {@link SeenMemory.log}. */
-export const ENTRY = 4;
+/** The number of 32-bit words for each state in {@link SeenMemory.log}. */
+export const WORDS_PER_STATE = 4;
 
-const FIRST_SLOTS = 2 ** 12;
+const INITIAL_SLOTS = 2 ** 12;
 const MAX_SLOTS = 2 ** 29;
 const MAX_LOAD = 0.8;
 
-/** How many words of a log and of a table hold the most states within so many bytes. */
+/**
+ * Returns the lengths, in 32-bit words, of the log and the table that hold the most states within the given
+ * number of bytes.
+ */
 export function wordsWithin(bytes: number): { readonly log: number; readonly table: number } {
-  let best = { log: ENTRY, table: 2 + 2 * FIRST_SLOTS };
-  for (let slots = FIRST_SLOTS; slots <= MAX_SLOTS; slots *= 2) {
-    const states = Math.floor(Math.min(slots * MAX_LOAD, (bytes - 8 * slots) / (4 * ENTRY)));
-    if (states * ENTRY > best.log) best = { log: states * ENTRY, table: 2 + 2 * slots };
+  let best = { log: WORDS_PER_STATE, table: 2 + 2 * INITIAL_SLOTS };
+  for (let slots = INITIAL_SLOTS; slots <= MAX_SLOTS; slots *= 2) {
+    const states = Math.floor(Math.min(slots * MAX_LOAD, (bytes - 8 * slots) / (4 * WORDS_PER_STATE)));
+    if (states * WORDS_PER_STATE > best.log) best = { log: states * WORDS_PER_STATE, table: 2 + 2 * slots };
   }
   return best;
 }
 
 /**
- * The states that a search has found, each as a fingerprint of 64 bits and the way to it: the state itself is made again when
- * it is needed. One thread adds states. Others may look while it does: they can miss a state then, but never see one that is not
- * there.
+ * The set of states that a search has found. Each is stored as a 64-bit fingerprint with its parent and move,
+ * and is reconstructed on demand. One thread adds states. Others may read concurrently: they can then miss a
+ * state, but never see one that was not added.
  */
 export class SeenStates {
   size = 0;
@@ -39,26 +48,26 @@ export class SeenStates {
   }
 
   get isFull(): boolean {
-    return this.size * ENTRY >= this.log.length;
+    return this.size * WORDS_PER_STATE >= this.log.length;
   }
 
   clear(): void {
     this.size = 0;
-    this.rebuild(FIRST_SLOTS);
+    this.rebuild(INITIAL_SLOTS);
   }
 
   has(low: number, high: number): boolean {
-    return this.table[this.placeOf(low, high) + 1] === (high | 1);
+    return this.table[this.indexOf(low, high) + 1] === (high | 1);
   }
 
-  /** Adds a state unless it is there. The memory must not be full. */
+  /** Adds a state unless it is already present. The memory must not be full. */
   add(low: number, high: number, parent: number, move: number): void {
     const { log, table } = this;
-    const place = this.placeOf(low, high);
-    if (table[place + 1] !== 0) return;
-    table[place] = low;
-    table[place + 1] = high | 1;
-    const at = this.size * ENTRY;
+    const index = this.indexOf(low, high);
+    if (table[index + 1] !== 0) return;
+    table[index] = low;
+    table[index + 1] = high | 1;
+    const at = this.size * WORDS_PER_STATE;
     log[at] = low;
     log[at + 1] = high;
     log[at + 2] = parent;
@@ -69,25 +78,28 @@ export class SeenStates {
   }
 
   parentOf(state: number): number {
-    return this.log[state * ENTRY + 2] ?? 0;
+    return this.log[state * WORDS_PER_STATE + 2] ?? 0;
   }
 
   moveTo(state: number): number {
-    return this.log[state * ENTRY + 3] ?? 0;
+    return this.log[state * WORDS_PER_STATE + 3] ?? 0;
   }
 
   isAt(state: number, low: number, high: number): boolean {
-    return this.log[state * ENTRY] === low && this.log[state * ENTRY + 1] === high;
+    return this.log[state * WORDS_PER_STATE] === low && this.log[state * WORDS_PER_STATE + 1] === high;
   }
 
-  /** The position of a fingerprint in the table, or of the empty slot for it. The lowest bit of `high` says that a slot is taken. */
-  private placeOf(low: number, high: number): number {
+  /**
+   * Returns the table index of a fingerprint, or of the empty slot for it. The lowest bit of the stored
+   * `high` word marks a slot as occupied.
+   */
+  private indexOf(low: number, high: number): number {
     const { table } = this;
     const mask = (table[0] ?? 0) - 1;
     for (let slot = low & mask; ; slot = (slot + 1) & mask) {
-      const place = 2 + 2 * slot;
-      const found = table[place + 1];
-      if (found === 0 || (found === (high | 1) && table[place] === low)) return place;
+      const index = 2 + 2 * slot;
+      const found = table[index + 1];
+      if (found === 0 || (found === (high | 1) && table[index] === low)) return index;
     }
   }
 
@@ -95,12 +107,12 @@ export class SeenStates {
     const { log, table } = this;
     table.fill(0, 2, 2 + 2 * slots);
     table[0] = slots;
-    for (let at = 0; at < this.size * ENTRY; at += ENTRY) {
+    for (let at = 0; at < this.size * WORDS_PER_STATE; at += WORDS_PER_STATE) {
       const low = log[at] ?? 0;
       const high = log[at + 1] ?? 0;
-      const place = this.placeOf(low, high);
-      table[place] = low;
-      table[place + 1] = high | 1;
+      const index = this.indexOf(low, high);
+      table[index] = low;
+      table[index + 1] = high | 1;
     }
   }
 }

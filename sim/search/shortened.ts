@@ -5,9 +5,10 @@ import { SearchError } from './search-error.ts';
 import type { Violation } from '../property/violation.ts';
 
 /**
- * Has the world go the way that a search has found, and leaves out steps as long as the same property is violated.
+ * Replays the path that a search found in a real world, and removes steps as long as the same property is
+ * violated.
  *
- * @throws {SearchError} if the world comes to no violation
+ * @throws {SearchError} if the replay shows no violation
  */
 export function shortened(
   input: SystemInput,

@@ -1,13 +1,13 @@
 import type { NodeIndex } from '../process/process.ts';
 import { NeedWatch } from './assumptions.ts';
 import type { Assumptions } from './assumptions.ts';
-import { Digests, joined } from './digest.ts';
+import { DigestCache, combineDigests } from './digest.ts';
 import type { Digest } from './digest.ts';
 import { InvariantChecks } from './invariant-checks.ts';
-import type { Memory } from './invariant-checks.ts';
+import type { InvariantMemory } from './invariant-checks.ts';
 import { NodeSteps } from './node-steps.ts';
 import { NOT_SET } from './parts.ts';
-import type { Local, Moment, Outcome, Stimulus } from './parts.ts';
+import type { LocalState, ClockReading, StepOutcome, Stimulus } from './parts.ts';
 import { SearchError } from './search-error.ts';
 import { SearchReach } from './search-reach.ts';
 import { timesOf } from './search-subject.ts';
@@ -16,13 +16,13 @@ import { Symmetry } from './symmetry.ts';
 
 /** A state of the whole system. */
 export interface SystemState {
-  readonly locals: readonly Local[];
+  readonly locals: readonly LocalState[];
   /** The messages that can arrive, in the order of their digests. */
   readonly network: readonly Stimulus[];
   /** How much of each bound is used. */
   readonly used: readonly number[];
-  readonly moment: Moment;
-  readonly memory: Memory;
+  readonly moment: ClockReading;
+  readonly memory: InvariantMemory;
   /** The sum of the digests of all this, for each permutation of the nodes: low and high in turn. */
   readonly sums: readonly number[];
 }
@@ -32,7 +32,7 @@ export interface Move {
   /** Names it among the moves of its state, the same in every thread. */
   readonly code: number;
   readonly stimulus: Stimulus;
-  readonly outcome: Outcome;
+  readonly outcome: StepOutcome;
   /** The bound that it counts for besides that of crashes, or {@link FREE}. */
   readonly bound: number;
 }
@@ -59,7 +59,7 @@ export class StateSpace {
   readonly outside: readonly Outside[];
   /** The state when all nodes have started, and the steps that led to it. */
   readonly first: SystemState;
-  readonly starts: readonly Outcome[];
+  readonly starts: readonly StepOutcome[];
   readonly isFirstViolated: boolean;
   /** The nodes whose first start is a step, because a crash can cut it short. Nothing else happens before they have started. */
   readonly late: NodeIndex[] = [];
@@ -81,7 +81,7 @@ export class StateSpace {
 
   /** @throws {WrongAssumption} here, and in every method that takes steps */
   constructor(subject: SearchSubject, bounds: Required<SearchBounds>, assumptions: Assumptions) {
-    const [digests, needs] = [new Digests(), new NeedWatch(assumptions)];
+    const [digests, needs] = [new DigestCache(), new NeedWatch(assumptions)];
     const { timers } = bounds;
     const named = typeof timers === 'object' ? Object.keys(timers).sort() : null;
     const ofTimers = typeof timers === 'object' ? (named ?? []).map((name) => timers[name] ?? 0) : [timers];
@@ -93,7 +93,9 @@ export class StateSpace {
     const timerBounds = named?.map((name) => `timers.${name}` as const) ?? ['timers' as const];
     this.unreached = ['requests', 'crashes', 'duplicates', ...timerBounds];
     this.reach = new SearchReach(subject, bounds);
-    this.prices = this.limits.map((limit, at) => (limit === Infinity ? { low: 0, high: 0 } : joined(-2, at)));
+    this.prices = this.limits.map((limit, at) =>
+      limit === Infinity ? { low: 0, high: 0 } : combineDigests(-2, at),
+    );
     this.keepsMessages = bounds.duplicates === 'any';
     this.sums = this.symmetry.permutations.flatMap(() => [0, 0]);
     const { steps } = this;
@@ -102,11 +104,14 @@ export class StateSpace {
         const position = named?.indexOf(name) ?? 0;
         return position < 0
           ? []
-          : [{ stimulus: steps.outside('timer', node, timer), bound: TIMERS + position }];
+          : [{ stimulus: steps.externalStimulus('timer', node, timer), bound: TIMERS + position }];
       }),
-      ...requests.map((_, at) => ({ stimulus: steps.outside('request', node, at), bound: REQUESTS })),
-      { stimulus: steps.outside('crash', node), bound: FREE },
-      { stimulus: steps.outside('start', node), bound: FREE },
+      ...requests.map((_, at) => ({
+        stimulus: steps.externalStimulus('request', node, at),
+        bound: REQUESTS,
+      })),
+      { stimulus: steps.externalStimulus('crash', node), bound: FREE },
+      { stimulus: steps.externalStimulus('start', node), bound: FREE },
     ]);
     ({ state: this.first, starts: this.starts, isViolated: this.isFirstViolated } = this.started());
   }
@@ -194,7 +199,7 @@ export class StateSpace {
     if (isUsedUp && this.unreached[bound] === null) return;
     if (this.isStarting(state) && (stimulus.kind !== 'start' || !this.isToStart(state, stimulus.node)))
       return;
-    const local = state.locals[stimulus.node] as Local;
+    const local = state.locals[stimulus.node] as LocalState;
     if ((local.state === undefined) !== (stimulus.kind === 'start')) return;
     if (stimulus.kind === 'timer' && local.timers[stimulus.from] === NOT_SET) return;
     if (stimulus.kind === 'crash' && !this.mayCrash(state, local.node)) return;
@@ -224,10 +229,10 @@ export class StateSpace {
     bound: number,
     moves: Move[],
   ): void {
-    const local = state.locals[stimulus.node] as Local;
+    const local = state.locals[stimulus.node] as LocalState;
     const outcomes = this.steps.outcomes(local, stimulus, state.moment);
     for (let variant = 0; variant < outcomes.length; variant += 1) {
-      const outcome = outcomes[variant] as Outcome;
+      const outcome = outcomes[variant] as StepOutcome;
       if (variant > 0 && !this.mayCrash(state, local.node)) return;
       if (outcome.local === local ? !this.isIdle(state, outcome) : outcome.local.isWithin)
         moves.push({ code: code | (variant << 1), stimulus, outcome, bound });
@@ -254,7 +259,7 @@ export class StateSpace {
   }
 
   /** The sums of the state after a move, without that state. They are valid until the next call. */
-  private sumsAfter(state: SystemState, move: Move, memory: Memory): readonly number[] {
+  private sumsAfter(state: SystemState, move: Move, memory: InvariantMemory): readonly number[] {
     const { sums } = this;
     const { stimulus, outcome, bound } = move;
     const { local, moment, sent } = outcome;
@@ -285,25 +290,25 @@ export class StateSpace {
     return !this.keepsMessages && stimulus.kind === 'deliver' && bound !== DUPLICATES;
   }
 
-  private memoryAfter(state: SystemState, outcome: Outcome): Memory {
+  private memoryAfter(state: SystemState, outcome: StepOutcome): InvariantMemory {
     if (!this.checks.remembers || !this.isSeen(state, outcome)) return state.memory;
     return this.checks.verdict(state.locals, outcome.local, this.informed(state, outcome), outcome.moment)
       .memory;
   }
 
-  private informed({ memory }: SystemState, { exchanges }: Outcome): Memory {
+  private informed({ memory }: SystemState, { exchanges }: StepOutcome): InvariantMemory {
     return exchanges.length === 0 ? memory : this.checks.withExchanges(memory, exchanges);
   }
 
   /** Whether properties see any difference after a step. */
-  private isSeen(state: SystemState, { local, moment, exchanges }: Outcome): boolean {
+  private isSeen(state: SystemState, { local, moment, exchanges }: StepOutcome): boolean {
     const before = state.locals[local.node]?.seen;
     if (before?.low !== local.seen.low || before.high !== local.seen.high) return true;
     return exchanges.length > 0 || (this.checks.readsTime && moment !== state.moment);
   }
 
   /** Whether a step that leaves its node as it is only uses up a bound or a message. All that can follow can do so without it. */
-  private isIdle(state: SystemState, outcome: Outcome): boolean {
+  private isIdle(state: SystemState, outcome: StepOutcome): boolean {
     if (outcome.moment !== state.moment || outcome.hasThrown || outcome.exchanges.length > 0) return false;
     for (const message of outcome.sent) if (!this.keepsMessages || !this.holds(state, message)) return false;
     return true;
@@ -339,7 +344,7 @@ export class StateSpace {
     return others.length < most;
   }
 
-  private started(): { state: SystemState; starts: readonly Outcome[]; isViolated: boolean } {
+  private started(): { state: SystemState; starts: readonly StepOutcome[]; isViolated: boolean } {
     const { steps, symmetry } = this;
     const locals = this.subject.nodes.map((_, node) => steps.fresh(node));
     const memory = this.checks.firstMemory;
@@ -347,9 +352,9 @@ export class StateSpace {
     for (const { digests } of locals) add(sums, digests, 1);
     const used = this.limits.map(() => 0);
     let state: SystemState = { locals, network: [], used, moment: steps.firstMoment, memory, sums };
-    const starts: Outcome[] = [];
+    const starts: StepOutcome[] = [];
     for (const local of locals) {
-      const stimulus = steps.outside('start', local.node);
+      const stimulus = steps.externalStimulus('start', local.node);
       if (this.subject.nodes[local.node]?.autostart !== true) continue;
       const [outcome, cutShort] = steps.outcomes(local, stimulus, state.moment);
       if (outcome?.local.isWithin === false)

@@ -1,4 +1,4 @@
-import { WrongAssumption } from './assumptions.ts';
+import { WrongAssumptionError } from './assumptions.ts';
 import type { Assumptions } from './assumptions.ts';
 import type { Digest } from './digest.ts';
 import type { SearchedNode } from './search-subject.ts';
@@ -61,7 +61,7 @@ export class Symmetry {
   /**
    * Records that these are the images of the first one.
    *
-   * @throws {WrongAssumption} if it is known to have others
+   * @throws {WrongAssumptionError} if it is known to have others
    */
   relate<P extends Mirrored<P>>(images: readonly P[]): void {
     const isKnown = (images[0]?.images.length ?? 0) > 0;
@@ -76,7 +76,7 @@ export class Symmetry {
     }
   }
 
-  /** @throws {WrongAssumption} for the first permutation whose result does not fit */
+  /** @throws {WrongAssumptionError} for the first permutation whose result does not fit */
   expectSame<R>(results: readonly R[], fits: (result: R, permutation: number) => boolean): void {
     const wrong = this.permutations[results.findIndex((result, at) => !fits(result, at))];
     if (wrong === undefined) return;
@@ -84,7 +84,7 @@ export class Symmetry {
       to === node ? [] : [[Math.min(node, to), Math.max(node, to)] as const],
     );
     const { unlike } = this.assumptions;
-    throw new WrongAssumption({
+    throw new WrongAssumptionError({
       ...this.assumptions,
       unlike: pairs.length === 0 ? null : [...(unlike ?? []), ...pairs],
     });

@@ -1,6 +1,6 @@
 import { MILLISECOND } from '../clock/micros.ts';
 import type { Micros } from '../clock/micros.ts';
-import { someSteps } from '../plan/event-order.ts';
+import { selectSteps } from '../plan/event-order.ts';
 import type { Fault, FaultPlan, TimedFault, TimedRequest } from '../plan/fault-plan.ts';
 import { calmerProfiles } from './calmer-profile.ts';
 import { prolonged } from './retime.ts';
@@ -29,7 +29,7 @@ const requests: ListOf<SystemInput, TimedRequest> = {
 /** A run in a given order has nothing else that could be smaller. */
 const fewerSteps: InputPass = fewerItems<SystemInput, Violation, number>({
   read: ({ order = [] }) => [...order.keys()],
-  write: (input, kept) => ({ ...input, order: someSteps(input.order ?? [], kept) }),
+  write: (input, kept) => ({ ...input, order: selectSteps(input.order ?? [], kept) }),
 });
 
 /** The run ends where it fails; what would have come later is gone. */

@@ -39,7 +39,7 @@ export function limitCharts(
     const [histogram, statistics] = [histograms.get(measure), measures[measure]];
     if (histogram === undefined || limit === undefined || statistics === undefined || isShare(statistics))
       return [];
-    const { words, format } = measureFormatOf(measure);
+    const { label, format } = measureFormatOf(measure);
     const keys = STATISTICS.map(
       (name) => `<span><i class="${name}"></i> ${name} <b>${escaped(format(statistics[name]))}</b></span>`,
     );
@@ -49,7 +49,7 @@ export function limitCharts(
       `<figcaption><h2><span class="${status}">${STATUS_MARKS[status]}</span> ${escaped(title)}</h2>`,
       `<p class="legend"><span>${formatCount(statistics.n, 'sample')}</span> ${keys.join(' ')}</p></figcaption>`,
       ...plot({ histogram, statistics, limit, show: format }),
-      `<p class="axis-title">${escaped(descriptionOf(measure, properties) ?? capitalize(words))}</p>`,
+      `<p class="axis-title">${escaped(descriptionOf(measure, properties) ?? capitalize(label))}</p>`,
       ...(isCutShort
         ? ['<p class="violated">No sample exceeds the limit, but failed runs stop at the violation.</p>']
         : []),

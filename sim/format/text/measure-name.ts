@@ -14,19 +14,19 @@ export const NOT_MADE = 'not made';
 
 /** Returns the label of a measure: `status convergence` for `statusConvergenceMs`. */
 export function formatMeasure(name: string): string {
-  return measureFormatOf(name).words;
+  return measureFormatOf(name).label;
 }
 
 /**
  * Returns a measure's label and a formatter for its values. The unit is taken from the end of the name, as in
  * `failoverMs`.
  */
-export function measureFormatOf(name: string): { words: string; format: (value: number) => string } {
+export function measureFormatOf(name: string): { label: string; format: (value: number) => string } {
   const unit = /(?:Ms|Micros)$/.exec(name)?.[0];
   const label = (unit === undefined ? name : name.slice(0, -unit.length)).replace(
     /[A-Z]/g,
     (letter) => ` ${letter.toLowerCase()}`,
   );
-  if (unit === undefined) return { words: label, format: formatApproximate };
-  return { words: label, format: unit === 'Ms' ? duration : (micros) => duration(micros / 1000) };
+  if (unit === undefined) return { label, format: formatApproximate };
+  return { label, format: unit === 'Ms' ? duration : (micros) => duration(micros / 1000) };
 }

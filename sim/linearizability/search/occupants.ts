@@ -1,6 +1,6 @@
 import type { BitSets } from './bit-set.ts';
 import { clearBit, lowestBit, setBit } from './bit-set.ts';
-import type { Span, Timeline } from './timeline.ts';
+import type { OperationSpan, Timeline } from './timeline.ts';
 
 /**
  * Maps each slot to the operation that occupies it at the search's current position. A slot is a bit position
@@ -15,7 +15,7 @@ export class SlotTable<Input, Output> {
     this.timeline = timeline;
   }
 
-  arrive(index: number, { slot }: Span<Input, Output>): void {
+  arrive(index: number, { slot }: OperationSpan<Input, Output>): void {
     this.indices[slot] = index;
   }
 
@@ -33,7 +33,7 @@ export class SlotTable<Input, Output> {
   }
 
   /** Returns the operation for the lowest set bit of a word. */
-  spanOf(word: number, bits: number): Span<Input, Output> {
+  spanOf(word: number, bits: number): OperationSpan<Input, Output> {
     return this.timeline.spanAt(this.at(word, bits));
   }
 

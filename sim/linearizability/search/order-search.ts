@@ -7,7 +7,7 @@ import { STAGE } from './frame.ts';
 import type { Frame } from './frame.ts';
 import { SlotTable } from './occupants.ts';
 import { OPEN } from './timeline.ts';
-import type { Span, Timeline } from './timeline.ts';
+import type { OperationSpan, Timeline } from './timeline.ts';
 import { Path } from './path.ts';
 
 /**
@@ -86,7 +86,7 @@ export class LinearizationSearch<State, Input, Output> {
    * Backtracks to the invocation of an operation whose outcome has just become known. Dead configurations
    * stay dead, because a known outcome only removes possibilities.
    */
-  reconsider({ invokedAfter }: Span<Input, Output>): void {
+  reconsider({ invokedAfter }: OperationSpan<Input, Output>): void {
     while (!this.path.isEmpty) {
       const frame = this.path.top;
       if (frame.frontier < invokedAfter) return;
@@ -142,7 +142,7 @@ export class LinearizationSearch<State, Input, Output> {
   }
 
   /** Advances past the return of an operation that has taken effect. */
-  private passReturn(frame: Frame<State>, span: Span<Input, Output>): void {
+  private passReturn(frame: Frame<State>, span: OperationSpan<Input, Output>): void {
     const { path } = this;
     const child = path.push(frame);
     clearBit(path.bits, path.before(child) + path.words, span.slot);
@@ -212,7 +212,7 @@ export class LinearizationSearch<State, Input, Output> {
    * Whether an operation is worth trying in the current scan. It is not if an equivalent one returns earlier,
    * unless this one is required and that one is optional.
    */
-  private isBestOfKind(frame: Frame<State>, { kind, slot }: Span<Input, Output>): boolean {
+  private isBestOfKind(frame: Frame<State>, { kind, slot }: OperationSpan<Input, Output>): boolean {
     const isRequired = hasBit(this.path.bits, this.path.sets(frame), slot);
     const isKnown = this.kindSeen[kind] === this.scan;
     if (isKnown && (!isRequired || this.kindRequired[kind] === true)) return false;
@@ -266,7 +266,7 @@ export class LinearizationSearch<State, Input, Output> {
   private applyIfNoOp(
     required: number,
     state: State,
-    span: Span<Input, Output>,
+    span: OperationSpan<Input, Output>,
     budget: StepBudget,
   ): boolean {
     if (this.step(state, span, budget) !== state) return false;
@@ -276,7 +276,11 @@ export class LinearizationSearch<State, Input, Output> {
     return true;
   }
 
-  private step(state: State, { input, output }: Span<Input, Output>, budget: StepBudget): State | undefined {
+  private step(
+    state: State,
+    { input, output }: OperationSpan<Input, Output>,
+    budget: StepBudget,
+  ): State | undefined {
     budget.left -= 1;
     return this.model.step(state, input, output);
   }

@@ -1,42 +1,47 @@
 import type { SequentialModel } from '../spec/sequential-model.ts';
 
-/** Where an operation returns that has not, or never will. */
+/** The `returnsAt` of an operation that has not returned, or never will. */
 export const OPEN = 2 ** 31 - 1;
 
-/** An operation on one object, as the search needs it. */
-export interface Span<Input, Output> {
+/** An operation on one object, with the bookkeeping of the linearizability search. */
+export interface OperationSpan<Input, Output> {
   readonly input: Input;
-  /** Undefined as long as the outcome is unknown. */
+  /** The result, or undefined while the outcome is unknown. */
   output: Output | undefined;
-  /** Number of returns before its invocation. */
+  /** The number of returns that precede the operation's invocation. */
   readonly invokedAfter: number;
-  /** Number of returns before its own; {@link OPEN} while there is none. */
+  /**
+   * The number of returns that precede the operation's own return, or {@link OPEN} if it has not returned.
+   */
   returnsAt: number;
-  /** Its bit. No two operations that are under way at the same time have the same. */
+  /** The operation's bit in the sets of pending operations. Concurrent operations never share a slot. */
   readonly slot: number;
-  /** The span that had this slot before; -1 for none. */
+  /** The index of the operation that previously used this slot, or -1. */
   readonly previousInSlot: number;
-  /** It certainly has not happened. */
+  /** Whether the operation definitely had no effect. */
   failed: boolean;
   observes: boolean;
-  /** Possible in every state. */
+  /** Whether the operation is valid in every state. */
   isTotal: boolean;
   overwrites: boolean;
-  /** Operations of the same kind can stand in for each other. */
+  /** The operation's equivalence class. Operations of the same class are interchangeable. */
   kind: number;
 }
 
 /**
- * The history of one object, in terms of its returns: between one and the next nothing but invocations happens, so that
- * an operation can take effect before the n-th return if no more than n returns came before its invocation. What is
- * under way is numbered by slots, so that few bits hold which of it has taken effect (as in Lowe, "Testing for
- * linearizability", 2017).
+ * The history of one object, indexed by its returns. Only invocations occur between two returns, so an
+ * operation can take effect before the n-th return if at most n returns precede its invocation. Pending
+ * operations are assigned reusable slots, so that a few bits record which of them have taken effect (Lowe,
+ * "Testing for linearizability", 2017).
  */
 export class Timeline<State, Input, Output> {
-  readonly spans: Span<Input, Output>[] = [];
-  /** By return, which span returns. */
+  readonly spans: OperationSpan<Input, Output>[] = [];
+  /** The index of the operation that each return belongs to. */
   readonly returns: number[] = [];
-  /** By return, the first span that was invoked after the return before it; one more for what came after the last. */
+  /**
+   * For each return, the first operation that was invoked after the previous return. An extra entry covers
+   * the operations after the last return.
+   */
   private readonly firstSpans: number[] = [0];
   private readonly model: SequentialModel<State, Input, Output>;
   private readonly freeSlots: number[] = [];
@@ -47,12 +52,12 @@ export class Timeline<State, Input, Output> {
     this.model = model;
   }
 
-  /** How many slots there are. */
+  /** The number of slots, which is the largest number of concurrent operations so far. */
   get slots(): number {
     return this.lastInSlot.length;
   }
 
-  /** An operation begins; returns its number. */
+  /** Records an invocation, and returns the operation's index. */
   invoke(input: Input): number {
     const index = this.spans.length;
     const slot = this.freeSlots.pop() ?? this.lastInSlot.length;
@@ -75,7 +80,7 @@ export class Timeline<State, Input, Output> {
     return index;
   }
 
-  /** An operation has happened. */
+  /** Records that an operation returned with this output. */
   complete(index: number, output: Output): void {
     const span = this.spanAt(index);
     span.output = output;
@@ -86,7 +91,7 @@ export class Timeline<State, Input, Output> {
     this.freeSlots.push(span.slot);
   }
 
-  /** An operation has not happened. */
+  /** Records that an operation definitely had no effect. */
   fail(index: number): void {
     const span = this.spanAt(index);
     span.failed = true;
@@ -94,14 +99,14 @@ export class Timeline<State, Input, Output> {
     this.freeSlots.push(span.slot);
   }
 
-  /** The operation of that number. */
-  spanAt(index: number): Span<Input, Output> {
+  /** Returns the operation with the given index. */
+  spanAt(index: number): OperationSpan<Input, Output> {
     const span = this.spans[index];
     if (span === undefined) throw new Error(`timeline: there is no operation ${index}`);
     return span;
   }
 
-  /** The first operation that was invoked after the return before this one. */
+  /** Returns the index of the first operation that was invoked after the return that precedes `frontier`. */
   firstSpan(frontier: number): number {
     return this.firstSpans[frontier] ?? this.spans.length;
   }

@@ -1,7 +1,10 @@
 import type { History } from '../spec/history.ts';
 import type { SequentialModel } from '../spec/sequential-model.ts';
 
-/** Whether a history is linearizable, found out by trying every order of its operations, whatever their objects. */
+/**
+ * Checks whether a history is linearizable by trying every order of all its operations. It is the reference
+ * for tests.
+ */
 export function bruteForce<State, Input, Output>(
   model: SequentialModel<State, Input, Output>,
   history: History<Input, Output>,
@@ -25,7 +28,7 @@ export function bruteForce<State, Input, Output>(
   });
   const done = operations.map(() => false);
   const states = new Map<string | number, State>();
-  const place = (): boolean => {
+  const tryOrders = (): boolean => {
     if (operations.every(({ to }, i) => done[i] === true || to === Infinity)) return true;
     return operations.some(({ input, output, from }, i) => {
       if (done[i] === true) return false;
@@ -36,11 +39,11 @@ export function bruteForce<State, Input, Output>(
       if (after === undefined) return false;
       done[i] = true;
       states.set(key, after);
-      const found = place();
+      const found = tryOrders();
       done[i] = false;
       states.set(key, before);
       return found;
     });
   };
-  return place();
+  return tryOrders();
 }

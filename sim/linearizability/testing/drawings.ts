@@ -6,82 +6,91 @@ import type { RegisterInput, RegisterOutput } from '../models/register.ts';
 import { register } from '../models/register.ts';
 import type { Scalar, ScalarState } from '../models/scalar.ts';
 import { ANYTHING } from '../models/scalar.ts';
-import type { Dice, Drawing } from './random-history.ts';
+import type { RandomInt, OperationGenerator } from './random-history.ts';
 
-/** How much there is to choose from. */
-interface Choice {
+/** The numbers of distinct values and keys that random operations use. */
+interface Cardinalities {
   readonly values: number;
   readonly keys: number;
 }
 
-/** Reads and writes. */
-export function drawnRegister({ values, keys }: Choice): Drawing<ScalarState, RegisterInput, RegisterOutput> {
+/** Returns a generator of random reads and writes of a register. */
+export function registerGenerator({
+  values,
+  keys,
+}: Cardinalities): OperationGenerator<ScalarState, RegisterInput, RegisterOutput> {
   return {
     model: register,
-    input: (dice) =>
-      dice(2) === 0
-        ? { kind: 'read', key: dice(keys) }
-        : { kind: 'write', key: dice(keys), value: dice(values) },
-    answer: (state, { kind }) => (kind === 'read' ? scalar(state) : null),
-    guess: (dice, { kind }) => (kind === 'read' ? valueOrNone(dice, values) : null),
+    input: (randomInt) =>
+      randomInt(2) === 0
+        ? { kind: 'read', key: randomInt(keys) }
+        : { kind: 'write', key: randomInt(keys), value: randomInt(values) },
+    result: (state, { kind }) => (kind === 'read' ? scalar(state) : null),
+    guess: (randomInt, { kind }) => (kind === 'read' ? valueOrNone(randomInt, values) : null),
   };
 }
 
-/** As Jepsen draws them: a third each of reads, writes, and comparisons that seldom match. */
-export function drawnCompareAndSet({
+/**
+ * Returns a generator of register operations as in Jepsen: one third each of reads, writes, and
+ * compare-and-sets that rarely match.
+ */
+export function compareAndSetGenerator({
   values,
   keys,
-}: Choice): Drawing<ScalarState, CompareAndSetInput, CompareAndSetOutput> {
+}: Cardinalities): OperationGenerator<ScalarState, CompareAndSetInput, CompareAndSetOutput> {
   return {
     model: compareAndSetRegister,
-    input(dice) {
-      const key = dice(keys);
-      switch (dice(3)) {
+    input(randomInt) {
+      const key = randomInt(keys);
+      switch (randomInt(3)) {
         case 0:
           return { kind: 'read', key };
         case 1:
-          return { kind: 'write', key, value: dice(values) };
+          return { kind: 'write', key, value: randomInt(values) };
         default:
-          return { kind: 'compare-and-set', key, from: dice(values), to: dice(values) };
+          return { kind: 'compare-and-set', key, from: randomInt(values), to: randomInt(values) };
       }
     },
-    answer(state, input) {
+    result(state, input) {
       if (input.kind === 'read') return scalar(state);
       return input.kind === 'write' ? null : state === input.from;
     },
-    guess(dice, { kind }) {
-      if (kind === 'read') return valueOrNone(dice, values);
-      return kind === 'write' ? null : dice(2) === 0;
+    guess(randomInt, { kind }) {
+      if (kind === 'read') return valueOrNone(randomInt, values);
+      return kind === 'write' ? null : randomInt(2) === 0;
     },
   };
 }
 
-/** Gets, puts and appends of single letters. */
-export function drawnKeyValue({ values, keys }: Choice): Drawing<ScalarState, KeyValueInput, KeyValueOutput> {
-  const letter = (dice: Dice): string => String.fromCharCode(97 + dice(values));
+/** Returns a generator of random gets, puts and appends of single letters. */
+export function keyValueGenerator({
+  values,
+  keys,
+}: Cardinalities): OperationGenerator<ScalarState, KeyValueInput, KeyValueOutput> {
+  const letter = (randomInt: RandomInt): string => String.fromCharCode(97 + randomInt(values));
   return {
     model: keyValueStore,
-    input(dice) {
-      const key = dice(keys);
-      switch (dice(3)) {
+    input(randomInt) {
+      const key = randomInt(keys);
+      switch (randomInt(3)) {
         case 0:
           return { kind: 'get', key };
         case 1:
-          return { kind: 'put', key, value: letter(dice) };
+          return { kind: 'put', key, value: letter(randomInt) };
         default:
-          return { kind: 'append', key, value: letter(dice) };
+          return { kind: 'append', key, value: letter(randomInt) };
       }
     },
-    answer: (state, { kind }) => (kind === 'get' ? scalar(state) : null),
-    guess(dice, { kind }) {
+    result: (state, { kind }) => (kind === 'get' ? scalar(state) : null),
+    guess(randomInt, { kind }) {
       if (kind !== 'get') return null;
-      return Array.from({ length: dice(3) }, () => letter(dice)).join('') || null;
+      return Array.from({ length: randomInt(3) }, () => letter(randomInt)).join('') || null;
     },
   };
 }
 
-function valueOrNone(dice: Dice, values: number): Scalar {
-  const value = dice(values + 1);
+function valueOrNone(randomInt: RandomInt, values: number): Scalar {
+  const value = randomInt(values + 1);
   return value === values ? null : value;
 }
 
