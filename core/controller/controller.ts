@@ -76,7 +76,7 @@ function start(
     settled: port.settled,
     view: null,
   });
-  port.moved = true;
+  port.events.emit({ kind: 'view-changed' });
   return runComponentRequests(started, now, port);
 }
 

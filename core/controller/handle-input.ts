@@ -106,7 +106,7 @@ function onTimer(state: ControllerState, timer: number, now: Micros, port: Port)
     case BEAT: {
       const context = statusContext(state, now);
       const after = onBeat(state.status, context, port);
-      if (hasAwaitedInVain(state, now)) port.moved = true;
+      if (hasAwaitedInVain(state, now)) port.events.emit({ kind: 'view-changed' });
       return withStatus(state, reconciled(after, context, causeOf(state.status, after), port));
     }
     case EXPIRY:
@@ -187,45 +187,45 @@ function onRequest(
   }
 }
 
-/** Runs the requests between components that are queued in `port`, until none is left. */
+/**
+ * Handles the queued component events, including those that the handlers emit, until none is left. Events for Raft
+ * come first. The cluster view is recomputed last, so that it reflects the whole step.
+ */
 export function runComponentRequests(state: ControllerState, now: Micros, port: Port): ControllerState {
+  const { events } = port;
   let next = state;
-  for (;;) {
-    if (port.restarted !== null) {
-      const { restarted } = port;
-      port.restarted = null;
-      next = afterRaftStep(next, restarted, now, port);
+  while (!events.isEmpty()) {
+    const restart = events.take('raft-restarted').at(-1);
+    if (restart !== undefined) {
+      next = afterRaftStep(next, restart.raft, now, port);
       if (next.cluster === 0) next = withStatus(next, withoutPeers(next.status));
-      // A member learns from heartbeats which nodes are online, a blank node from gossip: the source has changed.
-      port.moved = true;
-    } else if (port.asks !== null) {
-      const { asks } = port;
-      port.asks = null;
-      for (const { id, body } of asks) next = stepRaft(next, { kind: 'request', id, body }, now, port);
-    } else if (port.answers !== null) {
-      const { answers } = port;
-      port.answers = null;
-      for (const { asker, token, answer } of answers) {
+      // A member learns from heartbeats which nodes are online, and a blank node from gossip, so the view may differ.
+      events.emit({ kind: 'view-changed' });
+    } else if (events.has('raft-request')) {
+      for (const { id, body } of events.take('raft-request')) {
+        next = stepRaft(next, { kind: 'request', id, body }, now, port);
+      }
+    } else if (events.has('raft-response')) {
+      for (const { component, token, response } of events.take('raft-response')) {
         const controller = controllerContext(next, now);
-        const membership = onRaftAnswered(next.membership, asker, token, answer, controller, port);
+        const membership = onRaftAnswered(next.membership, component, token, response, controller, port);
         next = withMembership(next, membership, controller, port);
       }
-    } else if (port.proposals !== null) {
-      const commands = port.proposals;
-      port.proposals = null;
+    } else if (events.has('proposal')) {
+      const commands = events.take('proposal').map(({ command }) => command);
       next = afterRaftStep(next, next.fixed.process.propose(next.raft, commands, now, port), now, port);
-    } else if (port.repairs) {
-      port.repairs = false;
+    } else if (events.consume('leaderless-threshold')) {
       const controller = controllerContext(next, now);
       next = withMembership(next, searchAgain(next.membership, controller, port), controller, port);
-    } else if (port.turned) {
-      port.turned = false;
+    } else if (events.consume('peer-status-changed')) {
       const controller = controllerContext(next, now);
       next = withMembership(next, checkPreference(next.membership, controller, port), controller, port);
     } else {
-      return port.moved || isReportDue(next, now) ? reportViewChanges(next, now, port) : next;
+      // Only `view-changed` and `voted` can remain, and neither causes further events.
+      break;
     }
   }
+  return events.has('view-changed') || isReportDue(next, now) ? reportViewChanges(next, now, port) : next;
 }
 
 /** Updates the cluster view and emits a cluster event for each change. */
@@ -285,7 +285,7 @@ function afterRaftStep(
   }
   const { fixed, membership, cluster, view } = state;
   if (isSeen(before, raft)) {
-    port.moved = true;
+    port.events.emit({ kind: 'view-changed' });
     const { index } = committedConfiguration(raft);
     // A configuration in the snapshot is known to be committed without a separate record.
     if (index > port.settled && index > raft.durable.snapshot.index) port.saveSettled(index);
@@ -364,7 +364,9 @@ function withMembership(
   port: Port,
 ): ControllerState {
   const settled = settleMembership(changed, controller, port);
-  const membership = port.voted ? withParts(settled, { joining: hasVoted(settled.joining) }) : settled;
+  const membership = port.events.has('voted')
+    ? withParts(settled, { joining: hasVoted(settled.joining) })
+    : settled;
   if (membership === state.membership && port.saved === state.saved) return state;
   const { fixed, raft, status, leaderless, view } = state;
   const { joining, founding } = state.membership;

@@ -6,10 +6,10 @@ import type {
   MembershipChange,
   RaftNote,
   RaftOutbox,
-  RaftRequest,
   RaftResponse,
-  RaftState,
 } from '../raft/index.ts';
+import { ComponentEventQueue } from './component-events.ts';
+import type { ComponentRequest, RequestingComponent } from './component-events.ts';
 import type { Contact, DiscoveryOutbox } from './discovery/index.ts';
 import type { EvictionOutbox } from './eviction/index.ts';
 import type { Charter, FoundingDurable, FoundingOutbox } from './founding/index.ts';
@@ -24,12 +24,11 @@ import type {
   MembershipNote,
   MembershipResponse,
 } from './message.ts';
-import type { OperateOutbox, PreferredOutbox, RaftAnswer } from './operating/index.ts';
+import type { OperateOutbox, PreferredOutbox } from './operating/index.ts';
 import { replicatedMachine } from './replicated/replicated.ts';
 import type { Replicated, StatusAudit } from './replicated/replicated.ts';
 import type { ControllerDurable, ControllerFixed } from './state.ts';
 import type { StatusOutbox } from './status/status.ts';
-import type { ClusterEvent } from './viewing/index.ts';
 import {
   BEAT,
   DISCOVERY,
@@ -43,6 +42,7 @@ import {
   PREFERENCE,
   REPAIR,
 } from './timers.ts';
+import type { ClusterEvent } from './viewing/index.ts';
 
 /** The outbox for a controller's effects. */
 export type ControllerOutbox = Outbox<
@@ -52,28 +52,12 @@ export type ControllerOutbox = Outbox<
   ControllerNote
 >;
 
-/** The membership component that makes a request to Raft. */
-export type Asker = 'joining' | 'operating' | 'eviction' | 'preference';
-
-/** A component's request to Raft, with the id that routes the response. */
-export interface Asked {
-  readonly id: number;
-  readonly body: Extract<RaftRequest<Replicated>, { readonly kind: 'change' | 'transfer' }>;
-}
-
-/** Raft's response to a component's request. */
-export interface Answered {
-  readonly asker: Asker;
-  readonly token: number;
-  readonly answer: RaftAnswer;
-}
-
 /** Request id of this node's own join request: no client waits for the response. */
 export const OWN_JOIN = -1;
 
 /** Base of the ids of a controller's requests to its own Raft, one per component, above all other request ids. */
 const INTERNAL = 2 ** 52;
-const ASKERS: readonly Asker[] = ['joining', 'operating', 'eviction', 'preference'];
+const COMPONENTS: readonly RequestingComponent[] = ['joining', 'operating', 'eviction', 'preference'];
 
 /** Whether the controller itself made the request to its Raft: no client waits for the answer. */
 export function isInternal(request: number): boolean {
@@ -97,31 +81,8 @@ export class Port
     EvictionOutbox,
     PreferredOutbox
 {
-  /**
-   * Commands to propose to Raft. `asks` and `answers` queue the components' other requests to Raft, and its
-   * responses.
-   */
-  proposals: Replicated['Command'][] | null = null;
-  asks: Asked[] | null = null;
-  answers: Answered[] | null = null;
-  /** Raft's new state, if it was restarted with another disk. */
-  restarted: RaftState<Replicated> | null = null;
-  /** Discovery must restart: a leaderless episode has reached a threshold. */
-  repairs = false;
-  /** The cluster view may have changed and must be recomputed. */
-  moved = false;
-  /** A peer went online or offline: the preferred-leader check must run again. */
-  turned = false;
-  /** The `voted` flag of the join state was persisted in this step. */
-  voted = false;
-  /** Nodes that discovery has contacted, to pass on to bootstrap and gossip. */
-  contacts: Contact[] | null = null;
-  /** A node through which a cluster can be joined; -1 for none. */
-  through = -1;
-  /** This node's own join request has completed. */
-  answered = false;
-  /** This node has left its cluster and is uninitialized again. */
-  unbound = false;
+  /** The events that components have emitted for each other in this step, until they are handled. */
+  readonly events = new ComponentEventQueue();
   /** The membership state as last persisted. `settled` is the highest configuration index persisted as committed. */
   saved: MembershipDurable;
   settled: LogIndex;
@@ -171,7 +132,7 @@ export class Port
       const { incarnation, serial, reservation, cluster, ticket, index, contacts } = joining;
       const slice = { incarnation, serial, reservation, cluster, ticket, index, contacts, voted: true };
       this.saved = { founding, joining: slice };
-      this.voted = true;
+      this.events.emit({ kind: 'voted' });
     }
     this.write();
   }
@@ -222,20 +183,20 @@ export class Port
     this.disk = initialDurable(members, this.disk.incarnation, replicatedMachine);
     this.write();
     const disk = { kind: 'durable', durable: this.disk } as const;
-    this.restarted = this.fixed.process.start(this.self, disk, this.disk.incarnation, this.now, this);
+    const raft = this.fixed.process.start(this.self, disk, this.disk.incarnation, this.now, this);
+    this.events.emit({ kind: 'raft-restarted', raft });
   }
 
-  joinFounded({ founders: [first] }: Charter): void {
-    if (first !== undefined) this.through = first.node;
+  joinFounded({ founders }: Charter): void {
+    if (founders.length > 0) this.events.emit({ kind: 'cluster-found' });
   }
 
-  joinThrough(contact: Contact): void {
-    this.through = contact.node;
+  joinThrough(): void {
+    this.events.emit({ kind: 'cluster-found' });
   }
 
   contacted(contact: Contact): void {
-    if (this.contacts === null) this.contacts = [contact];
-    else this.contacts.push(contact);
+    this.events.emit({ kind: 'contacted', contact });
   }
 
   bind(_cluster: number, ticket: number, slice: JoinSlice): void {
@@ -243,7 +204,7 @@ export class Port
   }
 
   unbind(slice: JoinSlice): void {
-    this.unbound = true;
+    this.events.emit({ kind: 'unbound' });
     this.restartRaft(slice.incarnation, slice);
   }
 
@@ -252,7 +213,8 @@ export class Port
     this.saved = { founding: this.saved.founding, joining: slice };
     // The committed index belonged to the discarded Raft state.
     this.settled = 0;
-    this.restarted = this.fixed.process.start(this.self, { kind: 'blank' }, incarnation, this.now, this);
+    const raft = this.fixed.process.start(this.self, { kind: 'blank' }, incarnation, this.now, this);
+    this.events.emit({ kind: 'raft-restarted', raft });
   }
 
   setTimer(timer: number, min: Micros, max: Micros): void {
@@ -264,18 +226,16 @@ export class Port
   }
 
   respond(request: number, body: RaftResponse<Replicated> | MembershipResponse): void {
-    const asker = ASKERS[request - INTERNAL];
-    if (request === OWN_JOIN) this.answered = true;
-    else if (asker === undefined) this.out.respond(request, body);
+    const component = COMPONENTS[request - INTERNAL];
+    if (request === OWN_JOIN) this.events.emit({ kind: 'own-join-completed' });
+    else if (component === undefined) this.out.respond(request, body);
     else if (body.kind === 'changed' || body.kind === 'transferred' || body.kind === 'refused') {
-      const answer = { asker, token: body.tag, answer: body };
-      if (this.answers === null) this.answers = [answer];
-      else this.answers.push(answer);
+      this.events.emit({ kind: 'raft-response', component, token: body.tag, response: body });
     }
   }
 
   note(observation: RaftNote | MembershipNote): void {
-    if (observation.kind === 'gossip') this.moved = true;
+    if (observation.kind === 'gossip') this.events.emit({ kind: 'view-changed' });
     this.out.note(observation);
   }
 
@@ -283,18 +243,16 @@ export class Port
     this.out.halt(reason);
   }
 
-  askChange(asker: Asker, token: number, change: MembershipChange): void {
-    this.ask(asker, { kind: 'change', tag: token, change });
+  askChange(component: RequestingComponent, token: number, change: MembershipChange): void {
+    this.ask(component, { kind: 'change', tag: token, change });
   }
 
-  askTransfer(asker: Asker, token: number, target: NodeId | null): void {
-    this.ask(asker, { kind: 'transfer', tag: token, target });
+  askTransfer(component: RequestingComponent, token: number, target: NodeId | null): void {
+    this.ask(component, { kind: 'transfer', tag: token, target });
   }
 
-  private ask(asker: Asker, body: Asked['body']): void {
-    const asked = { id: INTERNAL + ASKERS.indexOf(asker), body };
-    if (this.asks === null) this.asks = [asked];
-    else this.asks.push(asked);
+  private ask(component: RequestingComponent, body: ComponentRequest): void {
+    this.events.emit({ kind: 'raft-request', id: INTERNAL + COMPONENTS.indexOf(component), body });
   }
 
   recordBound({ node, incarnation, address }: BoundRecord): void {
@@ -312,13 +270,12 @@ export class Port
   }
 
   propose(command: Replicated['Command']): void {
-    if (this.proposals === null) this.proposals = [command];
-    else this.proposals.push(command);
+    this.events.emit({ kind: 'proposal', command });
   }
 
   localStatus(node: NodeId, online: boolean, age: Micros): void {
-    this.moved = true;
-    this.turned = true;
+    this.events.emit({ kind: 'view-changed' });
+    this.events.emit({ kind: 'peer-status-changed' });
     this.out.note({ kind: 'local-status', node, online, age });
   }
 
@@ -327,7 +284,7 @@ export class Port
   }
 
   report(level: 'warning' | 'critical', timeSinceLeader: Micros): void {
-    this.repairs = true;
+    this.events.emit({ kind: 'leaderless-threshold' });
     this.out.note({ kind: 'leaderless', level, timeSinceLeader });
   }
 

@@ -1,6 +1,8 @@
 import type { NodeId } from '../../process/process.ts';
 import { leaseUntil, memberWithId } from '../../raft/index.ts';
 import type { RaftState } from '../../raft/index.ts';
+import { NOTHING_ASKED } from '../asking/asked.ts';
+import type { RequestingComponent } from '../component-events.ts';
 import {
   discoveryDue,
   onDiscoveryMessage,
@@ -9,14 +11,14 @@ import {
   stopSearching,
 } from '../discovery/index.ts';
 import type { Contact } from '../discovery/index.ts';
-import { evictionDue, introduced, NO_EVICTIONS, sighted } from '../eviction/index.ts';
+import { NO_EVICTIONS, evictionDue, introduced, sighted } from '../eviction/index.ts';
 import {
+  UNFOUNDED,
   contactSeen,
   foundingDue,
   onFoundingMessage,
   onInit,
   startFounding,
-  UNFOUNDED,
 } from '../founding/index.ts';
 import { gossipDue, onGossipMessage, onIntroduction, startGossip } from '../gossip/index.ts';
 import {
@@ -28,6 +30,8 @@ import {
   startJoining,
 } from '../joining/index.ts';
 import type { ChangeAnswer, JoinRequest } from '../joining/index.ts';
+import { NOT_LEADING } from '../joining/leading.ts';
+import type { ControllerMessage } from '../message.ts';
 import {
   NO_OPERATIONS,
   NO_PREFERENCE,
@@ -39,16 +43,9 @@ import {
   preferredDue,
 } from '../operating/index.ts';
 import type { RaftAnswer } from '../operating/index.ts';
-import type { ControllerMessage } from '../message.ts';
-import { withGossip, withParts } from './membership-state.ts';
-import type {
-  MembershipDurable,
-  MembershipMessage,
-  MembershipState,
-  MembershipRequest,
-} from './membership-state.ts';
 import { OWN_JOIN } from '../port.ts';
-import type { Asker, Port } from '../port.ts';
+import type { Port } from '../port.ts';
+import type { Replicated } from '../replicated/replicated.ts';
 import {
   ControllerJoinContext,
   ControllerOperateContext,
@@ -61,9 +58,13 @@ import {
   preferredContext,
 } from './controller-context.ts';
 import type { ControllerContext } from './controller-context.ts';
-import type { Replicated } from '../replicated/replicated.ts';
-import { NOT_LEADING } from '../joining/leading.ts';
-import { NOTHING_ASKED } from '../asking/asked.ts';
+import { withGossip, withParts } from './membership-state.ts';
+import type {
+  MembershipDurable,
+  MembershipMessage,
+  MembershipRequest,
+  MembershipState,
+} from './membership-state.ts';
 
 /** The timers of the membership components. */
 export type MembershipTimer =
@@ -215,13 +216,13 @@ export function onMembershipRequest(
 /** Dispatches Raft's response to the component that made the request. */
 export function onRaftAnswered(
   state: MembershipState,
-  asker: Asker,
+  component: RequestingComponent,
   token: number,
   answer: RaftAnswer,
   controller: ControllerContext,
   port: Port,
 ): MembershipState {
-  switch (asker) {
+  switch (component) {
     case 'joining': {
       const told = changeAnswerOf(answer);
       if (told === null) return state;
@@ -379,20 +380,17 @@ export function settleMembership(
   controller: ControllerContext,
   port: Port,
 ): MembershipState {
-  let next = port.answered ? withParts(state, { joins: false }) : state;
+  const { events } = port;
+  if (events.isEmpty()) return state;
+  let next = events.consume('own-join-completed') ? withParts(state, { joins: false }) : state;
   // The node is uninitialized again, and no other node may ever contact it.
-  if (port.unbound) next = searchAgain(next, controller, port);
-  for (const contact of port.contacts ?? []) {
+  if (events.consume('unbound')) next = searchAgain(next, controller, port);
+  for (const { contact } of events.take('contacted')) {
     const founding = contactSeen(next.founding, contact, foundingContext(next, controller), port);
     const gossip = onIntroduction(next.gossip, contact, gossipContext(next, controller), port);
     next = withParts(next, { founding, gossip });
   }
-  if (port.through >= 0) next = requestJoin(next, controller, port);
-  port.answered = false;
-  port.unbound = false;
-  port.contacts = null;
-  port.through = -1;
-  return next;
+  return events.consume('cluster-found') ? requestJoin(next, controller, port) : next;
 }
 
 /** An uninitialized node has found a cluster: submits its own join request, unless one is pending. */
@@ -401,7 +399,6 @@ function requestJoin(state: MembershipState, controller: ControllerContext, port
   if (state.joins || ownCluster(state, self) !== 0) return state;
   const { address, joinAs } = controller.settings;
   const request: JoinRequest = { kind: 'join', tag: 0, node: self, address, suffrage: joinAs };
-  port.answered = false;
   const joining = onJoinRequest(
     state.joining,
     OWN_JOIN,
@@ -409,7 +406,7 @@ function requestJoin(state: MembershipState, controller: ControllerContext, port
     new ControllerJoinContext(state, controller),
     port,
   );
-  return withParts(state, { joining, joins: !port.answered });
+  return withParts(state, { joining, joins: !port.events.consume('own-join-completed') });
 }
 
 /** Starts the membership components from the persisted state: joining, bootstrap, gossip and discovery. */
