@@ -1,6 +1,9 @@
 import type { ControllerResponse } from './message.ts';
 
-/** OpenZiti's error for a request that only a leader can serve, while there is none; the client may repeat it. */
+/**
+ * OpenZiti's API error for a request that only a leader can serve, while the cluster has no leader. The
+ * client may retry.
+ */
 export interface ApiError {
   readonly status: 503;
   readonly code: 'CLUSTER_NO_LEADER';
@@ -14,8 +17,8 @@ const NO_LEADER: ApiError = {
 };
 
 /**
- * The API error for a response that was refused because there is no leader, distinct from all other errors (OpenZiti
- * #2738); else null.
+ * Returns the `CLUSTER_NO_LEADER` API error if the response is a refusal for lack of a leader, and null
+ * otherwise. Clients can thus distinguish this case from all other errors (OpenZiti #2738).
  */
 export function noLeaderError(response: ControllerResponse): ApiError | null {
   switch (response.kind) {

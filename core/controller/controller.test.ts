@@ -21,7 +21,7 @@ const UNTOLD = {
   untold: [],
 };
 
-/** The only member of its cluster, as leader. */
+/** Returns a controller that is the leader and only member of its cluster. */
 function soleLeader(): ControllerState {
   const raft = initialDurable([{ id: 0, incarnation: 1, suffrage: 'voter' }], 1, replicatedMachine);
   const { joining } = blankMembership(1);
@@ -33,7 +33,7 @@ function soleLeader(): ControllerState {
   return process.step(started, { kind: 'timer', timer: 0 }, raftOptions.heartbeatTimeout, silent);
 }
 
-/** What a controller answers to one request, and the state that follows. */
+/** Sends one request to a controller, and returns its response and its next state. */
 function asked(
   state: ControllerState,
   body: Parameters<typeof process.step>[1] & { kind: 'request' },
@@ -60,7 +60,7 @@ function settledDisk(removed: boolean): { readonly disk: ControllerDurable } {
 }
 
 describe('a controller', () => {
-  it('refuses membership changes that bypass validation (S2.4): Raft is not asked', () => {
+  it('refuses membership changes that bypass validation, without passing them to Raft (S2.4)', () => {
     const leader = soleLeader();
     expect(leader.raft.role.kind).toBe('leader');
     const change = { kind: 'add', id: 5, incarnation: 6, as: 'staging' } as const;
@@ -74,7 +74,7 @@ describe('a controller', () => {
     }
   });
 
-  it('that is blank again watches no peers, and searches for a cluster at once', () => {
+  it('stops monitoring peers and searches for a cluster at once when it becomes uninitialized again', () => {
     const members = [
       { id: 0, incarnation: 1, suffrage: 'voter' },
       { id: 1, incarnation: 50, suffrage: 'learner' },
@@ -103,7 +103,7 @@ describe('a controller', () => {
     expect(greeted.sort()).toEqual([0, 2]);
   });
 
-  it('reports a new member as disconnected only if it stays unproven, and goes by gossip again when it is removed', () => {
+  it('reports a new member as disconnected only if it never responds, and relies on gossip again after its removal', () => {
     const events: string[] = [];
     let ticket = 0;
     const out: Outbox<ControllerMessage, unknown, unknown, ControllerNote> = {
@@ -141,7 +141,7 @@ describe('a controller', () => {
     expect(events).toEqual(['peer.connected', 'peer.disconnected', 'peer.connected']);
   });
 
-  it('compares anew in its repair task, which goes on for ever (S1.4)', () => {
+  it('reconciles the status records in every run of its periodic repair task (S1.4)', () => {
     const members = [
       { id: 0, incarnation: 1, suffrage: 'voter' },
       { id: 1, incarnation: 2, suffrage: 'voter' },
@@ -170,7 +170,8 @@ describe('a controller', () => {
     const heard = { echo: 500, latest: 500, held: 0, preferred: false, view: null };
     const message = { kind: 'heartbeat', incarnation: 2, to: 1, sentAt: 0, ...heard } as const;
     state = process.step(state, { kind: 'receive', from: 1, message }, 1000, out);
-    // The record says nothing of a member that is seen to be online: the leader is asked at once, and then every time.
+    // There is no replicated record for a member that is online, so a sync request is sent at once and in
+    // every repair run.
     expect(sent).toMatchObject([{ kind: 'sync-request', nodes: [1], periodic: false }]);
     for (let turn = 1; turn <= 2; turn += 1) {
       sent.length = timers.length = 0;
@@ -181,7 +182,7 @@ describe('a controller', () => {
     }
   });
 
-  it('turns to all members at once when it warns that there is no leader (S4.5)', () => {
+  it('contacts all members at once when it warns that there is no leader (S4.5)', () => {
     const members = [0, 1, 2].map((id) => ({ id, incarnation: id + 1, suffrage: 'voter' as const }));
     const { joining } = blankMembership(1);
     const durable = {
@@ -201,7 +202,7 @@ describe('a controller', () => {
     expect(done).toEqual(['warning', 'hello to 1', 'hello to 2']);
   });
 
-  it('lets no cluster into a blank node that was not bound to it: Raft hears nothing', () => {
+  it('does not pass Raft messages to Raft while it is uninitialized', () => {
     const blank = process.start(0, { kind: 'blank' }, 4, 0, silent);
     const message = {
       kind: 'append',
@@ -217,7 +218,7 @@ describe('a controller', () => {
     expect(process.step(blank, { kind: 'receive', from: 1, message }, 1, silent)).toBe(blank);
   });
 
-  it('OpenZiti #3501: lists the latest members that it knew of before its restart, though Raft has forgotten the commit index', () => {
+  it('OpenZiti #3501: lists the latest known members after a restart, although Raft has forgotten the commit index', () => {
     const { disk } = settledDisk(false);
     const restarted = process.start(0, { kind: 'durable', durable: { ...disk, settled: 2 } }, 9, 0, silent);
     expect(restarted.raft.commit).toBe(1);
@@ -228,7 +229,7 @@ describe('a controller', () => {
     expect(listControllers(unsettled).map(({ id }) => id)).toEqual([0, 1]);
   });
 
-  it('OpenZiti #2906: that knows of its removal lists no members, and reports none', () => {
+  it('OpenZiti #2906: lists and reports no members once it knows of its own removal', () => {
     const { disk } = settledDisk(true);
     const events: unknown[] = [];
     const out = { ...silent, note: (note: unknown): void => void events.push(note) };
@@ -238,7 +239,7 @@ describe('a controller', () => {
     expect(events).toMatchObject([{ kind: 'cluster-event', event: { eventType: 'state.is_leaderless' } }]);
   });
 
-  it('keeps which configuration is committed before it tells of it, and none that its snapshot holds', () => {
+  it('saves the index of a committed configuration before revealing it, unless the snapshot already holds it', () => {
     const done: string[] = [];
     const out: Outbox<unknown, ControllerDurable, unknown, ControllerNote> = {
       ...silent,
@@ -265,7 +266,7 @@ describe('a controller', () => {
     expect(done).toEqual(['tells 1', 'keeps 2', 'tells 2']);
   });
 
-  it('keeps the incarnation of its disk from the first start on, in the very first image', () => {
+  it("saves its disk's incarnation in the very first save after its first start", () => {
     const images: unknown[] = [];
     process.start(0, { kind: 'blank' }, 4, 0, { ...silent, save: (image) => void images.push(image) });
     expect(images).toMatchObject([{ raft: { incarnation: 4 }, membership: { joining: { incarnation: 4 } } }]);

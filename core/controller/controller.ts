@@ -16,9 +16,9 @@ import type { ControllerDurable, ControllerFixed, ControllerState } from './stat
 import { startStatus } from './status/status.ts';
 import { CONTROLLER_TIMERS } from './timers.ts';
 
-/** One controller, as a pure state machine: both functions depend on nothing but their arguments. */
+/** A controller as a pure state machine: `start` and `step` depend only on their arguments. */
 export interface ControllerProcess {
-  /** Names of the timers; a timer is its position in this list. */
+  /** The names of the controller's timers. A timer's id is its position in this list. */
   readonly timers: readonly string[];
   start(
     self: NodeId,
@@ -30,7 +30,9 @@ export interface ControllerProcess {
   step(state: ControllerState, input: ControllerInput, now: Micros, out: ControllerOutbox): ControllerState;
 }
 
-/** A controller of an OpenZiti-like cluster. Throws a `RangeError` for settings that Raft cannot work with. */
+/**
+ * Creates a controller of an OpenZiti-like cluster. Throws a `RangeError` if the Raft options are invalid.
+ */
 export function controller(settings: ControllerSettings): ControllerProcess {
   const process = raftProcess(settings.raft, replicatedMachine);
   return {

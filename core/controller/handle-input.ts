@@ -34,7 +34,7 @@ import { ownCluster } from './membership/controller-context.ts';
 import type { ControllerContext } from './membership/controller-context.ts';
 import type { StatusState } from './status/status-state.ts';
 
-/** Dispatches an input to its component. Requests to other components are queued in `port`. */
+/** Dispatches an input to the component that handles it. Events for other components are queued in `port`. */
 export function handleInput(
   state: ControllerState,
   input: ControllerInput,
@@ -86,7 +86,9 @@ function onMessage(
   }
 }
 
-/** With eviction enabled, a leader records every message from a member as a contact. */
+/**
+ * Records a message from a member as its last contact, if this node is the leader and eviction is enabled.
+ */
 function noteSighting(
   state: ControllerState,
   from: NodeId,
@@ -167,7 +169,8 @@ function onRequest(
       return stepRaft(state, { kind: 'request', id, body }, now, port);
     case 'change':
     case 'transfer': {
-      // Each new member is validated first: only this controller may send these requests to Raft.
+      // Clients may not send these requests to Raft directly, because every new member must be validated
+      // first.
       const { tag } = body;
       out.respond(id, { kind: 'refused', tag, reason: 'INVALID_CHANGE', leader: state.raft.leader });
       return state;
@@ -330,23 +333,23 @@ function isSeen(before: RaftState<Replicated>, after: RaftState<Replicated>): bo
   );
 }
 
-/** Whether this controller belongs to a cluster, and has not learnt that it was removed. */
+/** Returns whether this controller belongs to a cluster and has not learned that it was removed. */
 export function isInitialised(raft: RaftState<Replicated>): boolean {
   return raft.configuration.members.length > 0 && !raft.durable.removed;
 }
 
-/** The context of the status component. */
+/** Returns the part of the controller's state that the status component reads. */
 function statusContext(state: ControllerState, now: Micros): StatusContext {
   return { raft: state.raft, settled: state.settled, settings: state.fixed.settings, now };
 }
 
-/** The context of the membership components. */
+/** Returns the part of the controller's state that the membership components read. */
 function controllerContext(state: ControllerState, now: Micros): ControllerContext {
   const { fixed, raft, status } = state;
   return { settings: fixed.settings, raft, status, startIncarnation: fixed.startIncarnation, now };
 }
 
-/** Replaces the status component's state. */
+/** Returns the controller's state with the status component's state replaced. */
 function withStatus(state: ControllerState, status: StatusState): ControllerState {
   if (status === state.status) return state;
   const { fixed, raft, leaderless, membership, cluster, saved, settled, view } = state;
@@ -354,8 +357,8 @@ function withStatus(state: ControllerState, status: StatusState): ControllerStat
 }
 
 /**
- * Replaces the membership state, runs the notifications queued between its components, and updates the saved state
- * and the cluster id.
+ * Replaces the membership state, handles the events queued between its components, and updates the saved
+ * state and the cluster id.
  */
 function withMembership(
   state: ControllerState,

@@ -4,7 +4,10 @@ import type { ControllerState } from './state.ts';
 import { isOnline, isOnlineLocally } from './status/status.ts';
 import { isPreferred } from './viewing/index.ts';
 
-/** `list controllers`, as this controller answers it: the members as far as it knows, each with both records. */
+/**
+ * Returns this controller's response to `list controllers`: the members that it knows, each with its local
+ * and its replicated status.
+ */
 export function listControllers(state: ControllerState): readonly ListedController[] {
   const { raft, status } = state;
   const self = raft.fixed.self;

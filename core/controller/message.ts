@@ -48,13 +48,13 @@ export type ControllerResponse =
   | MembersResponse
   | MembershipResponse;
 
-/** `list controllers`, served by any controller from its local state. */
+/** The `list controllers` request, which any controller serves from its local state. */
 interface ListRequest {
   readonly kind: 'list-controllers';
   readonly tag: number;
 }
 
-/** The members of the applied configuration. */
+/** The response to `list controllers`, with one row per member. */
 interface ListResponse {
   readonly kind: 'controllers';
   readonly tag: number;
@@ -71,11 +71,16 @@ export interface ListedController {
   readonly isVoter: boolean;
   readonly isLeader: boolean;
   readonly isSelf: boolean;
-  /** The effective status at this controller. */
+  /**
+   * Whether the responding controller lists this member as online. A reachable leader's view takes precedence
+   * over its own.
+   */
   readonly online: boolean;
-  /** `LocalState`: this controller's own observation. */
+  /**
+   * Whether this member is online according to the responding controller's own observation (`LocalState`).
+   */
   readonly local: boolean;
-  /** `ClusterState`: the replicated record. */
+  /** Whether this member is online according to the replicated record (`ClusterState`). */
   readonly cluster: boolean;
 }
 
@@ -103,9 +108,12 @@ export type MembershipNote =
 export type ControllerNote =
   | RaftNote
   | MembershipNote
-  /** `LocalState` of `node` has changed; `age` is that of the newest proof, -1 for none at all. */
+  /**
+   * The locally observed status (`LocalState`) of `node` has changed. `age` is the age of the newest proof
+   * that it is alive, or -1 if there is none.
+   */
   | { readonly kind: 'local-status'; readonly node: NodeId; readonly online: boolean; readonly age: Micros }
-  /** An applied change of a record. */
+  /** A change of a replicated status record has been applied. */
   | { readonly kind: 'audit'; readonly audit: StatusAudit }
   | { readonly kind: 'leaderless'; readonly level: 'warning' | 'critical'; readonly timeSinceLeader: Micros }
   | { readonly kind: 'leaderless-ended'; readonly episode: LeaderlessEpisode }

@@ -55,18 +55,24 @@ export type ControllerOutbox = Outbox<
 /** Request id of this node's own join request: no client waits for the response. */
 export const OWN_JOIN = -1;
 
-/** Base of the ids of a controller's requests to its own Raft, one per component, above all other request ids. */
+/**
+ * The first id of a controller's requests to its own Raft member. Each component has one id, and all are
+ * above those of client requests.
+ */
 const INTERNAL = 2 ** 52;
 const COMPONENTS: readonly RequestingComponent[] = ['joining', 'operating', 'eviction', 'preference'];
 
-/** Whether the controller itself made the request to its Raft: no client waits for the answer. */
+/**
+ * Returns whether the request id belongs to the controller's own request to Raft, for which no client is
+ * waiting.
+ */
 export function isInternal(request: number): boolean {
   return request >= INTERNAL;
 }
 
 /**
- * The outbox of all components for one step. Effects pass through to the controller's outbox in order; requests
- * between components are queued here until the current component has returned.
+ * The outbox of all components for one step. Effects pass through to the controller's outbox in order.
+ * Notifications between components are queued in `events` until the current component has returned.
  */
 export class Port
   implements
@@ -83,7 +89,7 @@ export class Port
 {
   /** The events that components have emitted for each other in this step, until they are handled. */
   readonly events = new ComponentEventQueue();
-  /** The membership state as last persisted. `settled` is the highest configuration index persisted as committed. */
+  /** The membership state as last persisted. */
   saved: MembershipDurable;
   settled: LogIndex;
   /** Messages held back until after this step's saves; non-null while a configuration may become committed. */
@@ -147,7 +153,7 @@ export class Port
     this.held = [];
   }
 
-  /** Sends the held messages. */
+  /** Sends the messages that were held back, and stops holding. */
   release(): void {
     const { held } = this;
     this.held = null;

@@ -16,9 +16,11 @@ export interface ControllerSettings {
   /** Time between two runs of the repair task (requirement S1.7, default 5 s). */
   readonly stateSyncInterval: Micros;
   readonly leaderless: LeaderlessSettings;
-  /** Where this controller listens: `tls:ctrl1.example:1280`. */
+  /** The address at which this controller listens, for example `tls:ctrl1.example:1280`. */
   readonly address: string;
-  /** Where to look for the cluster; never its members (requirement S0.1). */
+  /**
+   * Where this controller looks for its cluster. These settings never list the members (requirement S0.1).
+   */
   readonly discovery: DiscoverySettings;
   readonly gossip: GossipSettings;
   /** The role in which this controller automatically joins a cluster that it discovers. */
@@ -37,7 +39,10 @@ export interface ControllerSettings {
 export interface HeartbeatSettings {
   /** Interval between heartbeats to a peer. */
   readonly interval: Micros;
-  /** A peer is offline after this time without proof of liveness, plus the dynamic adjustment (default 2 s). */
+  /**
+   * The time without proof of liveness after which a peer counts as offline, before the dynamic adjustment is
+   * added. Default: 2 s.
+   */
   readonly baseTimeout: Micros;
   /** Whether twice the moving average of the observed one-way delay is added to `baseTimeout`. */
   readonly dynamicAdjustment: boolean;
@@ -45,9 +50,15 @@ export interface HeartbeatSettings {
 
 /** When a controller warns that there is no leader (requirement S4.1). */
 export interface LeaderlessSettings {
-  /** Default one minute, at least 10 s. */
+  /**
+   * The time without a leader after which the controller logs a warning. It is at least 10 s. Default: one
+   * minute.
+   */
   readonly warnAfter: Micros;
-  /** Later than `warnAfter`. */
+  /**
+   * The time without a leader after which the controller logs a critical message. It must be longer than
+   * `warnAfter`.
+   */
   readonly criticalAfter: Micros;
   /** How long a leader must be known continuously to end a leaderless episode; default one election timeout. */
   readonly settledAfter: Micros;

@@ -10,7 +10,7 @@ import {
 import type { ClusterEvent, ClusterEventType, ListedMember } from './index.ts';
 import { healthJson } from './health/health.ts';
 
-/** 2025-01-14T19:42:10Z, in microseconds since 1970: when the own clock showed 0. */
+/** The Unix time in microseconds at local time 0: 2025-01-14T19:42:10Z. */
 const EPOCH = 1_736_883_730_000_000;
 const SECOND = 1_000_000;
 
@@ -18,7 +18,7 @@ function nameOf(node: number): string {
   return `ctrl${String(node + 1)}`;
 }
 
-describe('what leaves a controller has the shape that OpenZiti gives it, to the byte', () => {
+describe("a controller's output matches OpenZiti's format byte for byte", () => {
   it('the leaderless warning (S4.2)', () => {
     expect(printLogLine(leaderlessLine('warning', 10_497_482), 10_497_482)).toBe(
       '[  10.497] WARNING raft: {timeSinceLeader=[10.497482s]} cluster running without leader for longer than configured threshold',
@@ -40,7 +40,7 @@ describe('what leaves a controller has the shape that OpenZiti gives it, to the 
     );
   });
 
-  it('the list of members: one that is away, and one that does not vote', () => {
+  it('the member list, with a disconnected member and a non-voter', () => {
     const addr = 'tls:ctrl1.example:1280';
     const leader: ListedMember = {
       id: 0,
@@ -111,7 +111,7 @@ describe('what leaves a controller has the shape that OpenZiti gives it, to the 
     );
   });
 
-  it('the answer to requests that need a leader while there is none, and to no others (#2738)', () => {
+  it('the no-leader error, which is returned only for requests that need a leader while there is none (#2738)', () => {
     const refused = { kind: 'refused', tag: 1, reason: 'NOT_LEADER' } as const;
     const error = noLeaderError({ ...refused, leader: null });
     expect(error?.status).toBe(503);

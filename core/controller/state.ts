@@ -42,7 +42,10 @@ export interface ControllerDurable {
   readonly settled: LogIndex;
 }
 
-/** Builds a state, always with the same object shape. */
+/**
+ * Builds a controller's state with its fields in a fixed order, so that all states share one hidden class in
+ * V8.
+ */
 export function makeController({
   fixed,
   raft,

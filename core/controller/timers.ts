@@ -1,16 +1,21 @@
-/** The timers of Raft come first, so that they keep their numbers. */
+/** The number of Raft's timers. They come first among a controller's timers, so that they keep their ids. */
 const RAFT_TIMERS = 4;
 
-/** The next heartbeats. */
+/** The id of the timer that sends the next status heartbeats. */
 export const BEAT = RAFT_TIMERS;
-/** A peer's liveness timeout may have expired. */
+/** The id of the timer that fires when a peer's liveness timeout may have expired. */
 export const EXPIRY = RAFT_TIMERS + 1;
-/** The periodic repair task. */
+/** The id of the timer that runs the periodic repair task. */
 export const REPAIR = RAFT_TIMERS + 2;
-/** A leaderless episode has reached a threshold, or a leader has become stable. */
+/**
+ * The id of the timer that fires when a leaderless episode reaches a threshold, or a leader becomes stable.
+ */
 export const LEADERLESS = RAFT_TIMERS + 3;
 
-/** One timer for each membership component. */
+/**
+ * The id of discovery's timer. Each of the other membership components has one timer too, with the ids that
+ * follow.
+ */
 export const DISCOVERY = RAFT_TIMERS + 4;
 export const FOUNDING = RAFT_TIMERS + 5;
 export const GOSSIP = RAFT_TIMERS + 6;
@@ -19,7 +24,7 @@ export const OPERATING = RAFT_TIMERS + 8;
 export const EVICTION = RAFT_TIMERS + 9;
 export const PREFERENCE = RAFT_TIMERS + 10;
 
-/** The names of these timers, in order. */
+/** The names of the controller's own timers, in the order of their ids. */
 export const CONTROLLER_TIMERS: readonly string[] = [
   'beat',
   'expiry',

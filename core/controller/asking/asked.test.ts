@@ -26,8 +26,8 @@ function asking(question = 'q'): Asked<string> {
 
 const askOf = (asked: Asked<string>): number => asked.pending[0]?.ask ?? -1;
 
-describe('the node that is asked', () => {
-  it('follows a change of leader, and takes no refusal of the earlier one any more', () => {
+describe('a node that forwards requests to the leader', () => {
+  it('follows a change of leader, and then ignores refusals from the earlier leader', () => {
     const first = dispatched(asking(), settings, context({ leader: 3, term: 5 }));
     expect(first.dispatches).toMatchObject([{ to: 3, term: 5, firstLeader: 3 }]);
     const ask = askOf(first.asked);
@@ -35,11 +35,11 @@ describe('the node that is asked', () => {
     const second = dispatched(first.asked, settings, context({ now: 1000, leader: 4, term: 6 }));
     expect(second.dispatches).toMatchObject([{ to: 4, term: 6, firstLeader: 3 }]);
     expect(refusedBy(second.asked, ask, 5)).toBeUndefined();
-    // What the first has made of it, the second does not know: its refusal is not certain.
+    // The second leader does not know what the first did with the request, so its refusal is not definitive.
     expect(refusedBy(second.asked, ask, 6)).toMatchObject({ firstTerm: 5 });
   });
 
-  it('asks no earlier leader, and none of another cluster', () => {
+  it('never forwards to a leader of an earlier term or of another cluster', () => {
     const first = dispatched(asking(), settings, context({ leader: 3, term: 5 }));
     const earlier = dispatched(first.asked, settings, context({ now: 1000, leader: 2, term: 4 }));
     expect(earlier.dispatches).toEqual([]);
@@ -47,7 +47,7 @@ describe('the node that is asked', () => {
     expect(other.dispatches).toEqual([]);
   });
 
-  it('asks its contacts in turn while it knows no leader, and the leader that one names at once', () => {
+  it('tries its contacts in turn while it knows no leader, and follows a redirect at once', () => {
     const contacts = [1, 2];
     const first = dispatched(asking(), settings, context({ contacts, cluster: 0 }));
     expect(first.dispatches).toMatchObject([{ to: 1, term: -1 }]);
@@ -62,8 +62,9 @@ describe('the node that is asked', () => {
     expect(third.dispatches).toMatchObject([{ to: 4, term: 9, cluster: 7, firstLeader: 4 }]);
   });
 
-  it('believes in a later leader that one names rather than in its own, and so never asks in a circle', () => {
-    // Both are the same node, elected anew: it redirects requests for the leader of an earlier term.
+  it('prefers a redirect to a later term over its own known leader, so it never loops', () => {
+    // Both leaders are the same node, which was re-elected and redirects requests addressed to its earlier
+    // term.
     const own = { leader: 3, term: 5 };
     let asked = dispatched(asking(), settings, context(own)).asked;
     for (const term of [8, 8, 8]) {
@@ -73,7 +74,7 @@ describe('the node that is asked', () => {
     }
   });
 
-  it('has room for so many, and gives each a number of its own', () => {
+  it('limits the number of pending requests, and gives each a unique id', () => {
     let asked: Asked<string> | null = NOTHING_ASKED;
     for (let at = 0; at < MAX_PENDING; at += 1) {
       if (asked !== null) asked = withRequest(asked, at, at, 'q', settings, context({}));

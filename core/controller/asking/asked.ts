@@ -2,9 +2,9 @@ import type { Micros, NodeId } from '../../process/process.ts';
 
 /** Timeout and retry interval for forwarding a request to the leader, in microseconds of local time. */
 export interface AskingSettings {
-  /** The node responds within this time, with or without a leader (requirement S2.7). */
+  /** The time within which the node responds to its client, with or without a leader (requirement S2.7). */
   readonly timeout: Micros;
-  /** Between two attempts to reach the leader. */
+  /** The interval between two attempts to reach the leader. */
   readonly retryInterval: Micros;
 }
 
@@ -15,7 +15,7 @@ export interface AskingContext {
   readonly startIncarnation: number;
   /** This node's cluster id; 0 for none. */
   readonly cluster: number;
-  /** The known leader of that cluster, possibly this node; -1 for none. */
+  /** The known leader of this node's cluster, possibly this node itself, or -1 if it is unknown. */
   readonly leader: NodeId;
   /** This node's current term, which is that of `leader` if there is one. */
   readonly term: number;
@@ -29,18 +29,21 @@ export interface AskingContext {
 
 /** A client request that is being forwarded to the leader and has no response yet. */
 interface Pending<Question> {
-  /** The id and tag of the client's request. */
+  /** The id of the client's request. The response echoes it together with `tag`. */
   readonly request: number;
   readonly tag: number;
-  /** Unique id of the forwarded request; the same in every retry. */
+  /** The unique id under which the request is forwarded. It is the same in every retry. */
   readonly ask: number;
   readonly question: Question;
-  /** Local time. */
+  /** The local time at which the request times out. */
   readonly deadline: Micros;
   readonly retryAt: Micros;
-  /** Number of sends to contacts; selects the next contact, round-robin. */
+  /** The number of times the request was sent to a contact. It selects the next contact, round-robin. */
   readonly turn: number;
-  /** Leader, term and cluster id from the last redirect; -1, -1 and 0 for none. */
+  /**
+   * The leader named by the last redirect, or -1 if there is none. `hintedTerm` and `hintedCluster` are its
+   * term and cluster id.
+   */
   readonly hintedLeader: NodeId;
   readonly hintedTerm: number;
   readonly hintedCluster: number;
@@ -53,14 +56,14 @@ interface Pending<Question> {
   readonly askedTerm: number;
   /** The first leader that was sent the request; -1 for none. */
   readonly firstLeader: NodeId;
-  /** That leader's term; -1 before. */
+  /** The term of the first leader that was sent the request, or -1 if none was. */
   readonly firstTerm: number;
   /**
    * Index of the configuration at which the request succeeded; -1 until then. This node responds only once it has
    * that configuration.
    */
   readonly succeededAt: number;
-  /** The request was a no-op: the desired state already held. */
+  /** Whether the request was a no-op, because the desired state already held. */
   readonly unchanged: boolean;
 }
 
@@ -71,27 +74,30 @@ export interface Asked<Question> {
   readonly pending: readonly Pending<Question>[];
 }
 
-/** A request to send: to the leader of `term`, or with term -1 to a node that may know the leader. */
+/**
+ * A forwarded request that is ready to be sent. It goes to the leader of `term`, or, if `term` is -1, to a
+ * node that may know the leader.
+ */
 interface Dispatch<Question> {
   readonly to: NodeId;
   readonly ask: number;
   readonly term: number;
-  /** The leader's cluster id; 0 for a contact. */
+  /** The leader's cluster id, or 0 if the request goes to a contact. */
   readonly cluster: number;
   /** The first leader that was sent the request, possibly `to`; -1 for none. */
   readonly firstLeader: NodeId;
   readonly question: Question;
 }
 
-/** Max pending requests per node. */
+/** The maximum number of forwarded requests that may be pending on one node. */
 export const MAX_PENDING = 16;
 
-/** No pending requests. */
+/** The forwarding state of a node with no pending requests. */
 export const NOTHING_ASKED = { count: 0, pending: [] } as const;
 
 /**
- * Request ids are `incarnation + n * STRIDE`, with incarnations below 2^40. `n` wraps at 8,192, long after its
- * previous request has completed.
+ * The distance between consecutive ids of forwarded requests. An id is `incarnation + n * STRIDE`, with
+ * incarnations below 2^40. `n` wraps at 8,192, long after its previous request has completed.
  */
 const STRIDE = 2 ** 40;
 const STRIDES = 2 ** 13;
@@ -176,8 +182,8 @@ function toLeader<Question>(
 }
 
 /**
- * Whether a leader may receive the request: same cluster as the first one, and no earlier term than any already
- * tried.
+ * Returns whether the leader of this cluster and term may receive the request. It must belong to the same
+ * cluster as the first leader tried, and its term must not be earlier than any already tried.
  */
 function isFor<Question>(pending: Pending<Question>, cluster: number, term: number): boolean {
   return (pending.cluster === 0 || pending.cluster === cluster) && term >= pending.askedTerm;
@@ -241,7 +247,9 @@ export function redirected<Question>(
   });
 }
 
-/** Records that a leader reported success at configuration `index`. */
+/**
+ * Records that a leader has reported the success of a forwarded request, as of the configuration at `index`.
+ */
 export function succeeded<Question>(
   asked: Asked<Question>,
   ask: number,
@@ -266,8 +274,8 @@ function altered<Question>(
 }
 
 /**
- * The pending request that a refusal from the leader of `term` applies to; undefined if it has completed or was sent
- * to a later leader.
+ * Returns the pending request to which a refusal from the leader of `term` applies, or undefined if the
+ * request has completed or was since sent to a later leader.
  */
 export function refusedBy<Question>(
   asked: Asked<Question>,
@@ -291,7 +299,8 @@ function isVisible<Question>(pending: Pending<Question>, context: AskingContext)
 }
 
 /**
- * Calls `answer` for each request whose success is visible locally (`isDone`) or that has timed out, and removes it.
+ * Removes each pending request whose success is visible locally (`isDone`) or that has timed out, and calls
+ * `respond` for it.
  */
 export function answered<Question>(
   asked: Asked<Question>,
@@ -308,7 +317,7 @@ export function answered<Question>(
   return left;
 }
 
-/** Error code and detail for a request that timed out. */
+/** Returns the error code and detail for a forwarded request that timed out. */
 export function tooLate<Question>({
   askedTerm,
 }: Pending<Question>): readonly [code: 'NO_LEADER' | 'TIMEOUT', found: string] {
@@ -317,7 +326,9 @@ export function tooLate<Question>({
     : ['TIMEOUT', 'the leader has not answered in time'];
 }
 
-/** Local time of the next retry or timeout; `Infinity` for none. */
+/**
+ * Returns the local time of the next retry or timeout of a forwarded request, or `Infinity` if there is none.
+ */
 export function askedDue<Question>(asked: Asked<Question>): Micros {
   let due = Infinity;
   for (const each of asked.pending) {
@@ -362,7 +373,7 @@ export function withAnswer<Answer>(
   return { term, given: [...before.slice(before.length < MAX_GIVEN ? 0 : 1), given] };
 }
 
-/** The cached response to this request in `term`, if any. */
+/** Returns the response that was cached for this request in `term`, if there is one. */
 export function answerTo<Answer>(
   answers: Answers<Answer>,
   term: number,

@@ -21,14 +21,16 @@ const address: fc.Arbitrary<Address> = fc.record({
   port: fc.integer({ min: 1, max: 65_535 }),
 });
 
-/** The spelling of an IPv6 address that the URL standard gives it, by another implementation. */
+/**
+ * Returns the canonical form of an IPv6 address according to the URL standard, as an independent reference.
+ */
 function ipv6ByUrl(groups: readonly number[]): string {
   const written = groups.map((group) => group.toString(16)).join(':');
   return new URL(`http://[${written}]/`).hostname.slice(1, -1);
 }
 
-describe('an address (OpenZiti #2922)', () => {
-  it('is read back from its own text', () => {
+describe('parsing of controller addresses (OpenZiti #2922)', () => {
+  it('round-trips every address through its string form', () => {
     fc.assert(
       fc.property(address, (each) => {
         expect(parseAddress(addressText(each))).toEqual({ kind: 'address', address: each });
@@ -37,7 +39,7 @@ describe('an address (OpenZiti #2922)', () => {
     );
   });
 
-  it('has one spelling: every text that is believed is the text of what was read', () => {
+  it('accepts only the canonical spelling of an address', () => {
     const piece = fc.constantFrom(
       'tls',
       'tcp',
@@ -74,7 +76,7 @@ describe('an address (OpenZiti #2922)', () => {
     expect(believed).toBeGreaterThan(50);
   });
 
-  it('holds an IPv6 address in brackets, as the URL standard spells it', () => {
+  it("accepts an IPv6 address in brackets, in the URL standard's canonical form", () => {
     const group = fc.oneof(fc.constant(0), fc.nat(0xffff));
     fc.assert(
       fc.property(fc.array(group, { minLength: 8, maxLength: 8 }), (groups) => {
@@ -130,7 +132,7 @@ describe('an address (OpenZiti #2922)', () => {
     'tls:[fe80::1%eth0]:1280',
     `tls:${'a'.repeat(64)}:1280`,
     `tls:${'a.'.repeat(127)}a:1280`,
-  ])('is not %j', (text) => {
+  ])('rejects %j', (text) => {
     expect(isAddress(text)).toBe(false);
   });
 
@@ -140,7 +142,7 @@ describe('an address (OpenZiti #2922)', () => {
     ['tls:ctrl1:99999', "expected a port from 1 to 65535, found '99999'"],
     ['tls:Ctrl1:1280', "expected a host name in lower case, found the label 'Ctrl1'"],
     ['tls:[2001:DB8:0::1]:1280', "expected '2001:db8::1' for the IPv6 address '2001:DB8:0::1'"],
-  ])('says what is wrong with %j', (text, reason) => {
+  ])('explains why %j is malformed', (text, reason) => {
     expect(parseAddress(text)).toEqual({ kind: 'malformed', reason });
   });
 });

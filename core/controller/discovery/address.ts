@@ -3,7 +3,7 @@ export interface Address {
   readonly scheme: 'tls' | 'tcp';
   /** A DNS name, an IPv4 address, or an IPv6 address without its brackets. */
   readonly host: string;
-  /** From 1 to 65535. */
+  /** The TCP port, from 1 to 65535. */
   readonly port: number;
 }
 
@@ -48,7 +48,7 @@ export function addressText({ scheme, host, port }: Address): string {
   return `${scheme}:${host.includes(':') ? `[${host}]` : host}:${String(port)}`;
 }
 
-/** Whether the text is an address. */
+/** Returns whether the text is a valid controller address. */
 export function isAddress(text: string): boolean {
   return parseAddress(text).kind === 'address';
 }
@@ -91,7 +91,10 @@ function ipv6Groups(text: string): readonly number[] | null {
   return groups;
 }
 
-/** RFC 5952: lower case, no leading zeros, the first longest run of two or more zero groups left out. */
+/**
+ * Formats an IPv6 address as in RFC 5952: lower case, no leading zeros, and `::` for the first longest run of
+ * two or more zero groups.
+ */
 function ipv6Text(groups: readonly number[]): string {
   let start = -1;
   let length = 1;

@@ -10,7 +10,7 @@ export interface Contact {
   readonly cluster: number;
 }
 
-/** The identity that a node sends in a hello or its response. */
+/** The identity that a node sends in a discovery hello or in the response to one. */
 export interface Introduction {
   readonly deployment: string;
   readonly address: string;
@@ -63,13 +63,18 @@ export interface Hint {
 /** Discovery messages between nodes and lookup services. */
 export type DiscoveryMessage = Hello | HelloAnswer | Lookup | LookupAnswer | Register;
 
-/** The only cluster settings of a node (requirement S0.1): where to look for the cluster, never its members. */
+/**
+ * The discovery settings, which are a node's only cluster settings (requirement S0.1). They specify where to
+ * look for the cluster, and never list its members.
+ */
 export interface DiscoverySettings {
-  /** Nodes with another deployment name are rejected, whatever hints claim. */
+  /** The deployment's name. Nodes with another name are rejected, whatever hints claim. */
   readonly deployment: string;
-  /** Contacted first, and retried forever. */
+  /** The nodes that discovery contacts first, and retries forever. */
   readonly seeds: readonly NodeId[];
-  /** DNS resolvers and registries; their results are not trusted. */
+  /**
+   * The DNS resolvers and registries that discovery queries. Their results are treated as unverified hints.
+   */
   readonly services: readonly NodeId[];
   /** Number of nodes that bootstrap a cluster together; 0 disables automatic bootstrap. */
   readonly bootstrapExpect: number;
@@ -84,7 +89,7 @@ export interface DiscoveryContext {
   readonly settings: DiscoverySettings;
 }
 
-/** Effects of discovery. */
+/** The outbox through which discovery emits its effects. */
 export interface DiscoveryOutbox {
   send(to: NodeId, message: DiscoveryMessage): void;
   /** Sets the timer for `discoveryDue` to a random delay in `[min, max]`, replacing the previous one. */

@@ -8,13 +8,15 @@ export interface Known {
   readonly contact: Contact | null;
   /** Hellos sent to the node since its last response. */
   readonly missed: number;
-  /** Why its last introduction was rejected; null if it was accepted, or there was none. */
+  /**
+   * The reason why the node's last introduction was rejected, or null if it was accepted or there was none.
+   */
   readonly refused: ContactRefusal | null;
 }
 
 /** State of peer discovery. Volatile: after a crash it restarts from the seeds in the settings. */
 export interface DiscoveryState {
-  /** Sorted by node; always includes the seeds. */
+  /** The table of discovered nodes, sorted by node id. It always includes the seeds. */
   readonly known: readonly Known[];
   /** Rounds of hellos since the search began. */
   readonly sweeps: number;
@@ -41,11 +43,14 @@ export function seesCluster(state: DiscoveryState): boolean {
   return state.known.some(({ contact }) => contact !== null && contact.cluster !== 0);
 }
 
-/** Max table entries besides the seeds: a response may list any number of nodes. */
+/**
+ * The maximum number of discovered nodes besides the seeds. A limit is needed because a response may list any
+ * number of nodes.
+ */
 const KNOWN_MAX = 64;
-/** Unanswered hellos after which a node no longer counts as a contact. */
+/** The number of unanswered hellos after which a node no longer counts as a contact. */
 const CONTACT_MISSES = 3;
-/** Unanswered hellos after which a node is forgotten, unless it is a seed. */
+/** The number of unanswered hellos after which a node is forgotten, unless it is a seed. */
 const FORGET_MISSES = 6;
 
 /** Counts a miss for every node before a round of hellos. A silent node first loses its contact, then its entry. */
@@ -59,7 +64,10 @@ export function dropSilent(known: readonly Known[], context: DiscoveryContext): 
   return next;
 }
 
-/** Adds or updates a node. In a full table, a contact replaces an unresponsive node. */
+/**
+ * Adds or updates a node in the discovery table. If the table is full, a contact replaces an unresponsive
+ * node.
+ */
 export function withKnown(state: DiscoveryState, entry: Known, context: DiscoveryContext): DiscoveryState {
   const index = state.known.findIndex(({ node }) => node === entry.node);
   const known = index < 0 ? inserted(state.known, entry, context) : state.known.with(index, entry);
@@ -72,7 +80,10 @@ export function withHint(state: DiscoveryState, node: NodeId, context: Discovery
   return withKnown(state, { node, contact: null, missed: 1, refused: null }, context);
 }
 
-/** Adds a fellow member, or keeps its entry for one more round even if it has never responded. */
+/**
+ * Adds a member of this node's cluster to the discovery table, or keeps its entry for one more round even if
+ * it has never responded.
+ */
 export function withMember(state: DiscoveryState, node: NodeId, context: DiscoveryContext): DiscoveryState {
   const entry = state.known.find((each) => each.node === node);
   if (entry === undefined) return withHint(state, node, context);

@@ -8,7 +8,7 @@ function sentTo(deployment: Deployment, to: number): string[] {
 }
 
 describe('discovery', () => {
-  it('asks the seeds first, then the services (S0.2)', () => {
+  it('contacts the seeds first, then the lookup services (S0.2)', () => {
     const deployment = new Deployment([settings({ seeds: [7, 8], services: [9] })]).start(0);
     expect(deployment.sent.map(({ to, message }) => [to, message.kind])).toEqual([
       [7, 'hello'],
@@ -19,7 +19,7 @@ describe('discovery', () => {
     expect(sentTo(deployment, 9)).toEqual(['register', 'register', 'lookup']);
   });
 
-  it('asks the services at once when there are no seeds (S0.2)', () => {
+  it('queries the lookup services at once when there are no seeds (S0.2)', () => {
     const deployment = new Deployment([settings({ services: [9] })]).start(0);
     expect(deployment.sent.map(({ to, message }) => [to, message.kind])).toEqual([
       [9, 'register'],
@@ -27,7 +27,7 @@ describe('discovery', () => {
     ]);
   });
 
-  it('never gives up on a seed, and waits no longer than its bound (#1523)', () => {
+  it('retries a seed forever, with a delay no longer than the configured maximum (#1523)', () => {
     const deployment = new Deployment([settings({ seeds: [7] })]).start(0);
     deployment.pass(24 * 3600 * SECOND);
     const asked = deployment.sent.filter(({ to }) => to === 7).map(({ due }) => due);
@@ -38,7 +38,7 @@ describe('discovery', () => {
     expect(asked.length).toBeLessThan((24 * 3600) / 8 + 10);
   });
 
-  it('finds a seed that starts an hour late, within the bound of one wait (#1523)', () => {
+  it('finds a seed that starts an hour late, within one maximum retry delay (#1523)', () => {
     const deployment = new Deployment([settings({ seeds: [1] }), settings({})]).start(0);
     deployment.pass(3600 * SECOND);
     deployment.start(1).pass(17 * SECOND);
@@ -65,7 +65,7 @@ describe('discovery', () => {
     }
   });
 
-  it('asks to join the cluster of a contact that belongs to one, again and again until it does', () => {
+  it("keeps requesting to join a contact's cluster until it has joined", () => {
     const deployment = new Deployment([settings({ seeds: [1] }), settings({})]);
     deployment.member(1).cluster = 77;
     deployment
@@ -113,7 +113,7 @@ describe('discovery', () => {
     ['MALFORMED_IDENTITY', { cluster: -1 }],
     ['ADDRESS_TAKEN', { address: addressOf(0) }],
     ['ADDRESS_TAKEN', { address: addressOf(2) }],
-  ])('believes no introduction with %s: %o (#2922)', (code, part) => {
+  ])('rejects an introduction with %s: %o (#2922)', (code, part) => {
     const deployment = new Deployment([settings({})]).start(0).receive(0, 2, hello(2));
     deployment.receive(0, 1, { ...hello(1), ...part });
     expect(deployment.contacts(0).map(({ node }) => node)).toEqual([2]);
@@ -142,7 +142,7 @@ describe('discovery', () => {
     expect(deployment.contacts(0)).toEqual([]);
   });
 
-  it('remembers a bounded number of names, and still hears of the right one among ever new wrong ones', () => {
+  it('keeps a bounded table, and still finds a real node among a stream of false hints', () => {
     const deployment = new Deployment([settings({ services: [9] }), settings({})]);
     let next = 100;
     deployment.lookup = () => {
@@ -160,7 +160,7 @@ describe('discovery', () => {
     expect(deployment.contacts(0).map(({ node }) => node)).toEqual([1]);
   });
 
-  it('holds no contact that has long ceased to answer, and remembers only the seeds', () => {
+  it('drops contacts that stopped responding long ago, and keeps only the seeds', () => {
     const deployment = new Deployment([settings({ seeds: [1] }), settings({}), settings({ seeds: [0] })]);
     deployment
       .start(0)
@@ -176,7 +176,7 @@ describe('discovery', () => {
     expect(deployment.member(0).running?.discovery.known.map(({ node }) => node)).toEqual([1]);
   });
 
-  it('searches anew when a member misses its leader, until there is one (S4.5)', () => {
+  it('restarts the search when a member loses its leader, and stops once there is one (S4.5)', () => {
     const deployment = new Deployment([settings({ seeds: [1], services: [9] }), settings({})]);
     deployment.member(0).cluster = deployment.member(1).cluster = 77;
     const lookups = (): number => sentTo(deployment, 9).filter((kind) => kind === 'lookup').length;
@@ -195,7 +195,7 @@ describe('discovery', () => {
     expect({ lookups: lookups(), greetings: greetings() }).toEqual(after);
   });
 
-  it('turns to its fellow members too when it misses its leader (S4.5)', () => {
+  it('also contacts the other members when it loses its leader (S4.5)', () => {
     const deployment = new Deployment([settings({}), settings({}), settings({})]);
     for (const { id } of deployment.members) deployment.member(id).cluster = 77;
     deployment
@@ -211,7 +211,7 @@ describe('discovery', () => {
     expect(deployment.contacts(0).map(({ node }) => node)).toEqual([1, 2]);
   });
 
-  it('turns even to a fellow member that it was about to forget (S4.5)', () => {
+  it('contacts even a member whose entry was about to be dropped (S4.5)', () => {
     const toForget = 6;
     const deployment = new Deployment([settings({}), settings({}), settings({})]);
     for (const { id } of deployment.members) deployment.member(id).cluster = 77;
@@ -239,7 +239,7 @@ describe('discovery', () => {
     expect(sentTo(deployment, 9).filter((kind) => kind === 'lookup')).toHaveLength(1);
   });
 
-  it('notes two clusters in one deployment', () => {
+  it('logs an event when it finds two clusters in one deployment', () => {
     const deployment = new Deployment([settings({})]).start(0);
     deployment.receive(0, 1, { ...hello(1), cluster: 77 }).receive(0, 2, { ...hello(2), cluster: 77 });
     expect(deployment.notes).toEqual([]);

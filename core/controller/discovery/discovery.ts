@@ -15,7 +15,7 @@ import { dropSilent, withHint, withKnown, withMember } from './discovery-state.t
 import type { DiscoveryState, Known } from './discovery-state.ts';
 import { isAddress, parseAddress } from './address.ts';
 
-/** Max contacts in a hello response. */
+/** The maximum number of contacts listed in a hello response. */
 const HINTS_MAX = 32;
 
 /**
@@ -148,7 +148,7 @@ function onIntroduction(
   return next;
 }
 
-/** A new node was found, and may know others: resets the retry delay. */
+/** Resets discovery's retry delay, because a newly found node may know other nodes. */
 function resetBackoff(
   state: DiscoveryState,
   context: DiscoveryContext,
@@ -246,10 +246,10 @@ function hintsFor(state: DiscoveryState, asker: NodeId, deployment: string): rea
   return hints;
 }
 
-/** Node ids index arrays: a wrong one must not make them huge. */
+/** The highest node id accepted in a hint. Node ids index arrays, so a wrong id must not make them huge. */
 const NODE_MAX = 65_535;
 
-/** Why an introduction is rejected; null if it is valid. */
+/** Returns the reason for rejecting a node's introduction, or null if it is valid. */
 function refusalOf(
   state: DiscoveryState,
   from: NodeId,
@@ -265,7 +265,7 @@ function refusalOf(
   return taken ? 'ADDRESS_TAKEN' : null;
 }
 
-/** The message for a rejection: the cause and the fix. */
+/** Returns the log message for a rejected introduction, with the cause and the fix. */
 function sentenceOf(code: ContactRefusal, from: NodeId, said: Introduction, deployment: string): string {
   const who = `node ${String(from)} at '${said.address}'`;
   switch (code) {
@@ -282,7 +282,7 @@ function sentenceOf(code: ContactRefusal, from: NodeId, said: Introduction, depl
   }
 }
 
-/** Why a hint is invalid; null if the node is worth contacting. */
+/** Returns the reason why a hint is invalid, or null if the hinted node is worth contacting. */
 function wrongWithHint(hint: Hint, context: DiscoveryContext): string | null {
   const { node, address, deployment } = hint;
   if (!isNumber(node, 0) || node > NODE_MAX) return `'${String(node)}' is no node`;

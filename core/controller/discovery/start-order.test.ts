@@ -8,12 +8,15 @@ import { addressOf, Deployment, settings } from './testing/deployment.ts';
 const SECOND = 1_000_000;
 const SERVICE = 50;
 
-/** The truth about a node. */
+/** Returns an accurate hint for a node. */
 function hint(node: number): Hint {
   return { node, address: addressOf(node), deployment: 'test' };
 }
 
-/** A service's misleading answer: nodes are missing, foreign or gone, addresses wrong, the asker itself is named. */
+/**
+ * Returns a misleading lookup result, with missing, foreign or departed nodes, wrong addresses, or the
+ * requester itself.
+ */
 function misleading(chance: Chance, nodes: number, asker: number): readonly Hint[] {
   const hints: Hint[] = [];
   for (let node = 0; node < nodes; node += 1) {
@@ -30,7 +33,7 @@ function misleading(chance: Chance, nodes: number, asker: number): readonly Hint
 }
 
 describe('nodes that start in any order (S0.5, forms)', () => {
-  it('found one cluster, with lying services, loss and crashes, and all others ask to join it', () => {
+  it('bootstrap exactly one cluster despite wrong lookups, loss and crashes, and the remaining nodes request to join it', () => {
     const shape = fc.record({
       founders: fc.integer({ min: 1, max: 4 }),
       spare: fc.nat(3),
@@ -42,7 +45,8 @@ describe('nodes that start in any order (S0.5, forms)', () => {
       fc.property(shape, ({ founders, spare, seed, seeded, gaps }) => {
         const nodes = Math.min(founders + spare, 2 * founders - 1);
         const chance = new Chance(seed);
-        // Either all know one node, which may start last, or the services are all they have.
+        // Either all nodes have the same seed, which may start last, or they rely on the lookup services
+        // alone.
         const hub = chance.below(nodes);
         const all = Array.from({ length: nodes }, () =>
           settings({ seeds: seeded ? [hub] : [], services: [SERVICE], bootstrapExpect: founders }),
@@ -65,7 +69,7 @@ describe('nodes that start in any order (S0.5, forms)', () => {
             deployment.start(other);
           }
         }
-        // From now on every answer names all that there are, whatever else it names.
+        // From now on, every lookup result includes all real nodes, besides any false hints.
         truthful = true;
         const done = (): boolean => {
           const charter = deployment.witness.charters()[0];
@@ -87,7 +91,7 @@ describe('nodes that start in any order (S0.5, forms)', () => {
     );
   });
 
-  it('found none while fewer have started than found one together, whatever the services say', () => {
+  it('bootstrap no cluster while fewer than bootstrapExpect have started, whatever the lookup services return', () => {
     const all = [0, 1, 2].map(() => settings({ seeds: [0, 1, 2], services: [SERVICE], bootstrapExpect: 3 }));
     const deployment = new Deployment(all);
     deployment.lookup = () => [
@@ -104,7 +108,7 @@ describe('nodes that start in any order (S0.5, forms)', () => {
     expect(deployment.members.map(({ cluster }) => cluster !== 0)).toEqual([true, true, true]);
   });
 
-  it('finish a founding whose outcome only a node knew that has died since', () => {
+  it('complete a bootstrap whose outcome was known only to a node that has since crashed', () => {
     const all = [0, 1, 2].map(() => settings({ seeds: [0, 1, 2], bootstrapExpect: 2 }));
     let waited = 0;
     for (let seed = 1; seed <= 50; seed += 1) {
@@ -114,7 +118,7 @@ describe('nodes that start in any order (S0.5, forms)', () => {
       const isFounded = ({ cluster }: { readonly cluster: number }): boolean => cluster !== 0;
       expect(deployment.pass(60 * SECOND, () => deployment.members.some(isFounded))).toBe(true);
       const knew = deployment.members.findIndex(isFounded);
-      // Long enough for the others to see that there is a cluster, and to wait for it.
+      // This is long enough for the other nodes to see that a cluster exists, and to wait for it.
       deployment.pass(10 * SECOND);
       const others = deployment.members.filter(({ id }) => id !== knew);
       if (others.every(({ joined, cluster }) => joined.length > 0 && cluster === 0)) waited += 1;

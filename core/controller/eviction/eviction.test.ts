@@ -12,7 +12,9 @@ interface Body {
   dead: boolean;
 }
 
-/** A leader among members that come and go, and a log that accepts or refuses its requests. */
+/**
+ * A test harness with one leader, members that fail and recover, and a log that accepts or refuses removals.
+ */
 class Leader {
   now = 1000 * second;
   leaseSince = -1;
@@ -34,7 +36,7 @@ class Leader {
     return this.members.filter((each) => each.isVoter).length;
   }
 
-  /** A quorum of the voters is alive: without that no leader keeps a lease. */
+  /** A quorum of the voters must be alive, or no leader could keep a lease. */
   alive(): boolean {
     return 2 * this.members.filter((each) => each.isVoter && !each.dead).length > this.voters();
   }
@@ -119,8 +121,8 @@ const action = fc.oneof(
   { weight: 1, arbitrary: fc.record({ kind: fc.constant('join' as const), pick: fc.nat(1) }) },
 );
 
-describe('S0.4: a failed node is removed automatically, never at the price of quorum', () => {
-  it('takes at most ⌊(voters−1)/2⌋ in an eviction time, never below the minimum, never without a lease, never the living', () => {
+describe('S0.4: automatic eviction of failed nodes, which never costs the quorum', () => {
+  it('evicts at most ⌊(voters−1)/2⌋ per timeout, and never below the minimum, without a lease, or a live member', () => {
     let evictions = 0;
     fc.assert(
       fc.property(
@@ -149,7 +151,7 @@ describe('S0.4: a failed node is removed automatically, never at the price of qu
     expect(evictions).toBeGreaterThan(100);
   });
 
-  it('removes every dead member where that is allowed, each within an eviction time and two seconds of being next', () => {
+  it('evicts every eligible dead member within one eviction timeout and two seconds of its turn', () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 3, max: 9 }),
@@ -176,7 +178,7 @@ describe('S0.4: a failed node is removed automatically, never at the price of qu
     );
   });
 
-  it('a new leader waits for a whole eviction time of its own, however long the member has been gone', () => {
+  it('makes a new leader wait a full eviction timeout, however long the member has been silent', () => {
     const leader = new Leader({ after: 10 * second, minimumVoters: 1 }, 5, 0);
     for (const member of leader.members.slice(3)) member.dead = true;
     leader.advance(60 * second);
@@ -197,7 +199,7 @@ describe('S0.4: a failed node is removed automatically, never at the price of qu
     expect(leader.evicted).toEqual([]);
   });
 
-  it('tries again when the log has refused', () => {
+  it('retries a removal that Raft refused', () => {
     const leader = new Leader({ after: 10 * second, minimumVoters: 1 }, 3, 0);
     leader.take();
     for (const member of leader.members.slice(2)) member.dead = true;

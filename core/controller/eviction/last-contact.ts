@@ -5,7 +5,10 @@ export interface Sighting {
   /** The disk incarnation of the last message. */
   readonly disk: number;
   readonly at: Micros;
-  /** The last contact with another disk of that node, preferably the member's; -1 for none. */
+  /**
+   * The incarnation of another disk from which this node id sent a message, preferably the member's, or -1 if
+   * there is none. `formerAt` is the time of that message.
+   */
   readonly formerDisk: number;
   readonly formerAt: Micros;
 }

@@ -23,8 +23,8 @@ const hello = (incarnation: number): ControllerMessage => {
   return { kind: 'hello', deployment: 'd', address: 'a', incarnation, cluster: 0 };
 };
 
-describe('the nodes that a leader has heard (S0.4)', () => {
-  it('is dated by the message, whatever its kind', () => {
+describe("a leader's last-contact record of a node (S0.4)", () => {
+  it('is updated by a message of any kind', () => {
     for (const message of [vote(MEMBER), nameless, hello(DISK)]) {
       expect(sighted([], 2, message, MEMBER, 5_000_000)[2]).toEqual({
         disk: DISK,
@@ -35,27 +35,27 @@ describe('the nodes that a leader has heard (S0.4)', () => {
     }
   });
 
-  it('is left as it is for a moment, then dated anew', () => {
+  it('is not updated again until its time resolution has passed', () => {
     const first = sighted([], 0, nameless, MEMBER, 0);
     expect(sighted(first, 0, nameless, MEMBER, SIGHTING_GRAIN - 1)).toBe(first);
     expect(sighted(first, 0, nameless, MEMBER, SIGHTING_GRAIN)[0]?.at).toBe(SIGHTING_GRAIN);
   });
 
-  it('is another once the node has come back with another disk, whichever number that has', () => {
+  it('tracks a new disk separately when the node returns with one, whatever its incarnation number', () => {
     for (const next of [DISK + 13, DISK - 13]) {
       const before = sighted([], 0, vote(MEMBER), MEMBER, 0);
       const after = sighted(before, 0, hello(next), MEMBER, 10);
       expect(lastHeard(after[0], MEMBER)).toBe(0);
       const later = sighted(after, 0, nameless, MEMBER, 5_000_000);
       expect(later[0]).toEqual({ disk: next, at: 5_000_000, formerDisk: DISK, formerAt: 0 });
-      // A word of the former disk that comes late counts for that alone.
+      // A delayed message from the former disk counts only for that disk.
       const late = sighted(later, 0, vote(MEMBER), MEMBER, 6_000_000);
       expect(lastHeard(late[0], MEMBER)).toBe(6_000_000);
       expect(lastHeard(late[0], next)).toBe(5_000_000);
     }
   });
 
-  it('remembers the member’s disk through any number of others', () => {
+  it('keeps the last contact with the member’s disk through any number of other disks', () => {
     let sightings = sighted([], 0, vote(MEMBER), MEMBER, 7);
     for (const next of [12, 99, 3, 12]) {
       sightings = sighted(sightings, 0, hello(next), MEMBER, 2_000_000 + next);
@@ -64,7 +64,7 @@ describe('the nodes that a leader has heard (S0.4)', () => {
     }
   });
 
-  it('is not extended by a blank node that asks to join, first of all that a new leader hears', () => {
+  it('is not refreshed by a join request from a wiped node, even if that is the first message a new leader receives', () => {
     const question = { node: 0, address: 'a', suffrage: 'voter' as const };
     const asks: ControllerMessage = { kind: 'join-ask', ask: 1, term: 1, question, disk: 99 };
     const acknowledges: ControllerMessage = { kind: 'founding-chosen-ack', cluster: 1, incarnation: 99 };
@@ -73,7 +73,7 @@ describe('the nodes that a leader has heard (S0.4)', () => {
     }
   });
 
-  it('begins for a new member with its membership, and for the others stays as it was', () => {
+  it('starts when a member is added, and stays unchanged for existing members', () => {
     const old = { id: 0, incarnation: 5 };
     const fresh = { id: 1, incarnation: MEMBER };
     const sightings = sighted([], 0, nameless, 5, 1);

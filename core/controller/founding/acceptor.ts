@@ -101,7 +101,10 @@ function answers(
   return takesPart(context);
 }
 
-/** A node that belongs to a cluster, is reserved by one or can reach one must not help to bootstrap another. */
+/**
+ * Returns whether this node may take part in a bootstrap. A node that belongs to a cluster, is reserved by
+ * one or can reach one must not help to bootstrap another.
+ */
 export function takesPart(context: FoundingContext): boolean {
   return context.cluster === 0 && !context.reserved && !context.connected;
 }

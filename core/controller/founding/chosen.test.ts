@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { isUndecided } from './index.ts';
 import { FoundingNetwork } from './testing/founding-network.ts';
 
-/** Node 0 has seen a charter chosen, and whatever it said of it was lost. */
+/** Node 0 knows the chosen configuration, but all its announcements of it were lost. */
 function untold(nodes = 3, bootstrapExpect = 3): FoundingNetwork {
   const network = new FoundingNetwork(nodes, bootstrapExpect);
   for (const { id } of network.nodes) network.start(id);
@@ -13,8 +13,8 @@ function untold(nodes = 3, bootstrapExpect = 3): FoundingNetwork {
   return network;
 }
 
-describe('what was chosen', () => {
-  it('is told to the founders until they have acknowledged it', () => {
+describe('the chosen initial configuration', () => {
+  it('is resent to the initial members until they acknowledge it', () => {
     const network = untold();
     network.fire(0);
     network.inFlight = network.inFlight.filter(({ to }) => to === 1);
@@ -42,7 +42,7 @@ describe('what was chosen', () => {
     expect(network.node(1).disk.founding?.decided).not.toBe(null);
   });
 
-  it('is gone on with from the disk after a crash', () => {
+  it('is announced again from disk after a crash', () => {
     const network = untold();
     network.crash(0).start(0);
     expect(network.inFlight.map(({ to, message }) => [to, message.kind])).toEqual([
@@ -51,7 +51,7 @@ describe('what was chosen', () => {
     ]);
   });
 
-  it('is acted on after a crash that came before the disk was formatted', () => {
+  it('is applied after a crash that happened before the Raft state was initialized', () => {
     const network = new FoundingNetwork(1, 1).start(0).fire(0);
     while ((network.node(0).disk.founding?.decided ?? null) === null) network.sync(0);
     network.crash(0);
@@ -61,20 +61,20 @@ describe('what was chosen', () => {
     expect(network.witness.founders.size).toBe(1);
   });
 
-  it('is not told for ever to a founder whose disk was lost', () => {
+  it('is not resent forever to an initial member whose disk was lost', () => {
     const network = untold();
     network.wipe(1).start(1).fire(0).deliverAll();
     expect(network.node(0).disk.founding?.untold).toEqual([]);
     expect(network.node(1).cluster).toBe(0);
   });
 
-  it('is told to a founder that turns up blank', () => {
+  it('is sent to an initial member that appears uninitialized', () => {
     const network = untold();
     network.introduce(0, 2).deliverAll();
     expect(network.node(2).disk.cluster).toBe(network.node(0).cluster);
   });
 
-  it('is told to a blank node that has promised: it may join, and tells it on when it has', () => {
+  it('is sent to an uninitialized node that has promised, which may then join and pass it on', () => {
     const network = untold(3, 2);
     const charter = network.node(0).disk.founding?.decided;
     const promised = network.node(2);
@@ -87,7 +87,7 @@ describe('what was chosen', () => {
     expect(network.node(1).joined).toEqual([charter]);
   });
 
-  it('is the answer to a node that still tries to found a cluster; one that is no founder goes on to join', () => {
+  it('is the response to a node that still proposes, which then joins if it is not an initial member', () => {
     const network = untold(3, 2);
     network.fire(2).syncAll();
     network.inFlight = network.inFlight.filter(({ to }) => to === 0);
@@ -101,7 +101,7 @@ describe('what was chosen', () => {
     expect(network.node(2).joined).toEqual([charter]);
   });
 
-  it('never moves a member of another cluster, and the conflict is noted', () => {
+  it('does not affect a member of another cluster, which logs the conflict', () => {
     const network = untold();
     network.node(1).cluster = 77;
     network.fire(0).deliverAll();

@@ -11,8 +11,8 @@ import { startWait } from './founding-state.ts';
 import type { FoundingState } from './founding-state.ts';
 
 /**
- * A quorum has accepted this node's proposal: persists the charter (initial configuration) and sends it to the
- * founders until they acknowledge.
+ * Handles the acceptance of this node's proposal by a quorum. Persists the chosen initial configuration, and
+ * sends it to the initial members until they acknowledge it.
  */
 export function chosen(
   state: FoundingState,
@@ -27,7 +27,7 @@ export function chosen(
   return untold.length === 0 ? next : startWait(next, out);
 }
 
-/** Handles the announcement of the chosen charter, and acknowledges it once it is persisted. */
+/** Handles the announcement of the chosen initial configuration, and acknowledges it once it is persisted. */
 export function onChosen(
   state: FoundingState,
   from: NodeId,
@@ -54,7 +54,7 @@ export function onChosen(
   return next;
 }
 
-/** Handles a founder's acknowledgement of the charter. */
+/** Handles an initial member's acknowledgement of the chosen configuration. */
 export function onChosenAck(
   state: FoundingState,
   from: NodeId,
@@ -70,7 +70,7 @@ export function onChosenAck(
   return { ...state, durable: next, attempt: null };
 }
 
-/** Sends the chosen charter to the founders that have not acknowledged it. */
+/** Sends the chosen initial configuration to the initial members that have not acknowledged it. */
 export function tellFounders(state: FoundingState, out: FoundingOutbox): void {
   const { decided: charter, untold } = state.durable;
   if (charter === null) return;
@@ -79,14 +79,17 @@ export function tellFounders(state: FoundingState, out: FoundingOutbox): void {
   }
 }
 
-/** Applies the chosen charter on an uninitialized node: a founder initializes its Raft state, any other node joins. */
+/**
+ * Applies the chosen initial configuration on an uninitialized node. An initial member initializes its Raft
+ * state, and any other node joins the cluster.
+ */
 export function applyDecision(charter: Charter, context: FoundingContext, out: FoundingOutbox): void {
   if (context.cluster !== 0) return;
   if (isFounder(charter, context.self.node, context.self.incarnation)) out.found(charter);
   else out.joinFounded(charter);
 }
 
-/** Persists the chosen charter, then applies it. */
+/** Persists the chosen initial configuration, then applies it. */
 export function decided(
   state: FoundingState,
   charter: Charter,

@@ -2,8 +2,8 @@ import type { Micros, NodeId } from '../../process/process.ts';
 import type { DiscoverySettings } from '../discovery/discovery-port.ts';
 
 /**
- * An initial member of a cluster. A node that loses its disk returns as another incarnation and is no longer a
- * founder.
+ * An initial member of a cluster. A node that loses its disk returns as another incarnation, which is not an
+ * initial member.
  */
 export interface Founder {
   readonly node: NodeId;
@@ -11,11 +11,16 @@ export interface Founder {
   readonly address: string;
 }
 
-/** The value that founding (cluster bootstrap) decides: the cluster id and the initial configuration, all voters. */
+/**
+ * The value on which a cluster bootstrap agrees: the cluster id and the initial members, who are all voters.
+ */
 export interface Charter {
   /** The cluster id: the incarnation of the proposer; never 0. */
   readonly cluster: number;
-  /** Sorted by node, without duplicates: `bootstrapExpect` nodes, or one after an operator's `cluster init`. */
+  /**
+   * The initial members, sorted by node id and without duplicates. There are `bootstrapExpect` of them, or
+   * one after an operator's `cluster init`.
+   */
   readonly founders: readonly Founder[];
 }
 
@@ -55,7 +60,7 @@ export interface FoundingPromise {
   readonly accepted: Acceptance | null;
 }
 
-/** Paxos phase 2a: proposes a charter. */
+/** Paxos phase 2a: proposes an initial configuration. */
 export interface FoundingAccept {
   readonly kind: 'founding-accept';
   readonly to: number;
@@ -72,21 +77,27 @@ export interface FoundingAccepted {
   readonly incarnation: number;
 }
 
-/** Rejection of a ballot lower than the promised one. */
+/** A Paxos acceptor's rejection of a ballot that is lower than the one it has promised. */
 export interface FoundingOutbid {
   readonly kind: 'founding-outbid';
   readonly ballot: Ballot;
   readonly promised: Ballot;
 }
 
-/** Announces the chosen charter: to its founders until they acknowledge it, and to any node that still proposes. */
+/**
+ * Announces the chosen initial configuration. It is sent to the initial members until they acknowledge it,
+ * and to any node that still proposes.
+ */
 export interface FoundingChosen {
   readonly kind: 'founding-chosen';
   readonly to: number;
   readonly charter: Charter;
 }
 
-/** Stops retransmission of `founding-chosen`: the node has persisted it, or has lost the addressed disk. */
+/**
+ * Acknowledges `founding-chosen` and stops its retransmission. The sender has persisted the configuration, or
+ * has lost the addressed disk.
+ */
 export interface FoundingChosenAck {
   readonly kind: 'founding-chosen-ack';
   readonly cluster: number;
@@ -115,7 +126,7 @@ export type InitRefusal = 'ALREADY_INITIALIZED' | 'FOUNDING_UNDECIDED' | 'RESERV
 /** Response to `cluster init`. */
 export type FoundingResponse =
   | { readonly kind: 'init-done'; readonly cluster: number }
-  /** `message` explains the fix. */
+  /** The `init` request was refused. `message` explains the fix. */
   | { readonly kind: 'init-refused'; readonly code: InitRefusal; readonly message: string };
 
 /** The controller state that bootstrap reads. */
@@ -124,25 +135,32 @@ export interface FoundingContext {
   readonly self: Founder;
   /** This node's current or former cluster id; 0 for a blank (uninitialized) node. */
   readonly cluster: number;
-  /** The node is reserved by a cluster that is adding it, and takes no part in a bootstrap meanwhile. */
+  /**
+   * Whether the node is reserved by a cluster that is adding it. It takes no part in a bootstrap meanwhile.
+   */
   readonly reserved: boolean;
-  /** A reachable node belongs to a cluster of the deployment: join that one instead of bootstrapping. */
+  /**
+   * Whether a reachable node belongs to a cluster of the deployment. If so, this node joins that cluster
+   * instead of bootstrapping.
+   */
   readonly connected: boolean;
   /** The other responding uninitialized nodes of the deployment, without duplicates. */
   readonly contacts: readonly Founder[];
   readonly settings: DiscoverySettings;
 }
 
-/** Effects of bootstrap. */
+/** The outbox through which bootstrap emits its effects. */
 export interface FoundingOutbox {
   send(to: NodeId, message: FoundingMessage): void;
   /** Persists the state; later effects are released only once it is durable. */
   saveFounding(durable: FoundingDurable): void;
-  /** Sets the timer for `foundingDue` to a random delay in `[min, max]`, replacing the previous one. */
+  /** Sets the timer for `onBootstrapTimer` to a random delay in `[min, max]`, replacing the previous one. */
   foundingAfter(min: Micros, max: Micros): void;
-  /** This node is a founder: writes the initial Raft state of the cluster. May be called again after a crash. */
+  /**
+   * Writes the initial Raft state of the cluster on an initial member. It may be called again after a crash.
+   */
   found(charter: Charter): void;
-  /** The cluster was bootstrapped without this node: joins it through any founder. */
+  /** Joins a cluster that was bootstrapped without this node, through any of its initial members. */
   joinFounded(charter: Charter): void;
   respond(request: number, body: FoundingResponse): void;
   note(observation: FoundingNote): void;
@@ -150,7 +168,7 @@ export interface FoundingOutbox {
 
 /** Events that bootstrap logs. */
 export type FoundingNote =
-  /** A quorum has accepted the charter, or another node has announced it. */
+  /** A quorum has accepted the initial configuration, or another node has announced it. */
   | { readonly kind: 'founding-chosen'; readonly charter: Charter }
   /** A node with another deployment name or `bootstrapExpect` tried to bootstrap a cluster with this one. */
   | {
@@ -167,20 +185,28 @@ export type FoundingNote =
  * sending it.
  */
 export interface Ballot {
-  /** Starts at 1; compared first. */
+  /** The ballot's round, which starts at 1. Ballots are compared by round first. */
   readonly round: number;
   readonly node: NodeId;
   readonly incarnation: number;
 }
 
-/** Persistent state of founding (cluster bootstrap). Never discarded, whatever happens to the node later. */
+/**
+ * The persistent state of the cluster bootstrap protocol. It is never discarded, whatever happens to the node
+ * later.
+ */
 export interface FoundingDurable {
-  /** Lower ballots are rejected. Never decreases. */
+  /**
+   * The highest ballot that this acceptor has promised. Lower ballots are rejected, and it never decreases.
+   */
   readonly promised: Ballot;
   /** The accepted proposal with the highest ballot; `accepted.ballot <= promised`. */
   readonly accepted: Acceptance | null;
-  /** The chosen charter (cluster id and initial configuration), once known. Never changes. */
+  /**
+   * The chosen cluster id and initial configuration, or null until they are known. Once set, it never
+   * changes.
+   */
   readonly decided: Charter | null;
-  /** Founders that have not yet acknowledged the chosen charter to this node. */
+  /** The initial members that have not yet acknowledged the chosen configuration to this node. */
   readonly untold: readonly NodeId[];
 }

@@ -9,10 +9,13 @@ import type {
   FoundingDurable,
 } from './founding-port.ts';
 
-/** Lower than every ballot: the initial value of `promised`. */
+/** A Paxos ballot that is lower than every real one. It is the initial value of `promised`. */
 export const NO_BALLOT: Ballot = { round: 0, node: -1, incarnation: 0 };
 
-/** Negative if `a` is lower than `b`, 0 if equal, positive if higher. */
+/**
+ * Compares two Paxos ballots. Returns a negative number if `a` is lower than `b`, 0 if they are equal, and a
+ * positive number if `a` is higher.
+ */
 export function compareBallots(a: Ballot, b: Ballot): number {
   if (a.round !== b.round) return a.round - b.round;
   if (a.node !== b.node) return a.node - b.node;
@@ -31,9 +34,9 @@ export interface Attempt {
   readonly reported: Acceptance | null;
   /** The proposed value, once a quorum has promised; null before. */
   readonly charter: Charter | null;
-  /** The acceptors that have accepted it. */
+  /** The acceptors that have accepted the proposed value. */
   readonly accepted: readonly NodeId[];
-  /** An acceptor has promised a higher ballot: the next attempt needs a new one. */
+  /** Whether an acceptor has promised a higher ballot, so that the next attempt needs a new one. */
   readonly outbid: boolean;
 }
 
@@ -41,11 +44,11 @@ export interface Attempt {
 export interface FoundingState {
   readonly durable: FoundingDurable;
   readonly attempt: Attempt | null;
-  /** The highest round seen. */
+  /** The highest ballot round that this node has seen. */
   readonly highestRound: number;
   /** The next backoff delay; grows while there is no progress. */
   readonly wait: Micros;
-  /** Whether the timer is set. */
+  /** Whether the bootstrap timer is set. */
   readonly armed: boolean;
   /** Whether there were enough contacts to bootstrap at the last check. */
   readonly ready: boolean;
@@ -73,7 +76,7 @@ export function resetBackoff(state: FoundingState, context: FoundingContext): Fo
   return state.wait === shortest ? state : withWait(state, shortest, state.armed);
 }
 
-/** Replaces the backoff delay and the timer flag. */
+/** Returns a copy of the bootstrap state with a new backoff delay and timer flag. */
 export function withWait(state: FoundingState, wait: Micros, armed: boolean): FoundingState {
   return { ...state, wait, armed };
 }

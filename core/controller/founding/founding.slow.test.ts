@@ -6,7 +6,10 @@ import { FoundingNetwork } from './testing/founding-network.ts';
 
 const SECOND = 1_000_000;
 
-/** How many nodes, how many found, and how many disks may be lost: fewer than twice the founders in all. */
+/**
+ * Each case gives the number of nodes, `bootstrapExpect`, and the disks that may be lost. Nodes and lost
+ * disks add up to less than twice `bootstrapExpect`.
+ */
 const deployment = fc
   .record({ expect: fc.integer({ min: 1, max: 4 }), spare: fc.nat(3), wipes: fc.nat(3) })
   .map(({ expect: founders, spare, wipes }) => {
@@ -14,8 +17,8 @@ const deployment = fc
     return { founders, nodes, wipes: Math.min(wipes, 2 * founders - 1 - nodes) };
   });
 
-describe('founding a cluster (S0.5, one-cluster-id)', () => {
-  it('chooses one charter at most, whatever the start order, the network and the disks do', () => {
+describe('cluster bootstrap (S0.5, one-cluster-id)', () => {
+  it('chooses at most one initial configuration, under any start order, network faults and disk losses', () => {
     let chosen = 0;
     fc.assert(
       fc.property(deployment, fc.integer(), ({ founders, nodes, wipes }, seed) => {
@@ -28,7 +31,7 @@ describe('founding a cluster (S0.5, one-cluster-id)', () => {
     expect(chosen).toBeGreaterThan(1000);
   });
 
-  it('forms a cluster once all that take part run and talk, whatever came before (forms)', () => {
+  it('forms a cluster once all participants run and can communicate, whatever faults came before (forms)', () => {
     let worst = 0;
     fc.assert(
       fc.property(deployment, fc.integer(), fc.nat(300), ({ founders, nodes }, seed, steps) => {

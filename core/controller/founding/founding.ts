@@ -17,10 +17,10 @@ import type { FoundingState } from './founding-state.ts';
 import { onAccepted, onOutbid, onPromise, resendRequests, startAttempt } from './proposer.ts';
 
 /**
- * Starts founding (cluster bootstrap), or resumes it from disk (`null` for an empty one). Single-decree Paxos
- * (Lamport, "Paxos Made Simple", 2001) chooses one cluster, with quorums of `bootstrapExpect` distinct nodes. Any two
- * quorums intersect as long as the deployment has had fewer than twice that many nodes, where a node that lost its
- * disk counts again.
+ * Starts the cluster bootstrap, or resumes it from the persisted state (`null` for an empty disk).
+ * Single-decree Paxos (Lamport, "Paxos Made Simple", 2001) chooses one cluster, with quorums of
+ * `bootstrapExpect` distinct nodes. Any two quorums intersect as long as the deployment has had fewer than
+ * twice that many nodes, where a node that lost its disk counts again.
  */
 export function startFounding(
   durable: FoundingDurable | null,
@@ -70,7 +70,10 @@ export function onFoundingMessage(
   }
 }
 
-/** Timer handler: resends the decision to the founders, resends requests to the acceptors, or starts a new ballot. */
+/**
+ * Handles the bootstrap timer: resends the decision to the initial members, resends requests to the
+ * acceptors, or starts a new ballot.
+ */
 export function foundingDue(
   state: FoundingState,
   context: FoundingContext,
@@ -94,10 +97,11 @@ export function foundingDue(
 }
 
 /**
- * Called when discovery receives a contact, which is in `context.contacts` if it is uninitialized. Such a node is
- * sent the chosen charter: a founder may not know it yet, and a node that has only promised would wait for the
- * outcome forever. Thus every joining node knows the charter and passes it on, even after the founders have left. If
- * nothing is chosen yet, the contact may complete a quorum.
+ * Handles a contact that discovery has heard from. If the contact is uninitialized, it is in
+ * `context.contacts` and is sent the chosen initial configuration: an initial member may not know it yet, and
+ * a node that has only promised would wait for the outcome forever. Thus every joining node knows the
+ * configuration and passes it on, even after the initial members have left. If nothing is chosen yet, the
+ * contact may complete a quorum.
  */
 export function contactSeen(
   state: FoundingState,
@@ -120,8 +124,8 @@ export function contactSeen(
 }
 
 /**
- * Whether this node has promised or accepted in a bootstrap whose outcome it does not know. It may be a founder, so
- * it neither initializes nor joins a cluster until it knows.
+ * Returns whether this node has promised or accepted in a bootstrap whose outcome it does not know. It may be
+ * an initial member, so it neither initializes nor joins a cluster until it knows.
  */
 export function isUndecided(state: FoundingState): boolean {
   return state.durable.decided === null && state.durable.promised.round > 0;
@@ -132,7 +136,10 @@ function founds(state: FoundingState, context: FoundingContext): boolean {
   return state.durable.decided === null && context.cluster === 0 && context.settings.bootstrapExpect > 0;
 }
 
-/** Whether there are enough nodes, and no cluster to join instead. There is no timeout for this. */
+/**
+ * Returns whether enough nodes are known to bootstrap a cluster, and there is no cluster to join instead. A
+ * node waits for this without a timeout.
+ */
 function isReady(context: FoundingContext): boolean {
   return takesPart(context) && context.contacts.length + 1 >= context.settings.bootstrapExpect;
 }

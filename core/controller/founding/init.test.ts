@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { FoundingNetwork } from './testing/founding-network.ts';
 
-describe("the operator's init", () => {
-  it('founds a cluster with this node alone, durably before it is answered', () => {
+describe("the operator's cluster init request", () => {
+  it('bootstraps a single-node cluster, and saves it before responding', () => {
     const network = new FoundingNetwork(1, 0).start(0).init(0);
     expect(network.responses).toEqual([]);
     network.syncAll();
@@ -19,7 +19,7 @@ describe("the operator's init", () => {
     expect(network.responses).toMatchObject([{ kind: 'init-refused', code: 'ALREADY_INITIALIZED', message }]);
   });
 
-  it('is refused while a founding that this node has promised to take part in is not decided', () => {
+  it('is refused while this node has promised in a bootstrap that is still undecided', () => {
     const network = new FoundingNetwork(3, 3).start(0).start(1).start(2).introduceAll();
     network.fire(0).sync(0).deliver(0).sync(1);
     network.crash(1).start(1);
@@ -32,13 +32,13 @@ describe("the operator's init", () => {
     expect(network.responses[2]).toMatchObject({ kind: 'init-done' });
   });
 
-  it('is refused while a cluster of the deployment is in reach, or known to have been founded', () => {
+  it('is refused while a cluster of the deployment is reachable, or known to have been bootstrapped', () => {
     const network = new FoundingNetwork(2, 0).start(0).start(1).init(0).syncAll();
     network.introduce(1, 0).init(1);
     expect(network.responses[1]).toMatchObject({ kind: 'init-refused', code: 'CLUSTER_EXISTS' });
   });
 
-  it('is refused while the node is reserved, with a sentence that says what to do', () => {
+  it('is refused while the node is reserved, with a message that explains the fix', () => {
     const network = new FoundingNetwork(1, 0).start(0);
     network.node(0).reserved = true;
     network.init(0);

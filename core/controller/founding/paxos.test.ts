@@ -3,7 +3,7 @@ import { compareBallots, NO_BALLOT } from './founding-state.ts';
 import type { Ballot, Charter, FoundingMessage } from './founding-port.ts';
 import { addressOf, FoundingNetwork } from './testing/founding-network.ts';
 
-/** Three nodes of three founders that know each other and have said nothing yet. */
+/** Returns three nodes with a `bootstrapExpect` of three, which know each other and have sent nothing yet. */
 function three(bootstrapExpect = 3, nodes = 3): FoundingNetwork {
   const network = new FoundingNetwork(nodes, bootstrapExpect);
   for (const { id } of network.nodes) network.start(id);
@@ -21,7 +21,7 @@ function charterOf(network: FoundingNetwork, proposer: number, nodes: readonly n
   return { cluster: network.node(proposer).incarnation, founders };
 }
 
-/** Node `from` sends node 1 a message of its own making; what node 1 answers. */
+/** Delivers a handcrafted message from node `from` to node 1, and returns node 1's response. */
 function told(network: FoundingNetwork, from: number, message: FoundingMessage): FoundingMessage[] {
   network.inFlight = [{ from, to: 1, message, due: 0 }];
   network.deliver(0).syncAll();
@@ -40,8 +40,8 @@ function accept(network: FoundingNetwork, round: number, from: number): Founding
   return { kind: 'founding-accept', to, deployment: 'test', expect: 3, ballot, charter };
 }
 
-describe('a ballot', () => {
-  it('is unique to its proposer, and the round decides first', () => {
+describe('a Paxos ballot', () => {
+  it('is unique to its proposer, and is ordered by round first', () => {
     const ballots: readonly Ballot[] = [
       NO_BALLOT,
       { round: 1, node: 0, incarnation: 9 },
@@ -58,7 +58,7 @@ describe('a ballot', () => {
 });
 
 describe('an acceptor', () => {
-  it('answers only when its promise is durable', () => {
+  it('responds only after its promise is durable', () => {
     const network = three();
     network.inFlight = [{ from: 0, to: 1, message: prepare(network, 1, 0), due: 0 }];
     network.deliver(0);
@@ -68,7 +68,7 @@ describe('an acceptor', () => {
     expect(network.inFlight.map(({ message }) => message.kind)).toEqual(['founding-promise']);
   });
 
-  it('yields a promise only to a higher ballot', () => {
+  it('replaces its promise only for a higher ballot', () => {
     const network = three();
     expect(told(network, 2, prepare(network, 2, 2))).toMatchObject([{ kind: 'founding-promise' }]);
     const refused = { kind: 'founding-outbid', promised: ballotOf(network, 2, 2) };
@@ -91,7 +91,7 @@ describe('an acceptor', () => {
     expect(told(network, 0, prepare(network, 1, 0))).toMatchObject([{ kind: 'founding-outbid' }]);
   });
 
-  it('answers for no other incarnation', () => {
+  it('ignores messages addressed to another incarnation', () => {
     const network = three();
     const message = prepare(network, 1, 0);
     network.wipe(1).start(1);
@@ -116,14 +116,17 @@ describe('an acceptor', () => {
     expect(network.node(1).disk.founding).toBe(null);
   });
 
-  it.each([{ deployment: 'other' }, { expect: 2 }])('founds nothing with strangers: %o', (strange) => {
-    const network = three();
-    const message = { ...prepare(network, 1, 0), ...strange };
-    expect(told(network, 0, message as FoundingMessage)).toEqual([]);
-    expect(network.notes).toEqual([
-      { kind: 'founding-mismatch', from: 0, deployment: 'test', expect: 3, ...strange },
-    ]);
-  });
+  it.each([{ deployment: 'other' }, { expect: 2 }])(
+    'does not bootstrap with a node that has other settings: %o',
+    (strange) => {
+      const network = three();
+      const message = { ...prepare(network, 1, 0), ...strange };
+      expect(told(network, 0, message as FoundingMessage)).toEqual([]);
+      expect(network.notes).toEqual([
+        { kind: 'founding-mismatch', from: 0, deployment: 'test', expect: 3, ...strange },
+      ]);
+    },
+  );
 });
 
 describe('a proposer', () => {
@@ -139,7 +142,7 @@ describe('a proposer', () => {
     expect(second).toMatchObject({ kind: 'founding-prepare', ballot: { round: 2 } });
   });
 
-  it('proposes those whose promises it counted', () => {
+  it('proposes the nodes that promised as the initial members', () => {
     const network = three(2, 3);
     network.fire(0).sync(0);
     network.inFlight = network.inFlight.filter(({ to }) => to === 2);
@@ -147,7 +150,7 @@ describe('a proposer', () => {
     expect(network.witness.charters()).toEqual([charterOf(network, 0, [0, 2])]);
   });
 
-  it('counts a node once, whose disk was lost in between', () => {
+  it('counts a node only once, even if it promises again with a new disk', () => {
     const network = three();
     network.fire(0).sync(0);
     network.inFlight = network.inFlight.filter(({ to }) => to === 1);
@@ -187,7 +190,7 @@ describe('a proposer', () => {
     expect(network.node(0).state?.attempt).toMatchObject({ ballot: { round: 5 }, accepted: [0] });
   });
 
-  it('asks the silent again, in the same ballot, and begins a new one only when it was outbid', () => {
+  it('resends the same ballot to unresponsive nodes, and starts a new ballot only after a rejection', () => {
     const network = three();
     network.fire(0).sync(0);
     network.inFlight = network.inFlight.filter(({ to }) => to === 1);
@@ -198,25 +201,25 @@ describe('a proposer', () => {
     ]);
   });
 
-  it('waits longer and longer while nothing comes of it, within bounds, and never gives up', () => {
+  it('backs off up to a maximum delay while there is no progress, and never gives up', () => {
     const network = three();
     const waits = [];
     for (let i = 0; i < 8; i += 1) {
       network.inFlight = [];
       waits.push(network.fire(0).syncAll().node(0).state?.wait);
     }
-    // Chance may make a wait three times as long: then it is the longest that the settings allow.
+    // Jitter may triple a delay, which then equals the maximum that the settings allow.
     const third = Math.floor(8_000_000 / 3);
     expect(waits).toEqual([1_000_000, 2_000_000, third, third, third, third, third, third]);
     expect(network.deliverAll().witness.charters().length).toBe(1);
   });
 
-  it('never founds a cluster with fewer than the founders it expects, however long it waits', () => {
+  it('never bootstraps with fewer than bootstrapExpect nodes, however long it waits', () => {
     const network = new FoundingNetwork(2, 3).start(0).start(1).introduceAll();
     expect(network.pass(3600 * 1_000_000, 0, () => network.node(0).disk.incarnation !== 0)).toBe(false);
   });
 
-  it('never founds a cluster of its own accord when it expects none', () => {
+  it('never bootstraps automatically when bootstrapExpect is 0', () => {
     const network = new FoundingNetwork(3, 0).start(0).start(1).start(2).introduceAll();
     expect(network.node(0).timerDue).toBe(Infinity);
     expect(network.pass(3600 * 1_000_000, 0, () => network.node(0).disk.incarnation !== 0)).toBe(false);

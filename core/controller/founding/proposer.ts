@@ -94,7 +94,7 @@ export function onAccepted(
   return counted(state, attempt, attempt.charter, from, context, out);
 }
 
-/** An acceptor has promised a higher ballot: the next attempt needs a higher one still. */
+/** Handles an acceptor's rejection by recording its higher ballot, which the next attempt must exceed. */
 export function onOutbid(state: FoundingState, message: FoundingOutbid): FoundingState {
   const { attempt } = state;
   if (attempt === null || compareBallots(attempt.ballot, message.ballot) !== 0) return state;

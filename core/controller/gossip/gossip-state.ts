@@ -26,12 +26,12 @@ export function overrides(a: Rumour, b: Rumour): boolean {
   return a.incarnation > b.incarnation;
 }
 
-/** A node's `alive` update about itself. */
+/** Returns the `alive` gossip update that a node publishes about itself. */
 export function rumourOf(contact: Contact, refutation: number): Rumour {
   return withStanding(contact, 'alive', refutation);
 }
 
-/** Builds an update from a contact and a state. */
+/** Builds a gossip update from a contact and its SWIM state. */
 export function withStanding(
   { node, address, incarnation, cluster }: Contact,
   standing: Standing,
@@ -58,7 +58,7 @@ export interface Relay {
 
 /** Fields of every gossip message. */
 interface Gossip {
-  /** Messages from another deployment are ignored. */
+  /** The sender's deployment name. Messages from another deployment are ignored. */
   readonly deployment: string;
   /** The probe's sequence number, assigned by the node that started it. */
   readonly sequence: number;
@@ -98,13 +98,16 @@ export interface GossipSettings {
   readonly indirectProbes: number;
   /** Suspicion timeout in probe intervals, multiplied by the number of decimal digits of the cluster size. */
   readonly suspicionIntervals: number;
-  /** Dead nodes other than seeds are forgotten after this time. */
+  /** The time after which dead nodes other than seeds are forgotten. */
   readonly forgetAfter: Micros;
 }
 
 const SECOND = 1_000_000;
 
-/** memberlist's LAN defaults; it uses the logarithm of the cluster size where this uses the number of digits. */
+/**
+ * The default gossip settings, which are memberlist's LAN defaults. Where memberlist uses the logarithm of
+ * the cluster size, this implementation uses its number of digits.
+ */
 export const GOSSIP_DEFAULTS: GossipSettings = {
   probeInterval: SECOND,
   probeTimeout: 0.5 * SECOND,
@@ -116,7 +119,7 @@ export const GOSSIP_DEFAULTS: GossipSettings = {
 /** The gossip table's entry for one node. */
 export interface Entry {
   readonly rumour: Rumour;
-  /** Local time of its last state change. */
+  /** The local time at which the node's SWIM state last changed. */
   readonly since: Micros;
   /** Number of messages that have carried this update. */
   readonly told: number;
@@ -126,7 +129,7 @@ export interface Entry {
 interface Probe {
   readonly target: NodeId;
   readonly sequence: number;
-  /** Local time. */
+  /** The local time at which the probe started. */
   readonly begunAt: Micros;
   /** Whether indirect probes have been requested. */
   readonly indirect: boolean;
@@ -135,7 +138,7 @@ interface Probe {
 
 /** A node's gossip state. Advisory only (requirement S0.7): no quorum, configuration or status depends on it. */
 export interface GossipState {
-  /** This node's update about itself. */
+  /** The gossip update that this node currently publishes about itself. */
   readonly own: Rumour;
   /** The other nodes, sorted by node. */
   readonly entries: readonly Entry[];
@@ -143,11 +146,14 @@ export interface GossipState {
   /** Sequence number of the latest probe. */
   readonly sequence: number;
   /**
-   * Round-robin cursors: the last probed node that is alive or suspect, and (`reached`) the last dead or unknown one.
+   * The round-robin cursor for probes: the last probed node that is alive or suspect. `lastProbedLost` is the
+   * same for dead or unknown nodes.
    */
   readonly probed: NodeId;
   readonly reached: NodeId;
-  /** Round-robin cursor: the last node whose update was piggybacked regardless of its age. */
+  /**
+   * The round-robin cursor for old updates: the last node whose update was piggybacked regardless of its age.
+   */
   readonly recited: NodeId;
 }
 
@@ -162,7 +168,7 @@ export interface GossipContext {
   readonly now: Micros;
 }
 
-/** Effects of gossip, which changes neither the disk nor Raft. */
+/** The outbox through which gossip emits its effects. Gossip changes neither the disk nor Raft. */
 export interface GossipOutbox {
   send(to: NodeId, message: GossipMessage): void;
   /** Sets the timer for `gossipDue` to a random delay in `[min, max]`, replacing the previous one. */
@@ -177,20 +183,20 @@ export interface GossipNote {
   readonly standing: Standing | 'forgotten';
 }
 
-/** Replaces the node's own update and the entries. */
+/** Returns a copy of the gossip state with this node's own update and the table entries replaced. */
 export function withEntries(state: GossipState, own: Rumour, entries: readonly Entry[]): GossipState {
   if (own === state.own && entries === state.entries) return state;
   const { probe, sequence, probed, reached, recited } = state;
   return { own, entries, probe, sequence, probed, reached, recited };
 }
 
-/** Replaces the probe. */
+/** Returns a copy of the gossip state with the current probe replaced. */
 export function withProbe(state: GossipState, probe: Probe | null): GossipState {
   const { own, entries, sequence, probed, reached, recited } = state;
   return { own, entries, probe, sequence, probed, reached, recited };
 }
 
-/** The entry for a node, if any. */
+/** Returns the gossip table's entry for a node, if there is one. */
 export function entryOf(state: GossipState, node: NodeId): Entry | undefined {
   for (const entry of state.entries) if (entry.rumour.node === node) return entry;
   return undefined;
@@ -206,7 +212,7 @@ export function magnitude(state: GossipState): number {
 /** A contact with its gossip state. */
 export interface GossipContact extends Contact {
   readonly standing: Standing;
-  /** Time since its last state change. */
+  /** The time since the node's SWIM state last changed. */
   readonly age: Micros;
 }
 

@@ -12,9 +12,12 @@ import {
 import type { Entry, GossipContext, GossipOutbox, GossipState, Rumour, Standing } from './gossip-state.ts';
 import type { NodeId } from '../../process/process.ts';
 
-/** Max entries in the gossip table. */
+/** The maximum number of entries in the gossip table. */
 const ENTRIES_MAX = 256;
-/** Node ids index arrays elsewhere. */
+/**
+ * The highest node id accepted in a gossip update. Node ids index arrays elsewhere, so a wrong id must not
+ * make them huge.
+ */
 const NODE_MAX = 65_535;
 
 /** Applies another node's updates, and refutes those about this node. */
@@ -51,7 +54,7 @@ export function setStanding(
   return replaced(state, { rumour, since: context.now, told: 0 });
 }
 
-/** The dead are forgotten in the end, but for the seeds. */
+/** Removes nodes that have been dead for `forgetAfter` from the gossip table, except seeds. */
 export function forgetDead(state: GossipState, context: GossipContext, out: GossipOutbox): GossipState {
   const { settings, discovery, now } = context;
   const entries = state.entries.filter(({ rumour, since }) => {
@@ -134,7 +137,10 @@ function isSound({ node, address, incarnation, cluster, refutation }: Rumour): b
   );
 }
 
-/** Leaves room for an increment: an update with the max number could never be refuted. */
+/**
+ * Returns whether a value is a non-negative safe integer that can still be incremented. An update with the
+ * maximum number could never be refuted.
+ */
 function isCount(value: number): boolean {
   return Number.isSafeInteger(value) && value >= 0 && value < Number.MAX_SAFE_INTEGER;
 }
@@ -171,7 +177,7 @@ export function piggybacked(
   return { state: { own, entries, probe, sequence, probed, reached, recited }, rumours };
 }
 
-/** The recent updates that have been sent least often. */
+/** Returns the entries with recent updates that have been sent least often. */
 function newsOf(state: GossipState, held: Entry | undefined): readonly Entry[] {
   const limit = TOLD_FACTOR * magnitude(state);
   const news: Entry[] = [];
@@ -179,7 +185,9 @@ function newsOf(state: GossipState, held: Entry | undefined): readonly Entry[] {
   return news.length <= NEWS_MAX ? news : news.sort((a, b) => a.told - b.told).slice(0, NEWS_MAX);
 }
 
-/** The entry after that of `node`, wrapping around. */
+/**
+ * Returns the gossip entry that follows that of `node` in round-robin order, or null if there are no entries.
+ */
 export function inTurn(entries: readonly Entry[], node: NodeId): Entry | null {
   for (const entry of entries) if (entry.rumour.node > node) return entry;
   return entries[0] ?? null;

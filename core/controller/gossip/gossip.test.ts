@@ -7,7 +7,7 @@ import { GossipNetwork } from './testing/gossip-network.ts';
 const SECOND = 1_000_000;
 const MINUTE = 60 * SECOND;
 
-/** So many nodes that all know node 0, half a minute later. */
+/** Returns a network of nodes that have node 0 as their seed, after 30 seconds of gossip. */
 function acquainted(count: number, seed = 1): GossipNetwork {
   return new GossipNetwork(count, [0], seed).startAll().pass(30 * SECOND);
 }
@@ -24,7 +24,7 @@ describe('gossip (S0.2): nodes and their addresses', () => {
     );
   });
 
-  it('has all agree soon after all faults have ended, whatever came before', () => {
+  it('converges on all nodes soon after the faults have ended', () => {
     fc.assert(
       fc.property(fc.integer({ min: 2, max: 7 }), fc.integer(), fc.nat(12), (count, seed, faults) => {
         const network = acquainted(count, seed);
@@ -52,14 +52,14 @@ describe('gossip (S0.2): nodes and their addresses', () => {
     );
   });
 
-  it('finds out about a death within a bound (SWIM: completeness)', () => {
+  it('detects a crashed node within a bounded time (SWIM: completeness)', () => {
     const network = acquainted(5)
       .crash(3)
       .pass(15 * SECOND);
     expect([0, 1, 2, 4].map((id) => network.standing(id, 3))).toEqual(['dead', 'dead', 'dead', 'dead']);
   });
 
-  it('declares no node dead before the suspicion has had its time, even if it is not refuted', () => {
+  it('declares no node dead before the suspicion timeout, even if the suspicion is not refuted', () => {
     const network = acquainted(5).crash(3);
     network.pass(MINUTE);
     const first = (standing: string): number =>
@@ -77,7 +77,7 @@ describe('gossip (S0.2): nodes and their addresses', () => {
     expect(network.sent.some(({ message }) => message.kind === 'gossip-ping-request')).toBe(true);
   });
 
-  it('is refuted by the one it is about', () => {
+  it('lets a node refute a wrong update about itself', () => {
     const network = acquainted(3);
     const rumour = { ...network.node(2).self, standing: 'dead', refutation: 5 } as const;
     const ping = {
@@ -100,7 +100,7 @@ describe('gossip (S0.2): nodes and their addresses', () => {
     ['as new and worse', { refutation: 3, standing: 'suspect' }, true],
     ['newer', { refutation: 4, standing: 'dead' }, true],
   ] as const)(
-    'believes of two rumours the newer one, then the worse one: one that is %s',
+    'prefers the newer of two updates, and then the worse state: an update that is %s',
     (_, part, isBelieved) => {
       const network = acquainted(3);
       const rumour = { ...network.node(2).self, standing: 'alive', refutation: 3 } as const;
@@ -113,7 +113,7 @@ describe('gossip (S0.2): nodes and their addresses', () => {
     },
   );
 
-  it('sends each node what it holds of it, so that the node can refute it', () => {
+  it('sends each node the update held about it, so that the node can refute it', () => {
     const network = acquainted(3).pass(MINUTE);
     network.sent = [];
     network.pass(10 * SECOND);
@@ -121,7 +121,7 @@ describe('gossip (S0.2): nodes and their addresses', () => {
     expect(network.sent.length).toBeGreaterThan(20);
   });
 
-  it('says at once that a node has joined a cluster', () => {
+  it('publishes at once that a node has joined a cluster', () => {
     const network = acquainted(3).bind(1, 77);
     network.sent = [];
     network.pass(1.5 * SECOND);
@@ -130,7 +130,7 @@ describe('gossip (S0.2): nodes and their addresses', () => {
     for (const rumour of said) expect(rumour).toMatchObject({ node: 1, cluster: 77 });
   });
 
-  it('reaches a node that came long after the news, through others where it must', () => {
+  it('spreads old updates to a node that starts much later, indirectly if necessary', () => {
     const network = new GossipNetwork(4, [0])
       .start(0)
       .start(2)
@@ -142,7 +142,7 @@ describe('gossip (S0.2): nodes and their addresses', () => {
     expect(network.view(1).map(({ node }) => node)).toEqual([0, 2, 3]);
   });
 
-  it('probes in turn: each of the others equally often', () => {
+  it('probes all other nodes equally often, in round-robin order', () => {
     const network = acquainted(5);
     network.sent = [];
     network.pass(40 * SECOND);
@@ -151,7 +151,7 @@ describe('gossip (S0.2): nodes and their addresses', () => {
     expect(counts).toEqual([10, 10, 10, 10]);
   });
 
-  it('stays within a bound in every message, however many there are', () => {
+  it('limits the number of updates per message, however many nodes there are', () => {
     const network = acquainted(20);
     network.crash(7).crash(11).pass(MINUTE);
     const longest = Math.max(...network.sent.map(({ message }) => message.rumours.length));
@@ -159,14 +159,14 @@ describe('gossip (S0.2): nodes and their addresses', () => {
     expect(longest).toBeLessThanOrEqual(10);
   });
 
-  it('grows quiet when there is no news', () => {
+  it('stops retransmitting updates when nothing changes', () => {
     const network = acquainted(12).pass(2 * MINUTE);
     network.sent = [];
     network.pass(20 * SECOND);
     expect(Math.max(...network.sent.map(({ message }) => message.rumours.length))).toBe(4);
   });
 
-  it('finds the members in the log again, after all have forgotten each other', () => {
+  it('rediscovers the members in the log after all nodes have forgotten each other', () => {
     const network = new GossipNetwork(3, []);
     network.startAll().pass(MINUTE);
     expect(network.view(0)).toEqual([]);
@@ -199,7 +199,7 @@ describe('gossip (S0.2): nodes and their addresses', () => {
     expect(network.mistakes()).toEqual([]);
   });
 
-  it('believes nothing of another deployment, and no malformed address', () => {
+  it('ignores updates from another deployment or with a malformed address', () => {
     const network = acquainted(2);
     const rumour = { ...network.node(1).self, node: 5, standing: 'alive', refutation: 0 } as const;
     const ping = { kind: 'gossip-ping', deployment: 'test', sequence: 1, relay: null } as const;
@@ -210,7 +210,7 @@ describe('gossip (S0.2): nodes and their addresses', () => {
     expect(network.view(0).map(({ node }) => node)).toEqual([1, 5]);
   });
 
-  it('remembers a bounded number of nodes, whatever it is told', () => {
+  it('keeps a bounded table, whatever updates it receives', () => {
     const network = acquainted(2);
     for (let node = 2; node < 1000; node += 1) {
       const address = `tls:ctrl${String(node)}.example:1280`;

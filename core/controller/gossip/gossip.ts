@@ -14,7 +14,10 @@ import { describeSelf, forgetDead, inTurn, onUpdates, piggybacked, setStanding }
 /** Every nth probe goes to a lost node: a dead one, or a seed or member without an entry. */
 const LOST_EVERY = 5;
 
-/** Starts with only the seeds (SWIM: Das, Gupta, Motivala, 2002). What was known before a crash is learned again. */
+/**
+ * Starts the SWIM gossip protocol (Das, Gupta, Motivala, 2002) with an empty table, knowing only the seeds.
+ * Whatever the node knew before a crash is learned again.
+ */
 export function startGossip(context: GossipContext, out: GossipOutbox): GossipState {
   const { self, settings } = context;
   out.gossipAfter(0, settings.probeInterval);

@@ -10,7 +10,7 @@ import type { HttpResponse } from './health.ts';
 
 const EPOCH = 1_736_883_733_000_000;
 
-/** The only voter of a cluster: leader as soon as its election timer fires. */
+/** Returns the only voter of a cluster, which becomes leader as soon as its election timer fires. */
 function soleVoter(lead: boolean): RaftState<Replicated> {
   const process = raft(raftOptions, replicatedMachine);
   const durable = initialDurable([{ id: 0, incarnation: 1, suffrage: 'voter' }], 1, replicatedMachine);
@@ -28,7 +28,7 @@ function ask(
   return answerHttp(state, { kind: 'http', tag: 7, method, target }, now);
 }
 
-/** The JSON of an answer that has a body. */
+/** Returns the JSON body of a response. */
 function jsonOf({ body }: HttpResponse): string {
   if (body === null) throw new Error('no body');
   return healthJson(body, EPOCH);
@@ -54,7 +54,7 @@ describe('the leader endpoint (S3.1)', () => {
     expect(ask(leader, 'GET', LEADER, expired).status).toBe(429);
   });
 
-  it('is at every path of the health checks that ends so (S3.2)', () => {
+  it('is served at every health check path that ends in /controller/raft (S3.2)', () => {
     for (const path of [
       '/health-checks/v1/controller/raft',
       '/health-checksx/controller/raft',
@@ -69,7 +69,7 @@ describe('the leader endpoint (S3.1)', () => {
 });
 
 describe('the health checks (S3.2)', () => {
-  it('answer 200 on followers, too, and say nothing of the leader', () => {
+  it('return 200 on followers too, without any leader information', () => {
     const json = `{
     "data": {
         "checks": [
@@ -129,14 +129,14 @@ describe('the health checks (S3.2)', () => {
   });
 
   it.each(['/health-checks/', '/health-checks/controller', '/health-checks-of-mine'])(
-    'are at every path that begins as %j',
+    'are served at every path that starts with %j',
     (target) => {
       expect(ask(soleVoter(false), 'GET', target)).toEqual(ask(soleVoter(false), 'GET', '/health-checks'));
     },
   );
 
   it.each(['/', '/health-check', '/HEALTH-CHECKS', '/v1/health-checks', '/raft-checks/', ''])(
-    'are not at %j: 404, whatever the method',
+    'return 404 at %j, for any method',
     (target) => {
       for (const method of ['GET', 'POST']) {
         expect(ask(soleVoter(true), method, target)).toMatchObject({ status: 404, allow: null, body: null });
@@ -144,12 +144,12 @@ describe('the health checks (S3.2)', () => {
     },
   );
 
-  it('echo the tag, so that an answer finds its question', () => {
+  it("echo the request's tag in the response", () => {
     expect(ask(soleVoter(true), 'GET', '/nowhere').tag).toBe(7);
   });
 });
 
-describe('the checks of Raft, one by one (S3.5)', () => {
+describe('the individual Raft checks (S3.5)', () => {
   it('answer 200 if all are healthy, and otherwise 503', () => {
     const led = ask(soleVoter(true), 'GET', '/raft-checks?type=short');
     expect(led.status).toBe(200);

@@ -4,10 +4,10 @@ import type { RaftState } from '../../raft/index.ts';
 import type { Replicated } from '../replicated/replicated.ts';
 import { goDuration, timestamp } from '../log/log-line.ts';
 
-/** A client connects to a controller's web listener. */
+/** A client's request to connect to a controller's web listener. */
 export interface ConnectRequest {
   readonly kind: 'connect';
-  /** Echoed in the response. */
+  /** A number chosen by the client, which the response echoes. */
   readonly tag: number;
 }
 
@@ -20,10 +20,10 @@ export interface ConnectResponse {
 /** A request to a controller's web listener, as far as health checks need it. */
 export interface HttpRequest {
   readonly kind: 'http';
-  /** Echoed in the response. */
+  /** A number chosen by the client, which the response echoes. */
   readonly tag: number;
   readonly method: string;
-  /** Path and query: `/health-checks?type=short`. */
+  /** The request's path and query, for example `/health-checks?type=short`. */
   readonly target: string;
 }
 
@@ -34,30 +34,30 @@ export interface HttpResponse {
   readonly status: 200 | 404 | 405 | 429 | 503;
   /** The `Allow` header; only with status 405. */
   readonly allow: string | null;
-  /** Null for HEAD and for responses without a body. */
+  /** The response body, or null for HEAD requests and for responses without a body. */
   readonly body: HealthBody | null;
 }
 
 /** OpenZiti's body of a health check; printed by {@link healthJson}. */
 export interface HealthBody {
   readonly data: HealthData;
-  /** Null unless the leader endpoint or the Raft checks were requested. */
+  /** The node's Raft status, or null unless the leader endpoint or the Raft checks were requested. */
   readonly raft: { readonly isLeader: boolean; readonly isRaftEnabled: true } | null;
 }
 
-/** The outcome of all checks. */
+/** The results of all health checks, and whether all of them passed. */
 interface HealthData {
   readonly checks: readonly HealthCheck[];
   readonly healthy: boolean;
 }
 
-/** One check; with `?type=short` without its times. */
+/** The result of one health check. With `?type=short`, its times are omitted. */
 export interface HealthCheck {
   readonly id: string;
   readonly healthy: boolean;
-  /** Local time, in microseconds. */
+  /** The local time of the check, in microseconds. */
   readonly lastCheckTime?: number;
-  /** In microseconds. */
+  /** The duration of the check, in microseconds. */
   readonly lastCheckDuration?: number;
 }
 
@@ -111,7 +111,7 @@ function listed(outcomes: readonly Outcome[], short: boolean, now: Micros): read
   return outcomes.map(([id, healthy]) => ({ id, healthy, ...times }));
 }
 
-/** `leads` is null if the body has no `raft` field. */
+/** Builds the response to a health check request. If `leads` is null, the body has no `raft` field. */
 function healthResponse(
   request: HttpRequest,
   status: HttpResponse['status'],

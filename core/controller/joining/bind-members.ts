@@ -78,7 +78,10 @@ export function onBound(
   return altered(leading, known, address, null, context, out);
 }
 
-/** Handles `join-not-bound`: the node will never bind with this ticket. */
+/**
+ * Handles `join-not-bound`, with which a node reports that it will never bind with this ticket. The leader
+ * then removes the member.
+ */
 export function onNotBound(
   leading: Leading,
   from: NodeId,

@@ -29,8 +29,8 @@ const action: fc.Arbitrary<Action> = fc.oneof(
   some(1, 'lull'),
 );
 
-describe('S2.5: under loss, duplication, reordering, changes of leader, and crashes at every step', () => {
-  it('every join ends fully joined or fully as before, its layers in order, and no node belongs to two clusters', () => {
+describe('S2.5: joins under loss, duplication, reordering, leader changes and crashes at every step', () => {
+  it('either complete or leave no trace, validate their layers in order, and never put a node in two clusters', () => {
     const exercised = { adds: 0, joined: 0, refused: 0, unknown: 0, unbound: 0, givenUp: 0, superseded: 0 };
     fc.assert(
       fc.property(fc.array(action, { minLength: 100, maxLength: 400, size: 'max' }), (actions) => {

@@ -12,8 +12,8 @@ import {
 } from './testing/directed.ts';
 import { replicateAll } from './testing/schedule.ts';
 
-describe('S2.5: what was begun', () => {
-  it('a leader that cannot know what an earlier one began does not refuse', () => {
+describe('S2.5: interrupted joins', () => {
+  it('a new leader does not refuse a join before it knows what an earlier leader started', () => {
     const net = oneCluster();
     const cluster = net.cluster(0);
     const request = net.ask(1, 3, 'voter');
@@ -28,7 +28,8 @@ describe('S2.5: what was begun', () => {
       deliverOnly(net, kind);
     }
     for (const kind of ['join-finding', 'join-reserve', 'join-reserved']) deliverOnly(net, kind);
-    // Its entry is in the log of node 2 alone when it dies, and node 1 leads before it has committed anything.
+    // When the leader crashes, only node 2 has the join's entry. Node 1 becomes leader, and has not committed
+    // anything yet.
     net.replicate(cluster, 2);
     net.crash(0);
     net.elect(cluster, 0);
@@ -65,20 +66,20 @@ describe('S2.5: what was begun', () => {
     expect(suffrageOf(net, 3)).toBe('learner');
   });
 
-  it('an entry that is in the log, and not committed in time, may come about: the outcome is unknown', () => {
+  it('the outcome is unknown if the entry is in the log but is not committed in time', () => {
     const net = oneCluster();
     const request = net.ask(0, 3, 'learner');
     untilReserved(net);
     for (let step = 0; step < 70; step += 1) net.advance(100_000);
     expect(audit(net).at(-1)).toBe('entry unknown: the entry is not committed yet');
     expect(wordOf(outcomeOf(net, request))).toBe('TIMEOUT');
-    // The target keeps what it has promised: its member may come.
+    // The target keeps its reservation, because the entry may still be committed.
     expect(net.flights.map(({ message }) => message.kind)).not.toContain('join-release');
     replicateAll(net);
     expect(suffrageOf(net, 3)).toBe('learner');
   });
 
-  it('a late request of an earlier join takes nothing from a later one', () => {
+  it('a delayed request from an earlier join does not affect a later join', () => {
     const net = oneCluster();
     net.ask(1, 3, 'learner');
     for (let round = 0; round < 3; round += 1) {
@@ -100,7 +101,7 @@ describe('S2.5: what was begun', () => {
     expect(net.node(3).slice?.reservation).toEqual(held);
   });
 
-  it('an answer of an earlier join counts for nothing in this one', () => {
+  it('a response from an earlier join is ignored by the current join', () => {
     const net = oneCluster();
     net.ask(1, 3, 'learner');
     deliverOnly(net, 'join-ask');
@@ -117,7 +118,7 @@ describe('S2.5: what was begun', () => {
     expect(audit(net)).toEqual(['network refused: no answer', 'network refused: no answer']);
   });
 
-  it('is neither refused nor begun anew while its member waits to be bound', () => {
+  it('a repeated join is neither refused nor restarted while its member waits to be bound', () => {
     const net = oneCluster();
     const cluster = net.cluster(0);
     const request = net.ask(1, 3, 'learner');
@@ -141,7 +142,7 @@ describe('S2.5: what was begun', () => {
     expect(wordOf(outcomeOf(net, request))).toBe('repeated');
   });
 
-  it('a reservation that is granted too late is given back at once', () => {
+  it('a reservation that is granted too late is released at once', () => {
     const net = oneCluster();
     net.ask(1, 3, 'learner');
     for (let round = 0; round < 3; round += 1) {
@@ -167,7 +168,7 @@ describe('S2.5: what was begun', () => {
       untilReserved(net);
       replicateAll(net);
       const expiresAt = net.node(3).slice?.reservation?.expiresAt ?? NaN;
-      // Its node is paused meanwhile: no timer of it has fired.
+      // The node is paused in the meantime, so none of its timers fire.
       net.now = expiresAt + late;
       deliverOnly(net, 'join-bind');
       return net;
@@ -180,7 +181,7 @@ describe('S2.5: what was begun', () => {
     ).toEqual(['expired']);
   });
 
-  it('a reservation is given back by its own ticket alone', () => {
+  it('a reservation is released only with its own ticket', () => {
     const net = oneCluster();
     net.ask(1, 3, 'learner');
     untilReserved(net);
@@ -198,7 +199,7 @@ describe('S2.5: what was begun', () => {
     expect(net.node(3).slice?.reservation).toBeNull();
   });
 
-  it('an answer that is lost is given again', () => {
+  it('a lost response is sent again', () => {
     const net = oneCluster();
     const request = net.ask(1, 3, 'learner');
     untilReserved(net);
@@ -210,7 +211,7 @@ describe('S2.5: what was begun', () => {
     expect(net.watch.exercised.givenUp).toBe(0);
   });
 
-  it('a member that does not answer may have been joined by this very question: the outcome is unknown', () => {
+  it('the outcome is unknown for an unresponsive member, because the same request may have added it', () => {
     const net = oneCluster();
     join(net, 1, 3, 'learner');
     net.crash(3);
@@ -230,13 +231,13 @@ describe('S2.5: what was begun', () => {
     expect(net.flights.map(({ message }) => message.kind)).toEqual(['join-removed']);
   });
 
-  it('an unbound learner is removed after its time, and its node learns of it', () => {
+  it('a learner that is not bound in time is removed, and its node learns of the removal', () => {
     const net = oneCluster();
     net.ask(1, 3, 'learner');
     untilReserved(net);
     replicateAll(net);
     expect(suffrageOf(net, 3)).toBe('learner');
-    // It is bound, but its answer is lost, and it is gone until its time is over.
+    // The node is bound, but its response is lost and it stays unreachable until the bind timeout.
     deliverOnly(net, 'join-bind');
     expect(net.node(3).raft?.cluster).toBe(7001);
     net.isolated.add(3);
@@ -248,7 +249,7 @@ describe('S2.5: what was begun', () => {
     expect(wordOf(join(net, 1, 3))).toBe('joined');
   });
 
-  it('a removed node that has voted stays what it is: only a wiped disk makes it blank', () => {
+  it('a removed node that has voted stays initialized until its disk is wiped', () => {
     const net = oneCluster();
     join(net, 1, 3);
     expect(net.node(3).slice?.voted).toBe(true);
@@ -275,7 +276,7 @@ describe('S2.5: what was begun', () => {
   });
 });
 
-/** The join that was asked for goes on until its entry is proposed. */
+/** Runs the requested join until its entry is proposed. */
 function untilReserved(net: JoinNetwork): void {
   for (let round = 0; round < 3; round += 1) {
     for (const kind of ['join-ask', 'join-check', 'join-finding']) deliverOnly(net, kind);

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { JoinNetwork } from './testing/join-network.ts';
 import { runWithoutFaults, deliverOnly, join, oneCluster, outcomeOf, wordOf } from './testing/directed.ts';
 
-describe('S2.7: nothing blocks for long', () => {
-  it('without a leader the answer is NO_LEADER, in time', () => {
+describe('S2.7: a join request gets a response in bounded time', () => {
+  it('fails with NO_LEADER within the timeout when there is no leader', () => {
     const net = new JoinNetwork([[0, 1, 2]], 4);
     const request = net.ask(1, 3, 'voter');
     net.advance(5_999_999);
@@ -12,7 +12,7 @@ describe('S2.7: nothing blocks for long', () => {
     expect(wordOf(outcomeOf(net, request))).toBe('NO_LEADER');
   });
 
-  it('when the leader is lost on the way, the answer is TIMEOUT, in time', () => {
+  it('fails with TIMEOUT within the timeout when the leader is lost during the join', () => {
     const net = oneCluster();
     const request = net.ask(1, 3, 'voter');
     net.crash(0);
@@ -20,7 +20,7 @@ describe('S2.7: nothing blocks for long', () => {
     expect(wordOf(outcomeOf(net, request))).toBe('TIMEOUT');
   });
 
-  it('a change of leader on the way is followed', () => {
+  it('follows a change of leader during the join', () => {
     const net = oneCluster();
     const request = net.ask(1, 3, 'voter');
     deliverOnly(net, 'join-ask');
@@ -30,13 +30,13 @@ describe('S2.7: nothing blocks for long', () => {
     expect(wordOf(outcomeOf(net, request))).toBe('joined');
   });
 
-  it('a blank node finds the leader through any member, and joins of itself', () => {
+  it('lets a blank node find the leader through any member and join automatically', () => {
     const net = oneCluster();
     net.node(4).contacts = [2];
     expect(wordOf(join(net, 4, 4))).toBe('joined');
   });
 
-  it('one join at a time: another one is told so', () => {
+  it('refuses a second join while one is in progress', () => {
     const net = oneCluster();
     const first = net.ask(1, 3, 'voter');
     deliverOnly(net, 'join-ask');
@@ -46,7 +46,7 @@ describe('S2.7: nothing blocks for long', () => {
     expect(wordOf(outcomeOf(net, second))).toBe('JOIN_IN_PROGRESS');
   });
 
-  it('while another change is under way the entry waits, and is refused in the end', () => {
+  it('waits while another membership change is in progress, and is refused at the timeout', () => {
     const net = oneCluster();
     net.isolated.add(1).add(2);
     net.remove(net.cluster(0), 2);

@@ -2,14 +2,17 @@ import { KEEP_DATA } from '../data-advice.ts';
 import { memberOf, refusal } from './join-context.ts';
 import type { JoinContext, JoinFinding, JoinQuestion, JoinRefusal } from './join-context.ts';
 
-/** The result of validating a target's response. */
+/** The result of validating a joining node's response to one check. */
 type Verdict =
   | { readonly kind: 'passed'; readonly found: string }
-  /** The target is already this member. */
+  /** The joining node is already this member, so the request is a repetition. */
   | { readonly kind: 'repeated'; readonly found: string }
   | { readonly kind: 'refused'; readonly refusal: JoinRefusal };
 
-/** Validates one layer (requirements S2.1 to S2.3), using only that layer's data. */
+/**
+ * Validates a joining node's response to one layer of checks (requirements S2.1 to S2.3), using only that
+ * layer's data.
+ */
 export function judge(finding: JoinFinding, question: JoinQuestion, context: JoinContext): Verdict {
   switch (finding.layer) {
     case 'network':

@@ -47,7 +47,10 @@ export type NotBound = 'elsewhere' | 'expired';
  * disk: a node that lost its disk is no longer the same member.
  */
 export type JoinMessage =
-  /** To the leader of `term`, or with term -1 to a node that may know the leader. */
+  /**
+   * A join request that is forwarded to the leader of `term`, or, if `term` is -1, to a node that may know
+   * the leader.
+   */
   | {
       readonly kind: 'join-ask';
       readonly ask: number;
@@ -56,7 +59,10 @@ export type JoinMessage =
       readonly disk: number;
     }
   | ({ readonly kind: 'join-redirect' } & Redirect)
-  /** Joined, as of the configuration at `index`; `repeated`: it was a member already, and nothing has changed. */
+  /**
+   * The join has succeeded, as of the configuration at `index`. `repeated` means that the node was already a
+   * member, and nothing has changed.
+   */
   | { readonly kind: 'join-done'; readonly ask: number; readonly index: number; readonly repeated: boolean }
   | {
       readonly kind: 'join-refused';
@@ -121,7 +127,7 @@ export type JoinMessage =
       readonly ticket: number;
       readonly index: number;
     }
-  /** The member's removal is committed. */
+  /** Notifies a node that its member's removal is committed. */
   | { readonly kind: 'join-removed'; readonly cluster: ClusterId; readonly ticket: number };
 
 /** A node's promise to join one cluster, with the ticket (member incarnation) that it will have there. */
@@ -130,7 +136,7 @@ export interface Reservation {
   readonly ticket: number;
   /** The join that holds the reservation; a later join of the same cluster supersedes it. */
   readonly join: number;
-  /** Local time. */
+  /** The local time at which the reservation expires. */
   readonly expiresAt: Micros;
 }
 
@@ -143,13 +149,16 @@ export interface JoinSlice {
   readonly reservation: Reservation | null;
   /** The cluster that this node joined; 0 for none. */
   readonly cluster: ClusterId;
-  /** Its incarnation as a member of that cluster. */
+  /** This node's incarnation as a member of the cluster that it joined. */
   readonly ticket: number;
   /** Index of a committed configuration that includes this member. */
   readonly index: number;
-  /** The nodes to query whether it is still a member. */
+  /** The nodes that this node queries to find out whether it is still a member. */
   readonly contacts: readonly NodeId[];
-  /** The node has voted or become a voter as this member, so it no longer resets itself after a removal. */
+  /**
+   * Whether the node has voted or become a voter as this member. If so, it no longer resets itself after a
+   * removal.
+   */
   readonly voted: boolean;
 }
 
@@ -175,8 +184,9 @@ export type JoinRefusalCode =
   | 'INVALID_ADDRESS';
 
 /**
- * A refusal (requirement S2.6), with its cause and a hint for the fix. `TIMEOUT` and `NO_LEADER` mean that the
- * outcome is unknown; all other codes that nothing has changed.
+ * The refusal of a join (requirement S2.6), with its cause (`found`) and a hint for the fix (`remedy`). The
+ * codes `TIMEOUT` and `NO_LEADER` mean that the outcome is unknown. All other codes mean that nothing has
+ * changed.
  */
 export interface JoinRefusal {
   readonly code: JoinRefusalCode;
@@ -204,7 +214,7 @@ export function refusal(code: JoinRefusalCode, found: string, remedy: string = R
 /** A join request, sent to any member or to the joining node itself. */
 export interface JoinRequest {
   readonly kind: 'join';
-  /** Echoed in the response. */
+  /** A number chosen by the client, which the response echoes. */
   readonly tag: number;
   readonly node: NodeId;
   readonly address: string;
@@ -219,8 +229,8 @@ export interface JoinResponse {
 }
 
 /**
- * `joined`: the node is a bound member, and the responding node lists it; `repeated`: it was one already, and nothing
- * has changed.
+ * The result of a join request. `joined` means that the node is a bound member and that the responding node
+ * lists it. `repeated` is set if it was a member already, so that nothing has changed.
  */
 export type JoinOutcome =
   | { readonly kind: 'joined'; readonly index: number; readonly repeated: boolean }
@@ -255,21 +265,21 @@ export type JoinNote =
       readonly found: string;
       readonly remedy: string;
     }
-  /** At the target. */
+  /** Logged by the joining node when its reservation is granted or ends. */
   | {
       readonly kind: 'join-reservation';
       readonly cluster: ClusterId;
       readonly ticket: number;
       readonly event: 'granted' | 'superseded' | 'released' | 'expired';
     }
-  /** At the target. */
+  /** Logged by the joining node when it is bound to a cluster or unbound from it. */
   | {
       readonly kind: 'join-binding';
       readonly cluster: ClusterId;
       readonly ticket: number;
       readonly event: 'bound' | 'unbound';
     }
-  /** At the leader: the member of this ticket cannot be bound, and is being removed. */
+  /** Logged by the leader when the member with this ticket cannot be bound, and is being removed. */
   | {
       readonly kind: 'join-given-up';
       readonly cluster: ClusterId;
@@ -280,13 +290,13 @@ export type JoinNote =
 
 /** Timeouts and intervals of joins, in microseconds of local time. */
 export interface JoinSettings {
-  /** Requests are answered within this time. */
+  /** The time within which a join request gets a response. */
   readonly timeout: Micros;
   /** Interval between retransmissions. */
   readonly retryInterval: Micros;
   /** Timeout of each step up to and including the configuration entry. */
   readonly stepTimeout: Micros;
-  /** A committed member that is still not bound after this time is removed again. */
+  /** The time after which a committed member that is still not bound is removed again. */
   readonly bindTimeout: Micros;
   /** Lifetime of a reservation on the target's clock; must exceed all steps together, or joins fail needlessly. */
   readonly reservationTime: Micros;
@@ -311,9 +321,12 @@ export interface MemberView {
   readonly id: NodeId;
   readonly incarnation: number;
   readonly suffrage: Suffrage;
-  /** Empty while none is recorded. */
+  /** The member's address, or an empty string while none is recorded. */
   readonly address: string;
-  /** The member's address is in the log (see `JoinOutbox.recordBound`) or in the initial configuration. */
+  /**
+   * Whether the member's address is in the log (see `JoinOutbox.recordBound`) or in the initial
+   * configuration.
+   */
   readonly recorded: boolean;
 }
 
@@ -329,21 +342,21 @@ export interface JoinContext extends AskingContext {
   /** The cluster that this node bootstrapped or joined, 0 for none, and its incarnation as a member. */
   readonly cluster: ClusterId;
   readonly incarnation: number;
-  /** This node takes part in an undecided bootstrap. */
+  /** Whether this node takes part in an undecided bootstrap. */
   readonly founding: boolean;
   /** A cluster known from discovery or gossip; 0 for none. */
   readonly clusterInView: ClusterId;
   /** Whether this node is the Raft leader. */
   readonly leads: boolean;
   /**
-   * The leader has committed an entry of its own term: no entry of an earlier term that is missing from its log can
-   * ever commit.
+   * Whether this node is a leader that has committed an entry of its own term. From then on, no entry of an
+   * earlier term that is missing from its log can ever commit.
    */
   readonly ready: boolean;
   /** The members of the latest configuration, committed or not. */
   readonly active: readonly MemberView[];
   readonly committed: readonly MemberView[];
-  /** Raft has learned that this member was removed. */
+  /** Whether Raft has learned that this member was removed. */
   readonly removed: boolean;
 }
 
@@ -358,8 +371,9 @@ export function includes(members: readonly MemberView[], id: NodeId, incarnation
 }
 
 /**
- * Whether the member's node is known to be bound, that is, to have persisted its cluster id and started Raft. A voter
- * is, or it could not have caught up; so is a founder (initial member), even if it has since become a learner.
+ * Returns whether the member's node is known to be bound, that is, to have persisted its cluster id and
+ * started Raft. A voter is bound, or it could not have caught up. So is an initial member, even if it has
+ * since become a learner.
  */
 export function isBound(member: MemberView): boolean {
   return member.recorded || member.suffrage === 'voter' || isFounders(member.incarnation);
@@ -372,7 +386,7 @@ export interface BoundRecord {
   readonly address: string;
 }
 
-/** Effects of joining. No method calls back within the same step. */
+/** The outbox through which the join component emits its effects. No method calls back into the component. */
 export interface JoinOutbox {
   send(to: NodeId, message: JoinMessage): void;
   /** Sets the timer for `onJoinTimer`, replacing the previous one. */
@@ -385,7 +399,7 @@ export interface JoinOutbox {
   unbind(slice: JoinSlice): void;
   respond(request: number, body: JoinResponse): void;
   note(observation: JoinNote): void;
-  /** Submits a membership change to Raft; `onChangeAnswer` receives the result with the ticket. */
+  /** Submits a membership change to Raft. `onChangeResponse` receives the result with the ticket. */
   askChange(asker: 'joining', ticket: number, change: MembershipChange): void;
   /** Proposes the record, so that later leaders know that the member is bound; retried until it is applied. */
   recordBound(record: BoundRecord): void;

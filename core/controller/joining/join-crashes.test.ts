@@ -3,7 +3,10 @@ import { runWithoutFaults, oneCluster, outcomeOf, suffrageOf, wordOf } from './t
 import type { JoinNetwork } from './testing/join-network.ts';
 import { recover, unfinished } from './testing/schedule.ts';
 
-/** A join during which a node crashes just before the effect of this number; whether that happened. */
+/**
+ * Runs a join in which a node crashes just before the effect with this number, and returns whether the crash
+ * happened.
+ */
 function crashedAt(
   effect: number,
   downSeconds: number,
@@ -20,9 +23,9 @@ function crashedAt(
   return { net, crashed };
 }
 
-describe('S2.5: a crash before each single effect of a join, of whichever node performs it', () => {
+describe('S2.5: a crash before any single effect of a join, on whichever node performs it', () => {
   for (const seconds of [0, 3]) {
-    it(`leaves the node joined or as before, when the crashed node is back after ${2 + seconds} s`, () => {
+    it(`leaves the node either joined or unchanged, when the crashed node restarts after ${2 + seconds} s`, () => {
       let crashes = 0;
       let effect = 0;
       for (let crashed = true; crashed; effect += 1) {
@@ -31,7 +34,7 @@ describe('S2.5: a crash before each single effect of a join, of whichever node p
         if (crashed) crashes += 1;
         recover(run.net);
         expect(unfinished(run.net), `crash before effect ${effect}`).toBeNull();
-        // Repeating is safe, and gets there.
+        // Repeating the request is safe, and completes the join.
         const again = run.net.ask(2, 3, 'voter');
         runWithoutFaults(run.net, 4);
         expect(wordOf(outcomeOf(run.net, again)), `crash before effect ${effect}`).toMatch(

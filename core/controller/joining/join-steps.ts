@@ -20,7 +20,7 @@ import { judge } from './join-checks.ts';
 import { withJob } from './leading.ts';
 import type { Job, Leading } from './leading.ts';
 
-/** Sends or resends the request of the job's current step. */
+/** Sends or resends the request for the current step of a join. */
 export function runStep(job: Job, context: JoinContext, out: JoinOutbox): void {
   const { node, suffrage } = job.question;
   if (node === context.self) return;
@@ -48,7 +48,7 @@ export function runStep(job: Job, context: JoinContext, out: JoinOutbox): void {
   }
 }
 
-/** The first check: whether the node is reachable (requirement S2.1). */
+/** The first validation layer of a join, which checks whether the node is reachable (requirement S2.1). */
 export const FIRST_STEP: JoinLayer = 'network';
 const NEXT_STEP: Readonly<Record<JoinLayer, JoinStep>> = {
   network: 'state',
@@ -208,7 +208,7 @@ export function onEntryAnswer(
   }
 }
 
-/** Handles the timeout or the retry of the job's current step. */
+/** Handles the timeout or the retry of the current step of the leader's join. */
 export function jobElapsed(leading: Leading, context: JoinContext, tell: Tell, out: JoinOutbox): Leading {
   const job = leading.job;
   if (job === null) return leading;
@@ -230,7 +230,10 @@ function whyTimedOut({ step, proposed }: Job): JoinRefusal {
     : refusal('CHANGE_IN_PROGRESS', 'another change of the membership is under way');
 }
 
-/** Advances or finishes the job after a change of the committed configuration or of the bound records. */
+/**
+ * Advances or finishes the leader's join after a change of the committed configuration or of the bound
+ * records.
+ */
 export function jobAdvanced(leading: Leading, context: JoinContext, tell: Tell, out: JoinOutbox): Leading {
   const job = leading.job;
   if (job === null || job.ticket < 0) return leading;
@@ -291,13 +294,16 @@ function isMemberAlready({ node, address, suffrage }: JoinQuestion, context: Joi
   return (member.suffrage === 'learner') === (suffrage === 'learner');
 }
 
-/** The same request may have added the now unreachable node under an earlier leader. */
+/**
+ * Turns an `UNREACHABLE` refusal for an existing member into `TIMEOUT` (outcome unknown), because the same
+ * request may have added that member under an earlier leader.
+ */
 function unknownIfSilent(why: JoinRefusal): JoinRefusal {
   if (why.code !== 'UNREACHABLE') return why;
   return refusal('TIMEOUT', `a member by its id and address, but: ${why.found}`);
 }
 
-/** Ends the job, and responds to all requesters. */
+/** Ends the leader's join, and responds to all its requesters. */
 export function ended(
   leading: Leading,
   job: Job,

@@ -13,7 +13,7 @@ import { replicateAll } from './testing/schedule.ts';
 import { addressOf } from './testing/test-context.ts';
 
 describe('S2.1 to S2.4: the layers of validation, in their order', () => {
-  it('audits every step of a join that succeeds', () => {
+  it('logs an audit record for every step of a successful join', () => {
     const net = oneCluster();
     expect(wordOf(join(net, 1, 3))).toBe('joined');
     expect(audit(net)).toEqual([
@@ -28,7 +28,7 @@ describe('S2.1 to S2.4: the layers of validation, in their order', () => {
     expect(suffrageOf(net, 3)).toBe('voter');
   });
 
-  it('S2.1: refuses a node that does not answer, and looks at nothing else', () => {
+  it('S2.1: refuses an unreachable node without running the later checks', () => {
     const net = oneCluster();
     net.crash(3);
     expect(wordOf(join(net, 1, 3))).toBe('UNREACHABLE');
@@ -43,7 +43,7 @@ describe('S2.1 to S2.4: the layers of validation, in their order', () => {
     expect(audit(net)).toEqual(['network refused: the connection answers, but the API endpoint does not']);
   });
 
-  it('S2.2: refuses a node of another cluster, and looks at nothing else', () => {
+  it('S2.2: refuses a node of another cluster without running the later checks', () => {
     const net = new JoinNetwork([[0, 1, 2], [3]], 4);
     for (const cluster of net.clusters) net.elect(cluster, 0);
     replicateAll(net);
@@ -81,7 +81,7 @@ describe('S2.1 to S2.4: the layers of validation, in their order', () => {
     expect(audit(net).at(-1)).toContain('belongs to member 1');
   });
 
-  it('refuses a wiped node under its old id until that is removed', () => {
+  it('refuses a wiped node under its old id until the old member is removed', () => {
     const net = oneCluster();
     net.wipe(2);
     const request = net.ask(0, 2, 'voter');
@@ -95,7 +95,7 @@ describe('S2.1 to S2.4: the layers of validation, in their order', () => {
 });
 
 describe('OpenZiti #2922: a malformed address', () => {
-  it('is refused by the node that is asked, and reaches no leader', () => {
+  it('is refused by the node that receives the request, and is not forwarded to the leader', () => {
     const net = oneCluster();
     const before = net.flights.length;
     const request = net.ask(1, 3, 'voter', 'ctrl3:1280');
@@ -106,8 +106,8 @@ describe('OpenZiti #2922: a malformed address', () => {
   });
 });
 
-describe('S2.5: repeating', () => {
-  it('the same id, incarnation, address and suffrage succeeds and changes nothing', () => {
+describe('S2.5: a repeated join request', () => {
+  it('succeeds and changes nothing if id, incarnation, address and suffrage are the same', () => {
     const net = oneCluster();
     join(net, 1, 3, 'learner');
     const before = net.cluster(0).committed.length;
@@ -115,7 +115,7 @@ describe('S2.5: repeating', () => {
     expect(net.cluster(0).committed.length).toBe(before);
   });
 
-  it('with another address is refused, which names the one that the member has', () => {
+  it("is refused if it has another address, and the refusal names the member's address", () => {
     const net = oneCluster();
     join(net, 1, 3, 'learner');
     const request = net.ask(1, 3, 'learner', 'tls:elsewhere.example:1280');
@@ -125,13 +125,13 @@ describe('S2.5: repeating', () => {
     expect(outcome.kind === 'refused' && outcome.refusal.found).toContain(addressOf(3));
   });
 
-  it('a voter is the same voter while it still catches up', () => {
+  it('succeeds for a voter that is still catching up', () => {
     const net = oneCluster();
     join(net, 1, 3);
     expect(wordOf(join(net, 3, 3))).toBe('repeated');
   });
 
-  it('OpenZiti #2532: another suffrage is refused, with the verb that changes it, and not ignored', () => {
+  it('OpenZiti #2532: is refused if it has another suffrage, with a hint on how to change it', () => {
     const net = oneCluster();
     join(net, 1, 3, 'learner');
     const outcome = join(net, 1, 3, 'voter');
@@ -140,13 +140,13 @@ describe('S2.5: repeating', () => {
     expect(suffrageOf(net, 3)).toBe('learner');
   });
 
-  it('a leader that is asked to join itself finds that it is a member', () => {
+  it('succeeds when the node to be joined is the leader itself', () => {
     const net = oneCluster();
     expect(wordOf(join(net, 0, 0))).toBe('repeated');
     expect(wordOf(join(net, 1, 0, 'learner'))).toBe('ALREADY_INITIALIZED');
   });
 
-  it('a question that arrives once more after a removal does not bring the node back', () => {
+  it('does not bring the node back when a duplicate arrives after its removal', () => {
     const net = oneCluster();
     const request = net.ask(1, 3, 'learner');
     const late = net.flights.find(({ message }) => message.kind === 'join-ask');

@@ -51,7 +51,10 @@ import {
 import type { Target } from './target.ts';
 import { onAsk } from './start-join.ts';
 
-/** Starts the component. If the join state is bound but the matching Raft state is missing, binds again. */
+/**
+ * Starts the join component. If the join state is bound but the matching Raft state is missing, binds the
+ * node again.
+ */
 export function startJoining(disk: JoinSlice | null, context: JoinContext, out: JoinOutbox): JoiningState {
   const slice = disk ?? blankSlice(context.startIncarnation);
   if (slice.cluster !== 0 && context.incarnation !== slice.ticket)
@@ -81,7 +84,7 @@ export function onJoinRequest(
   return settle(withAsked(state, asked), context, out);
 }
 
-/** The timer has fired. */
+/** Handles the join timer by running the retries and timeouts that are due. */
 export function onJoinTimer(state: JoiningState, context: JoinContext, out: JoinOutbox): JoiningState {
   return settle(make(state.asked, state.leading, state.target, Infinity), context, out);
 }
@@ -311,7 +314,7 @@ function noteRefused(node: NodeId, why: JoinRefusal, context: JoinContext, out: 
   out.note(endNote(context, -1, node, { kind: 'refused', refusal: why }));
 }
 
-/** Answers a request with a refusal. */
+/** Responds to a join request with a refusal. */
 function respondRefused(request: number, tag: number, why: JoinRefusal, out: JoinOutbox): void {
   out.respond(request, { kind: 'joined', tag, outcome: { kind: 'refused', refusal: why } });
 }
@@ -339,7 +342,7 @@ export interface JoiningState {
   readonly wakeAt: Micros;
 }
 
-/** Builds a state, always with the same object shape. */
+/** Builds the join component's state, with its fields in a fixed order. */
 function make(asked: AskedJoins, leading: Leading, target: Target, wakeAt: Micros): JoiningState {
   return { asked, leading, target, wakeAt };
 }

@@ -9,12 +9,15 @@ export interface Job {
   readonly question: JoinQuestion;
   readonly askers: readonly Asker[];
   readonly step: JoinStep;
-  /** Local time at which the step times out; for `binding`, see {@link Unbound}. */
+  /**
+   * The local time at which the current step times out. The `binding` step has its deadline in
+   * {@link UnboundMember} instead.
+   */
   readonly deadline: Micros;
   readonly retryAt: Micros;
   /** The member incarnation from the target's reservation; -1 before it is granted. */
   readonly ticket: number;
-  /** The entry was submitted to Raft and not refused: it may be in the log. */
+  /** Whether the configuration entry was submitted to Raft and not refused, so that it may be in the log. */
   readonly proposed: boolean;
 }
 
@@ -22,7 +25,7 @@ export interface Job {
 export interface Unbound {
   readonly node: NodeId;
   readonly ticket: number;
-  /** Local time. */
+  /** The local time at which the leader gives up on binding the member. */
   readonly deadline: Micros;
   readonly retryAt: Micros;
   /** The node's address, once it has confirmed the binding; only the log record is missing then. */
@@ -33,24 +36,27 @@ export interface Unbound {
 
 /** A leader's join state, discarded at the end of its term. */
 export interface Leading {
-  /** -1 if this node is not the leader. */
+  /** The term to which this state belongs, or -1 if this node is not the leader. */
   readonly term: number;
-  /** Joins begun in this term. */
+  /** The number of joins started in this term. */
   readonly count: number;
   readonly job: Job | null;
   readonly unbound: readonly Unbound[];
   readonly answers: Answers<JoinOutcome>;
 }
 
-/** The state of a node that is not the leader. */
+/** The leader-side join state of a node that is not the leader. */
 export const NOT_LEADING: Leading = { term: -1, count: 0, job: null, unbound: [], answers: NO_ANSWERS };
 
-/** Replaces the job. */
+/** Returns a copy of the leader's join state with the join in progress replaced, or cleared with null. */
 export function withJob(leading: Leading, job: Job | null): Leading {
   return { ...leading, job };
 }
 
-/** Local time of the next retry or timeout; `Infinity` for none. */
+/**
+ * Returns the local time of the next retry or timeout in the leader's join state, or `Infinity` if there is
+ * none.
+ */
 export function leadingDue(leading: Leading): Micros {
   let due = Infinity;
   const { job, unbound } = leading;

@@ -6,7 +6,7 @@ import { contextOf } from './testing/test-context.ts';
 
 const BLANK = makeSlice(7, 0, null);
 
-/** What a node that has passed validation sends when the reservation request arrives. */
+/** Returns the messages that a validated node sends when it receives the reservation request. */
 function responsesOf(slice: JoinSlice, cluster: number): readonly unknown[] {
   const sent: unknown[] = [];
   const out = { send: (_to: number, message: unknown) => sent.push(message), saveJoining() {}, note() {} };
@@ -22,6 +22,6 @@ it('reserves a node that is still blank', () => {
 it.each([
   ['founded a cluster', BLANK, 2],
   ['been bound to another cluster, and has not started Raft yet', { ...BLANK, cluster: 2 }, 0],
-])('refuses a node that has %s since its validation', (_, slice, cluster) => {
+])('refuses to reserve a node that has %s since its validation', (_, slice, cluster) => {
   expect(responsesOf(slice, cluster)).toMatchObject([{ kind: 'join-not-reserved', why: 'initialised' }]);
 });

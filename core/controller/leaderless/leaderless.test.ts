@@ -6,7 +6,7 @@ import type { LeaderlessEpisode, LeaderlessState } from './leaderless.ts';
 const SECOND = 1_000_000;
 const settings = { warnAfter: 10 * SECOND, criticalAfter: 30 * SECOND, settledAfter: 5 * SECOND };
 
-/** A controller that knows a leader or not, with its one timer. */
+/** A test harness for the leaderless monitor of one controller, with its single timer. */
 class Watch {
   now = 0;
   state: LeaderlessState = NO_EPISODE;
@@ -25,7 +25,7 @@ class Watch {
     },
   };
 
-  /** Lets time pass, the timer fires when it is due. */
+  /** Advances time, and fires the timer when it is due. */
   pass(duration: number): this {
     const end = this.now + duration;
     while (this.dueAt <= end) {
@@ -37,7 +37,7 @@ class Watch {
     return this;
   }
 
-  /** Lets time pass while nothing is processed: the timer fires afterwards. */
+  /** Advances time as if the process were paused, so that the timer fires only afterwards. */
   stall(duration: number): this {
     this.now += duration;
     return this;
@@ -54,8 +54,8 @@ class Watch {
   }
 }
 
-describe('the leaderless watch', () => {
-  it('says nothing at the very threshold, which has to be exceeded (S4.2)', () => {
+describe('the leaderless monitor', () => {
+  it('does not warn at exactly the threshold, which must be exceeded (S4.2)', () => {
     const watch = new Watch().missed();
     watch.stall(settings.warnAfter).missed();
     expect(watch.said).toEqual([]);
@@ -70,7 +70,7 @@ describe('the leaderless watch', () => {
     expect(watch.said).toEqual([{ level: 'warning', at: 10 * SECOND + 1, since: 0 }]);
   });
 
-  it('reaches a second level when the episode goes on (S4.5)', () => {
+  it('escalates to critical when the episode continues (S4.5)', () => {
     const watch = new Watch().missed().pass(120 * SECOND);
     expect(watch.said.map(({ level, at }) => [level, at])).toEqual([
       ['warning', 10 * SECOND + 1],
@@ -78,7 +78,7 @@ describe('the leaderless watch', () => {
     ]);
   });
 
-  it('arms again after a leader has stayed (S4.3)', () => {
+  it('warns again in a new episode after a stable leader (S4.3)', () => {
     const watch = new Watch()
       .missed()
       .pass(11 * SECOND)
@@ -104,7 +104,7 @@ describe('the leaderless watch', () => {
     expect(watch.said).toEqual([{ level: 'warning', at: 10 * SECOND + 1, since: 0 }]);
   });
 
-  it('never warns while a leader is known, however long it waits to be settled', () => {
+  it('never warns while a leader is known, however long the stability period is', () => {
     const watch = new Watch()
       .missed()
       .pass(8 * SECOND)
@@ -115,7 +115,7 @@ describe('the leaderless watch', () => {
     expect(watch.said.map(({ at }) => at)).toEqual([12 * SECOND]);
   });
 
-  it('takes another leader without a break between for no new sighting', () => {
+  it('does not restart the stability period when one leader directly follows another', () => {
     const watch = new Watch()
       .missed()
       .pass(11 * SECOND)
@@ -126,7 +126,7 @@ describe('the leaderless watch', () => {
     expect(watch.episodes).toEqual([{ since: 0, length: 11 * SECOND, level: 'warning' }]);
   });
 
-  it('counts a leader that stayed while the timer was kept from saying so', () => {
+  it('ends the episode for a leader that was stable while the timer was delayed by a pause', () => {
     const watch = new Watch()
       .missed()
       .pass(11 * SECOND)
@@ -152,7 +152,7 @@ describe('the leaderless watch', () => {
     );
   });
 
-  it('agrees with an independent account of episodes, whatever the leader does (S4.3, S4.5)', () => {
+  it('agrees with an independent model of episodes, for any history of leaders (S4.3, S4.5)', () => {
     const stretch = fc.record({
       without: fc.integer({ min: 1, max: 40 * SECOND }),
       with: fc.integer({ min: 1, max: 12 * SECOND }),
@@ -168,7 +168,7 @@ describe('the leaderless watch', () => {
   });
 });
 
-/** What must be said: worked out from the whole history at once, not step by step. */
+/** The expected reports are computed from the whole history at once, not step by step. */
 function expectedLines(stretches: readonly { readonly without: number; readonly with: number }[]): string[] {
   const lines: string[] = [];
   let at = 0;

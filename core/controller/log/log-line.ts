@@ -11,7 +11,9 @@ type LogLevel = 'INFO' | 'WARNING' | 'CRITICAL';
 export interface LogLine {
   readonly level: LogLevel;
   readonly component: string;
-  /** Printed in braces before the message, each value in brackets. */
+  /**
+   * The line's structured fields. They are printed in braces before the message, with each value in brackets.
+   */
   readonly fields: Readonly<Record<string, string>>;
   readonly message: string;
 }
@@ -95,7 +97,7 @@ export function goDuration(duration: Micros): string {
   return minutes > 0 ? `${String(minutes)}m${seconds}` : seconds;
 }
 
-/** `value / 10 ** places`, without trailing zeros. */
+/** Formats `value / 10 ** places` as a decimal number without trailing zeros. */
 function decimal(value: number, places: number): string {
   const digits = String(value).padStart(places + 1, '0');
   const whole = digits.slice(0, -places);

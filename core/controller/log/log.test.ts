@@ -19,7 +19,7 @@ describe('durations in the log', () => {
 });
 
 describe('timestamps', () => {
-  it('are those of the calendar, for any second of three centuries', () => {
+  it('match the calendar for any second in three centuries', () => {
     fc.assert(
       fc.property(fc.integer({ min: -2_000_000_000, max: 9_007_000_000 }), (seconds) => {
         const calendar = new Date(seconds * 1000).toISOString().replace('.000Z', 'Z');
@@ -37,7 +37,7 @@ describe('the leaderless warning (S4.2)', () => {
     );
   });
 
-  it('says CRITICAL at the second level (S4.5)', () => {
+  it('is logged as CRITICAL at the second level (S4.5)', () => {
     expect(printLogLine(leaderlessLine('critical', 300_000_001), 300_000_001)).toBe(
       '[ 300.000] CRITICAL raft: {timeSinceLeader=[5m0.000001s]} cluster running without leader for longer than configured threshold',
     );

@@ -54,19 +54,21 @@ function ownContact(state: MembershipState, controller: ControllerContext): Cont
   };
 }
 
-/** The context of discovery. */
+/** Returns the part of the controller's state that discovery reads. */
 export function discoveryContext(state: MembershipState, controller: ControllerContext): DiscoveryContext {
   return { self: ownContact(state, controller), settings: controller.settings.discovery };
 }
 
-/** The context of gossip. */
+/** Returns the part of the controller's state that gossip reads. */
 export function gossipContext(state: MembershipState, controller: ControllerContext): GossipContext {
   const { discovery, gossip } = controller.settings;
   const { members } = controller.raft.configuration;
   return { self: ownContact(state, controller), discovery, settings: gossip, members, now: controller.now };
 }
 
-/** The context of founding (bootstrap). Fields that scan all contacts are computed lazily. */
+/**
+ * The part of the controller's state that bootstrap reads. Fields that scan all contacts are computed lazily.
+ */
 class ControllerFoundingContext implements FoundingContext {
   readonly self: Founder;
   readonly cluster: number;
@@ -95,7 +97,7 @@ class ControllerFoundingContext implements FoundingContext {
   }
 }
 
-/** See {@link ControllerFoundingContext}. */
+/** Returns the part of the controller's state that bootstrap reads. */
 export function foundingContext(state: MembershipState, controller: ControllerContext): FoundingContext {
   return new ControllerFoundingContext(state, controller);
 }
@@ -123,7 +125,7 @@ function clusterContacts(state: MembershipState, controller: ControllerContext):
   return [...nodes].sort((a, b) => a - b);
 }
 
-/** The context of eviction. */
+/** Returns the inputs of the eviction decision, including the age of each member's last contact. */
 export function evictionContext(state: MembershipState, controller: ControllerContext): EvictionContext {
   const { raft, now } = controller;
   return {
@@ -143,10 +145,13 @@ export function evictionContext(state: MembershipState, controller: ControllerCo
   };
 }
 
-/** A lag, in entries, that Raft catches up quickly at any batch size. */
+/**
+ * The number of entries by which a voter may lag and still count as caught up, because Raft replicates that
+ * many quickly at any batch size.
+ */
 const LITTLE = 64;
 
-/** The context of the preferred-leader check. */
+/** Returns the inputs of the preferred-leader check, including the eligibility of each voter. */
 export function preferredContext(controller: ControllerContext): PreferredContext {
   const { raft, status, settings, now } = controller;
   const { role } = raft;
@@ -236,7 +241,7 @@ abstract class RequestContext {
   }
 }
 
-/** The context of joins. */
+/** The part of the controller's state that the join component reads, computed lazily. */
 export class ControllerJoinContext extends RequestContext implements JoinContext {
   private joinSettings: JoinSettings | undefined;
   private activeMembers: readonly MemberView[] | undefined;
@@ -292,7 +297,7 @@ export class ControllerJoinContext extends RequestContext implements JoinContext
   }
 }
 
-/** The context of operator requests. */
+/** The part of the controller's state that the handling of operator requests reads, computed lazily. */
 export class ControllerOperateContext extends RequestContext implements OperateContext {
   get settings(): OperateSettings {
     return this.controller.settings.operate;
@@ -326,7 +331,10 @@ function canonical(text: string): string | null {
   return parsed.kind === 'address' ? addressText(parsed.address) : null;
 }
 
-/** Field by field: a spread with a new field makes a hidden class each time. */
+/**
+ * Adds the address parser to the join timeouts. It copies field by field, because a spread with a new field
+ * creates a new hidden class in V8 each time.
+ */
 function withParser(times: Omit<JoinSettings, 'parseAddress'>): JoinSettings {
   const { timeout, retryInterval, stepTimeout, bindTimeout, reservationTime, standingInterval } = times;
   return {

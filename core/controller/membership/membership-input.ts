@@ -264,7 +264,10 @@ function changeAnswerOf(answer: RaftAnswer): ChangeAnswer | null {
   }
 }
 
-/** Raft's state has changed: perhaps the leader, the term, the configuration or the records of members. */
+/**
+ * Notifies the membership components that Raft's state has changed, for example its leader, term,
+ * configuration or bound records.
+ */
 export function onRaftChanged(
   state: MembershipState,
   before: RaftState<Replicated>,
@@ -358,7 +361,7 @@ export function checkPreference(
   const context = preferredContext(controller);
   const preference = preferredDue(state.preference, settings.preference, context, port);
   const waits = preference.candidate < 0 && context.holdsLease && !context.isPreferred;
-  // No event reports that a peer has caught up.
+  // The leader must poll, because no event reports that a peer has caught up.
   if (waits && context.voters.some(({ isPreferred }) => isPreferred)) port.preferredAfter(PREFERENCE_LOOK);
   return preference === state.preference ? state : withParts(state, { preference });
 }
@@ -374,7 +377,7 @@ export function searchAgain(
   return withParts(state, { discovery });
 }
 
-/** Delivers the notifications between membership components that are queued in `port`, and clears them. */
+/** Handles and removes the events between membership components that are queued in `port`. */
 export function settleMembership(
   state: MembershipState,
   controller: ControllerContext,

@@ -31,8 +31,8 @@ export interface MembershipState {
 }
 
 /**
- * Replaces some components. Copies field by field: each spread site gives its copies their own hidden class, and code
- * that sees many hidden classes is slow.
+ * Returns a copy of the membership state with some fields replaced. It copies field by field, because each
+ * spread site gives its copies their own hidden class in V8, and code that sees many hidden classes is slow.
  */
 export function withParts(state: MembershipState, parts: Partial<MembershipState>): MembershipState {
   return {
@@ -57,9 +57,9 @@ export function withGossip(state: MembershipState, gossip: GossipState): Members
 
 /** The persistent membership state. */
 export interface MembershipDurable {
-  /** Null if this disk has never taken part in a bootstrap. */
+  /** The persistent bootstrap state, or null if this disk has never taken part in a bootstrap. */
   readonly founding: FoundingDurable | null;
-  /** Present from the first start, because it holds the disk's incarnation. */
+  /** The persistent join state. It exists from the first start, because it holds the disk's incarnation. */
   readonly joining: JoinSlice;
 }
 
@@ -76,7 +76,7 @@ export type MembershipMessage =
   | JoinMessage
   | OperateMessage;
 
-/** The kinds of all other messages between controllers. */
+/** The kinds of the messages between controllers that are not membership messages. */
 type OtherKind = RaftMessage<Replicated>['kind'] | StatusMessage['kind'];
 
 const OTHERS: ReadonlySet<string> = new Set<OtherKind>([

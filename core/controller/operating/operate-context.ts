@@ -2,7 +2,7 @@ import type { Micros, NodeId } from '../../process/process.ts';
 import type { Member, MembershipChange } from '../../raft/index.ts';
 import type { AskingContext, AskingSettings, Redirect } from '../asking/asked.ts';
 
-/** OpenZiti's operator verbs beside `add`. */
+/** An operator's request to change the cluster, other than a join. The verbs are OpenZiti's. */
 export type OperatorVerb =
   /** Removes a member; also succeeds if the node is not a member. */
   | { readonly verb: 'remove'; readonly node: NodeId }
@@ -22,7 +22,10 @@ export type OperatorRefusalCode =
   | 'INVALID_CHANGE'
   | 'TRANSFER_FAILED';
 
-/** `NO_LEADER` and `TIMEOUT` mean that the outcome is unknown; all others that nothing has changed. */
+/**
+ * The refusal of an operator's request, with its cause (`found`) and a hint for the fix (`remedy`). The codes
+ * `NO_LEADER` and `TIMEOUT` mean that the outcome is unknown. All other codes mean that nothing has changed.
+ */
 export interface OperatorRefusal {
   readonly code: OperatorRefusalCode;
   readonly found: string;
@@ -37,13 +40,13 @@ export type OperatorOutcome =
 /** An operator's request, sent to any member. */
 export interface OperateRequest {
   readonly kind: 'operate';
-  /** Echoed in the response. */
+  /** A number chosen by the client, which the response echoes. */
   readonly tag: number;
-  /** The operation. Messages, notes and stored traces keep this name. */
+  /** The requested operation. The field keeps this name because messages, notes and stored traces use it. */
   readonly wish: OperatorVerb;
 }
 
-/** The response, sent within the timeout. */
+/** The response to an operator's request, which is always sent within the timeout. */
 export interface OperateResponse {
   readonly kind: 'operated';
   readonly tag: number;
@@ -52,7 +55,10 @@ export interface OperateResponse {
 
 /** Messages that forward operator requests between controllers. */
 export type OperateMessage =
-  /** To the leader of `term`, or with term -1 to a node that may know the leader. */
+  /**
+   * An operator's request that is forwarded to the leader of `term`, or, if `term` is -1, to a node that may
+   * know the leader.
+   */
   | {
       readonly kind: 'operate-ask';
       readonly ask: number;
@@ -62,7 +68,7 @@ export type OperateMessage =
       readonly wish: OperatorVerb;
     }
   | ({ readonly kind: 'operate-redirect' } & Redirect)
-  /** Done, as of the configuration at `index`. */
+  /** The request has succeeded, as of the configuration at `index`. */
   | {
       readonly kind: 'operate-done';
       readonly ask: number;
@@ -95,11 +101,11 @@ export function operatorRefusal(code: OperatorRefusalCode, found: string): Opera
 
 /** Timeouts of operator requests, in microseconds of local time. */
 export interface OperateSettings extends AskingSettings {
-  /** A leader tries for this long; shorter than `timeout`. */
+  /** How long a leader keeps trying to carry out a request. It must be shorter than `timeout`. */
   readonly leaderTimeout: Micros;
 }
 
-/** OpenZiti's apply timeout is 5 s. */
+/** The default timeouts of operator requests. For comparison, OpenZiti's apply timeout is 5 s. */
 export const DEFAULT_OPERATE_TIMES: OperateSettings = {
   timeout: 15_000_000,
   retryInterval: 500_000,
@@ -112,9 +118,12 @@ export interface OperateContext extends AskingContext {
   readonly self: NodeId;
   /** Whether this node is the Raft leader. */
   readonly leads: boolean;
-  /** The leader has committed in its own term. */
+  /** Whether this node is a leader that has committed an entry of its own term. */
   readonly ready: boolean;
-  /** No node leads a higher term, so this node's leader and members are current. */
+  /**
+   * Whether this node holds the leader's lease. If so, no node leads a higher term, and this node's view of
+   * the leader and the members is current.
+   */
   readonly holdsLease: boolean;
   /** The members of the latest configuration, committed or not. */
   readonly active: readonly Member[];
@@ -128,15 +137,18 @@ export interface OperateNote {
   readonly outcome: OperatorOutcome;
 }
 
-/** Effects of operator requests. No method calls back within the same step. */
+/**
+ * The outbox through which the handling of operator requests emits its effects. No method calls back into the
+ * component.
+ */
 export interface OperateOutbox {
   send(to: NodeId, message: OperateMessage): void;
   /** Sets the timer for `onOperateTimer`, replacing the previous one. */
   operateAfter(delay: Micros): void;
   respond(request: number, body: OperateResponse): void;
   note(observation: OperateNote): void;
-  /** Submits a membership change to Raft; `onRaftAnswer` receives the result with the token. */
+  /** Submits a membership change to Raft. `onRaftResponse` receives the result with the token. */
   askChange(asker: 'operating', token: number, change: MembershipChange): void;
-  /** Submits a leadership transfer to Raft; `onRaftAnswer` receives the result with the token. */
+  /** Submits a leadership transfer to Raft. `onRaftResponse` receives the result with the token. */
   askTransfer(asker: 'operating', token: number, target: NodeId | null): void;
 }

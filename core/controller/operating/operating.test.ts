@@ -139,8 +139,8 @@ function suffrageOf(net: OperatingNetwork, id: number): string | undefined {
   return net.members().find((member) => member.id === id)?.suffrage;
 }
 
-describe("the operator's verbs, under loss, duplication, reordering, crashes and changes of leader", () => {
-  it('are answered in time, and what is acknowledged is committed and visible where it was asked (OpenZiti #2221)', () => {
+describe('operator requests under loss, duplication, reordering, crashes and leader changes', () => {
+  it('get a response in time, and an acknowledged change is committed and visible on the responding node (OpenZiti #2221)', () => {
     let done = 0;
     let refused = 0;
     fc.assert(
@@ -162,7 +162,7 @@ describe("the operator's verbs, under loss, duplication, reordering, crashes and
     expect(refused).toBeGreaterThan(100);
   });
 
-  it('a suffrage changes without a gap: the member is never removed for it', () => {
+  it("change a member's suffrage without ever removing the member", () => {
     fc.assert(
       fc.property(fc.array(acts, { minLength: 60, maxLength: 200, size: 'max' }), (schedule) => {
         const net = settled();
@@ -184,8 +184,8 @@ describe("the operator's verbs, under loss, duplication, reordering, crashes and
   });
 });
 
-describe("the operator's verbs", () => {
-  it('OpenZiti #2532: the suffrage afterwards is the one asked for', () => {
+describe('operator requests', () => {
+  it('OpenZiti #2532: set-suffrage results in the requested suffrage', () => {
     const net = settled();
     expect(operate(net, 3, { verb: 'set-suffrage', node: 4, suffrage: 'voter' }).kind).toBe('done');
     expect(suffrageOf(net, 4)).toBe('voter');
@@ -197,7 +197,7 @@ describe("the operator's verbs", () => {
     });
   });
 
-  it('remove takes a member out, its leader too, and a repetition finds that it is done', () => {
+  it('remove works for any member including the leader, and repeating it is a no-op', () => {
     const net = settled();
     expect(net.leader()?.id).toBe(0);
     expect(operate(net, 1, { verb: 'remove', node: 0 })).toMatchObject({ kind: 'done', unchanged: false });
@@ -205,19 +205,19 @@ describe("the operator's verbs", () => {
     expect(operate(net, 1, { verb: 'remove', node: 0 })).toMatchObject({ kind: 'done', unchanged: true });
   });
 
-  it('the suffrage of a node that is no member cannot be set', () => {
+  it('set-suffrage is refused for a non-member', () => {
     const net = settled();
     const outcome = operate(net, 1, { verb: 'set-suffrage', node: 9, suffrage: 'voter' });
     expect(outcome).toMatchObject({ kind: 'refused', refusal: { code: 'NOT_A_MEMBER' } });
   });
 
-  it('leadership goes where it is asked to go', () => {
+  it('transfer-leadership makes the requested node the leader', () => {
     const net = settled();
     expect(operate(net, 2, { verb: 'transfer-leadership', to: 3 }).kind).toBe('done');
     expect(net.leader()?.id).toBe(3);
   });
 
-  it('leadership moves once, though the answer was lost and the question repeated', () => {
+  it('leadership moves only once when the response is lost and the request is repeated', () => {
     const net = settled();
     const request = net.ask(2, { verb: 'transfer-leadership', to: null });
     net.deliver(0);
@@ -231,7 +231,7 @@ describe("the operator's verbs", () => {
     expect(net.transfers).toBe(1);
   });
 
-  it('a transfer that fails says so', () => {
+  it('a failed transfer is reported as failed', () => {
     const net = settled();
     const request = net.ask(2, { verb: 'transfer-leadership', to: 3 });
     net.deliver(0);
@@ -240,7 +240,7 @@ describe("the operator's verbs", () => {
     expect(outcomeOf(net, request)).toMatchObject({ refusal: { code: 'TRANSFER_FAILED' } });
   });
 
-  it('without a leader the answer is NO_LEADER, in time', () => {
+  it('a request fails with NO_LEADER within the timeout when there is no leader', () => {
     const net = new OperatingNetwork();
     const request = net.ask(1, { verb: 'remove', node: 2 });
     net.advance(5_999_999);
@@ -249,7 +249,7 @@ describe("the operator's verbs", () => {
     expect(outcomeOf(net, request)).toMatchObject({ refusal: { code: 'NO_LEADER' } });
   });
 
-  it('a question that arrives once more does not undo what was done since', () => {
+  it('a duplicate request does not undo later changes', () => {
     const net = settled();
     const request = net.ask(1, { verb: 'set-suffrage', node: 3, suffrage: 'learner' });
     const late = net.flights[0];
@@ -261,7 +261,7 @@ describe("the operator's verbs", () => {
     expect(suffrageOf(net, 3)).toBe('voter');
   });
 
-  it('a leader takes no question that was meant for the leader of another term', () => {
+  it('a leader does not accept a request addressed to the leader of another term', () => {
     const net = settled();
     net.ask(1, { verb: 'set-suffrage', node: 3, suffrage: 'learner' });
     const late = net.flights.splice(0);
@@ -274,7 +274,7 @@ describe("the operator's verbs", () => {
     expect(net.flights.map(({ message }) => message.kind)).toEqual(['operate-redirect']);
   });
 
-  it('a leader answers nothing before it has committed in its own term', () => {
+  it('a leader does not respond before it has committed an entry of its own term', () => {
     const net = settled();
     net.elect(0);
     const leader = net.leader()?.id ?? -1;
@@ -284,7 +284,7 @@ describe("the operator's verbs", () => {
     expect(outcomeOf(net, request)).toMatchObject({ kind: 'done', unchanged: true });
   });
 
-  it('a leader that was deposed without having heard of it says of nothing that it is so already', () => {
+  it('a deposed leader that does not know of its successor never reports a request as already fulfilled', () => {
     const net = settled();
     const deposed = net.leader()?.id ?? -1;
     net.elect(deposed === 0 ? 1 : 0);

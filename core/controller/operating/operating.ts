@@ -41,7 +41,10 @@ export interface OperatingState {
   readonly wakeAt: Micros;
 }
 
-/** The initial state. Nothing here survives a crash: clients retry their requests. */
+/**
+ * The initial state for operator requests. None of this state survives a crash, because clients retry their
+ * requests.
+ */
 export const NO_OPERATIONS: OperatingState = {
   asked: NOTHING_ASKED,
   serving: NOT_SERVING,
@@ -72,7 +75,7 @@ function respondRefused(request: number, tag: number, refusal: OperatorRefusal, 
   out.respond(request, { kind: 'operated', tag, outcome: { kind: 'refused', refusal } });
 }
 
-/** The timer has fired. */
+/** Handles the timer for operator requests by running the retries and timeouts that are due. */
 export function onOperateTimer(
   state: OperatingState,
   context: OperateContext,
@@ -205,8 +208,8 @@ function onRefused(
 
 /** Runs everything that is due or has become possible, then sets the timer for the next deadline. */
 function settle(state: OperatingState, context: OperateContext, out: OperateOutbox): OperatingState {
-  // The old term's requests first: a transfer may still need a response, and the rest are dropped with the
-  // leadership.
+  // Requests of an earlier term are checked first: a transfer may still need a response, and the rest are
+  // dropped with the leadership.
   const next = asLeader(state, context, out, (tell) => servingElapsed(state.serving, context, tell, out));
   return armed(sendOperatorRequests(answerVisible(next, context, out), context, out), context, out);
 }

@@ -6,7 +6,7 @@ import type { PreferredCandidate, PreferredState } from './index.ts';
 const second = 1_000_000;
 const settings = { preferredLeaderDelay: 10 * second };
 
-/** Node 0, which is not preferred, among voters that may be. */
+/** Node 0 is not a preferred leader, but the other voters may be. */
 class Leader {
   now = 0;
   holdsLease = true;
@@ -49,7 +49,7 @@ class Leader {
   }
 }
 
-describe('a preferred leader (OpenZiti: after 10 s)', () => {
+describe("a preferred leader (OpenZiti's default delay is 10 s)", () => {
   it('receives leadership after the delay, not before', () => {
     const leader = new Leader();
     leader.look();
@@ -87,7 +87,7 @@ describe('a preferred leader (OpenZiti: after 10 s)', () => {
     expect(leader.handedOver).toEqual([]);
   });
 
-  it('never flaps: however fitness changes, attempts are a delay apart, which doubles while leadership comes back', () => {
+  it('does not cause flapping: transfers are at least one delay apart, and the delay doubles when leadership returns', () => {
     fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.nat(40), fc.nat(2), fc.boolean()), { minLength: 5, maxLength: 100 }),
@@ -103,7 +103,7 @@ describe('a preferred leader (OpenZiti: after 10 s)', () => {
           let least = 10 * second;
           for (const [at, time] of times.entries()) {
             const before = times[at - 1] ?? 0;
-            // After long enough without an attempt it begins anew.
+            // The backoff resets after a long enough time without an attempt.
             if (at > 0 && time - before > 1280 * second) least = 10 * second;
             expect(time - before).toBeGreaterThanOrEqual(least);
             least = Math.min(640 * second, 2 * least);

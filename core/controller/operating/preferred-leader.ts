@@ -1,17 +1,20 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 
-/** As in OpenZiti, a leader that is not preferred transfers leadership after this delay (default 10 s). */
+/**
+ * The settings of the preferred-leader check. As in OpenZiti, a leader that is not preferred transfers
+ * leadership after `preferredLeaderDelay` (default: 10 s).
+ */
 export interface PreferredSettings {
   readonly preferredLeaderDelay: Micros;
 }
 
-/** A voter, as the leader knows it. */
+/** A voter that may receive leadership, as the current leader knows it. */
 export interface PreferredCandidate {
   readonly id: NodeId;
-  /** The voter reports in its heartbeats that it is configured as a preferred leader. */
+  /** Whether the voter reports in its heartbeats that it is configured as a preferred leader. */
   readonly isPreferred: boolean;
   readonly isOnline: boolean;
-  /** The voter's log is at or close to the commit index. */
+  /** Whether the voter's log is at or close to the commit index. */
   readonly isCaughtUp: boolean;
 }
 
@@ -26,10 +29,13 @@ export interface PreferredContext {
   readonly voters: readonly PreferredCandidate[];
 }
 
-/** Since when the same candidate has been eligible, and the backoff from earlier attempts. */
+/**
+ * The state of the preferred-leader check: the current candidate, since when it has been eligible, and the
+ * backoff from earlier attempts.
+ */
 export interface PreferredState {
   readonly candidate: NodeId;
-  /** Local time. */
+  /** The local time since which the candidate has been eligible without interruption. */
   readonly since: Micros;
   /** Backoff multiplier of the delay, doubled by each consecutive attempt. */
   readonly patience: number;
@@ -37,7 +43,7 @@ export interface PreferredState {
   readonly attemptedAt: Micros;
 }
 
-/** Effects of the preferred-leader check. */
+/** The outbox through which the preferred-leader check emits its effects. */
 export interface PreferredOutbox {
   /** Starts a leadership transfer; its outcome shows in Raft's state. */
   handOver(to: NodeId): void;
@@ -45,10 +51,10 @@ export interface PreferredOutbox {
   preferredAfter(delay: Micros): void;
 }
 
-/** OpenZiti's default. */
+/** The default settings of the preferred-leader check: OpenZiti's delay of 10 s. */
 export const DEFAULT_PREFERENCE: PreferredSettings = { preferredLeaderDelay: 10_000_000 };
 
-/** No candidate, no attempts. */
+/** The initial state of the preferred-leader check, with no candidate and no earlier attempt. */
 export const NO_PREFERENCE: PreferredState = { candidate: -1, since: 0, patience: 1, attemptedAt: -1 };
 
 const MAX_PATIENCE = 64;

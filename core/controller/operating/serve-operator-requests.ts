@@ -17,14 +17,14 @@ interface Work {
   readonly token: number;
   readonly asker: Asker;
   readonly operation: OperatorVerb;
-  /** Local time. */
+  /** The local time at which the leader gives up on the request. */
   readonly deadline: Micros;
   readonly retryAt: Micros;
-  /** The request was submitted to Raft, which has not responded. */
+  /** Whether the request was submitted to Raft, which has not responded yet. */
   readonly waiting: boolean;
-  /** The request has already changed the configuration: a learner may be catching up. */
+  /** Whether the request has already changed the configuration, for example by making a learner staging. */
   readonly begun: boolean;
-  /** Raft's last refusal was because a required voter lags or does not respond. */
+  /** Whether Raft last refused the request because a required voter lags or does not respond. */
   readonly lacksVoters: boolean;
 }
 
@@ -36,7 +36,7 @@ export interface Serving {
   readonly answers: Answers<OperatorOutcome>;
 }
 
-/** The state of a node that is not the leader. */
+/** The leader-side state for operator requests on a node that is not the leader. */
 export const NOT_SERVING: Serving = { term: -1, count: 0, works: [], answers: NO_ANSWERS };
 
 /** Sends the outcome to a requester, which may be this node. `term` is that of the leader that received the request. */
@@ -143,7 +143,7 @@ function finished(
   return { term, count, works, answers };
 }
 
-/** Handles Raft's response. */
+/** Handles Raft's response to the membership change or transfer of an operator's request. */
 export function onAnswer(
   serving: Serving,
   token: number,
@@ -202,7 +202,7 @@ function onRefusal(
   }
 }
 
-/** Checks every request: completes it, times it out, or retries it. */
+/** Checks each operator request in progress at the leader, and completes it, times it out, or retries it. */
 export function servingElapsed(
   serving: Serving,
   context: OperateContext,
@@ -258,7 +258,7 @@ export function servingIn(term: number, before: Serving): Serving {
   return { term, count: before.count, works: [], answers: before.answers };
 }
 
-/** The outcome of a request that needs no change; null for one that does. */
+/** Returns the outcome of an operator's request that needs no change, or null if a change is needed. */
 function alreadyDone(
   operation: OperatorVerb,
   firstLeader: NodeId,

@@ -6,7 +6,10 @@ import type { Applied, Machine } from '../../raft/index.ts';
 /** The replicated status of one controller (`ClusterState`, requirement S1.1). */
 export interface StatusRecord {
   readonly online: boolean;
-  /** The member's incarnation; another incarnation starts as unknown. */
+  /**
+   * The incarnation of the member that the record describes. Any other incarnation of the node starts with an
+   * unknown status.
+   */
   readonly incarnation: number;
 }
 
@@ -17,11 +20,11 @@ type StatusRecords = readonly (StatusRecord | undefined)[];
 export type StatusCause =
   /** The leader's own evidence changed. */
   | 'observed'
-  /** A new leader found the record at odds with its evidence. */
+  /** A new leader found that the record differs from its evidence. */
   | 'elected'
   /** Another controller sent a sync request. */
   | 'sync'
-  /** The periodic repair task found it. */
+  /** The periodic repair task found that the record differs from the evidence. */
   | 'repair';
 
 /** Command that changes one status record. */
@@ -62,7 +65,7 @@ export interface ReplicatedState {
   readonly status: StatusRecords;
   /** The latest changes of `status`, oldest first. */
   readonly audit: readonly StatusAudit[];
-  /** How many changes there have been. */
+  /** The total number of status changes so far, including those no longer in `audit`. */
   readonly audited: number;
   /** By node id: members whose nodes are known to be bound, and at which address. */
   readonly bound: readonly (BoundMember | undefined)[];
@@ -94,7 +97,7 @@ interface StatusResult {
   readonly changed: boolean;
 }
 
-/** The types of {@link replicatedMachine}. */
+/** The state, command, result and query types of {@link replicatedMachine}. */
 export interface Replicated {
   readonly State: ReplicatedState;
   readonly Command: KeyValueCommand | StatusCommand | BoundCommand;
@@ -149,7 +152,10 @@ function applyStatus(state: ReplicatedState, command: StatusCommand): Applied<Re
   };
 }
 
-/** Field by field: every write comes here, and a spread takes several times as long. */
+/**
+ * Returns a copy of the replicated state with a new key-value store. It copies field by field, because every
+ * write calls it and a spread takes several times as long.
+ */
 function withStore(
   { status, audit, audited, bound }: ReplicatedState,
   store: KeyValueState,

@@ -14,8 +14,9 @@ import { armed, hasWaited, sendHeartbeats, withView } from './status.ts';
 import type { StatusContext, StatusOutbox } from './status.ts';
 
 /**
- * Handles a heartbeat. The proof that a peer is alive is not the arrival but the newest local heartbeat that it
- * echoes. The proof ages from when that one was sent: both directions have worked since.
+ * Handles a peer's heartbeat. The proof that the peer is alive is not the heartbeat's arrival, but the newest
+ * local heartbeat that it echoes. The proof's age counts from when that local heartbeat was sent, because
+ * both directions have worked since.
  */
 export function onHeartbeat(
   status: StatusState,
@@ -46,7 +47,7 @@ export function onHeartbeat(
     asked: status.asked,
   });
   if (current.online !== peer.online) return onPeersChanged(next, [from], context, out);
-  // Only now is it known to be offline, rather than not yet seen.
+  // The first proof was already too old, so the peer changes from not yet seen to known to be offline.
   if (peer.provenAt < 0 && current.provenAt >= 0) return onPeersChanged(next, [], context, out);
   // A falling average may move a deadline earlier.
   if (online && next.expiresAt > deadlineOf(current, context.settings.heartbeat))
@@ -54,7 +55,10 @@ export function onHeartbeat(
   return next;
 }
 
-/** A new member knows no members until its log names them; a node that addresses it as a member must be one. */
+/**
+ * Returns a new peer status for an unknown sender, if this node is a new member whose log does not list the
+ * members yet. A node that addresses it as a member must itself be one. Otherwise returns undefined.
+ */
 function introduced(message: StatusHeartbeat, { raft, now }: StatusContext): PeerStatus | undefined {
   const knows = isMember(raft) || raft.durable.removed;
   return knows ? undefined : unseenPeer(message.incarnation, now);
@@ -77,7 +81,7 @@ export function onSyncResponse(status: StatusState, from: NodeId, message: SyncR
   });
 }
 
-/** The expiry timer has fired: a peer without proof for too long is offline. */
+/** Handles the expiry timer by marking each peer whose proof of liveness is too old as offline. */
 export function onExpiry(status: StatusState, context: StatusContext, out: StatusOutbox): StatusState {
   const settings = context.settings.heartbeat;
   const lost: NodeId[] = [];
@@ -99,7 +103,7 @@ export function onExpiry(status: StatusState, context: StatusContext, out: Statu
   return lost.length === 0 ? armed(next, context, out) : onPeersChanged(next, lost, context, out);
 }
 
-/** Some peers went offline or online: reports it, and a leader informs the others at once. */
+/** Reports that these peers went offline or online. A leader also informs the other members at once. */
 function onPeersChanged(
   status: StatusState,
   nodes: readonly NodeId[],

@@ -7,11 +7,11 @@ import { onBeat, startStatus, withView } from './status.ts';
 import { heartbeat, MS, proven } from './testing/heartbeats.ts';
 import { at, follower, leader, MEMBERS, recordingOutbox } from './testing/recording-outbox.ts';
 
-/** After so long without any proof a controller is offline. */
+/** A controller counts as offline after this time without proof of liveness. */
 const FIRST_TIMEOUT = settings.heartbeat.baseTimeout + 2 * FIRST_DELAY;
 
-describe('both records are kept in step', () => {
-  it('asks the leader at once when they begin to differ, once, and again in the repair task (S1.2, S1.4)', () => {
+describe('reconciliation of the local and the replicated status', () => {
+  it('sends one sync request as soon as they differ, and another in each run of the repair task (S1.2, S1.4)', () => {
     const raft = follower([], 1);
     const { out, effects } = recordingOutbox();
     const started = startStatus(at(0, raft), out);
@@ -25,7 +25,7 @@ describe('both records are kept in step', () => {
     expect(effects.sent[1]?.message).toMatchObject({ kind: 'sync-request', periodic: true, nodes: [2] });
   });
 
-  it('asks a new leader again, as soon as it is known', () => {
+  it('repeats the sync request as soon as a new leader is known', () => {
     const { out, effects } = recordingOutbox();
     const status = proven([2], 300 * MS, 100 * MS);
     expect(effects.sent).toEqual([]);
@@ -33,7 +33,7 @@ describe('both records are kept in step', () => {
     expect(effects.sent).toMatchObject([{ to: 1, message: { kind: 'sync-request', nodes: [2] } }]);
   });
 
-  it('as leader proposes what differs, and proposes it again until it holds', () => {
+  it('on a leader, proposes each difference and repeats the proposal until it is applied', () => {
     const raft = leader(400 * MS);
     const { out, effects } = recordingOutbox();
     const seen = withView(proven([1, 2], 300 * MS, 100 * MS), at(450 * MS, raft));
@@ -49,7 +49,7 @@ describe('both records are kept in step', () => {
     expect(effects.proposed).toHaveLength(6);
   });
 
-  it('as leader proposes nothing that already holds, nor for peers that it has not yet had time to see', () => {
+  it('on a leader, proposes nothing for correct records or for peers that have not had time to respond', () => {
     const online = (incarnation: number): { online: boolean; incarnation: number } => ({
       online: true,
       incarnation,
@@ -61,7 +61,7 @@ describe('both records are kept in step', () => {
     expect(effects.proposed).toEqual([]);
   });
 
-  it('as leader answers a request for synchronisation with what it sees, and proposes what differs', () => {
+  it('on a leader, responds to a sync request with its own view and proposes the differences', () => {
     const raft = leader(400 * MS);
     const { out, effects } = recordingOutbox();
     const seen = withView(proven([1], 300 * MS, 100 * MS), at(450 * MS, raft));
@@ -103,7 +103,7 @@ describe('both records are kept in step', () => {
     expect(effects.proposed).toContainEqual(expect.objectContaining({ node: 1, online: false }));
   });
 
-  it('as leader says how old its newest proof was, that it had none, or that it is there itself (S1.4)', () => {
+  it('on a leader, records the age of its newest proof, with -1 for no proof and 0 for itself (S1.4)', () => {
     const early = leader(1900 * MS);
     const { out, effects } = recordingOutbox();
     const now = FIRST_TIMEOUT;
@@ -116,7 +116,7 @@ describe('both records are kept in step', () => {
     ]);
   });
 
-  it('as leader gives the repair task as the reason where a periodic request made it look', () => {
+  it("on a leader, records the cause 'repair' for a change triggered by a periodic sync request", () => {
     const raft = leader(400 * MS);
     const { out, effects } = recordingOutbox();
     const seen = withView(proven([1], 300 * MS, 100 * MS), at(450 * MS, raft));
@@ -125,7 +125,7 @@ describe('both records are kept in step', () => {
     expect(effects.proposed.map(({ cause }) => cause)).toEqual(['repair', 'repair']);
   });
 
-  it('looks because of its election when it first speaks in a term, and because of what it sees from then on', () => {
+  it("records the cause 'elected' for a leader's first view in a term, and 'observed' afterwards", () => {
     const { out } = recordingOutbox();
     const before = proven([1], 300 * MS, 100 * MS);
     const first = withView(before, at(450 * MS, leader(400 * MS)));
@@ -137,7 +137,7 @@ describe('both records are kept in step', () => {
     expect(causeOf(lost, onBeat(lost, at(500 * MS, leader(400 * MS)), out))).toBe('elected');
   });
 
-  it('knows only the members of the configuration', () => {
+  it('tracks only the members of the configuration', () => {
     const { out } = recordingOutbox();
     const status = startStatus(at(0, follower()), out);
     expect(status.peers.map((peer) => peer?.incarnation)).toEqual([

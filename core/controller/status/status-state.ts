@@ -2,7 +2,10 @@ import type { Micros, NodeId } from '../../process/process.ts';
 import type { Term } from '../../raft/index.ts';
 import type { HeartbeatSettings } from '../settings.ts';
 
-/** Shows that the sender is alive, and acknowledges the receiver's heartbeats. */
+/**
+ * A status heartbeat between controllers. It shows that the sender is alive, and acknowledges the receiver's
+ * heartbeats.
+ */
 export interface StatusHeartbeat {
   readonly kind: 'heartbeat';
   /** The member incarnations of the sender and (`to`) of the receiver. */
@@ -37,7 +40,9 @@ export interface SyncRequest {
   readonly kind: 'sync-request';
   /** The nodes whose local and replicated status differ. */
   readonly nodes: readonly NodeId[];
-  /** Sent by the periodic repair task, rather than when the records began to differ. */
+  /**
+   * Whether the request was sent by the periodic repair task, rather than when the records began to differ.
+   */
   readonly periodic: boolean;
   /** For each of `nodes`, how old the sender's newest evidence is; -1 for none at all. */
   readonly ages: readonly Micros[];
@@ -46,7 +51,7 @@ export interface SyncRequest {
 /** The leader's response: its own view, regardless of the replicated records. */
 export interface SyncResponse {
   readonly kind: 'sync-response';
-  /** As in {@link StatusHeartbeat}: a response older than the last heartbeat is ignored. */
+  /** The leader's local send time. A response that is older than the leader's last heartbeat is ignored. */
   readonly sentAt: Micros;
   readonly view: LeaderView;
 }
@@ -68,7 +73,9 @@ export interface StatusState {
   readonly expiresAt: Micros;
   /** By node id: the status change that this leader has proposed and not yet seen applied. */
   readonly proposed: readonly (ProposedStatus | undefined)[];
-  /** By node id: the local and replicated status differ, and a sync request has been sent. */
+  /**
+   * For each node id, whether a sync request has been sent because its local and replicated status differ.
+   */
   readonly asked: readonly (boolean | undefined)[];
 }
 
@@ -76,7 +83,8 @@ export interface StatusState {
 export interface Pace {
   readonly beatAt: Micros;
   /**
-   * The timer was late: until it fires on time again, messages may have been queued longer than they were in transit.
+   * Whether the heartbeat timer was late. Until it fires on time again, messages may have been queued for
+   * longer than they were in transit.
    */
   readonly catchingUp: boolean;
 }
@@ -94,7 +102,7 @@ interface ProposedStatus {
   readonly at: Micros;
 }
 
-/** No peer is known. */
+/** The initial state of the status component, which knows no peers. */
 export const NO_PEERS: StatusState = {
   peers: [],
   told: null,
@@ -105,7 +113,9 @@ export const NO_PEERS: StatusState = {
   asked: [],
 };
 
-/** Builds a state field by field: with a spread, whole runs take 50% longer. */
+/**
+ * Builds the status component's state field by field. With a spread, whole simulation runs take 50% longer.
+ */
 export function makeStatus({
   peers,
   told,
@@ -128,7 +138,7 @@ export interface PeerStatus {
   readonly online: boolean;
   /** Send time of the newest local heartbeat that the peer has echoed: it was alive after that. -1 for none. */
   readonly provenAt: Micros;
-  /** Before an echo arrives: when the wait for the first one began. */
+  /** The local time at which this controller began to wait for the peer's first echo. */
   readonly awaitedAt: Micros;
   /** Exponential moving average of the one-way delay, in microseconds; each heartbeat is a sample with weight 1/8. */
   readonly delay: number;
@@ -142,14 +152,14 @@ export interface PeerStatus {
   readonly lastAt: Micros;
   /** The peer's timestamp in its newest received heartbeat or sync response; -1 for none. */
   readonly saidAt: Micros;
-  /** The peer reports that it is a preferred leader. */
+  /** Whether the peer reports that it is a preferred leader. */
   readonly prefers: boolean;
 }
 
 /** Initial moving average, in microseconds: the mean of the documented profile's 50 to 200 ms. */
 export const FIRST_DELAY = 125_000;
 
-/** A new peer: offline until proven alive. */
+/** Returns the status of a new peer, which is offline until it is proven alive. */
 export function unseenPeer(incarnation: number, now: Micros): PeerStatus {
   return makePeer({
     incarnation,
@@ -202,12 +212,12 @@ export function deadlineOf(peer: PeerStatus, settings: HeartbeatSettings): Micro
   return peer.provenAt + timeoutOf(peer, settings);
 }
 
-/** The average after one more observation. */
+/** Returns the moving average of the one-way delay after adding one sample with weight 1/8. */
 export function averaged(delay: number, observed: Micros): number {
   return delay + Math.round((observed - delay) / 8);
 }
 
-/** How old the newest proof of the peer is; -1 for none at all. */
+/** Returns the age of the newest proof that the peer is alive, or -1 if there is none. */
 export function ageOf(peer: PeerStatus, now: Micros): Micros {
   return peer.provenAt < 0 ? -1 : now - peer.provenAt;
 }

@@ -15,7 +15,7 @@ describe('LocalState: what a controller sees itself (S1.1)', () => {
     expect([0, 1, 2].map((node) => isOnlineLocally(status, 0, node))).toEqual([true, false, false]);
   });
 
-  it('takes a heartbeat that echoes nothing for no proof: it may be a one-way link', () => {
+  it('does not accept a heartbeat without an echo as proof of liveness, because the link may be one-way', () => {
     const { out } = recordingOutbox();
     let status = startStatus(at(0, follower()), out);
     for (let now = 0; now < 5 * SECOND; now += 250 * MS) {
@@ -24,7 +24,7 @@ describe('LocalState: what a controller sees itself (S1.1)', () => {
     expect(isOnlineLocally(status, 0, 1)).toBe(false);
   });
 
-  it('takes the echo of an own heartbeat for proof, as old as that heartbeat', () => {
+  it('accepts the echo of its own heartbeat as proof of liveness, dated when that heartbeat was sent', () => {
     const status = proven([1], 300 * MS, 100 * MS);
     expect(isOnlineLocally(status, 0, 1)).toBe(true);
     expect(status.peers[1]?.provenAt).toBe(100 * MS);
@@ -40,7 +40,7 @@ describe('LocalState: what a controller sees itself (S1.1)', () => {
     expect(effects.turned).toEqual([{ node: 1, online: false, age: deadline - 100 * MS }]);
   });
 
-  it('asks to be woken at the earliest deadline, whatever order proof arrives in', () => {
+  it('sets its expiry timer to the earliest deadline, in whatever order proofs arrive', () => {
     fc.assert(
       fc.property(
         fc.array(fc.record({ node: fc.constantFrom(1, 2), echo: fc.integer({ min: 0, max: SECOND }) }), {
@@ -81,7 +81,7 @@ describe('LocalState: what a controller sees itself (S1.1)', () => {
 });
 
 describe('the timeout adapts to the delay (S1.3)', () => {
-  it('is base + 2 × moving average of the one-way delay, each observation an eighth', () => {
+  it('is base + 2 × the moving average of the one-way delay, with a weight of 1/8 per sample', () => {
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: 3 * SECOND }), { maxLength: 40 }), (delays) => {
         const { out } = recordingOutbox();
@@ -92,7 +92,8 @@ describe('the timeout adapts to the delay (S1.3)', () => {
           const echo = now;
           const held = index * MS;
           now += 2 * delay + held + 1;
-          // Punctual all the time: what waits here for long is no observation of the network.
+          // The heartbeat timer fires on time throughout, because messages queued during a stall are not used
+          // as delay samples.
           status = { ...status, pace: { beatAt: now, catchingUp: false } };
           average = averaged(average, delay);
           const message = heartbeat(1, { sentAt: index, echo, held: held + 1 });
@@ -105,7 +106,7 @@ describe('the timeout adapts to the delay (S1.3)', () => {
     );
   });
 
-  it('counts nothing that waited for this controller to go on after a pause, though it is proof', () => {
+  it('takes no delay sample from a heartbeat queued during its own pause, but accepts it as proof', () => {
     const { out } = recordingOutbox();
     const status = proven([1], 300 * MS, 100 * MS);
     const resumed = at(9 * SECOND, follower());
@@ -118,7 +119,7 @@ describe('the timeout adapts to the delay (S1.3)', () => {
     expect(punctual.pace.catchingUp).toBe(false);
   });
 
-  it('counts nothing that waited for the other to go on after a pause', () => {
+  it("takes no delay sample from a heartbeat queued during the peer's pause", () => {
     const { out } = recordingOutbox();
     const status = proven([1], 300 * MS, 100 * MS);
     const message = heartbeat(1, { sentAt: 2, echo: 200 * MS, held: -1 });
@@ -126,15 +127,15 @@ describe('the timeout adapts to the delay (S1.3)', () => {
     expect(after.peers[1]).toMatchObject({ provenAt: 200 * MS, delay: status.peers[1]?.delay });
   });
 
-  it('is the base alone where dynamic_adjustment is off', () => {
+  it('equals the base timeout when dynamic_adjustment is off', () => {
     const fixed = { ...settings.heartbeat, dynamicAdjustment: false };
     expect(timeoutOf(unseenPeer(1, 0), fixed)).toBe(2 * SECOND);
   });
 
-  it('counts what was overtaken too, or only the quick would count: each heartbeat that arrives is an observation', () => {
+  it('samples reordered heartbeats too, so that the average is not biased towards fast deliveries', () => {
     const once = proven([1], 300 * MS, 100 * MS);
     const { out } = recordingOutbox();
-    // Its timers are punctual: nothing waits here.
+    // The timers fire on time, so no message counts as queued.
     const punctual = { ...once, pace: { beatAt: 900 * MS, catchingUp: false } };
     const overtaken = heartbeat(1, { sentAt: 3, echo: 100 * MS, latest: 50 * MS, held: 20 * MS });
     const status = onHeartbeat(punctual, 1, overtaken, at(900 * MS, follower()), out);
@@ -223,10 +224,10 @@ describe('heartbeats', () => {
   });
 });
 
-describe('what is listed', () => {
+describe('the status that a controller lists for a member', () => {
   const view: LeaderView = { term: 4, online: [true, true, false] };
 
-  it("is the leader's word while it is in reach, whatever this controller sees itself", () => {
+  it("is the leader's view while the leader is reachable, whatever this controller observes itself", () => {
     const { out } = recordingOutbox();
     const seen = proven([1, 2], 300 * MS, 100 * MS);
     const told = heartbeat(1, { sentAt: 2, echo: 150 * MS, view });
@@ -235,7 +236,7 @@ describe('what is listed', () => {
     expect(isOnlineLocally(status, 0, 2)).toBe(true);
   });
 
-  it('is what this controller sees itself once the leader is a member with another disk', () => {
+  it('is the local observation once the leader has rejoined with another disk', () => {
     const { out } = recordingOutbox();
     const seen = proven([1, 2], 300 * MS, 100 * MS);
     const told = heartbeat(1, { sentAt: 2, echo: 150 * MS, view });
@@ -250,7 +251,7 @@ describe('what is listed', () => {
     expect(listedWith(9)).toEqual([false, true]);
   });
 
-  it('is what this controller sees itself once the leader is out of reach', () => {
+  it('is the local observation once the leader is unreachable', () => {
     const { out } = recordingOutbox();
     const seen = proven([1, 2], 300 * MS, 100 * MS);
     const told = heartbeat(1, { sentAt: 2, echo: 150 * MS, view });
@@ -260,7 +261,7 @@ describe('what is listed', () => {
     expect(isOnline(later, 0, 1)).toBe(false);
   });
 
-  it('is what this controller sees itself while the leader does not hear it, although its word still arrives', () => {
+  it('is the local observation while the leader does not hear this controller, although its heartbeats still arrive', () => {
     const { out } = recordingOutbox();
     const seen = proven([1, 2], 300 * MS, 100 * MS);
     for (const heard of [false, undefined]) {
@@ -272,7 +273,7 @@ describe('what is listed', () => {
     }
   });
 
-  it('is not what a leader without a lease said before', () => {
+  it('is not the earlier view of a leader that has lost its lease', () => {
     const { out } = recordingOutbox();
     const seen = proven([1], 300 * MS, 100 * MS);
     const context = at(400 * MS, follower());
@@ -281,7 +282,7 @@ describe('what is listed', () => {
     expect(silent.told).toBeNull();
   });
 
-  it('follows the leader of the highest term, and the order in which it spoke rather than that of arrival', () => {
+  it('follows the leader of the highest term, in the order in which its views were sent rather than received', () => {
     const { out } = recordingOutbox();
     const context = at(400 * MS, follower());
     const seen = proven([1, 2], 300 * MS, 100 * MS);
@@ -301,7 +302,7 @@ describe('what is listed', () => {
     expect(onSyncResponse(older, 2, { kind: 'sync-response', sentAt: 4, view: stale })).toBe(older);
   });
 
-  it('is not taken back by a heartbeat that a later answer has overtaken', () => {
+  it('is not reverted by a heartbeat that is older than the last sync response', () => {
     const { out } = recordingOutbox();
     const context = at(400 * MS, follower());
     const seen = proven([1, 2], 300 * MS, 100 * MS);

@@ -7,10 +7,13 @@ import type { ControllerSettings } from '../settings.ts';
 import { deadlineOf, makeStatus, NO_PEERS, timeoutOf, unseenPeer } from './status-state.ts';
 import type { Pace, PeerStatus, StatusMessage, StatusState } from './status-state.ts';
 
-/** Effects of the status component. */
+/** The outbox through which the status component emits its effects. */
 export interface StatusOutbox {
   send(to: NodeId, message: StatusMessage): void;
-  /** Set the heartbeat, expiry and repair timers, each replacing its previous setting. */
+  /**
+   * Sets the heartbeat timer, replacing its previous setting. `expireAfter` and `repairAfter` do the same for
+   * the expiry and repair timers.
+   */
   beatAfter(delay: Micros): void;
   expireAfter(delay: Micros): void;
   repairAfter(delay: Micros): void;
@@ -123,7 +126,10 @@ function isLate(pace: Pace, context: StatusContext): boolean {
   return context.now - pace.beatAt > 2 * context.settings.heartbeat.interval;
 }
 
-/** Whether messages handled now may have been queued here for long. */
+/**
+ * Returns whether this controller has stalled recently, so that the messages it handles now may have been
+ * queued for a long time.
+ */
 export function hasWaited(status: StatusState, context: StatusContext): boolean {
   return status.pace.catchingUp || isLate(status.pace, context);
 }
@@ -184,8 +190,9 @@ export function withView(status: StatusState, context: StatusContext): StatusSta
 }
 
 /**
- * The state of all watched peers, because the others list a member until its removal is committed; and the last state of
- * removed ones, because the others may not know of the removal yet.
+ * Returns the leader's view of which nodes are online. It covers all monitored peers, because the other
+ * members list a member until its removal is committed. It also keeps the last state of removed peers,
+ * because the others may not know of the removal yet.
  */
 function viewOf(status: StatusState, context: StatusContext): readonly (boolean | undefined)[] {
   const { raft } = context;

@@ -6,7 +6,7 @@ import type { ControllerSettings } from '../settings.ts';
 
 const SECOND = 1_000_000;
 
-/** OpenZiti's defaults. */
+/** The Raft options for controller tests, based on OpenZiti's defaults. */
 export const raftOptions: RaftOptions = {
   heartbeatInterval: 0.45 * SECOND,
   heartbeatTimeout: 3 * SECOND,
@@ -24,7 +24,9 @@ export const raftOptions: RaftOptions = {
   applyDelay: 0,
 };
 
-/** The articles' settings (requirement S1.7), and OpenZiti's defaults for the rest. */
+/**
+ * The controller settings for tests: the values of requirement S1.7, and OpenZiti's defaults for the rest.
+ */
 export const settings: ControllerSettings = {
   raft: raftOptions,
   heartbeat: { interval: 0.25 * SECOND, baseTimeout: 2 * SECOND, dynamicAdjustment: true },

@@ -4,7 +4,7 @@ function nothing(): void {
   return;
 }
 
-/** For steps whose effects do not matter. */
+/** An outbox that discards all effects. */
 export const silent: Outbox<unknown, unknown, unknown, unknown> = {
   send: nothing,
   save: nothing,

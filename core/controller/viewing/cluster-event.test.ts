@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { clusterEventJson, clusterEvents } from './index.ts';
 import type { ClusterEvent, ClusterPeer, ClusterView } from './index.ts';
 
-/** 2025-01-14T19:42:10Z, and a second, in microseconds. */
+/** The Unix time 2025-01-14T19:42:10Z and one second, both in microseconds. */
 const EPOCH = 1_736_883_730_000_000;
 const SECOND = 1_000_000;
 const nameOf = (id: number): string => `ctrl${String(id + 1)}`;
@@ -38,7 +38,7 @@ const following: ClusterView = {
 
 const types = (events: readonly ClusterEvent[]): readonly string[] => events.map((event) => event.eventType);
 
-describe('cluster events in the shape of OpenZiti', () => {
+describe("cluster events in OpenZiti's format", () => {
   it('golden: a node joins, leads, loses a peer, and is alone', () => {
     const leading: ClusterView = { ...following, term: 4, isLeader: true, leader: 0 };
     const alone: ClusterView = { ...leading, isLeader: false, leader: -1, connected: [], isReadOnly: true };
@@ -65,11 +65,11 @@ describe('cluster events in the shape of OpenZiti', () => {
     ]);
   });
 
-  it('OpenZiti #2692: a list of members that is empty is never published', () => {
+  it('OpenZiti #2692: an empty member list is never published', () => {
     expect(types(clusterEvents(following, { ...following, members: [], index: 9 }, 1))).toEqual([]);
   });
 
-  it('S0.6: a change of suffrage is a change of the members, though their list is the same', () => {
+  it('S0.6: a change of suffrage is reported as members.changed, although the member list is the same', () => {
     expect(types(clusterEvents(following, { ...following, index: 8 }, 1))).toEqual(['members.changed']);
   });
 
@@ -91,7 +91,7 @@ describe('cluster events in the shape of OpenZiti', () => {
     strangers: fc.constant([]),
   });
 
-  it('OpenZiti #2684: leadership is gained once for each node and term, and gained and lost take turns', () => {
+  it('OpenZiti #2684: leadership is gained once per node and term, and gained and lost events alternate', () => {
     fc.assert(
       fc.property(fc.array(view, { maxLength: 40 }), (steps) => {
         let before: ClusterView | null = null;

@@ -14,15 +14,15 @@ export type ClusterEventType =
   | 'state.ro'
   | 'state.rw';
 
-/** A peer in an event. */
+/** A peer as it is described in a cluster event. */
 export interface ClusterPeer {
   readonly id: NodeId;
-  /** Empty until it is known. */
+  /** The peer's address, or an empty string until it is known. */
   readonly addr: string;
   readonly version: string;
-  /** By API; null in a member list. */
+  /** The peer's API addresses, keyed by API name. It is null in a member list. */
   readonly apiAddresses: Readonly<Record<string, readonly ApiAddress[]>> | null;
-  /** As last reported by the peer. */
+  /** Whether the peer is a preferred leader, as last reported by the peer itself. */
   readonly isPreferredLeader: boolean;
 }
 
@@ -32,12 +32,15 @@ export interface ApiAddress {
   readonly version: string;
 }
 
-/** One event (requirement S0.6); printed by {@link clusterEventJson}. */
+/**
+ * A change in a controller's view of its cluster (requirement S0.6). {@link clusterEventJson} formats it as
+ * OpenZiti does.
+ */
 export interface ClusterEvent {
   readonly eventType: ClusterEventType;
-  /** The controller that observes it. */
+  /** The controller that observed the event. */
   readonly source: NodeId;
-  /** Local time, in microseconds. */
+  /** The local time of the event, in microseconds. */
   readonly at: Micros;
   /** With `members.changed`: the log index of the configuration. */
   readonly index?: number;
@@ -51,11 +54,11 @@ export interface ClusterView {
   /** Raft's term: leadership is gained once in each. */
   readonly term: number;
   readonly isLeader: boolean;
-  /** -1 while no leader is known. */
+  /** The known leader, or -1 if there is none. */
   readonly leader: NodeId;
   /** Index of the committed configuration. */
   readonly index: number;
-  /** Its members, sorted by id. */
+  /** The members of the committed configuration, sorted by id. */
   readonly members: readonly ClusterPeer[];
   /** The peers that are connected, sorted by id, members or not. */
   readonly connected: readonly ClusterPeer[];
@@ -153,6 +156,6 @@ function peerJson(peer: ClusterPeer, nameOf: (node: NodeId) => string): object {
 /** A non-member that has connected to this leader and is still connected. */
 export interface Stranger {
   readonly id: NodeId;
-  /** Local time at which it connected. */
+  /** The local time at which the non-member connected. */
   readonly since: Micros;
 }

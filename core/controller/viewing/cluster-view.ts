@@ -35,8 +35,8 @@ export function isReportDue({ view }: ControllerState, now: Micros): boolean {
 }
 
 /**
- * The current view, and the events since `state.view`, oldest first. Configurations committed in the same step each
- * get an event (requirement S0.6).
+ * Returns the controller's current view, and the cluster events since `state.view`, oldest first.
+ * Configurations committed in the same step each get an event (requirement S0.6).
  */
 export function viewMoved(
   state: ControllerState,
@@ -130,7 +130,10 @@ function peerOf(id: NodeId, state: ControllerState): ClusterPeer {
   return { id, addr: addressIn(state, id), version, apiAddresses: null, isPreferredLeader };
 }
 
-/** Controllers serve their health checks at the address at which they listen. */
+/**
+ * Describes a connected peer, including its health check URL. Controllers serve their health checks at their
+ * listening address.
+ */
 function connectedPeer(id: NodeId, state: ControllerState): ClusterPeer {
   const peer = peerOf(id, state);
   if (peer.addr === '') return peer;
@@ -143,12 +146,15 @@ export function isPreferred(id: NodeId, { raft, fixed, status }: ControllerState
   return id === raft.fixed.self ? fixed.settings.preferredLeader : status.peers[id]?.prefers === true;
 }
 
-/** How long such a node has to become a member before it is reported, in microseconds: OpenZiti's minute. */
+/**
+ * The time, in microseconds, that a connected non-member has to become a member before it is reported.
+ * OpenZiti uses one minute.
+ */
 export const STRANGER_GRACE = 60_000_000;
 
 const NONE: readonly Stranger[] = [];
 
-/** The nodes in `after` that are to be reported unless they join in time. */
+/** Returns the connected non-members in `after` that will be reported unless they join in time. */
 export function strangersIn(before: ClusterView, after: ClusterView, at: Micros): readonly Stranger[] {
   const strangers = before.strangers.filter(({ id }) => isStranger(after, id));
   if (after.isLeader) {
@@ -177,7 +183,10 @@ export function reportStrangers(view: ClusterView, at: Micros, events: ClusterEv
   });
 }
 
-/** A node that knows no members cannot classify another as a non-member. */
+/**
+ * Returns whether a node is connected without being a member. It is always false while this node knows no
+ * members.
+ */
 function isStranger({ members, connected }: ClusterView, id: NodeId): boolean {
   return members.length > 0 && has(connected, id) && !has(members, id);
 }

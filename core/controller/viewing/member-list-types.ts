@@ -6,20 +6,23 @@ export interface MembersRequest {
   readonly tag: number;
 }
 
-/** The member list. */
+/** The response to a request for the cluster's member list. */
 export interface MembersResponse {
   readonly kind: 'members';
   readonly tag: number;
   readonly members: readonly ListedMember[];
 }
 
-/** One line of the list, OpenZiti's fields in OpenZiti's order. */
+/** One row of the member list, with OpenZiti's fields in OpenZiti's order. */
 export interface ListedMember {
   readonly id: NodeId;
   readonly addr: string;
   readonly isVoter: boolean;
   readonly isLeader: boolean;
-  /** {@link NOT_CONNECTED} for a disconnected peer: only the peer itself reports its version. */
+  /**
+   * The peer's version, or {@link NOT_CONNECTED} for a disconnected peer, because only the peer itself
+   * reports its version.
+   */
   readonly version: string;
   readonly isConnected: boolean;
   readonly isPreferredLeader: boolean;

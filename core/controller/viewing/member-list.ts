@@ -8,8 +8,9 @@ import type { ListedMember } from './member-list-types.ts';
 const NOT_CONNECTED = '<not connected>';
 
 /**
- * The members of the latest configuration known to be committed, and connected nodes that are no members, sorted by id:
- * so no removed node stays listed as a voter (OpenZiti #2906). A node that knows of its own removal lists none.
+ * Lists the members of the latest configuration known to be committed, and the connected non-members, sorted
+ * by id. No removed node stays listed as a voter (OpenZiti #2906). A node that knows of its own removal
+ * returns an empty list.
  */
 export function listMembers(state: ControllerState): readonly ListedMember[] {
   const { raft, fixed } = state;

@@ -11,11 +11,11 @@ const alone: ClusterView = {
 };
 const visited: ClusterView = { ...alone, connected: [peer(1), peer(8)] };
 
-/** The view in which node 8 has connected at that time. */
+/** Returns a view in which node 8 has connected at the given time. */
 const waiting = (at: number): ClusterView => ({ ...visited, strangers: strangersIn(alone, visited, at) });
 
-describe('a node that connects with the leader without being a member', () => {
-  it('is reported after a minute, and once', () => {
+describe('a non-member that connects to the leader', () => {
+  it('is reported once, after a minute', () => {
     const view = waiting(7);
     expect(view.strangers).toEqual([{ id: 8, since: 7 }]);
     expect(nextReport(view)).toBe(STRANGER_GRACE + 7);
@@ -29,7 +29,7 @@ describe('a node that connects with the leader without being a member', () => {
     expect(strangersIn(after, after, at + 1)).toEqual([]);
   });
 
-  it('is not reported if it joins or leaves before, or if another node leads', () => {
+  it('is not reported if it joins or disconnects first, or if this node is not the leader', () => {
     const view = waiting(7);
     expect(strangersIn(view, { ...view, members: [...view.members, peer(8)] }, 8)).toEqual([]);
     expect(strangersIn(view, { ...view, connected: [peer(1)] }, 8)).toEqual([]);

@@ -34,7 +34,9 @@ const MS = 1000;
 
 type Message = DiscoveryMessage | FoundingMessage;
 
-/** A node with discovery and founding composed, as a controller does it; its saves are durable at once. */
+/**
+ * A test node that combines discovery and bootstrap as a controller does. Its saves are durable immediately.
+ */
 interface Member {
   readonly id: number;
   readonly settings: DiscoverySettings;
@@ -71,18 +73,21 @@ export function addressOf(node: number): string {
   return `tls:ctrl${String(node)}.example:1280`;
 }
 
-/** A deployment in virtual time: nodes that search and found, services that answer as they are told to. */
+/**
+ * A simulated deployment in virtual time, with nodes that run discovery and bootstrap, and lookup services
+ * whose results the test controls.
+ */
 export class Deployment {
   readonly members: Member[];
   readonly notes: (DiscoveryNote & { readonly by: number })[] = [];
   readonly sent: InFlight[] = [];
   readonly witness: FoundingWitness;
   now = 0;
-  /** In percent. */
+  /** The probability that a message is lost, in percent. */
   loss = 0;
-  /** Which messages are lost besides. */
+  /** Selects further messages to drop, in addition to the random loss. */
   loses: (from: number, message: Message) => boolean = () => false;
-  /** What a service says when it is asked. */
+  /** Returns the hints with which a lookup service responds to a requester. */
   lookup: (service: number, asker: number) => readonly Hint[] = () => [];
   private readonly inFlight: InFlight[] = [];
   private readonly chance: Chance;
@@ -152,7 +157,10 @@ export class Deployment {
       : this.search(member, (state, context, out) => onDiscoveryMessage(state, from, message, context, out));
   }
 
-  /** Lets time pass, until `done` or for at most `duration`; whether it was done. */
+  /**
+   * Advances virtual time until `done` returns true, for at most `duration`. Returns whether `done` was
+   * reached.
+   */
   pass(duration: number, done: () => boolean = () => false): boolean {
     const end = this.now + duration;
     while (!done()) {

@@ -7,7 +7,7 @@ export class Chance {
     for (let i = 0; i < 8; i += 1) this.below(2);
   }
 
-  /** From 0 to `bound` - 1. */
+  /** Returns a random integer from 0 to `bound` - 1. */
   below(bound: number): number {
     let x = this.state;
     x ^= (x << 13) >>> 0;
@@ -17,7 +17,7 @@ export class Chance {
     return (this.state >>> 3) % bound;
   }
 
-  /** From `min` to `max`, both included. */
+  /** Returns a random integer from `min` to `max`, inclusive. */
   between(min: number, max: number): number {
     return min + this.below(max - min + 1);
   }

@@ -1,7 +1,10 @@
 import type { Chance } from './chance.ts';
 import type { FoundingNetwork } from './founding-network.ts';
 
-/** What may happen to the network, and how often at the least and at the most: how often exactly is drawn for each run. */
+/**
+ * The actions of a random schedule, each with its minimum and maximum weight. The actual weights are drawn
+ * for each run.
+ */
 const HAPPENINGS = [
   ['deliver', 30, 60],
   ['sync', 15, 40],
@@ -15,14 +18,14 @@ const HAPPENINGS = [
   ['reserve', 0, 1],
 ] as const;
 
-/** Does what it likes with the network, for so many steps, and takes at most so many disks. */
+/** Applies `steps` random actions and faults to the network, wiping at most `wipesAllowed` disks. */
 export function disturb(network: FoundingNetwork, chance: Chance, steps: number, wipesAllowed: number): void {
   const weights = HAPPENINGS.map(([, least, most]) =>
     least === 0 && chance.below(2) === 0 ? 0 : chance.between(least, most),
   );
   const total = weights.reduce((sum, weight) => sum + weight, 0);
   let wipes = wipesAllowed;
-  // Half of the runs skip the long road to the first attempt.
+  // Half of the runs start all nodes at once, to reach the first Paxos attempt sooner.
   if (chance.below(2) === 0) for (const { id } of network.nodes) network.start(id);
   if (chance.below(2) === 0) network.introduceAll();
   for (let i = 0; i < steps; i += 1) {
@@ -56,7 +59,7 @@ export function disturb(network: FoundingNetwork, chance: Chance, steps: number,
         network.crash(id);
         break;
       case 'wipe':
-        // A disk that nothing was saved to is none that can be lost.
+        // Wiping a disk to which nothing was saved would have no effect.
         if (wipes === 0 || network.node(id).disk.incarnation === 0) break;
         network.wipe(id).start(id);
         wipes -= 1;

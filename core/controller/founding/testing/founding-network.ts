@@ -14,13 +14,16 @@ import type { InFlight, TestNode } from './test-node.ts';
 
 const MS = 1000;
 
-/** Settings of a deployment of that many founders. */
+/** Returns the discovery settings of a test deployment with this `bootstrapExpect`. */
 export function settingsOf(bootstrapExpect: number): DiscoverySettings {
   const retry = { min: 500 * MS, max: 8000 * MS };
   return { deployment: 'test', seeds: [], services: [], bootstrapExpect, retry };
 }
 
-/** A handful of nodes that found a cluster, their disks, and a network that does what it likes with their messages. */
+/**
+ * A test harness with a few nodes that bootstrap a cluster, their disks, and a network whose deliveries the
+ * test controls.
+ */
 export class FoundingNetwork {
   readonly nodes: TestNode[] = [];
   readonly witness: FoundingWitness;
@@ -45,7 +48,7 @@ export class FoundingNetwork {
     return node;
   }
 
-  /** Switches a node on; nothing if it runs. */
+  /** Starts a node, unless it is already running. */
   start(id: number): this {
     const node = this.node(id);
     if (node.state !== null) return this;
@@ -58,7 +61,7 @@ export class FoundingNetwork {
     return this;
   }
 
-  /** Whatever is not durable is lost, with all that was to follow it. */
+  /** Crashes a node. Its unfinished save is lost, together with all effects that were waiting for it. */
   crash(id: number): this {
     const node = this.node(id);
     node.state = null;
@@ -69,14 +72,14 @@ export class FoundingNetwork {
     return this;
   }
 
-  /** The disk is lost: the next start makes another node of it. */
+  /** Crashes a node and erases its disk, so that it starts as a new incarnation. */
   wipe(id: number): this {
     this.crash(id);
     this.node(id).disk = { incarnation: 0, founding: null, cluster: 0 };
     return this;
   }
 
-  /** `id` hears from `other`, as discovery would let it: truthfully, at this moment. */
+  /** Gives node `id` the current identity of node `other`, as discovery would. */
   introduce(id: number, other: number): this {
     const node = this.node(id);
     const seen = this.node(other);
@@ -107,7 +110,7 @@ export class FoundingNetwork {
     return this;
   }
 
-  /** The save that a node waits for is durable: what follows is released, as far as the next save. */
+  /** Completes a node's pending save, and releases the effects that follow it up to the next save. */
   sync(id: number): this {
     const node = this.node(id);
     const first = node.unsaved.shift();
@@ -128,7 +131,10 @@ export class FoundingNetwork {
     return this;
   }
 
-  /** Delivers a message in flight; lost when its target is down. It waits while the node saves. */
+  /**
+   * Delivers a message in flight. The message is lost if its receiver is down, and stays in flight while the
+   * receiver is saving.
+   */
   deliver(index: number, keep = false): this {
     const message = this.inFlight[index];
     if (message === undefined) return this;
@@ -142,7 +148,9 @@ export class FoundingNetwork {
     return this;
   }
 
-  /** All that is in flight and all that follows from it, in order, with every save done at once. */
+  /**
+   * Delivers all messages in order, including those sent in response, and completes every save immediately.
+   */
   deliverAll(): this {
     for (let budget = 10_000; budget > 0; budget -= 1) {
       this.syncAll();
@@ -153,8 +161,8 @@ export class FoundingNetwork {
   }
 
   /**
-   * Lets time pass without faults but for some loss, in percent, discovery repeating itself every second, until `done`
-   * or for at most `duration`. Whether it was done in time.
+   * Advances time until `done` returns true, for at most `duration`, and returns whether `done` was reached.
+   * The only fault is message loss of `loss` percent. Discovery runs every second.
    */
   pass(duration: number, loss: number, done: () => boolean): boolean {
     const end = this.now + duration;

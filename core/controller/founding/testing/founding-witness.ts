@@ -2,8 +2,9 @@ import { compareBallots } from '../founding-state.ts';
 import type { FoundingDurable, Charter } from '../founding-port.ts';
 
 /**
- * Sees every disk, and says at once when two clusters have been, or could have been, founded. It counts for itself
- * what a quorum is: `expect` acceptors, each a node with the incarnation of its disk.
+ * Observes every save, and throws as soon as two clusters have been, or could have been, bootstrapped. It
+ * counts quorums independently: a quorum is `expect` acceptors, each identified by node id and disk
+ * incarnation.
  */
 export class FoundingWitness {
   private readonly expect: number;
@@ -11,24 +12,27 @@ export class FoundingWitness {
   private readonly last = new Map<string, FoundingDurable>();
   private readonly votes = new Map<string, { readonly charter: Charter; readonly voters: Set<string> }>();
   private readonly chosen = new Map<string, Charter>();
-  /** Who has a formatted disk, for which charter. */
+  /** The nodes that have initialized their Raft state, each with the initial configuration that it used. */
   readonly founders = new Map<string, Charter>();
 
   constructor(expect: number) {
     this.expect = expect;
   }
 
-  /** An operator founds a cluster: from here on this is beyond what the founding can promise. */
+  /**
+   * Disables the checks. An operator's `cluster init` bypasses Paxos, so the protocol's guarantees no longer
+   * apply.
+   */
   waive(): void {
     this.waived = true;
   }
 
-  /** Every charter that a quorum has accepted, or that a node believes chosen. */
+  /** Returns every initial configuration that a quorum has accepted. */
   charters(): readonly Charter[] {
     return [...this.chosen.values()];
   }
 
-  /** An image has become durable. */
+  /** Checks a node's bootstrap state when it becomes durable. */
   saved(node: number, incarnation: number, durable: FoundingDurable): void {
     const acceptor = `${String(node)}/${String(incarnation)}`;
     const before = this.last.get(acceptor);
@@ -57,7 +61,7 @@ export class FoundingWitness {
     }
   }
 
-  /** A founder's disk has been formatted. */
+  /** Checks that a node that initializes its Raft state is an initial member of the chosen configuration. */
   founded(node: number, incarnation: number, charter: Charter): void {
     const acceptor = `${String(node)}/${String(incarnation)}`;
     this.check(this.chosen.has(JSON.stringify(charter)), `${acceptor} founds what was not chosen`);

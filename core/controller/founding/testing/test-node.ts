@@ -8,15 +8,15 @@ import type {
   FoundingState,
 } from '../index.ts';
 
-/** The disk of one node, as far as the founding is concerned. */
+/** The part of a test node's disk that bootstrap uses. */
 interface FoundingDisk {
-  /** 0 until the first save. */
+  /** The disk's incarnation, or 0 until the first save. */
   incarnation: number;
   founding: FoundingDurable | null;
   cluster: number;
 }
 
-/** What a step wants done. */
+/** An effect of a bootstrap step, as data. */
 export type Effect =
   | { readonly kind: 'send'; readonly to: number; readonly message: FoundingMessage }
   | { readonly kind: 'save'; readonly founding: FoundingDurable }
@@ -24,7 +24,7 @@ export type Effect =
   | { readonly kind: 'respond'; readonly request: number; readonly body: FoundingResponse }
   | { readonly kind: 'note'; readonly note: FoundingNote };
 
-/** A node under test: its disk, and what is lost in a crash. */
+/** A node in the bootstrap tests, with its disk and its volatile state. */
 export interface TestNode {
   readonly id: number;
   disk: FoundingDisk;
@@ -33,16 +33,16 @@ export interface TestNode {
   cluster: number;
   reserved: boolean;
   contacts: (Contact | undefined)[];
-  /** When the timer goes off; Infinity while it does not run. */
+  /** The time at which the node's timer fires, or Infinity if it is not set. */
   timerDue: number;
-  /** What the last step wants done and has not been done: begins with a save that is not durable yet. */
+  /** The effects that have not been performed yet. The first is a save that is not yet durable. */
   unsaved: Effect[];
   saveDue: number;
-  /** Requests to join a cluster that was founded without it. */
+  /** The clusters that were bootstrapped without this node, and that it has requested to join. */
   joined: Charter[];
 }
 
-/** A message under way. */
+/** A bootstrap message in flight, with its delivery time. */
 export interface InFlight {
   readonly from: number;
   readonly to: number;
@@ -50,7 +50,7 @@ export interface InFlight {
   readonly due: number;
 }
 
-/** A node that has never run. */
+/** Returns a test node that has never been started. */
 export function newNode(id: number): TestNode {
   return {
     id,

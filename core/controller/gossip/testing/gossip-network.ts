@@ -33,18 +33,21 @@ interface InFlight {
   readonly due: number;
 }
 
-/** Nodes that gossip over links with the documented delays, loss, and cuts. */
+/**
+ * A simulated network of gossiping nodes, with the documented message delays and with configurable loss and
+ * partitions.
+ */
 export class GossipNetwork {
   /** The members in every node's log. */
   logged: readonly { readonly id: number }[] = [];
   readonly nodes: GossipNode[] = [];
   readonly notes: (GossipNote & { readonly by: number; readonly at: number })[] = [];
-  /** Everything that was sent. */
+  /** Every message that has been sent, in order. */
   sent: InFlight[] = [];
   now = 0;
-  /** In percent. */
+  /** The probability that a message is lost, in percent. */
   loss = 0;
-  /** Whether the directed link works. */
+  /** Returns whether messages from `from` reach `to`. */
   works: (from: number, to: number) => boolean = () => true;
   private readonly inFlight: InFlight[] = [];
   private readonly discovery: DiscoverySettings;
@@ -88,7 +91,7 @@ export class GossipNetwork {
     return this;
   }
 
-  /** Its disk is lost: it comes back as another incarnation, under the same id and address. */
+  /** Crashes a node and erases its disk. It restarts as another incarnation, with the same id and address. */
   wipe(id: number): this {
     this.crash(id).node(id).self = this.contact(id);
     return this;
@@ -108,7 +111,7 @@ export class GossipNetwork {
     return this;
   }
 
-  /** A message as if it had come over the network. */
+  /** Delivers a message to a node immediately. */
   receive(id: number, from: number, message: GossipMessage): this {
     const node = this.node(id);
     if (node.state === null) return this;
@@ -135,7 +138,7 @@ export class GossipNetwork {
     return this;
   }
 
-  /** What `id` holds of `other`. */
+  /** Returns the SWIM state that node `id` holds for node `other`. */
   standing(id: number, other: number): Standing | undefined {
     return this.view(id).find(({ node }) => node === other)?.standing;
   }
@@ -145,7 +148,7 @@ export class GossipNetwork {
     return state === null ? [] : gossipContacts(state, this.now);
   }
 
-  /** Which nodes hold something wrong of which others: empty once all agree. */
+  /** Describes each wrong gossip entry in the network. The list is empty once gossip has converged. */
   mistakes(): string[] {
     const mistakes: string[] = [];
     for (const { id, state } of this.nodes) {

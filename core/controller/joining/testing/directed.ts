@@ -4,7 +4,7 @@ import { JoinNetwork } from './join-network.ts';
 import { replicateAll } from './schedule.ts';
 import { addressOf } from './test-context.ts';
 
-/** One cluster of nodes 0 to 2, led by node 0, and blank nodes up to 5. */
+/** Returns a test network with one cluster of nodes 0 to 2, led by node 0, and blank nodes 3 to 5. */
 export function oneCluster(): JoinNetwork {
   const net = new JoinNetwork([[0, 1, 2]], 6);
   for (const id of [3, 4, 5]) net.node(id).contacts = [0, 1, 2];
@@ -13,7 +13,7 @@ export function oneCluster(): JoinNetwork {
   return net;
 }
 
-/** Everything goes well for so long, in steps of a tenth of a second. */
+/** Runs the network without faults for `seconds`, in steps of 100 ms. */
 export function runWithoutFaults(net: JoinNetwork, seconds: number): void {
   for (let step = 0; step < 10 * seconds; step += 1) {
     for (let count = net.flights.length; count > 0; count -= 1) net.deliver(0);
@@ -22,7 +22,7 @@ export function runWithoutFaults(net: JoinNetwork, seconds: number): void {
   }
 }
 
-/** Asks for a join and waits, calmly, for its outcome. */
+/** Requests a join, runs the network without faults, and returns the outcome. */
 export function join(
   net: JoinNetwork,
   at: NodeId,
@@ -41,13 +41,13 @@ export function outcomeOf(net: JoinNetwork, request: number): JoinOutcome {
   return outcome;
 }
 
-/** What the outcome says, in a word. */
+/** Returns a one-word label for a join's outcome: `joined`, `repeated` or the refusal code. */
 export function wordOf(outcome: JoinOutcome): string {
   if (outcome.kind === 'refused') return outcome.refusal.code;
   return outcome.repeated ? 'repeated' : 'joined';
 }
 
-/** The steps of all joins so far, as an operator reads them. */
+/** Returns one audit line for each step of all joins so far. */
 export function audit(net: JoinNetwork): readonly string[] {
   return net.watch.notes.flatMap(({ note }) => (note.kind === 'join-audit' ? [line(note)] : []));
 }
@@ -56,7 +56,7 @@ function line(note: Extract<JoinNote, { kind: 'join-audit' }>): string {
   return `${note.layer} ${note.outcome}: ${note.found}`;
 }
 
-/** Delivers every message of this kind that is on its way, and nothing else. */
+/** Delivers all messages in flight that have this kind, and no others. */
 export function deliverOnly(net: JoinNetwork, kind: string): void {
   for (let at = 0; at < net.flights.length;) {
     if (net.flights[at]?.message.kind === kind) net.deliver(at);
@@ -64,7 +64,7 @@ export function deliverOnly(net: JoinNetwork, kind: string): void {
   }
 }
 
-/** The suffrage of a node in the committed configuration; null for no member. */
+/** Returns a node's suffrage in the committed configuration, or null if it is not a member. */
 export function suffrageOf(net: JoinNetwork, node: NodeId): string | null {
   return net.committed(net.cluster(0)).find((member) => member.id === node)?.suffrage ?? null;
 }

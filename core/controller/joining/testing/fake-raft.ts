@@ -2,16 +2,16 @@ import type { NodeId } from '../../../process/process.ts';
 import type { Member, MembershipChange } from '../../../raft/index.ts';
 import type { BoundRecord, ClusterId } from '../join-context.ts';
 
-/** One entry of the log that stands in for Raft's. */
+/** One log entry of the fake Raft used in the join tests. */
 export interface FakeEntry {
   readonly term: number;
   readonly members: readonly Member[] | null;
   readonly record: BoundRecord | null;
-  /** Whose request it is, at the leader that proposed it. */
+  /** The ticket of the request for which the leader proposed this entry, or -1 if there was none. */
   readonly ticket: number;
 }
 
-/** What stands in for Raft on one node: a log that leaders copy to others, whole. */
+/** The state of a fake Raft on one node. Leaders replicate by copying their whole log. */
 export interface FakeRaft {
   readonly cluster: ClusterId;
   readonly incarnation: number;
@@ -57,7 +57,7 @@ export function configurationIn(
   return { index: 0, members: [] };
 }
 
-/** The configuration after a change; null for one that makes no sense; the same one for what is so already. */
+/** Returns the members after a change. Returns null for an invalid change, and the same array for a no-op. */
 export function changedBy(members: readonly Member[], change: MembershipChange): readonly Member[] | null {
   const member = members.find((each) => each.id === change.id);
   switch (change.kind) {
@@ -83,7 +83,7 @@ export function mayChange(raft: FakeRaft): boolean {
   return configurationIn(raft.log, raft.log.length).index <= raft.commit && isReady(raft);
 }
 
-/** The leader has committed an entry of its own term. */
+/** Returns whether the node is a leader that has committed an entry of its own term. */
 export function isReady(raft: FakeRaft): boolean {
   return raft.leads && raft.commit > 0 && raft.log[raft.commit - 1]?.term === raft.term;
 }

@@ -27,7 +27,7 @@ import { addressOf, contextOf } from './test-context.ts';
 import type { NodeSetup } from './test-context.ts';
 import { JoinWatch } from './join-watch.ts';
 
-/** One node of the network. */
+/** A node in the join tests, with its persistent and volatile state. */
 export interface TestNode {
   readonly id: NodeId;
   alive: boolean;
@@ -40,7 +40,7 @@ export interface TestNode {
   traits: NodeSetup;
 }
 
-/** A cluster, seen from above. */
+/** The test harness's global view of a cluster: its current term and its committed log. */
 export interface TestCluster {
   readonly id: ClusterId;
   readonly founders: readonly NodeId[];
@@ -48,7 +48,7 @@ export interface TestCluster {
   committed: readonly FakeEntry[];
 }
 
-/** A message on its way. */
+/** A join message in flight. */
 export interface Flight {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -64,16 +64,22 @@ type Effect =
   | { readonly kind: 'change'; readonly ticket: number; readonly change: MembershipChange }
   | { readonly kind: 'record'; readonly record: BoundRecord };
 
-/** Two clusters of three, and blank nodes beside them; a log that is copied whole stands in for Raft. */
+/**
+ * A simulated network for the join tests, with clusters and blank nodes. A fake Raft that copies whole logs
+ * replaces the real one.
+ */
 export class JoinNetwork {
   now: Micros = 1_000_000;
   readonly nodes: TestNode[] = [];
   readonly clusters: TestCluster[] = [];
   readonly flights: Flight[] = [];
   readonly watch: JoinWatch = new JoinWatch(this);
-  /** Effects that the next step may still perform before its node crashes; `Infinity` for no crash. */
+  /**
+   * The number of effects that may still be performed before the node performing them crashes, or `Infinity`
+   * for no crash.
+   */
   crashAfter = Infinity;
-  /** Nodes that nothing reaches or leaves, messages and the log alike. */
+  /** The nodes that are cut off from both join messages and log replication. */
   readonly isolated = new Set<NodeId>();
   private requests = 0;
   private starts = 1000;
@@ -98,7 +104,7 @@ export class JoinNetwork {
       for (const id of group) this.node(id).raft = founderRaft(cluster, 10 + id, members, addressOf);
       const committed = founderRaft(cluster, 0, members, addressOf).log;
       this.clusters.push({ id: cluster, founders: group, term: 1, committed });
-      // One log, shared entry by entry, so that logs can be compared by identity.
+      // The members share the same entry objects, so that logs can be compared by identity.
       for (const id of group) {
         const raft = this.node(id).raft;
         if (raft !== null) raft.log = [...committed];
@@ -130,7 +136,7 @@ export class JoinNetwork {
     );
   }
 
-  // What happens to nodes.
+  // Requests, message delivery, time and faults.
 
   ask(at: NodeId, node: NodeId, suffrage: 'voter' | 'learner', address: string = addressOf(node)): number {
     this.requests += 1;
@@ -183,7 +189,7 @@ export class JoinNetwork {
     this.perform(node, (out) => startJoining(node.slice, this.contextOf(node), out));
   }
 
-  /** The node loses its disk, and starts anew. */
+  /** Erases a node's disk and restarts the node. */
   wipe(id: NodeId): void {
     const node = this.node(id);
     this.crash(id);
@@ -193,7 +199,7 @@ export class JoinNetwork {
     this.restart(id);
   }
 
-  // The log that stands in for Raft.
+  // The fake Raft.
 
   elect(cluster: TestCluster, pick: number): void {
     const able = this.nodes.filter((node) => this.mayLead(node, cluster));
@@ -220,7 +226,7 @@ export class JoinNetwork {
     return votes && cluster.committed.every((entry, at) => raft.log[at] === entry);
   }
 
-  /** A leader steps down, and does not know the next one. */
+  /** Makes a leader step down without knowing its successor. */
   depose(cluster: TestCluster, pick: number): void {
     const node = this.nodes[pick % this.nodes.length];
     if (node?.alive !== true || node.raft?.cluster !== cluster.id || !node.raft.leads) return;
@@ -256,7 +262,7 @@ export class JoinNetwork {
     this.moved(node);
   }
 
-  /** The leader commits what a majority holds. */
+  /** Commits the leader's log if a majority of the voters holds it. */
   commit(cluster: TestCluster): void {
     const leader = this.leaderOf(cluster);
     const raft = leader?.raft ?? null;
@@ -278,7 +284,7 @@ export class JoinNetwork {
     this.moved(leader);
   }
 
-  /** The leader makes a voter of a staging member that has the whole log. */
+  /** Promotes a staging member that has the whole log to voter. */
   promote(cluster: TestCluster): void {
     const leader = this.leaderOf(cluster);
     const raft = leader?.raft ?? null;
@@ -295,13 +301,13 @@ export class JoinNetwork {
     if (promoted.state !== null) promoted.slice = promoted.state.target.slice;
   }
 
-  /** An operator removes a member. */
+  /** Removes a member, as an operator would. */
   remove(cluster: TestCluster, id: NodeId): void {
     const leader = this.leaderOf(cluster);
     if (leader !== undefined) this.propose(leader, -1, { kind: 'remove', id });
   }
 
-  /** A node that was cut off learns from the log that it is a member no longer. */
+  /** Lets a node that was removed learn of its removal from Raft. */
   learnRemoval(cluster: TestCluster, id: NodeId): void {
     const node = this.node(id);
     const raft = node.raft;
@@ -346,7 +352,7 @@ export class JoinNetwork {
     this.watch.stepped();
   }
 
-  // Steps.
+  // Running the steps of the join component.
 
   contextOf(node: TestNode): JoinContext {
     return contextOf(node.id, node.raft, node.start, this.now, node.contacts, node.traits);

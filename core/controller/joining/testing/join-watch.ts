@@ -12,20 +12,23 @@ interface Question {
   lost: boolean;
 }
 
-/** What a join is seen to have done, across the whole network. */
+/** The observed progress of one join, across the whole network. */
 interface Seen {
   readonly steps: string[];
   answeredNetwork: boolean;
-  /** The target said that it was blank, and was. */
+  /** Whether the target really was uninitialized when it responded to the state check. */
   wasBlank: boolean;
 }
 
-/** Watches a network from above for everything that must never happen (property `join-validation`). */
+/**
+ * Observes a whole test network, and throws when a safety rule of joins is violated (property
+ * `join-validation`).
+ */
 export class JoinWatch {
   readonly questions = new Map<number, Question>();
   readonly notes: { readonly node: NodeId; readonly note: JoinNote }[] = [];
   readonly exercised = { adds: 0, joined: 0, refused: 0, unknown: 0, unbound: 0, givenUp: 0, superseded: 0 };
-  /** Nodes that lost their disks: their members are gone, but still in the configuration. */
+  /** The nodes that lost their disks. Their members no longer exist, but are still in the configuration. */
   readonly wiped = new Set<NodeId>();
   private readonly joins = new Map<string, Seen>();
   private readonly tickets = new Map<string, ClusterId>();
@@ -54,7 +57,8 @@ export class JoinWatch {
   sent(node: TestNode, _to: NodeId, message: JoinMessage): void {
     if (message.kind === 'join-finding') {
       const { finding } = message;
-      // Which cluster asked is not in the message; the numbers of two clusters differ in these tests.
+      // The message does not name the requesting cluster, but the two clusters use different join numbers in
+      // these tests.
       const seen = this.seen(message.join, node.id);
       if (finding.layer === 'network') seen.answeredNetwork = true;
       if (finding.layer === 'state' && node.raft === null) seen.wasBlank = true;
@@ -101,7 +105,7 @@ export class JoinWatch {
     if (note.kind === 'join-reservation' && note.event === 'superseded') this.exercised.superseded += 1;
   }
 
-  /** A node is about to save: it takes no reservation from a cluster that has it. */
+  /** Checks a save: a node must not replace an unexpired reservation with one for another cluster. */
   saves(node: TestNode, slice: JoinSlice): void {
     const before = node.slice?.reservation ?? null;
     const after = slice.reservation;
@@ -147,14 +151,14 @@ export class JoinWatch {
       member?.incarnation === target.raft?.incarnation,
       'success only when the bound target is a member',
     );
-    // A blank node may have asked one cluster and have joined the other since.
+    // A blank node may have sent its request to one cluster and have joined the other since.
     if (node.raft !== null && node.raft.cluster === cluster.id) {
       const shown = this.net.contextOf(node).committed.some((each) => each.id === question.node);
       this.expect(shown, 'a node that reports a join lists the member');
     }
   }
 
-  /** After every step: no node is a voter of two clusters, and no cluster counts a voter that is not its own. */
+  /** Checks after every step that each voter of a cluster is bound to that cluster, and so to no other. */
   stepped(): void {
     for (const cluster of this.net.clusters) {
       for (const member of this.net.committed(cluster)) {

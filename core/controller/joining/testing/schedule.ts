@@ -1,7 +1,10 @@
 import { JoinNetwork } from './join-network.ts';
 import { addressOf, TEST_SETTINGS } from './test-context.ts';
 
-/** What may happen next; `pick` chooses whom it happens to. */
+/**
+ * One action of a random schedule. `pick` is a random number that selects the affected node, cluster or
+ * message.
+ */
 export interface Action {
   readonly kind:
     | 'deliver'
@@ -24,7 +27,9 @@ export interface Action {
   readonly pick: number;
 }
 
-/** Clusters 0–2 and 3–5, and two blank nodes, which both clusters may invite. */
+/**
+ * Returns a test network with clusters of nodes 0–2 and 3–5, and two blank nodes that either cluster may add.
+ */
 export function networkOfTwoClusters(): JoinNetwork {
   const net = new JoinNetwork(
     [
@@ -33,7 +38,8 @@ export function networkOfTwoClusters(): JoinNetwork {
     ],
     8,
   );
-  // The numbers of the two clusters' joins differ, so that the watch can tell them apart.
+  // Different terms give the two clusters different join numbers, so that the checker can distinguish their
+  // joins.
   net.cluster(1).term = 500_000;
   net.node(6).contacts = [0, 1, 2];
   net.node(7).contacts = [3, 4, 5];
@@ -44,7 +50,7 @@ export function networkOfTwoClusters(): JoinNetwork {
   return net;
 }
 
-/** One action of a schedule. */
+/** Applies one action of a random schedule to the network. */
 export function act(net: JoinNetwork, { kind, pick }: Action): void {
   const cluster = net.cluster(pick % 2);
   const rest = pick >> 1;
@@ -114,7 +120,7 @@ export function replicateAll(net: JoinNetwork): void {
   }
 }
 
-/** No more faults: every message arrives, all nodes run, until every bound has passed. */
+/** Ends all faults, restarts all nodes, and runs the network until every timeout has passed. */
 export function recover(net: JoinNetwork): void {
   net.crashAfter = Infinity;
   net.isolated.clear();
@@ -128,7 +134,7 @@ export function recover(net: JoinNetwork): void {
   }
 }
 
-/** Why some join has neither happened nor not happened; null when none is in between (requirement S2.5). */
+/** Describes a join that is only partly complete, or returns null if there is none (requirement S2.5). */
 export function unfinished(net: JoinNetwork): string | null {
   for (const cluster of net.clusters) {
     for (const { id, incarnation } of net.committed(cluster)) {
@@ -153,7 +159,10 @@ export function unfinished(net: JoinNetwork): string | null {
   return refusedButJoined(net);
 }
 
-/** A refusal, but for `TIMEOUT` and `NO_LEADER`, means that everything is as it was before. */
+/**
+ * Describes a node that has joined although all its requests were definitively refused, or returns null. Only
+ * `TIMEOUT` and `NO_LEADER` leave the outcome open.
+ */
 function refusedButJoined(net: JoinNetwork): string | null {
   for (const { id, raft } of net.nodes) {
     if (raft === null || raft.incarnation < 100) continue;

@@ -20,7 +20,7 @@ export function addressOf(node: NodeId): string {
   return `tls:ctrl${node}.example:1280`;
 }
 
-/** What a node differs in from its neighbours, as far as joining can tell. */
+/** The properties in which a test node differs from the defaults, as seen by the join component. */
 export interface NodeSetup {
   readonly address?: string;
   readonly version?: string;

@@ -45,7 +45,7 @@ interface Node {
   leader: NodeId;
   leads: boolean;
   removed: boolean;
-  /** The token of a transfer that Raft works on; -1 for none. */
+  /** The token of the leadership transfer in progress, or -1 if there is none. */
   transfer: number;
   transferTo: NodeId | null;
 }
@@ -59,16 +59,19 @@ interface Question {
   outcome: OperatorOutcome | null;
 }
 
-/** A cluster of voters 0 to 3 and learner 4, whose log is copied whole. */
+/**
+ * A simulated cluster for testing operator requests, with voters 0 to 3 and learner 4. Its fake Raft
+ * replicates by copying whole logs.
+ */
 export class OperatingNetwork {
   now: Micros = 1_000_000;
   term = 1;
   readonly nodes: Node[] = [];
   readonly flights: { readonly from: NodeId; readonly to: NodeId; readonly message: OperateMessage }[] = [];
   readonly questions: Question[] = [];
-  /** Whose request each change is. */
+  /** Every membership change that was submitted to the fake Raft, in order. */
   readonly changes: MembershipChange[] = [];
-  /** Transfers begun, by the leader that began them. */
+  /** The number of leadership transfers that have been started. */
   transfers = 0;
   committed: Entry[];
   private starts = 100;
@@ -219,7 +222,7 @@ export class OperatingNetwork {
     this.run(leader, onOperateContextChanged);
   }
 
-  /** A transfer that was begun takes place, or its time is over. */
+  /** Completes each leadership transfer in progress, or lets it time out. */
   handOver(succeeds: boolean): void {
     for (const node of this.nodes) {
       const token = node.transfer;
@@ -245,7 +248,7 @@ export class OperatingNetwork {
     }
   }
 
-  /** Every node receives all entries, and they are committed. */
+  /** Replicates the log to every node, commits it, and completes pending transfers. */
   tend(): void {
     if (this.leader() === undefined) this.elect(0);
     for (let round = 0; round < 2; round += 1) {
@@ -321,7 +324,7 @@ export class OperatingNetwork {
     }
     const { members } = configurationIn(node.log, node.log.length);
     if (change.id === node.id) {
-      // As Raft does: it hands over first, and makes no change.
+      // Like the real Raft, the leader transfers leadership first and does not make the change.
       const other = members.find((each) => each.suffrage === 'voter' && each.id !== node.id);
       if (other === undefined) return refuse('INVALID_CHANGE');
       node.transfer = 1_000_000;

@@ -3,12 +3,12 @@ import type { StatusHeartbeat, StatusState } from '../status-state.ts';
 import { startStatus } from '../status.ts';
 import { at, follower, recordingOutbox } from './recording-outbox.ts';
 
-/** One millisecond and one second, in microseconds. */
+/** One millisecond, in microseconds. */
 export const MS = 1000;
-/** See {@link MS}. */
+/** One second, in microseconds. */
 export const SECOND = 1000 * MS;
 
-/** A heartbeat of a member for node 0. */
+/** Returns a heartbeat from a member to node 0. */
 export function heartbeat(from: number, changes: Partial<StatusHeartbeat> = {}): StatusHeartbeat {
   return {
     kind: 'heartbeat',
@@ -24,7 +24,10 @@ export function heartbeat(from: number, changes: Partial<StatusHeartbeat> = {}):
   };
 }
 
-/** Node 0 as a follower, to which `nodes` have just proven themselves. */
+/**
+ * Returns the status of follower node 0 after it has received a heartbeat with this echo from each of
+ * `nodes`.
+ */
 export function proven(nodes: readonly number[], now: number, echo: number): StatusState {
   const { out } = recordingOutbox();
   let status = startStatus(at(0, follower()), out);

@@ -7,12 +7,12 @@ import { silent } from '../../testing/silent.ts';
 import type { StatusMessage } from '../status-state.ts';
 import type { StatusContext, StatusOutbox } from '../status.ts';
 
-/** The members of the rig: node 0 is the one that is tested. */
+/** The members in the status tests. Node 0 is the one under test. */
 export const MEMBERS: Configuration['members'] = [0, 1, 2].map((id) => {
   return { id, incarnation: id + 1, suffrage: 'voter' };
 });
 
-/** A recorded request for its status keeping. */
+/** The effects of the status component, as recorded by a test. */
 export interface Requested {
   readonly sent: { readonly to: number; readonly message: StatusMessage }[];
   readonly proposed: StatusCommand[];
@@ -22,7 +22,7 @@ export interface Requested {
   repair: number;
 }
 
-/** Collects what the status keeping wants done. */
+/** Returns an outbox that records the status component's effects. */
 export function recordingOutbox(): { readonly out: StatusOutbox; readonly effects: Requested } {
   const effects: Requested = { sent: [], proposed: [], turned: [], beat: -1, expire: -1, repair: -1 };
   const out: StatusOutbox = {
@@ -38,7 +38,7 @@ export function recordingOutbox(): { readonly out: StatusOutbox; readonly effect
 
 const process = raft(settings.raft, replicatedMachine);
 
-/** Node 0's Raft, freshly started among {@link MEMBERS}. */
+/** Returns node 0's Raft state just after it has started as one of {@link MEMBERS}. */
 export function follower(
   records: readonly (StatusRecord | undefined)[] = [],
   leader = -1,
@@ -48,7 +48,7 @@ export function follower(
   return withRecords({ ...state, leader }, records);
 }
 
-/** Node 0 as leader, its lease counted from `quorumSentAt` of its own clock. */
+/** Returns node 0's Raft state as leader, with a lease that started at local time `quorumSentAt`. */
 export function leader(
   quorumSentAt: number,
   records: readonly (StatusRecord | undefined)[] = [],
@@ -80,7 +80,7 @@ function withRecords(
   return { ...state, replica: { ...replica, machine: { ...replica.machine, status: records } } };
 }
 
-/** What the status keeping reads, at an instant. */
+/** Returns the status component's context at local time `now`. */
 export function at(now: number, state: RaftState<Replicated>): StatusContext {
   return { raft: state, settled: 0, settings, now };
 }
