@@ -1,6 +1,6 @@
 import type { RaftRequest, RaftState } from '../raft/index.ts';
 import type { Contact } from './discovery/index.ts';
-import type { RaftAnswer } from './operating/index.ts';
+import type { RaftChangeResponse } from './operating/index.ts';
 import type { Replicated } from './replicated/replicated.ts';
 
 /** A membership component that can submit requests to the controller's own Raft member. */
@@ -23,7 +23,7 @@ export type ComponentEvent =
       readonly kind: 'raft-response';
       readonly component: RequestingComponent;
       readonly token: number;
-      readonly response: RaftAnswer;
+      readonly response: RaftChangeResponse;
     }
   /** A component proposes a command for the replicated state machine. */
   | { readonly kind: 'proposal'; readonly command: Replicated['Command'] }

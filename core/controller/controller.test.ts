@@ -8,7 +8,7 @@ import type { ControllerDurable, ControllerState } from './state.ts';
 import { blankMembership } from './membership/membership-state.ts';
 import { replicatedMachine } from './replicated/replicated.ts';
 import { raftOptions, settings } from './testing/settings.ts';
-import { silent } from './testing/silent.ts';
+import { discardingOutbox } from './testing/silent.ts';
 import { BEAT, LEADERLESS, REPAIR } from './timers.ts';
 import { listMembers } from './viewing/index.ts';
 
@@ -29,8 +29,8 @@ function soleLeader(): ControllerState {
     kind: 'durable',
     durable: { raft, membership: { founding: UNTOLD, joining }, settled: 0 },
   } as const;
-  const started = process.start(0, disk, 9, 0, silent);
-  return process.step(started, { kind: 'timer', timer: 0 }, raftOptions.heartbeatTimeout, silent);
+  const started = process.start(0, disk, 9, 0, discardingOutbox);
+  return process.step(started, { kind: 'timer', timer: 0 }, raftOptions.heartbeatTimeout, discardingOutbox);
 }
 
 /** Sends one request to a controller, and returns its response and its next state. */
@@ -40,7 +40,7 @@ function asked(
 ): { readonly next: ControllerState; readonly answers: readonly unknown[] } {
   const answers: unknown[] = [];
   const out: Outbox<unknown, unknown, unknown, unknown> = {
-    ...silent,
+    ...discardingOutbox,
     respond: (_, answer) => void answers.push(answer),
   };
   return { next: process.step(state, body, raftOptions.heartbeatTimeout + 1, out), answers };
@@ -89,11 +89,11 @@ describe('a controller', () => {
       durable: { raft: initialDurable(members, 50, replicatedMachine), membership, settled: 0 },
     } as const;
     const seeded = controller({ ...settings, discovery: { ...settings.discovery, seeds: [2] } });
-    const learner = seeded.start(1, disk, 9, 0, silent);
+    const learner = seeded.start(1, disk, 9, 0, discardingOutbox);
     expect(learner.status.peers.flatMap((peer) => peer?.incarnation ?? [])).toEqual([1]);
     const greeted: number[] = [];
     const out: Outbox<{ readonly kind: string }, unknown, unknown, unknown> = {
-      ...silent,
+      ...discardingOutbox,
       send: (to, { kind }) => void (kind === 'hello' && greeted.push(to)),
     };
     const removed = { kind: 'join-removed', cluster: 1, ticket: 50 } as const;
@@ -107,7 +107,7 @@ describe('a controller', () => {
     const events: string[] = [];
     let ticket = 0;
     const out: Outbox<ControllerMessage, unknown, unknown, ControllerNote> = {
-      ...silent,
+      ...discardingOutbox,
       send: (_, message) => {
         if (message.kind === 'join-reserved') ticket = message.ticket;
       },
@@ -155,17 +155,17 @@ describe('a controller', () => {
     const sent: ControllerMessage[] = [];
     const timers: number[] = [];
     const out: Outbox<ControllerMessage, unknown, unknown, ControllerNote> = {
-      ...silent,
+      ...discardingOutbox,
       send: (_, message) => void sent.push(message),
       setTimer: (timer) => void timers.push(timer),
     };
-    let state = process.start(0, { kind: 'durable', durable }, 9, 0, silent);
+    let state = process.start(0, { kind: 'durable', durable }, 9, 0, discardingOutbox);
     const append = { kind: 'append', term: 1, to: 1, round: 1, sentAt: 0, entries: [], commit: 1 } as const;
     state = process.step(
       state,
       { kind: 'receive', from: 1, message: { ...append, prevIndex: 1, prevTerm: 1 } },
       1,
-      silent,
+      discardingOutbox,
     );
     const heard = { echo: 500, latest: 500, held: 0, preferred: false, view: null };
     const message = { kind: 'heartbeat', incarnation: 2, to: 1, sentAt: 0, ...heard } as const;
@@ -192,18 +192,18 @@ describe('a controller', () => {
     };
     const done: string[] = [];
     const out: Outbox<ControllerMessage, unknown, unknown, ControllerNote> = {
-      ...silent,
+      ...discardingOutbox,
       send: (to, { kind }) => void done.push(`${kind} to ${to}`),
       note: (note) => void (note.kind === 'leaderless' && done.push(note.level)),
     };
-    const started = process.start(0, { kind: 'durable', durable }, 9, 0, silent);
+    const started = process.start(0, { kind: 'durable', durable }, 9, 0, discardingOutbox);
     const late = settings.leaderless.warnAfter + 1;
     process.step(started, { kind: 'timer', timer: LEADERLESS }, late, out);
     expect(done).toEqual(['warning', 'hello to 1', 'hello to 2']);
   });
 
   it('does not pass Raft messages to Raft while it is uninitialized', () => {
-    const blank = process.start(0, { kind: 'blank' }, 4, 0, silent);
+    const blank = process.start(0, { kind: 'blank' }, 4, 0, discardingOutbox);
     const message = {
       kind: 'append',
       term: 5,
@@ -215,24 +215,30 @@ describe('a controller', () => {
       entries: [],
       commit: 0,
     } as const;
-    expect(process.step(blank, { kind: 'receive', from: 1, message }, 1, silent)).toBe(blank);
+    expect(process.step(blank, { kind: 'receive', from: 1, message }, 1, discardingOutbox)).toBe(blank);
   });
 
   it('OpenZiti #3501: lists the latest known members after a restart, although Raft has forgotten the commit index', () => {
     const { disk } = settledDisk(false);
-    const restarted = process.start(0, { kind: 'durable', durable: { ...disk, settled: 2 } }, 9, 0, silent);
+    const restarted = process.start(
+      0,
+      { kind: 'durable', durable: { ...disk, settled: 2 } },
+      9,
+      0,
+      discardingOutbox,
+    );
     expect(restarted.raft.commit).toBe(1);
     expect(listControllers(restarted).map(({ id }) => id)).toEqual([0]);
     expect(listMembers(restarted).map(({ id }) => id)).toEqual([0]);
     expect(restarted.view?.index).toBe(2);
-    const unsettled = process.start(0, { kind: 'durable', durable: disk }, 9, 0, silent);
+    const unsettled = process.start(0, { kind: 'durable', durable: disk }, 9, 0, discardingOutbox);
     expect(listControllers(unsettled).map(({ id }) => id)).toEqual([0, 1]);
   });
 
   it('OpenZiti #2906: lists and reports no members once it knows of its own removal', () => {
     const { disk } = settledDisk(true);
     const events: unknown[] = [];
-    const out = { ...silent, note: (note: unknown): void => void events.push(note) };
+    const out = { ...discardingOutbox, note: (note: unknown): void => void events.push(note) };
     const restarted = process.start(0, { kind: 'durable', durable: { ...disk, settled: 2 } }, 9, 0, out);
     expect(listControllers(restarted)).toEqual([]);
     expect(listMembers(restarted)).toEqual([]);
@@ -242,7 +248,7 @@ describe('a controller', () => {
   it('saves the index of a committed configuration before revealing it, unless the snapshot already holds it', () => {
     const done: string[] = [];
     const out: Outbox<unknown, ControllerDurable, unknown, ControllerNote> = {
-      ...silent,
+      ...discardingOutbox,
       save: ({ settled }) => void done.push(`keeps ${settled}`),
       note: (note) => {
         if (note.kind !== 'cluster-event' || note.event.eventType !== 'members.changed') return;
@@ -268,7 +274,10 @@ describe('a controller', () => {
 
   it("saves its disk's incarnation in the very first save after its first start", () => {
     const images: unknown[] = [];
-    process.start(0, { kind: 'blank' }, 4, 0, { ...silent, save: (image) => void images.push(image) });
+    process.start(0, { kind: 'blank' }, 4, 0, {
+      ...discardingOutbox,
+      save: (image) => void images.push(image),
+    });
     expect(images).toMatchObject([{ raft: { incarnation: 4 }, membership: { joining: { incarnation: 4 } } }]);
   });
 });

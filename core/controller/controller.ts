@@ -1,13 +1,13 @@
 import type { Disk, Micros, NodeId } from '../process/process.ts';
 import { raft as raftProcess } from '../raft/index.ts';
-import { leaderMissed, NO_EPISODE } from './leaderless/leaderless.ts';
+import { onLeaderLost, NO_EPISODE } from './leaderless/leaderless.ts';
 import { startMembership } from './membership/membership-input.ts';
 import { blankMembership } from './membership/membership-state.ts';
 import { ownCluster } from './membership/controller-context.ts';
 import type { ControllerContext } from './membership/controller-context.ts';
 import { Port } from './port.ts';
 import type { ControllerOutbox } from './port.ts';
-import { handleInput, isInitialised, runComponentRequests } from './handle-input.ts';
+import { handleInput, isInitialised, handleComponentEvents } from './handle-input.ts';
 import { replicatedMachine } from './replicated/replicated.ts';
 import type { ControllerInput } from './message.ts';
 import type { ControllerSettings } from './settings.ts';
@@ -52,20 +52,20 @@ function start(
 ): ControllerState {
   const { settings, startIncarnation } = fixed;
   const saved = disk.kind === 'durable' ? disk.durable.membership : blankMembership(startIncarnation);
-  const found: Disk<ControllerDurable['raft']> =
+  const raftDisk: Disk<ControllerDurable['raft']> =
     disk.kind === 'durable' ? { kind: 'durable', durable: disk.durable.raft } : disk;
   // A blank (empty) disk takes the incarnation of this process start, as does its join state.
-  const nowhere = { incarnation: startIncarnation, ...NO_IMAGE };
-  const image = disk.kind === 'durable' ? disk.durable.raft : nowhere;
-  const known = disk.kind === 'durable' ? disk.durable.settled : 0;
-  const port = new Port(fixed, self, image, saved, known, now, out);
-  const raft = fixed.process.start(self, found, startIncarnation, now, port);
-  const status = startStatus({ raft, settled: known, settings, now }, port);
+  const blankImage = { incarnation: startIncarnation, ...EMPTY_RAFT_STATE };
+  const image = disk.kind === 'durable' ? disk.durable.raft : blankImage;
+  const settled = disk.kind === 'durable' ? disk.durable.settled : 0;
+  const port = new Port(fixed, self, image, saved, settled, now, out);
+  const raft = fixed.process.start(self, raftDisk, startIncarnation, now, port);
+  const status = startStatus({ raft, settled, settings, now }, port);
   const controller: ControllerContext = { settings, raft, status, startIncarnation, now };
   const membership = startMembership(saved, controller, port);
   const cluster = ownCluster(membership, self);
   const leaderless = isInitialised(raft)
-    ? leaderMissed(NO_EPISODE, settings.leaderless, now, port)
+    ? onLeaderLost(NO_EPISODE, settings.leaderless, now, port)
     : NO_EPISODE;
   const started = makeController({
     fixed,
@@ -79,10 +79,10 @@ function start(
     view: null,
   });
   port.events.emit({ kind: 'view-changed' });
-  return runComponentRequests(started, now, port);
+  return handleComponentEvents(started, now, port);
 }
 
-const NO_IMAGE = {
+const EMPTY_RAFT_STATE = {
   term: 0,
   vote: -1,
   log: { baseIndex: 0, baseTerm: 0, entries: [], length: 0 },
@@ -104,5 +104,5 @@ function step(
 ): ControllerState {
   const { raft } = state;
   const port = new Port(state.fixed, raft.fixed.self, raft.durable, state.saved, state.settled, now, out);
-  return runComponentRequests(handleInput(state, input, now, port, out), now, port);
+  return handleComponentEvents(handleInput(state, input, now, port, out), now, port);
 }

@@ -1,35 +1,35 @@
 import type { Micros, NodeId } from '../process/process.ts';
-import { answerHttp } from './health/health.ts';
-import { leaderlessDue, leaderMissed, leaderSighted, withoutCluster } from './leaderless/leaderless.ts';
+import { handleHttpRequest } from './health/health.ts';
+import { onLeaderlessTimer, onLeaderLost, onLeaderSeen, withoutCluster } from './leaderless/leaderless.ts';
 import { listControllers } from './list-controllers.ts';
 import {
   checkPreference,
-  messageSeen,
+  recordMemberContact,
   onMembershipMessage,
   onMembershipRequest,
   onMembershipTimer,
-  onRaftAnswered,
+  routeRaftResponse,
   onRaftChanged,
-  searchAgain,
-  settleMembership,
+  restartDiscovery,
+  handleMembershipEvents,
 } from './membership/membership-input.ts';
 import type { MembershipTimer } from './membership/membership-input.ts';
-import { isAboutMembership, withParts } from './membership/membership-state.ts';
+import { isMembershipMessage, withParts } from './membership/membership-state.ts';
 import type { MembershipState } from './membership/membership-state.ts';
 import type { ControllerInput, ControllerMessage, ControllerRequest } from './message.ts';
 import type { ControllerOutbox, Port } from './port.ts';
 import { makeController } from './state.ts';
 import type { ControllerState } from './state.ts';
 import { onExpiry, onHeartbeat, onSyncResponse } from './status/evidence.ts';
-import { causeOf, onSyncRequest, reconciled, underNewLeader } from './status/records.ts';
+import { causeOf, onSyncRequest, reconcile, onLeaderChanged } from './status/records.ts';
 import { onBeat, withMembers, withoutPeers } from './status/status.ts';
 import type { StatusContext } from './status/status.ts';
 import { BEAT, DISCOVERY, EXPIRY, LEADERLESS, REPAIR } from './timers.ts';
-import { hasAwaitedInVain, isReportDue, listMembers, viewMoved } from './viewing/index.ts';
+import { hasNewPeerTimedOut, isReportDue, listMembers, updateView } from './viewing/index.ts';
 import { committedConfiguration } from '../raft/index.ts';
 import type { RaftInput, RaftState } from '../raft/index.ts';
 import type { Replicated } from './replicated/replicated.ts';
-import { hasVoted } from './joining/index.ts';
+import { markVoted } from './joining/index.ts';
 import { ownCluster } from './membership/controller-context.ts';
 import type { ControllerContext } from './membership/controller-context.ts';
 import type { StatusState } from './status/status-state.ts';
@@ -59,13 +59,13 @@ function onMessage(
   now: Micros,
   port: Port,
 ): ControllerState {
-  const state = noteSighting(before, from, message, now, port);
+  const state = trackLastContact(before, from, message, now, port);
   if (message.kind === 'heartbeat') {
     const status = onHeartbeat(state.status, from, message, statusContext(state, now), port);
     return withStatus(state, status);
   }
-  const hot = message.kind === 'append' || message.kind === 'append-response';
-  if (!hot && isAboutMembership(message)) {
+  const isReplication = message.kind === 'append' || message.kind === 'append-response';
+  if (!isReplication && isMembershipMessage(message)) {
     const controller = controllerContext(state, now);
     const membership = onMembershipMessage(state.membership, from, message, controller, port);
     return withMembership(state, membership, controller, port);
@@ -89,7 +89,7 @@ function onMessage(
 /**
  * Records a message from a member as its last contact, if this node is the leader and eviction is enabled.
  */
-function noteSighting(
+function trackLastContact(
   state: ControllerState,
   from: NodeId,
   message: ControllerMessage,
@@ -99,7 +99,7 @@ function noteSighting(
   const { fixed, raft, membership } = state;
   if (fixed.settings.eviction.after === null || raft.role.kind !== 'leader') return state;
   const controller = controllerContext(state, now);
-  return withMembership(state, messageSeen(membership, from, message, controller), controller, port);
+  return withMembership(state, recordMemberContact(membership, from, message, controller), controller, port);
 }
 
 function onTimer(state: ControllerState, timer: number, now: Micros, port: Port): ControllerState {
@@ -108,21 +108,21 @@ function onTimer(state: ControllerState, timer: number, now: Micros, port: Port)
     case BEAT: {
       const context = statusContext(state, now);
       const after = onBeat(state.status, context, port);
-      if (hasAwaitedInVain(state, now)) port.events.emit({ kind: 'view-changed' });
-      return withStatus(state, reconciled(after, context, causeOf(state.status, after), port));
+      if (hasNewPeerTimedOut(state, now)) port.events.emit({ kind: 'view-changed' });
+      return withStatus(state, reconcile(after, context, causeOf(state.status, after), port));
     }
     case EXPIRY:
       return withStatus(state, onExpiry(state.status, statusContext(state, now), port));
     case REPAIR:
       port.repairAfter(settings.stateSyncInterval);
-      return withStatus(state, reconciled(state.status, statusContext(state, now), 'repair', port));
+      return withStatus(state, reconcile(state.status, statusContext(state, now), 'repair', port));
     case LEADERLESS: {
-      const leaderless = leaderlessDue(state.leaderless, settings.leaderless, now, port);
+      const leaderless = onLeaderlessTimer(state.leaderless, settings.leaderless, now, port);
       const { fixed, raft, status, membership, cluster, saved, settled, view } = state;
       return makeController({ fixed, raft, status, leaderless, membership, cluster, saved, settled, view });
     }
     default: {
-      const part = PARTS[timer - DISCOVERY];
+      const part = MEMBERSHIP_TIMERS[timer - DISCOVERY];
       if (part === undefined) return state;
       const controller = controllerContext(state, now);
       const membership = onMembershipTimer(state.membership, part, controller, port);
@@ -132,7 +132,7 @@ function onTimer(state: ControllerState, timer: number, now: Micros, port: Port)
 }
 
 /** The membership components, in the order of their timers. */
-const PARTS: readonly MembershipTimer[] = [
+const MEMBERSHIP_TIMERS: readonly MembershipTimer[] = [
   'discovery',
   'founding',
   'gossip',
@@ -155,7 +155,7 @@ function onRequest(
       out.respond(id, { kind: 'connected', tag: body.tag });
       return state;
     case 'http':
-      out.respond(id, answerHttp(state.raft, body, now));
+      out.respond(id, handleHttpRequest(state.raft, body, now));
       return state;
     case 'list-controllers':
       out.respond(id, { kind: 'controllers', tag: body.tag, controllers: listControllers(state) });
@@ -194,7 +194,7 @@ function onRequest(
  * Handles the queued component events, including those that the handlers emit, until none is left. Events for Raft
  * come first. The cluster view is recomputed last, so that it reflects the whole step.
  */
-export function runComponentRequests(state: ControllerState, now: Micros, port: Port): ControllerState {
+export function handleComponentEvents(state: ControllerState, now: Micros, port: Port): ControllerState {
   const { events } = port;
   let next = state;
   while (!events.isEmpty()) {
@@ -211,7 +211,7 @@ export function runComponentRequests(state: ControllerState, now: Micros, port: 
     } else if (events.has('raft-response')) {
       for (const { component, token, response } of events.take('raft-response')) {
         const controller = controllerContext(next, now);
-        const membership = onRaftAnswered(next.membership, component, token, response, controller, port);
+        const membership = routeRaftResponse(next.membership, component, token, response, controller, port);
         next = withMembership(next, membership, controller, port);
       }
     } else if (events.has('proposal')) {
@@ -219,7 +219,7 @@ export function runComponentRequests(state: ControllerState, now: Micros, port: 
       next = afterRaftStep(next, next.fixed.process.propose(next.raft, commands, now, port), now, port);
     } else if (events.consume('leaderless-threshold')) {
       const controller = controllerContext(next, now);
-      next = withMembership(next, searchAgain(next.membership, controller, port), controller, port);
+      next = withMembership(next, restartDiscovery(next.membership, controller, port), controller, port);
     } else if (events.consume('peer-status-changed')) {
       const controller = controllerContext(next, now);
       next = withMembership(next, checkPreference(next.membership, controller, port), controller, port);
@@ -233,7 +233,7 @@ export function runComponentRequests(state: ControllerState, now: Micros, port: 
 
 /** Updates the cluster view and emits a cluster event for each change. */
 function reportViewChanges(state: ControllerState, now: Micros, port: Port): ControllerState {
-  const { view, events } = viewMoved(state, now);
+  const { view, events } = updateView(state, now);
   for (const event of events) port.clusterEvent(event);
   const { fixed, raft, status, leaderless, membership, cluster, saved, settled } = state;
   return makeController({ fixed, raft, status, leaderless, membership, cluster, saved, settled, view });
@@ -276,24 +276,24 @@ function afterRaftStep(
     leaderless = withoutCluster(leaderless);
   } else if (raft.leader < 0) {
     if (before.leader >= 0 || !isInitialised(before)) {
-      leaderless = leaderMissed(leaderless, settings.leaderless, now, port);
+      leaderless = onLeaderLost(leaderless, settings.leaderless, now, port);
     }
   } else if (raft.leader !== before.leader) {
-    leaderless = leaderSighted(leaderless, settings.leaderless, now, port);
+    leaderless = onLeaderSeen(leaderless, settings.leaderless, now, port);
   }
   if (raft.leader !== before.leader) {
-    status = underNewLeader(status, context, port);
+    status = onLeaderChanged(status, context, port);
   } else if (machine.status !== before.replica.machine.status) {
-    status = reconciled(status, context, 'observed', port);
+    status = reconcile(status, context, 'observed', port);
   }
   const { fixed, membership, cluster, view } = state;
-  if (isSeen(before, raft)) {
+  if (affectsView(before, raft)) {
     port.events.emit({ kind: 'view-changed' });
     const { index } = committedConfiguration(raft);
     // A configuration in the snapshot is known to be committed without a separate record.
     if (index > port.settled && index > raft.durable.snapshot.index) port.saveSettled(index);
   }
-  const moved = makeController({
+  const updated = makeController({
     fixed,
     raft,
     status,
@@ -304,8 +304,8 @@ function afterRaftStep(
     settled: port.settled,
     view,
   });
-  const controller = controllerContext(moved, now);
-  return withMembership(moved, onRaftChanged(membership, before, controller, port), controller, port);
+  const controller = controllerContext(updated, now);
+  return withMembership(updated, onRaftChanged(membership, before, controller, port), controller, port);
 }
 
 /** Whether this input may advance the commit index past a configuration entry. */
@@ -322,7 +322,7 @@ function isReconfigured(before: RaftState<Replicated>, after: RaftState<Replicat
 }
 
 /** Whether Raft's state has changed in a way that affects the cluster view. */
-function isSeen(before: RaftState<Replicated>, after: RaftState<Replicated>): boolean {
+function affectsView(before: RaftState<Replicated>, after: RaftState<Replicated>): boolean {
   return (
     before.leader !== after.leader ||
     before.role.kind !== after.role.kind ||
@@ -366,9 +366,9 @@ function withMembership(
   controller: ControllerContext,
   port: Port,
 ): ControllerState {
-  const settled = settleMembership(changed, controller, port);
+  const settled = handleMembershipEvents(changed, controller, port);
   const membership = port.events.has('voted')
-    ? withParts(settled, { joining: hasVoted(settled.joining) })
+    ? withParts(settled, { joining: markVoted(settled.joining) })
     : settled;
   if (membership === state.membership && port.saved === state.saved) return state;
   const { fixed, raft, status, leaderless, view } = state;

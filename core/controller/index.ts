@@ -1,6 +1,6 @@
 export { BEAT, REPAIR } from './timers.ts';
 export { controller } from './controller.ts';
-export { answerHttp, healthJson } from './health/health.ts';
+export { handleHttpRequest, healthJson } from './health/health.ts';
 export type { ConnectRequest, ConnectResponse, HttpRequest, HttpResponse } from './health/health.ts';
 export type { LeaderlessEpisode, LeaderlessLevel } from './leaderless/leaderless.ts';
 export { goDuration, leaderlessLine, logLineText, printLogLine } from './log/log-line.ts';
@@ -31,14 +31,14 @@ export type { ControllerDurable, ControllerState } from './state.ts';
 export type { LeaderView, StatusHeartbeat, StatusState } from './status/status-state.ts';
 export { deadlineOf, timeoutOf } from './status/status-state.ts';
 export { isOnline, isOnlineLocally } from './status/status.ts';
-export type { Charter, FoundingDurable } from './founding/index.ts';
+export type { InitialConfiguration, BootstrapDurable } from './founding/index.ts';
 export type { DiscoverySettings, Hint } from './discovery/index.ts';
 export { compareBallots, NO_BALLOT } from './founding/index.ts';
-export { blankSlice } from './joining/join-context.ts';
+export { blankJoinDurable } from './joining/join-context.ts';
 export { GOSSIP_DEFAULTS } from './gossip/index.ts';
 export type { GossipSettings } from './gossip/index.ts';
-export { DEFAULT_JOIN_TIMES, isFounders } from './joining/index.ts';
-export type { JoinRefusalCode, JoinRequest, JoinSlice } from './joining/index.ts';
+export { DEFAULT_JOIN_TIMES, isInitialIncarnation } from './joining/index.ts';
+export type { JoinRefusalCode, JoinRequest, JoinDurable } from './joining/index.ts';
 export { DEFAULT_OPERATE_TIMES } from './operating/index.ts';
 export type {
   OperateRequest,

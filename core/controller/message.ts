@@ -4,7 +4,7 @@ import type { Replicated, StatusAudit } from './replicated/replicated.ts';
 import type { StatusMessage } from './status/status-state.ts';
 import type { Input, Micros, NodeId } from '../process/process.ts';
 import type { ConnectRequest, ConnectResponse, HttpRequest, HttpResponse } from './health/health.ts';
-import type { FoundingNote, FoundingResponse } from './founding/index.ts';
+import type { BootstrapNote, BootstrapResponse } from './founding/index.ts';
 import type { JoinNote, JoinResponse } from './joining/index.ts';
 import type { OperateNote, OperateResponse } from './operating/index.ts';
 import type { ClusterEvent } from './viewing/cluster-event.ts';
@@ -37,7 +37,7 @@ interface ApiOutage {
 }
 
 /** A response to an operator's membership request. */
-export type MembershipResponse = FoundingResponse | JoinResponse | OperateResponse;
+export type MembershipResponse = BootstrapResponse | JoinResponse | OperateResponse;
 
 /** A controller's response. */
 export type ControllerResponse =
@@ -90,7 +90,7 @@ export type ControllerInput = Input<ControllerMessage, ControllerRequest>;
 /** Events that the membership components log. */
 export type MembershipNote =
   | DiscoveryNote
-  | FoundingNote
+  | BootstrapNote
   | GossipNote
   | JoinNote
   | OperateNote

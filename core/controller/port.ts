@@ -12,9 +12,9 @@ import { ComponentEventQueue } from './component-events.ts';
 import type { ComponentRequest, RequestingComponent } from './component-events.ts';
 import type { Contact, DiscoveryOutbox } from './discovery/index.ts';
 import type { EvictionOutbox } from './eviction/index.ts';
-import type { Charter, FoundingDurable, FoundingOutbox } from './founding/index.ts';
+import type { InitialConfiguration, BootstrapDurable, BootstrapOutbox } from './founding/index.ts';
 import type { GossipOutbox } from './gossip/index.ts';
-import type { BoundRecord, JoinOutbox, JoinSlice } from './joining/index.ts';
+import type { BoundRecord, JoinOutbox, JoinDurable } from './joining/index.ts';
 import type { LeaderlessEpisode, LeaderlessOutbox } from './leaderless/leaderless.ts';
 import type { MembershipDurable } from './membership/membership-state.ts';
 import type {
@@ -80,7 +80,7 @@ export class Port
     StatusOutbox,
     LeaderlessOutbox,
     DiscoveryOutbox,
-    FoundingOutbox,
+    BootstrapOutbox,
     GossipOutbox,
     JoinOutbox,
     OperateOutbox,
@@ -134,7 +134,7 @@ export class Port
     }
     this.disk = durable;
     const { joining, founding } = this.saved;
-    if (joining.cluster !== 0 && !joining.voted && this.votes(durable)) {
+    if (joining.cluster !== 0 && !joining.voted && this.hasVotedOrIsVoter(durable)) {
       const { incarnation, serial, reservation, cluster, ticket, index, contacts } = joining;
       const slice = { incarnation, serial, reservation, cluster, ticket, index, contacts, voted: true };
       this.saved = { founding, joining: slice };
@@ -143,7 +143,7 @@ export class Port
     this.write();
   }
 
-  private votes({ vote, log, snapshot, incarnation }: Durable<Replicated>): boolean {
+  private hasVotedOrIsVoter({ vote, log, snapshot, incarnation }: Durable<Replicated>): boolean {
     if (vote >= 0) return true;
     return hasVoter(configurationAt(log, snapshot, log.baseIndex + log.length), this.self, incarnation);
   }
@@ -170,17 +170,17 @@ export class Port
     this.write();
   }
 
-  saveFounding(founding: FoundingDurable): void {
+  saveBootstrap(founding: BootstrapDurable): void {
     this.saved = { founding, joining: this.saved.joining };
     this.write();
   }
 
-  saveJoining(joining: JoinSlice): void {
+  saveJoining(joining: JoinDurable): void {
     this.saved = { founding: this.saved.founding, joining };
     this.write();
   }
 
-  found({ founders }: Charter): void {
+  initializeCluster({ founders }: InitialConfiguration): void {
     // Called again after every start: the disk shows whether it is already initialized.
     if (this.disk.snapshot.index > 0 || this.disk.removed) return;
     const members = founders.map(({ node, incarnation }) => {
@@ -193,7 +193,7 @@ export class Port
     this.events.emit({ kind: 'raft-restarted', raft });
   }
 
-  joinFounded({ founders }: Charter): void {
+  joinBootstrappedCluster({ founders }: InitialConfiguration): void {
     if (founders.length > 0) this.events.emit({ kind: 'cluster-found' });
   }
 
@@ -205,17 +205,17 @@ export class Port
     this.events.emit({ kind: 'contacted', contact });
   }
 
-  bind(_cluster: number, ticket: number, slice: JoinSlice): void {
+  bind(_cluster: number, ticket: number, slice: JoinDurable): void {
     this.restartRaft(ticket, slice);
   }
 
-  unbind(slice: JoinSlice): void {
+  unbind(slice: JoinDurable): void {
     this.events.emit({ kind: 'unbound' });
     this.restartRaft(slice.incarnation, slice);
   }
 
   /** Restarts Raft on an empty state of this incarnation, persisted atomically with the join state. */
-  private restartRaft(incarnation: number, slice: JoinSlice): void {
+  private restartRaft(incarnation: number, slice: JoinDurable): void {
     this.saved = { founding: this.saved.founding, joining: slice };
     // The committed index belonged to the discarded Raft state.
     this.settled = 0;
@@ -249,15 +249,15 @@ export class Port
     this.out.halt(reason);
   }
 
-  askChange(component: RequestingComponent, token: number, change: MembershipChange): void {
-    this.ask(component, { kind: 'change', tag: token, change });
+  requestChange(component: RequestingComponent, token: number, change: MembershipChange): void {
+    this.submitToRaft(component, { kind: 'change', tag: token, change });
   }
 
-  askTransfer(component: RequestingComponent, token: number, target: NodeId | null): void {
-    this.ask(component, { kind: 'transfer', tag: token, target });
+  requestTransfer(component: RequestingComponent, token: number, target: NodeId | null): void {
+    this.submitToRaft(component, { kind: 'transfer', tag: token, target });
   }
 
-  private ask(component: RequestingComponent, body: ComponentRequest): void {
+  private submitToRaft(component: RequestingComponent, body: ComponentRequest): void {
     this.events.emit({ kind: 'raft-request', id: INTERNAL + COMPONENTS.indexOf(component), body });
   }
 
@@ -267,12 +267,12 @@ export class Port
 
   evict(id: NodeId, incarnation: number, silentFor: Micros): void {
     this.out.note({ kind: 'evicted', node: id, incarnation, silentFor });
-    this.askChange('eviction', 0, { kind: 'remove', id });
+    this.requestChange('eviction', 0, { kind: 'remove', id });
   }
 
   handOver(to: NodeId): void {
     this.out.note({ kind: 'preferred-handover', to });
-    this.askTransfer('preference', 0, to);
+    this.requestTransfer('preference', 0, to);
   }
 
   propose(command: Replicated['Command']): void {
@@ -318,7 +318,7 @@ export class Port
     this.out.setTimer(DISCOVERY, min, max);
   }
 
-  foundingAfter(min: Micros, max: Micros): void {
+  bootstrapAfter(min: Micros, max: Micros): void {
     this.out.setTimer(FOUNDING, min, max);
   }
 

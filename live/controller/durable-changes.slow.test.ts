@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { blankSlice } from '../../core/controller/index.ts';
+import { blankJoinDurable } from '../../core/controller/index.ts';
 import type { ControllerDurable } from '../../core/controller/index.ts';
 import { generateRun } from '../../scenarios/generate/generate-run.ts';
 import { openScenario } from '../../scenarios/generate/testing/open-scenario.ts';
@@ -22,7 +22,7 @@ function asController(image: ClusterTypes['Durable']): ControllerDurable {
   return 'membership' in image ? image : { raft: image, membership: MEMBERSHIP, settled: 0 };
 }
 
-const MEMBERSHIP = { founding: null, joining: blankSlice(1) };
+const MEMBERSHIP = { founding: null, joining: blankJoinDurable(1) };
 
 /** The image with the entries of its log alone: the array that holds them may be longer. */
 function withoutRest(image: ControllerDurable): ControllerDurable {

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
-import { UNFOUNDED } from '../../core/controller/founding/index.ts';
-import { blankSlice, replicatedMachine } from '../../core/controller/index.ts';
+import { EMPTY_BOOTSTRAP_DURABLE } from '../../core/controller/founding/index.ts';
+import { blankJoinDurable, replicatedMachine } from '../../core/controller/index.ts';
 import type { ControllerDurable, Replicated } from '../../core/controller/index.ts';
 import { raft } from '../../core/raft/index.ts';
 import type { Durable, RaftOptions, Replica } from '../../core/raft/index.ts';
@@ -49,8 +49,8 @@ export async function recoverController(
         return {
           raft: { ...alone, snapshot, log: { baseIndex: index, baseTerm: term, entries: [], length: 0 } },
           membership: {
-            founding: { ...UNFOUNDED, decided: { cluster: incarnation, founders: [founder] } },
-            joining: blankSlice(incarnation),
+            founding: { ...EMPTY_BOOTSTRAP_DURABLE, decided: { cluster: incarnation, founders: [founder] } },
+            joining: blankJoinDurable(incarnation),
           },
           settled: 0,
         };

@@ -1,11 +1,11 @@
-import { UNFOUNDED } from '../../core/controller/founding/index.ts';
+import { EMPTY_BOOTSTRAP_DURABLE } from '../../core/controller/founding/index.ts';
 import type {
-  Charter,
-  FoundingDurable,
-  FoundingMessage,
-  FoundingNote,
-  FoundingOutbox,
-  FoundingResponse,
+  InitialConfiguration,
+  BootstrapDurable,
+  BootstrapMessage,
+  BootstrapNote,
+  BootstrapOutbox,
+  BootstrapResponse,
 } from '../../core/controller/founding/index.ts';
 import type {
   Durable,
@@ -19,12 +19,12 @@ import type { Micros, NodeIndex, Outbox } from '../../sim/index.ts';
 import type { BlankMember, MemberDurable, MemberTypes } from './member-types.ts';
 
 /** The outboxes of Raft and of the founding, which save in one image. */
-export class MemberPort<M extends MachineTypes> implements RaftOutbox<M>, FoundingOutbox {
+export class MemberPort<M extends MachineTypes> implements RaftOutbox<M>, BootstrapOutbox {
   private readonly out: Outbox<MemberTypes<M>>;
   private readonly foundingTimer: number;
   /** Null until a blank member has saved for the first time. */
   private image: MemberDurable<M> | null;
-  private charter: Charter | null = null;
+  private charter: InitialConfiguration | null = null;
 
   constructor(out: Outbox<MemberTypes<M>>, foundingTimer: number, image: MemberDurable<M> | null) {
     this.out = out;
@@ -32,7 +32,7 @@ export class MemberPort<M extends MachineTypes> implements RaftOutbox<M>, Foundi
     this.image = image;
   }
 
-  send(to: NodeIndex, message: RaftMessage<M> | FoundingMessage): void {
+  send(to: NodeIndex, message: RaftMessage<M> | BootstrapMessage): void {
     this.out.send(to, message);
   }
 
@@ -41,29 +41,29 @@ export class MemberPort<M extends MachineTypes> implements RaftOutbox<M>, Foundi
   }
 
   save(raft: Durable<M>): void {
-    this.image = { raft, founding: this.image?.founding ?? UNFOUNDED };
+    this.image = { raft, founding: this.image?.founding ?? EMPTY_BOOTSTRAP_DURABLE };
     this.out.save(this.image);
   }
 
-  saveFounding(founding: FoundingDurable): void {
+  saveBootstrap(founding: BootstrapDurable): void {
     if (this.image === null) throw new Error('Raft starts before the founding');
     this.image = { raft: this.image.raft, founding };
     this.out.save(this.image);
   }
 
-  foundingAfter(min: Micros, max: Micros): void {
+  bootstrapAfter(min: Micros, max: Micros): void {
     this.out.setTimer(this.foundingTimer, min, max);
   }
 
-  found(charter: Charter): void {
+  initializeCluster(charter: InitialConfiguration): void {
     this.charter = charter;
   }
 
   /** It says that it is blank, which is enough. */
-  joinFounded(): void {}
+  joinBootstrappedCluster(): void {}
 
   /** Whose founder this member is, since it was last asked; null for none. */
-  takeCharter(): Charter | null {
+  takeCharter(): InitialConfiguration | null {
     const { charter } = this;
     this.charter = null;
     return charter;
@@ -77,12 +77,12 @@ export class MemberPort<M extends MachineTypes> implements RaftOutbox<M>, Foundi
     this.out.clearTimer(timer);
   }
 
-  respond(request: number, body: RaftResponse<M> | FoundingResponse): void {
+  respond(request: number, body: RaftResponse<M> | BootstrapResponse): void {
     // The founding is asked for nothing, and the member asks Raft for changes under a number below 0.
     if ('tag' in body && request >= 0) this.out.respond(request, body);
   }
 
-  note(observation: RaftNote | FoundingNote): void {
+  note(observation: RaftNote | BootstrapNote): void {
     this.out.note(observation);
   }
 

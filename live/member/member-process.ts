@@ -1,10 +1,14 @@
 import {
-  contactSeen,
-  foundingDue,
-  onFoundingMessage,
-  startFounding,
+  onContactSeen,
+  onBootstrapTimer,
+  onBootstrapMessage,
+  startBootstrap,
 } from '../../core/controller/founding/index.ts';
-import type { Charter, FoundingContext, FoundingMessage } from '../../core/controller/founding/index.ts';
+import type {
+  InitialConfiguration,
+  BootstrapContext,
+  BootstrapMessage,
+} from '../../core/controller/founding/index.ts';
 import { compact, initialDurable, isLeader, raft, wasRemoved } from '../../core/raft/index.ts';
 import type {
   Machine,
@@ -71,7 +75,7 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
     const started = this.raft.start(self, own, incarnation, now, port);
     const blank: MemberState<M> = {
       raft: started,
-      founding: startFounding(found?.founding ?? null, this.contextOf(started, []), port),
+      founding: startBootstrap(found?.founding ?? null, this.contextOf(started, []), port),
       blank: [],
     };
     if (isBlank(blank)) this.saysThatItIsBlank(blank, out);
@@ -84,7 +88,7 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
       founding: state.founding.durable,
     });
     if (input.kind === 'timer' && input.timer === this.foundingTimer) {
-      const founding = foundingDue(state.founding, this.contextOf(state.raft, state.blank), port);
+      const founding = onBootstrapTimer(state.founding, this.contextOf(state.raft, state.blank), port);
       return this.founded({ ...state, founding }, port, now);
     }
     if (input.kind === 'timer' && input.timer === this.presenceTimer) {
@@ -101,7 +105,7 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
     if (message.kind === 'blank') return this.onBlank(state, message, from, now, port);
     if (isOfFounding(message)) {
       const context = this.contextOf(state.raft, state.blank);
-      const founding = onFoundingMessage(state.founding, from, message, context, port);
+      const founding = onBootstrapMessage(state.founding, from, message, context, port);
       return this.founded({ ...state, founding }, port, now);
     }
     return withRaft(state, this.raft.step(state.raft, { kind: 'receive', from, message }, now, port));
@@ -121,7 +125,7 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
     const heard = { ...state, blank };
     const contact = { node, incarnation, address: '', cluster: 0 };
     const context = this.contextOf(heard.raft, heard.blank);
-    const founding = contactSeen(heard.founding, contact, context, port);
+    const founding = onContactSeen(heard.founding, contact, context, port);
     const next = this.founded({ ...heard, founding }, port, now);
     if (!isLeader(next.raft)) {
       const { leader } = next.raft;
@@ -162,7 +166,7 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
   private contextOf(
     { fixed: { self }, durable: { incarnation }, configuration }: MemberState<M>['raft'],
     contacts: MemberState<M>['blank'],
-  ): FoundingContext {
+  ): BootstrapContext {
     const { name, founders, learners = [] } = this.deployment;
     const bootstrapExpect = learners.includes(self) ? 0 : founders.length;
     return {
@@ -181,7 +185,7 @@ function isBlank<M extends MachineTypes>({ raft: { configuration, durable } }: M
   return configuration.members.length === 0 && !durable.removed;
 }
 
-function isOfFounding(message: MemberTypes<MachineTypes>['Message']): message is FoundingMessage {
+function isOfFounding(message: MemberTypes<MachineTypes>['Message']): message is BootstrapMessage {
   return message.kind.startsWith('founding-');
 }
 
@@ -192,7 +196,7 @@ function withRaft<M extends MachineTypes>(
   return raft === state.raft ? state : { raft, founding: state.founding, blank: state.blank };
 }
 
-function votersOf({ founders }: Charter): Parameters<typeof initialDurable>[0] {
+function votersOf({ founders }: InitialConfiguration): Parameters<typeof initialDurable>[0] {
   return founders.map(({ node, incarnation }) => ({ id: node, incarnation, suffrage: 'voter' }));
 }
 

@@ -1,9 +1,9 @@
 import type {
-  FoundingDurable,
-  FoundingMessage,
-  FoundingNote,
-  FoundingState,
-  Founder,
+  BootstrapDurable,
+  BootstrapMessage,
+  BootstrapNote,
+  BootstrapState,
+  InitialMember,
 } from '../../core/controller/founding/index.ts';
 import type {
   Durable,
@@ -21,10 +21,10 @@ import type { NodeIndex } from '../../sim/index.ts';
 export interface MemberTypes<M extends MachineTypes> {
   readonly State: MemberState<M>;
   readonly Durable: MemberDurable<M>;
-  readonly Message: RaftMessage<M> | FoundingMessage | BlankMember;
+  readonly Message: RaftMessage<M> | BootstrapMessage | BlankMember;
   readonly Request: RaftRequest<M> | Compaction;
   readonly Response: RaftResponse<M>;
-  readonly Note: RaftNote | FoundingNote;
+  readonly Note: RaftNote | BootstrapNote;
 }
 
 /** Has the log dropped up to an index, for a snapshot. It gets no answer. */
@@ -45,13 +45,13 @@ export interface BlankMember {
 /** What a member keeps across crashes. */
 export interface MemberDurable<M extends MachineTypes> {
   readonly raft: Durable<M>;
-  readonly founding: FoundingDurable;
+  readonly founding: BootstrapDurable;
 }
 
 /** The state of a member. */
 export interface MemberState<M extends MachineTypes> {
   readonly raft: RaftState<M>;
-  readonly founding: FoundingState;
+  readonly founding: BootstrapState;
   /** The others that belong to no cluster, as far as this member has heard. */
-  readonly blank: readonly Founder[];
+  readonly blank: readonly InitialMember[];
 }

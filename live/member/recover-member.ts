@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { UNFOUNDED } from '../../core/controller/founding/index.ts';
+import { EMPTY_BOOTSTRAP_DURABLE } from '../../core/controller/founding/index.ts';
 import type { MachineTypes } from '../../core/raft/index.ts';
 import { loadIdentity } from '../identity/identity-files.ts';
 import { nodeNumber } from '../identity/node-number.ts';
@@ -63,7 +63,10 @@ async function recover(
           const founder = { node: nodeNumber(identity.id), incarnation: raft.incarnation, address: '' };
           return {
             raft,
-            founding: { ...UNFOUNDED, decided: { cluster: raft.incarnation, founders: [founder] } },
+            founding: {
+              ...EMPTY_BOOTSTRAP_DURABLE,
+              decided: { cluster: raft.incarnation, founders: [founder] },
+            },
           };
         },
       },

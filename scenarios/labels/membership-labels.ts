@@ -1,4 +1,9 @@
-import type { Charter, MembershipNote, OperatorOutcome, OperatorVerb } from '../../core/controller/index.ts';
+import type {
+  InitialConfiguration,
+  MembershipNote,
+  OperatorOutcome,
+  OperatorVerb,
+} from '../../core/controller/index.ts';
 import { durationOfMicros } from '../../sim/format/text/number-format.ts';
 import type { MembershipPayload } from '../raft-cluster/membership-words.ts';
 import { formatCluster, formatFlag, formatId } from './field-format.ts';
@@ -67,7 +72,7 @@ function formatBootstrap(message: Of<`founding-${string}`>, names: NodeNames): s
   }
 }
 
-function formatCharter({ cluster, founders }: Charter, names: NodeNames): string {
+function formatCharter({ cluster, founders }: InitialConfiguration, names: NodeNames): string {
   return `cluster ${formatId(cluster)} of ${names.list(founders.map(({ node }) => node))}`;
 }
 

@@ -1,4 +1,4 @@
-import { answerHttp, listControllers } from '../../core/controller/index.ts';
+import { handleHttpRequest, listControllers } from '../../core/controller/index.ts';
 import type { OperatorAnswers } from '../../sim/index.ts';
 import { asController } from '../raft-cluster/types.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
@@ -13,12 +13,12 @@ export function operatorAnswers(
 ): OperatorAnswers | undefined {
   const controller = asController(state);
   if (controller === undefined) return undefined;
-  const { status } = answerHttp(
+  const { status } = handleHttpRequest(
     controller.raft,
     { ...REQUEST, target: '/health-checks/controller/raft' },
     now,
   );
-  const { body } = answerHttp(controller.raft, { ...REQUEST, target: '/raft-checks' }, now);
+  const { body } = handleHttpRequest(controller.raft, { ...REQUEST, target: '/raft-checks' }, now);
   const unhealthy = (body?.data.checks ?? []).filter(({ healthy }) => !healthy).map(({ id }) => id);
   const rows = listControllers(controller).map(({ id, isLeader, isVoter, online }) => {
     const role = isLeader ? 'leader' : isVoter ? 'voter' : 'learner';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { MINUTE, run } from '../../sim/index.ts';
-import type { Charter, FoundingDurable } from '../../core/controller/index.ts';
+import type { InitialConfiguration, BootstrapDurable } from '../../core/controller/index.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import { openScenario } from '../generate/testing/open-scenario.ts';
 import { prepare } from '../system/prepare.ts';
@@ -8,12 +8,12 @@ import { BootstrapHistory } from './founding-record.ts';
 import type { Ballot, BallotRecord } from './founding-record.ts';
 
 const ballot = (round: number): Ballot => ({ round, node: 0, incarnation: 1 });
-const charter = (cluster: number): Charter => ({ cluster, founders: [] });
+const charter = (cluster: number): InitialConfiguration => ({ cluster, founders: [] });
 
 /** Simulates disks that promise and accept as the test directs. */
 class Disks {
   readonly record: BootstrapHistory;
-  private readonly held = new Map<number, FoundingDurable>();
+  private readonly held = new Map<number, BootstrapDurable>();
 
   constructor(expected: number) {
     this.record = new BootstrapHistory(expected);
@@ -33,7 +33,7 @@ class Disks {
     return last;
   }
 
-  private save(disk: number, held: Pick<FoundingDurable, 'promised' | 'accepted'>): BallotRecord | null {
+  private save(disk: number, held: Pick<BootstrapDurable, 'promised' | 'accepted'>): BallotRecord | null {
     const was = this.held.get(disk) ?? null;
     const now = { ...held, decided: null, untold: [] };
     this.held.set(disk, now);

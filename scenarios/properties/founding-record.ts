@@ -1,12 +1,12 @@
 import { compareBallots } from '../../core/controller/index.ts';
-import type { Charter, FoundingDurable } from '../../core/controller/index.ts';
+import type { InitialConfiguration, BootstrapDurable } from '../../core/controller/index.ts';
 import { diskOf } from '../raft-cluster/types.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
 import type { ClusterMonitor } from './cluster.ts';
 
 /** A Paxos ballot, which orders the attempts to bootstrap a cluster. */
-export type Ballot = FoundingDurable['promised'];
-type Acceptance = NonNullable<FoundingDurable['accepted']>;
+export type Ballot = BootstrapDurable['promised'];
+type Acceptance = NonNullable<BootstrapDurable['accepted']>;
 
 /** The promises and acceptances that disks have recorded for one ballot. */
 export interface BallotRecord {
@@ -14,7 +14,7 @@ export interface BallotRecord {
   /** By disk: the proposal that it had accepted when it promised this ballot, or null. */
   readonly promises: Map<number, Acceptance | null>;
   /** The first initial configuration that was accepted in this ballot, or null. */
-  proposal: Charter | null;
+  proposal: InitialConfiguration | null;
   /** The disks that have accepted a proposal in this ballot. */
   readonly disks: Set<number>;
 }
@@ -35,7 +35,7 @@ export class BootstrapHistory {
    * Records a change of a disk's bootstrap state. Returns the ballot in which the disk has accepted a
    * proposal with this save, or null.
    */
-  record(disk: number, was: FoundingDurable | null, now: FoundingDurable): BallotRecord | null {
+  record(disk: number, was: BootstrapDurable | null, now: BootstrapDurable): BallotRecord | null {
     const { promised, accepted } = now;
     const accepts = accepted !== null && accepted !== was?.accepted ? accepted : null;
     if (accepts === null || compareBallots(accepts.ballot, promised) !== 0) {
@@ -52,7 +52,7 @@ export class BootstrapHistory {
   }
 
   /** Returns whether a quorum of disks has accepted this initial configuration in one ballot. */
-  isChosen(charter: Charter): boolean {
+  isChosen(charter: InitialConfiguration): boolean {
     return this.ballots.some(({ proposal: held, disks }) => {
       return held !== null && disks.size >= this.quorum && isSameInitialConfiguration(held, charter);
     });
@@ -119,12 +119,12 @@ export class BootstrapHistory {
 }
 
 /** Returns the bootstrap state on a controller's disk, or null if there is none. */
-export function bootstrapStateOf(durable: ClusterTypes['Durable'] | undefined): FoundingDurable | null {
+export function bootstrapStateOf(durable: ClusterTypes['Durable'] | undefined): BootstrapDurable | null {
   return diskOf(durable)?.membership.founding ?? null;
 }
 
 /** Returns whether two initial configurations have the same cluster id and the same members. */
-export function isSameInitialConfiguration(a: Charter, b: Charter): boolean {
+export function isSameInitialConfiguration(a: InitialConfiguration, b: InitialConfiguration): boolean {
   return (
     a.cluster === b.cluster &&
     a.founders.length === b.founders.length &&
@@ -161,7 +161,7 @@ export class OperatorBootstraps implements ClusterMonitor {
    * Returns whether an operator has bootstrapped this cluster, and remembers it if so. `node` is the node
    * whose disk now has the initial configuration.
    */
-  isRequested(node: number, { cluster, founders }: Charter): boolean {
+  isRequested(node: number, { cluster, founders }: InitialConfiguration): boolean {
     if (this.clusters.has(cluster)) return true;
     const [member] = founders;
     if (founders.length !== 1 || member?.node !== node || member.incarnation !== cluster) return false;

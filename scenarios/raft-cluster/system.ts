@@ -1,4 +1,4 @@
-import { blankSlice, controller, NO_BALLOT, replicatedMachine } from '../../core/controller/index.ts';
+import { blankJoinDurable, controller, NO_BALLOT, replicatedMachine } from '../../core/controller/index.ts';
 import type { ControllerSettings, DiscoverySettings, HttpRequest } from '../../core/controller/index.ts';
 import { initialDurable, raft } from '../../core/raft/index.ts';
 import type { Member, RaftOptions } from '../../core/raft/index.ts';
@@ -268,7 +268,7 @@ function preparedDisk(
   });
   const decided = { cluster: founders[0]?.incarnation ?? incarnation, founders };
   const founding = { promised: NO_BALLOT, accepted: null, decided, untold: [] };
-  return { raft: durable, membership: { founding, joining: blankSlice(incarnation) }, settled: 0 };
+  return { raft: durable, membership: { founding, joining: blankJoinDurable(incarnation) }, settled: 0 };
 }
 
 function clientNode(name: string, process: NodeSpec<ClusterTypes>['process']): NodeSpec<ClusterTypes> {

@@ -1,10 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { dispatched, MAX_PENDING, NOTHING_ASKED, redirected, refusedBy, withRequest } from './asked.ts';
-import type { Asked, AskingContext } from './asked.ts';
+import {
+  takeDueRequests,
+  MAX_PENDING,
+  NO_FORWARDED_REQUESTS,
+  onRedirect,
+  findRefusedRequest,
+  withRequest,
+} from './asked.ts';
+import type { ForwardingState, ForwardingContext } from './asked.ts';
 
 const settings = { timeout: 10_000, retryInterval: 1000 };
 
-function context(changes: Partial<AskingContext>): AskingContext {
+function context(changes: Partial<ForwardingContext>): ForwardingContext {
   return {
     now: 0,
     startIncarnation: 42,
@@ -18,47 +25,51 @@ function context(changes: Partial<AskingContext>): AskingContext {
   };
 }
 
-function asking(question = 'q'): Asked<string> {
-  const asked = withRequest<string>(NOTHING_ASKED, 1, 1, question, settings, context({}));
+function asking(question = 'q'): ForwardingState<string> {
+  const asked = withRequest<string>(NO_FORWARDED_REQUESTS, 1, 1, question, settings, context({}));
   if (asked === null) throw new Error('there is room');
   return asked;
 }
 
-const askOf = (asked: Asked<string>): number => asked.pending[0]?.ask ?? -1;
+const askOf = (asked: ForwardingState<string>): number => asked.pending[0]?.ask ?? -1;
 
 describe('a node that forwards requests to the leader', () => {
   it('follows a change of leader, and then ignores refusals from the earlier leader', () => {
-    const first = dispatched(asking(), settings, context({ leader: 3, term: 5 }));
+    const first = takeDueRequests(asking(), settings, context({ leader: 3, term: 5 }));
     expect(first.dispatches).toMatchObject([{ to: 3, term: 5, firstLeader: 3 }]);
     const ask = askOf(first.asked);
-    expect(refusedBy(first.asked, ask, 5)).toBeDefined();
-    const second = dispatched(first.asked, settings, context({ now: 1000, leader: 4, term: 6 }));
+    expect(findRefusedRequest(first.asked, ask, 5)).toBeDefined();
+    const second = takeDueRequests(first.asked, settings, context({ now: 1000, leader: 4, term: 6 }));
     expect(second.dispatches).toMatchObject([{ to: 4, term: 6, firstLeader: 3 }]);
-    expect(refusedBy(second.asked, ask, 5)).toBeUndefined();
+    expect(findRefusedRequest(second.asked, ask, 5)).toBeUndefined();
     // The second leader does not know what the first did with the request, so its refusal is not definitive.
-    expect(refusedBy(second.asked, ask, 6)).toMatchObject({ firstTerm: 5 });
+    expect(findRefusedRequest(second.asked, ask, 6)).toMatchObject({ firstTerm: 5 });
   });
 
   it('never forwards to a leader of an earlier term or of another cluster', () => {
-    const first = dispatched(asking(), settings, context({ leader: 3, term: 5 }));
-    const earlier = dispatched(first.asked, settings, context({ now: 1000, leader: 2, term: 4 }));
+    const first = takeDueRequests(asking(), settings, context({ leader: 3, term: 5 }));
+    const earlier = takeDueRequests(first.asked, settings, context({ now: 1000, leader: 2, term: 4 }));
     expect(earlier.dispatches).toEqual([]);
-    const other = dispatched(first.asked, settings, context({ now: 1000, leader: 2, term: 9, cluster: 8 }));
+    const other = takeDueRequests(
+      first.asked,
+      settings,
+      context({ now: 1000, leader: 2, term: 9, cluster: 8 }),
+    );
     expect(other.dispatches).toEqual([]);
   });
 
   it('tries its contacts in turn while it knows no leader, and follows a redirect at once', () => {
     const contacts = [1, 2];
-    const first = dispatched(asking(), settings, context({ contacts, cluster: 0 }));
+    const first = takeDueRequests(asking(), settings, context({ contacts, cluster: 0 }));
     expect(first.dispatches).toMatchObject([{ to: 1, term: -1 }]);
-    const second = dispatched(first.asked, settings, context({ now: 1000, contacts, cluster: 0 }));
+    const second = takeDueRequests(first.asked, settings, context({ now: 1000, contacts, cluster: 0 }));
     expect(second.dispatches).toMatchObject([{ to: 2, term: -1 }]);
-    const hinted = redirected(
+    const hinted = onRedirect(
       second.asked,
       { ask: askOf(second.asked), leader: 4, term: 9, cluster: 7 },
       1500,
     );
-    const third = dispatched(hinted, settings, context({ now: 1500, contacts, cluster: 0 }));
+    const third = takeDueRequests(hinted, settings, context({ now: 1500, contacts, cluster: 0 }));
     expect(third.dispatches).toMatchObject([{ to: 4, term: 9, cluster: 7, firstLeader: 4 }]);
   });
 
@@ -66,16 +77,16 @@ describe('a node that forwards requests to the leader', () => {
     // Both leaders are the same node, which was re-elected and redirects requests addressed to its earlier
     // term.
     const own = { leader: 3, term: 5 };
-    let asked = dispatched(asking(), settings, context(own)).asked;
+    let asked = takeDueRequests(asking(), settings, context(own)).asked;
     for (const term of [8, 8, 8]) {
-      asked = redirected(asked, { ask: askOf(asked), leader: 3, term, cluster: 7 }, 10);
-      asked = dispatched(asked, settings, context({ ...own, now: 10 })).asked;
+      asked = onRedirect(asked, { ask: askOf(asked), leader: 3, term, cluster: 7 }, 10);
+      asked = takeDueRequests(asked, settings, context({ ...own, now: 10 })).asked;
       expect(asked.pending[0]).toMatchObject({ askedTerm: 8, retryAt: 1010 });
     }
   });
 
   it('limits the number of pending requests, and gives each a unique id', () => {
-    let asked: Asked<string> | null = NOTHING_ASKED;
+    let asked: ForwardingState<string> | null = NO_FORWARDED_REQUESTS;
     for (let at = 0; at < MAX_PENDING; at += 1) {
       if (asked !== null) asked = withRequest(asked, at, at, 'q', settings, context({}));
     }

@@ -1,7 +1,7 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 
 /** Timeout and retry interval for forwarding a request to the leader, in microseconds of local time. */
-export interface AskingSettings {
+export interface ForwardingSettings {
   /** The time within which the node responds to its client, with or without a leader (requirement S2.7). */
   readonly timeout: Micros;
   /** The interval between two attempts to reach the leader. */
@@ -9,7 +9,7 @@ export interface AskingSettings {
 }
 
 /** The node state that request forwarding reads. */
-export interface AskingContext {
+export interface ForwardingContext {
   readonly now: Micros;
   /** The incarnation of this process start: makes request ids unique across restarts. */
   readonly startIncarnation: number;
@@ -28,13 +28,13 @@ export interface AskingContext {
 }
 
 /** A client request that is being forwarded to the leader and has no response yet. */
-interface Pending<Question> {
+interface PendingForward<Payload> {
   /** The id of the client's request. The response echoes it together with `tag`. */
   readonly request: number;
   readonly tag: number;
   /** The unique id under which the request is forwarded. It is the same in every retry. */
   readonly ask: number;
-  readonly question: Question;
+  readonly question: Payload;
   /** The local time at which the request times out. */
   readonly deadline: Micros;
   readonly retryAt: Micros;
@@ -68,17 +68,17 @@ interface Pending<Question> {
 }
 
 /** The pending forwarded requests of a node. */
-export interface Asked<Question> {
+export interface ForwardingState<Payload> {
   /** Number of requests since this process started. */
   readonly count: number;
-  readonly pending: readonly Pending<Question>[];
+  readonly pending: readonly PendingForward<Payload>[];
 }
 
 /**
  * A forwarded request that is ready to be sent. It goes to the leader of `term`, or, if `term` is -1, to a
  * node that may know the leader.
  */
-interface Dispatch<Question> {
+interface OutgoingRequest<Payload> {
   readonly to: NodeId;
   readonly ask: number;
   readonly term: number;
@@ -86,14 +86,14 @@ interface Dispatch<Question> {
   readonly cluster: number;
   /** The first leader that was sent the request, possibly `to`; -1 for none. */
   readonly firstLeader: NodeId;
-  readonly question: Question;
+  readonly question: Payload;
 }
 
 /** The maximum number of forwarded requests that may be pending on one node. */
 export const MAX_PENDING = 16;
 
 /** The forwarding state of a node with no pending requests. */
-export const NOTHING_ASKED = { count: 0, pending: [] } as const;
+export const NO_FORWARDED_REQUESTS = { count: 0, pending: [] } as const;
 
 /**
  * The distance between consecutive ids of forwarded requests. An id is `incarnation + n * STRIDE`, with
@@ -103,16 +103,16 @@ const STRIDE = 2 ** 40;
 const STRIDES = 2 ** 13;
 
 /** Adds a pending request; null if too many are pending. */
-export function withRequest<Question>(
-  asked: Asked<Question>,
+export function withRequest<Payload>(
+  asked: ForwardingState<Payload>,
   request: number,
   tag: number,
-  question: Question,
-  settings: AskingSettings,
-  context: AskingContext,
-): Asked<Question> | null {
+  question: Payload,
+  settings: ForwardingSettings,
+  context: ForwardingContext,
+): ForwardingState<Payload> | null {
   if (asked.pending.length >= MAX_PENDING) return null;
-  const pending: Pending<Question> = {
+  const pending: PendingForward<Payload> = {
     request,
     tag,
     ask: context.startIncarnation + (asked.count % STRIDES) * STRIDE,
@@ -134,35 +134,35 @@ export function withRequest<Question>(
 }
 
 /** Returns the requests to send now, with their destinations, and schedules each for a retry one interval later. */
-export function dispatched<Question>(
-  asked: Asked<Question>,
-  settings: AskingSettings,
-  context: AskingContext,
-): { readonly asked: Asked<Question>; readonly dispatches: readonly Dispatch<Question>[] } {
+export function takeDueRequests<Payload>(
+  asked: ForwardingState<Payload>,
+  settings: ForwardingSettings,
+  context: ForwardingContext,
+): { readonly asked: ForwardingState<Payload>; readonly dispatches: readonly OutgoingRequest<Payload>[] } {
   if (!asked.pending.some((each) => isDue(each, context.now))) return { asked, dispatches: [] };
-  const dispatches: Dispatch<Question>[] = [];
+  const dispatches: OutgoingRequest<Payload>[] = [];
   const pending = asked.pending.map((each) => {
     if (!isDue(each, context.now)) return each;
-    const dispatch = destination(each, context);
+    const dispatch = chooseDestination(each, context);
     if (dispatch !== null) dispatches.push(dispatch);
-    return sent(each, dispatch, context.now + settings.retryInterval);
+    return recordSend(each, dispatch, context.now + settings.retryInterval);
   });
   return { asked: { count: asked.count, pending }, dispatches };
 }
 
-function isDue<Question>(pending: Pending<Question>, now: Micros): boolean {
+function isDue<Payload>(pending: PendingForward<Payload>, now: Micros): boolean {
   return pending.retryAt <= now && pending.succeededAt < 0;
 }
 
-function destination<Question>(
-  pending: Pending<Question>,
-  context: AskingContext,
-): Dispatch<Question> | null {
+function chooseDestination<Payload>(
+  pending: PendingForward<Payload>,
+  context: ForwardingContext,
+): OutgoingRequest<Payload> | null {
   const { ask, question, turn, hintedLeader, hintedTerm, hintedCluster } = pending;
-  const isHinted = hintedLeader >= 0 && isFor(pending, hintedCluster, hintedTerm);
+  const isHinted = hintedLeader >= 0 && mayReceive(pending, hintedCluster, hintedTerm);
   // A redirect to a later term wins over the known leader, which would return the same redirect forever.
   const isLater = isHinted && hintedCluster === context.cluster && hintedTerm > context.term;
-  if (!isLater && context.leader >= 0 && isFor(pending, context.cluster, context.term)) {
+  if (!isLater && context.leader >= 0 && mayReceive(pending, context.cluster, context.term)) {
     return toLeader(pending, context.leader, context.term, context.cluster);
   }
   // A redirect is used once: the next attempt looks up the leader again, so that a lost leader is not retried
@@ -172,12 +172,12 @@ function destination<Question>(
   return contact === undefined ? null : { to: contact, ask, term: -1, cluster: 0, firstLeader: -1, question };
 }
 
-function toLeader<Question>(
-  { ask, question, firstLeader }: Pending<Question>,
+function toLeader<Payload>(
+  { ask, question, firstLeader }: PendingForward<Payload>,
   leader: NodeId,
   term: number,
   cluster: number,
-): Dispatch<Question> {
+): OutgoingRequest<Payload> {
   return { to: leader, ask, term, cluster, firstLeader: firstLeader < 0 ? leader : firstLeader, question };
 }
 
@@ -185,16 +185,16 @@ function toLeader<Question>(
  * Returns whether the leader of this cluster and term may receive the request. It must belong to the same
  * cluster as the first leader tried, and its term must not be earlier than any already tried.
  */
-function isFor<Question>(pending: Pending<Question>, cluster: number, term: number): boolean {
+function mayReceive<Payload>(pending: PendingForward<Payload>, cluster: number, term: number): boolean {
   return (pending.cluster === 0 || pending.cluster === cluster) && term >= pending.askedTerm;
 }
 
 /** Records a send attempt: schedules the retry, clears the redirect and notes the leader that was tried. */
-function sent<Question>(
-  pending: Pending<Question>,
-  dispatch: Dispatch<Question> | null,
+function recordSend<Payload>(
+  pending: PendingForward<Payload>,
+  dispatch: OutgoingRequest<Payload> | null,
   retryAt: Micros,
-): Pending<Question> {
+): PendingForward<Payload> {
   const toContact = dispatch !== null && dispatch.term < 0;
   return {
     ...pending,
@@ -222,19 +222,19 @@ export interface Redirect {
 export function redirect<Kind extends string>(
   kind: Kind,
   ask: number,
-  { leader, term, cluster }: AskingContext,
+  { leader, term, cluster }: ForwardingContext,
 ): Redirect & { readonly kind: Kind } {
   return { kind, ask, leader, term, cluster };
 }
 
 /** Handles a redirect: the request is resent at once if the leader's term is later than any tried. */
-export function redirected<Question>(
-  asked: Asked<Question>,
+export function onRedirect<Payload>(
+  asked: ForwardingState<Payload>,
   { ask, leader, term, cluster }: Redirect,
   now: Micros,
-): Asked<Question> {
-  return altered(asked, ask, (each) => {
-    if (leader < 0 || !isFor(each, cluster, term) || each.succeededAt >= 0) return each;
+): ForwardingState<Payload> {
+  return updatePending(asked, ask, (each) => {
+    if (leader < 0 || !mayReceive(each, cluster, term) || each.succeededAt >= 0) return each;
     return {
       ...each,
       // A leader that was already tried waits for the retry interval, or two nodes that redirect to each other would
@@ -250,24 +250,24 @@ export function redirected<Question>(
 /**
  * Records that a leader has reported the success of a forwarded request, as of the configuration at `index`.
  */
-export function succeeded<Question>(
-  asked: Asked<Question>,
+export function recordSuccess<Payload>(
+  asked: ForwardingState<Payload>,
   ask: number,
   index: number,
   unchanged: boolean,
-): Asked<Question> {
-  return altered(asked, ask, (each) => ({
+): ForwardingState<Payload> {
+  return updatePending(asked, ask, (each) => ({
     ...each,
     succeededAt: Math.max(index, each.succeededAt),
     unchanged,
   }));
 }
 
-function altered<Question>(
-  asked: Asked<Question>,
+function updatePending<Payload>(
+  asked: ForwardingState<Payload>,
   ask: number,
-  alter: (pending: Pending<Question>) => Pending<Question>,
-): Asked<Question> {
+  alter: (pending: PendingForward<Payload>) => PendingForward<Payload>,
+): ForwardingState<Payload> {
   if (!asked.pending.some((each) => each.ask === ask)) return asked;
   const pending = asked.pending.map((each) => (each.ask === ask ? alter(each) : each));
   return { count: asked.count, pending };
@@ -277,21 +277,24 @@ function altered<Question>(
  * Returns the pending request to which a refusal from the leader of `term` applies, or undefined if the
  * request has completed or was since sent to a later leader.
  */
-export function refusedBy<Question>(
-  asked: Asked<Question>,
+export function findRefusedRequest<Payload>(
+  asked: ForwardingState<Payload>,
   ask: number,
   term: number,
-): Pending<Question> | undefined {
+): PendingForward<Payload> | undefined {
   return asked.pending.find((each) => each.ask === ask && each.askedTerm === term && each.succeededAt < 0);
 }
 
 /** Removes a completed request. */
-export function without<Question>(asked: Asked<Question>, ask: number): Asked<Question> {
+export function withoutRequest<Payload>(
+  asked: ForwardingState<Payload>,
+  ask: number,
+): ForwardingState<Payload> {
   return { count: asked.count, pending: asked.pending.filter((each) => each.ask !== ask) };
 }
 
 /** Whether success may be reported: this node's own configuration must already show the change (OpenZiti #2221). */
-function isVisible<Question>(pending: Pending<Question>, context: AskingContext): boolean {
+function isVisible<Payload>(pending: PendingForward<Payload>, context: ForwardingContext): boolean {
   if (pending.succeededAt < 0) return false;
   // A node outside that cluster never receives its configuration, so it does not wait.
   if (!context.isMember || context.cluster !== pending.cluster) return true;
@@ -302,25 +305,25 @@ function isVisible<Question>(pending: Pending<Question>, context: AskingContext)
  * Removes each pending request whose success is visible locally (`isDone`) or that has timed out, and calls
  * `respond` for it.
  */
-export function answered<Question>(
-  asked: Asked<Question>,
-  context: AskingContext,
-  answer: (pending: Pending<Question>, isDone: boolean) => void,
-): Asked<Question> {
-  let left = asked;
+export function completeRequests<Payload>(
+  asked: ForwardingState<Payload>,
+  context: ForwardingContext,
+  respond: (pending: PendingForward<Payload>, isDone: boolean) => void,
+): ForwardingState<Payload> {
+  let remaining = asked;
   for (const each of asked.pending) {
     const isDone = isVisible(each, context);
     if (!isDone && context.now < each.deadline) continue;
-    answer(each, isDone);
-    left = without(left, each.ask);
+    respond(each, isDone);
+    remaining = withoutRequest(remaining, each.ask);
   }
-  return left;
+  return remaining;
 }
 
 /** Returns the error code and detail for a forwarded request that timed out. */
-export function tooLate<Question>({
+export function timeoutError<Payload>({
   askedTerm,
-}: Pending<Question>): readonly [code: 'NO_LEADER' | 'TIMEOUT', found: string] {
+}: PendingForward<Payload>): readonly [code: 'NO_LEADER' | 'TIMEOUT', found: string] {
   return askedTerm < 0
     ? ['NO_LEADER', 'no leader was found in time']
     : ['TIMEOUT', 'the leader has not answered in time'];
@@ -329,7 +332,7 @@ export function tooLate<Question>({
 /**
  * Returns the local time of the next retry or timeout of a forwarded request, or `Infinity` if there is none.
  */
-export function askedDue<Question>(asked: Asked<Question>): Micros {
+export function nextForwardingDeadline<Payload>(asked: ForwardingState<Payload>): Micros {
   let due = Infinity;
   for (const each of asked.pending) {
     due = Math.min(due, each.deadline, each.succeededAt < 0 ? each.retryAt : Infinity);
@@ -338,14 +341,14 @@ export function askedDue<Question>(asked: Asked<Question>): Micros {
 }
 
 /** The node that forwarded a request, and its id for that request. */
-export interface Asker {
+export interface Requester {
   readonly from: NodeId;
   readonly ask: number;
 }
 
 /** A response that a leader has sent. */
-interface Given<Answer> extends Asker {
-  readonly answer: Answer;
+interface CachedResponse<Response> extends Requester {
+  readonly answer: Response;
 }
 
 /**
@@ -353,33 +356,33 @@ interface Given<Answer> extends Asker {
  * not run again, which might undo an operator's later change. Requests for an earlier term are not accepted at all:
  * each carries the term of the leader it was addressed to.
  */
-export interface Answers<Answer> {
+export interface ResponseCache<Response> {
   readonly term: number;
-  readonly given: readonly Given<Answer>[];
+  readonly given: readonly CachedResponse<Response>[];
 }
 
-const MAX_GIVEN = 64;
+const MAX_CACHED_RESPONSES = 64;
 
 /** The empty response cache. */
-export const NO_ANSWERS = { term: -1, given: [] } as const;
+export const EMPTY_RESPONSE_CACHE = { term: -1, given: [] } as const;
 
 /** Adds a response sent in `term` to the cache. */
-export function withAnswer<Answer>(
-  answers: Answers<Answer>,
+export function withCachedResponse<Response>(
+  cache: ResponseCache<Response>,
   term: number,
-  given: Given<Answer>,
-): Answers<Answer> {
-  const before = answers.term === term ? answers.given : [];
-  return { term, given: [...before.slice(before.length < MAX_GIVEN ? 0 : 1), given] };
+  entry: CachedResponse<Response>,
+): ResponseCache<Response> {
+  const before = cache.term === term ? cache.given : [];
+  return { term, given: [...before.slice(before.length < MAX_CACHED_RESPONSES ? 0 : 1), entry] };
 }
 
 /** Returns the response that was cached for this request in `term`, if there is one. */
-export function answerTo<Answer>(
-  answers: Answers<Answer>,
+export function cachedResponse<Response>(
+  cache: ResponseCache<Response>,
   term: number,
   from: NodeId,
   ask: number,
-): Answer | undefined {
-  if (answers.term !== term) return undefined;
-  return answers.given.find((each) => each.from === from && each.ask === ask)?.answer;
+): Response | undefined {
+  if (cache.term !== term) return undefined;
+  return cache.given.find((each) => each.from === from && each.ask === ask)?.answer;
 }

@@ -37,10 +37,10 @@ export function parseAddress(text: string): ParsedAddress {
   const written = text.slice(first + 1, last);
   const bracketed = written.startsWith('[') && written.endsWith(']');
   const host = bracketed ? written.slice(1, -1) : written;
-  const wrong = bracketed ? wrongWithIpv6(host) : wrongWithHost(host);
-  return wrong === null
+  const error = bracketed ? ipv6Error(host) : hostError(host);
+  return error === null
     ? { kind: 'address', address: { scheme, host, port: Number(port) } }
-    : malformed(wrong);
+    : malformed(error);
 }
 
 /** The canonical string of an address. */
@@ -57,23 +57,24 @@ function malformed(reason: string): ParsedAddress {
   return { kind: 'malformed', reason };
 }
 
-function wrongWithHost(host: string): string | null {
+function hostError(host: string): string | null {
   if (host.includes(':')) return `expected an IPv6 address in brackets, found '${host}'`;
   if (host.length === 0 || host.length > NAME_LENGTH_MAX) return 'expected a host of 1 to 253 characters';
   const labels = host.split('.');
-  const strange = labels.find((label) => !LABEL.test(label));
-  if (strange !== undefined) return `expected a host name in lower case, found the label '${strange}'`;
+  const invalidLabel = labels.find((label) => !LABEL.test(label));
+  if (invalidLabel !== undefined)
+    return `expected a host name in lower case, found the label '${invalidLabel}'`;
   // A host that ends in a number must be an IPv4 address (URL standard, "ends in a number").
   if (!/^[0-9]+$/.test(labels.at(-1) ?? '')) return null;
   const octets = labels.every((label) => DECIMAL.test(label) && label.length <= 3 && Number(label) <= 255);
   return labels.length === 4 && octets ? null : `expected four numbers from 0 to 255, found '${host}'`;
 }
 
-function wrongWithIpv6(host: string): string | null {
+function ipv6Error(host: string): string | null {
   const groups = ipv6Groups(host);
   if (groups === null) return `expected an IPv6 address, found '${host}'`;
-  const spelt = ipv6Text(groups);
-  return spelt === host ? null : `expected '${spelt}' for the IPv6 address '${host}'`;
+  const canonical = ipv6Text(groups);
+  return canonical === host ? null : `expected '${canonical}' for the IPv6 address '${host}'`;
 }
 
 /** The eight groups of an IPv6 address; null if malformed. Dotted and zoned forms are not accepted. */

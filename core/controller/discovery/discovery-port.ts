@@ -26,7 +26,7 @@ export interface Hello extends Introduction {
 }
 
 /** Response to a hello. Its contacts are only hints, trusted once those nodes respond themselves. */
-export interface HelloAnswer extends Introduction {
+export interface HelloResponse extends Introduction {
   readonly kind: 'hello-answer';
   readonly contacts: readonly Hint[];
 }
@@ -48,7 +48,7 @@ export interface Register {
 }
 
 /** Response to a lookup; may be stale, partial, empty or wrong. */
-export interface LookupAnswer {
+export interface LookupResponse {
   readonly kind: 'lookup-answer';
   readonly contacts: readonly Hint[];
 }
@@ -61,7 +61,7 @@ export interface Hint {
 }
 
 /** Discovery messages between nodes and lookup services. */
-export type DiscoveryMessage = Hello | HelloAnswer | Lookup | LookupAnswer | Register;
+export type DiscoveryMessage = Hello | HelloResponse | Lookup | LookupResponse | Register;
 
 /**
  * The discovery settings, which are a node's only cluster settings (requirement S0.1). They specify where to

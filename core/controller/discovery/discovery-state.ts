@@ -2,7 +2,7 @@ import type { Micros, NodeId } from '../../process/process.ts';
 import type { Contact, DiscoveryContext, ContactRefusal } from './discovery-port.ts';
 
 /** An entry in the table of discovered nodes. */
-export interface Known {
+export interface DiscoveredNode {
   readonly node: NodeId;
   /** The node's self-reported identity while it responds; null for a node known only from hints. */
   readonly contact: Contact | null;
@@ -17,7 +17,7 @@ export interface Known {
 /** State of peer discovery. Volatile: after a crash it restarts from the seeds in the settings. */
 export interface DiscoveryState {
   /** The table of discovered nodes, sorted by node id. It always includes the seeds. */
-  readonly known: readonly Known[];
+  readonly known: readonly DiscoveredNode[];
   /** Rounds of hellos since the search began. */
   readonly sweeps: number;
   /** The next backoff delay. */
@@ -54,12 +54,15 @@ const CONTACT_MISSES = 3;
 const FORGET_MISSES = 6;
 
 /** Counts a miss for every node before a round of hellos. A silent node first loses its contact, then its entry. */
-export function dropSilent(known: readonly Known[], context: DiscoveryContext): readonly Known[] {
-  const next: Known[] = [];
+export function dropSilent(
+  known: readonly DiscoveredNode[],
+  context: DiscoveryContext,
+): readonly DiscoveredNode[] {
+  const next: DiscoveredNode[] = [];
   for (const { node, contact, missed, refused } of known) {
     if (missed >= FORGET_MISSES && !context.settings.seeds.includes(node)) continue;
-    const there = missed < CONTACT_MISSES;
-    next.push({ node, contact: there ? contact : null, missed: missed + 1, refused });
+    const isResponsive = missed < CONTACT_MISSES;
+    next.push({ node, contact: isResponsive ? contact : null, missed: missed + 1, refused });
   }
   return next;
 }
@@ -68,16 +71,20 @@ export function dropSilent(known: readonly Known[], context: DiscoveryContext): 
  * Adds or updates a node in the discovery table. If the table is full, a contact replaces an unresponsive
  * node.
  */
-export function withKnown(state: DiscoveryState, entry: Known, context: DiscoveryContext): DiscoveryState {
+export function withDiscoveredNode(
+  state: DiscoveryState,
+  entry: DiscoveredNode,
+  context: DiscoveryContext,
+): DiscoveryState {
   const index = state.known.findIndex(({ node }) => node === entry.node);
-  const known = index < 0 ? inserted(state.known, entry, context) : state.known.with(index, entry);
+  const known = index < 0 ? insertNode(state.known, entry, context) : state.known.with(index, entry);
   return known === state.known ? state : { ...state, known };
 }
 
 /** Adds a node from a hint; returns the same state if the node is known or the table is full. */
 export function withHint(state: DiscoveryState, node: NodeId, context: DiscoveryContext): DiscoveryState {
   if (node === context.self.node || state.known.some((each) => each.node === node)) return state;
-  return withKnown(state, { node, contact: null, missed: 1, refused: null }, context);
+  return withDiscoveredNode(state, { node, contact: null, missed: 1, refused: null }, context);
 }
 
 /**
@@ -89,26 +96,30 @@ export function withMember(state: DiscoveryState, node: NodeId, context: Discove
   if (entry === undefined) return withHint(state, node, context);
   if (entry.missed < FORGET_MISSES) return state;
   const { contact, refused } = entry;
-  return withKnown(state, { node, contact, missed: FORGET_MISSES - 1, refused }, context);
+  return withDiscoveredNode(state, { node, contact, missed: FORGET_MISSES - 1, refused }, context);
 }
 
-function inserted(known: readonly Known[], entry: Known, context: DiscoveryContext): readonly Known[] {
+function insertNode(
+  known: readonly DiscoveredNode[],
+  entry: DiscoveredNode,
+  context: DiscoveryContext,
+): readonly DiscoveredNode[] {
   const others = known.filter(({ node }) => !context.settings.seeds.includes(node));
-  let room = known;
+  let kept = known;
   if (others.length >= KNOWN_MAX) {
-    const least = leastLikely(others);
+    const worst = leastResponsive(others);
     // A hinted node replaces neither a responding node nor one that was tried only once.
-    if (least === null || (entry.contact === null && least.missed < 2)) return known;
-    room = known.filter((each) => each !== least);
+    if (worst === null || (entry.contact === null && worst.missed < 2)) return known;
+    kept = known.filter((each) => each !== worst);
   }
-  return [...room, entry].sort((a, b) => a.node - b.node);
+  return [...kept, entry].sort((a, b) => a.node - b.node);
 }
 
 /** The unresponsive node with the most unanswered hellos. */
-function leastLikely(known: readonly Known[]): Known | null {
-  let least: Known | null = null;
+function leastResponsive(known: readonly DiscoveredNode[]): DiscoveredNode | null {
+  let worst: DiscoveredNode | null = null;
   for (const each of known) {
-    if (each.contact === null && (least === null || each.missed > least.missed)) least = each;
+    if (each.contact === null && (worst === null || each.missed > worst.missed)) worst = each;
   }
-  return least;
+  return worst;
 }

@@ -15,7 +15,7 @@ describe('discovery', () => {
       [8, 'hello'],
       [9, 'register'],
     ]);
-    deployment.pass(SECOND);
+    deployment.advance(SECOND);
     expect(sentTo(deployment, 9)).toEqual(['register', 'register', 'lookup']);
   });
 
@@ -29,7 +29,7 @@ describe('discovery', () => {
 
   it('retries a seed forever, with a delay no longer than the configured maximum (#1523)', () => {
     const deployment = new Deployment([settings({ seeds: [7] })]).start(0);
-    deployment.pass(24 * 3600 * SECOND);
+    deployment.advance(24 * 3600 * SECOND);
     const asked = deployment.sent.filter(({ to }) => to === 7).map(({ due }) => due);
     const gaps = asked.slice(1).map((at, i) => at - (asked[i] ?? 0));
     expect(Math.max(...gaps)).toBeLessThanOrEqual(16 * SECOND + 0.2 * SECOND);
@@ -40,16 +40,16 @@ describe('discovery', () => {
 
   it('finds a seed that starts an hour late, within one maximum retry delay (#1523)', () => {
     const deployment = new Deployment([settings({ seeds: [1] }), settings({})]).start(0);
-    deployment.pass(3600 * SECOND);
-    deployment.start(1).pass(17 * SECOND);
+    deployment.advance(3600 * SECOND);
+    deployment.start(1).advance(17 * SECOND);
     expect(deployment.contacts(0).map(({ node }) => node)).toEqual([1]);
   });
 
   it('resets its retry delay when a new node appears', () => {
     const deployment = new Deployment([settings({ seeds: [7] }), settings({})]).start(0);
-    deployment.pass(600 * SECOND);
+    deployment.advance(600 * SECOND);
     const { length } = deployment.sent;
-    deployment.receive(0, 1, hello(1)).pass(4 * SECOND);
+    deployment.receive(0, 1, hello(1)).advance(4 * SECOND);
     expect(deployment.sent.slice(length).filter(({ to }) => to === 7).length).toBeGreaterThan(1);
   });
 
@@ -57,7 +57,7 @@ describe('discovery', () => {
     const seeds = settings({ seeds: [0] });
     const deployment = new Deployment([settings({}), seeds, seeds, seeds]);
     for (const { id } of deployment.members) deployment.start(id);
-    deployment.pass(5 * SECOND);
+    deployment.advance(5 * SECOND);
     for (const { id } of deployment.members) {
       expect(deployment.contacts(id).map(({ node }) => node)).toEqual(
         [0, 1, 2, 3].filter((node) => node !== id),
@@ -71,15 +71,15 @@ describe('discovery', () => {
     deployment
       .start(0)
       .start(1)
-      .rest(1)
-      .pass(10 * SECOND);
+      .stopSearch(1)
+      .advance(10 * SECOND);
     const [first, ...more] = deployment.member(0).joined;
     expect(first).toEqual({ node: 1, address: addressOf(1), incarnation: 1001, cluster: 77 });
     expect(more.length).toBeGreaterThan(1);
     deployment.member(0).cluster = 77;
-    deployment.pass(40 * SECOND);
+    deployment.advance(40 * SECOND);
     const { length } = deployment.sent;
-    deployment.pass(600 * SECOND);
+    deployment.advance(600 * SECOND);
     expect(deployment.sent.length).toBe(length);
   });
 
@@ -90,7 +90,7 @@ describe('discovery', () => {
       settings({}),
     ]);
     for (const { id } of deployment.members) deployment.start(id);
-    deployment.pass(60 * SECOND);
+    deployment.advance(60 * SECOND);
     expect(deployment.contacts(0).map(({ node }) => node)).toEqual([2]);
     expect(deployment.contacts(1)).toEqual([]);
     expect(deployment.notes.filter(({ by }) => by === 0)).toEqual([
@@ -155,7 +155,7 @@ describe('discovery', () => {
     deployment
       .start(0)
       .start(1)
-      .pass(600 * SECOND);
+      .advance(600 * SECOND);
     expect(deployment.member(0).running?.discovery.known.length).toBeLessThanOrEqual(64);
     expect(deployment.contacts(0).map(({ node }) => node)).toEqual([1]);
   });
@@ -166,12 +166,12 @@ describe('discovery', () => {
       .start(0)
       .start(1)
       .start(2)
-      .pass(5 * SECOND);
+      .advance(5 * SECOND);
     expect(deployment.contacts(0).map(({ node }) => node)).toEqual([1, 2]);
     deployment
       .stop(1)
       .stop(2)
-      .pass(600 * SECOND);
+      .advance(600 * SECOND);
     expect(deployment.contacts(0)).toEqual([]);
     expect(deployment.member(0).running?.discovery.known.map(({ node }) => node)).toEqual([1]);
   });
@@ -181,17 +181,17 @@ describe('discovery', () => {
     deployment.member(0).cluster = deployment.member(1).cluster = 77;
     const lookups = (): number => sentTo(deployment, 9).filter((kind) => kind === 'lookup').length;
     const greetings = (): number => sentTo(deployment, 1).filter((kind) => kind === 'hello').length;
-    deployment.start(0).start(1).rest(0).rest(1);
-    deployment.pass(60 * SECOND);
+    deployment.start(0).start(1).stopSearch(0).stopSearch(1);
+    deployment.advance(60 * SECOND);
     const before = { lookups: lookups(), greetings: greetings() };
-    deployment.rediscover(0).pass(60 * SECOND);
+    deployment.rediscover(0).advance(60 * SECOND);
     expect(greetings()).toBeGreaterThan(before.greetings + 4);
     expect(lookups()).toBeGreaterThan(before.lookups + 3);
     expect(deployment.contacts(0).map(({ node }) => node)).toEqual([1]);
     expect(deployment.member(0).joined).toEqual([]);
-    deployment.rest(0).pass(40 * SECOND);
+    deployment.stopSearch(0).advance(40 * SECOND);
     const after = { lookups: lookups(), greetings: greetings() };
-    deployment.pass(600 * SECOND);
+    deployment.advance(600 * SECOND);
     expect({ lookups: lookups(), greetings: greetings() }).toEqual(after);
   });
 
@@ -202,12 +202,12 @@ describe('discovery', () => {
       .start(0)
       .start(1)
       .start(2)
-      .rest(0)
-      .rest(1)
-      .rest(2)
-      .pass(60 * SECOND);
+      .stopSearch(0)
+      .stopSearch(1)
+      .stopSearch(2)
+      .advance(60 * SECOND);
     expect(deployment.contacts(0)).toEqual([]);
-    deployment.rediscover(0, [0, 1, 2]).pass(SECOND);
+    deployment.rediscover(0, [0, 1, 2]).advance(SECOND);
     expect(deployment.contacts(0).map(({ node }) => node)).toEqual([1, 2]);
   });
 
@@ -218,7 +218,7 @@ describe('discovery', () => {
     deployment.start(0).rediscover(0, [0, 1, 2]);
     const missed = (): number =>
       deployment.member(0).running?.discovery.known.find(({ node }) => node === 1)?.missed ?? -1;
-    for (let waited = 0; missed() < toForget && waited < 100; waited += 1) deployment.pass(SECOND);
+    for (let waited = 0; missed() < toForget && waited < 100; waited += 1) deployment.advance(SECOND);
     expect(missed()).toBe(toForget);
     const before = sentTo(deployment, 1).length;
     deployment.rediscover(0, [0, 1, 2]);
@@ -230,8 +230,8 @@ describe('discovery', () => {
     deployment.member(0).cluster = 77;
     deployment
       .start(0)
-      .rest(0)
-      .pass(3600 * SECOND);
+      .stopSearch(0)
+      .advance(3600 * SECOND);
     const entered = deployment.sent.filter(({ message }) => message.kind === 'register');
     const gaps = entered.slice(1).map(({ due }, i) => due - (entered[i]?.due ?? 0));
     expect(Math.max(...gaps)).toBeLessThanOrEqual(16 * SECOND + 0.2 * SECOND);

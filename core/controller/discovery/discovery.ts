@@ -5,14 +5,14 @@ import type {
   DiscoveryMessage,
   DiscoveryOutbox,
   Hello,
-  HelloAnswer,
+  HelloResponse,
   Hint,
   Introduction,
   Register,
   ContactRefusal,
 } from './discovery-port.ts';
-import { dropSilent, withHint, withKnown, withMember } from './discovery-state.ts';
-import type { DiscoveryState, Known } from './discovery-state.ts';
+import { dropSilent, withHint, withDiscoveredNode, withMember } from './discovery-state.ts';
+import type { DiscoveryState, DiscoveredNode } from './discovery-state.ts';
 import { isAddress, parseAddress } from './address.ts';
 
 /** The maximum number of contacts listed in a hello response. */
@@ -26,7 +26,7 @@ export function startDiscovery(context: DiscoveryContext, out: DiscoveryOutbox):
   const known = [...new Set(context.settings.seeds)]
     .filter((node) => node !== context.self.node)
     .sort((a, b) => a - b)
-    .map((node): Known => ({ node, contact: null, missed: 0, refused: null }));
+    .map((node): DiscoveredNode => ({ node, contact: null, missed: 0, refused: null }));
   const repairing = context.self.cluster !== 0;
   return search({ known, sweeps: 0, wait: context.settings.retry.min, repairing }, context, out);
 }
@@ -35,7 +35,7 @@ export function startDiscovery(context: DiscoveryContext, out: DiscoveryOutbox):
  * Timer handler: sends another round of hellos while searching. Seeds are retried forever (#1523). A node that is not
  * searching still renews its registry entries.
  */
-export function discoveryDue(
+export function onDiscoveryTimer(
   state: DiscoveryState,
   context: DiscoveryContext,
   out: DiscoveryOutbox,
@@ -82,7 +82,7 @@ export function onDiscoveryMessage(
     case 'hello':
       return onHello(state, from, message, context, out);
     case 'hello-answer':
-      return onHelloAnswer(state, from, message, context, out);
+      return onHelloResponse(state, from, message, context, out);
     case 'lookup':
     case 'register':
       return state;
@@ -108,10 +108,10 @@ function onHello(
   return onIntroduction(state, from, message, refused, context, out);
 }
 
-function onHelloAnswer(
+function onHelloResponse(
   state: DiscoveryState,
   from: NodeId,
-  message: HelloAnswer,
+  message: HelloResponse,
   context: DiscoveryContext,
   out: DiscoveryOutbox,
 ): DiscoveryState {
@@ -125,7 +125,7 @@ function onHelloAnswer(
 function onIntroduction(
   state: DiscoveryState,
   from: NodeId,
-  message: Hello | HelloAnswer,
+  message: Hello | HelloResponse,
   refused: ContactRefusal | null,
   context: DiscoveryContext,
   out: DiscoveryOutbox,
@@ -133,16 +133,20 @@ function onIntroduction(
   const before = state.known.find(({ node }) => node === from);
   if (refused !== null) {
     if (before?.refused === refused) return state;
-    const sentence = sentenceOf(refused, from, message, context.settings.deployment);
-    out.note({ kind: 'contact-refused', node: from, code: refused, message: sentence });
-    return withKnown(state, { node: from, contact: null, missed: before?.missed ?? 0, refused }, context);
+    const description = describeRefusal(refused, from, message, context.settings.deployment);
+    out.note({ kind: 'contact-refused', node: from, code: refused, message: description });
+    return withDiscoveredNode(
+      state,
+      { node: from, contact: null, missed: before?.missed ?? 0, refused },
+      context,
+    );
   }
   const { address, incarnation, cluster } = message;
   const contact: Contact = { node: from, address, incarnation, cluster };
   if (cluster !== 0 && before?.contact?.cluster !== cluster) noteRival(state, contact, context, out);
-  const held = withKnown(state, { node: from, contact, missed: 0, refused: null }, context);
-  const isNews = before?.contact?.incarnation !== incarnation && isSearching(state, context);
-  const next = isNews ? resetBackoff(held, context, out) : held;
+  const updated = withDiscoveredNode(state, { node: from, contact, missed: 0, refused: null }, context);
+  const isNewNode = before?.contact?.incarnation !== incarnation && isSearching(state, context);
+  const next = isNewNode ? resetBackoff(updated, context, out) : updated;
   out.contacted(contact);
   if (cluster !== 0 && context.self.cluster === 0) out.joinThrough(contact);
   return next;
@@ -175,13 +179,13 @@ function onHints(
     // The start rotates, so that each hint gets its turn when there are more than the table holds.
     const hint = hints[(state.sweeps * HINTS_MAX + i) % hints.length];
     if (hint === undefined) continue;
-    const wrong = wrongWithHint(hint, context);
-    if (wrong === null) {
+    const error = hintError(hint, context);
+    if (error === null) {
       const before = next;
       next = withHint(next, hint.node, context);
       if (next !== before) out.send(hint.node, helloOf(context));
     } else {
-      if (count === 0) first = wrong;
+      if (count === 0) first = error;
       count += 1;
     }
   }
@@ -253,26 +257,32 @@ const NODE_MAX = 65_535;
 function refusalOf(
   state: DiscoveryState,
   from: NodeId,
-  said: Introduction,
+  introduction: Introduction,
   context: DiscoveryContext,
 ): ContactRefusal | null {
-  if (said.deployment !== context.settings.deployment) return 'OTHER_DEPLOYMENT';
-  if (!isAddress(said.address)) return 'MALFORMED_ADDRESS';
-  if (!isNumber(said.incarnation, 1) || !isNumber(said.cluster, 0)) return 'MALFORMED_IDENTITY';
+  if (introduction.deployment !== context.settings.deployment) return 'OTHER_DEPLOYMENT';
+  if (!isAddress(introduction.address)) return 'MALFORMED_ADDRESS';
+  if (!isIntegerAtLeast(introduction.incarnation, 1) || !isIntegerAtLeast(introduction.cluster, 0))
+    return 'MALFORMED_IDENTITY';
   const taken =
-    said.address === context.self.address ||
-    state.known.some(({ node, contact }) => node !== from && contact?.address === said.address);
+    introduction.address === context.self.address ||
+    state.known.some(({ node, contact }) => node !== from && contact?.address === introduction.address);
   return taken ? 'ADDRESS_TAKEN' : null;
 }
 
 /** Returns the log message for a rejected introduction, with the cause and the fix. */
-function sentenceOf(code: ContactRefusal, from: NodeId, said: Introduction, deployment: string): string {
-  const who = `node ${String(from)} at '${said.address}'`;
+function describeRefusal(
+  code: ContactRefusal,
+  from: NodeId,
+  introduction: Introduction,
+  deployment: string,
+): string {
+  const who = `node ${String(from)} at '${introduction.address}'`;
   switch (code) {
     case 'OTHER_DEPLOYMENT':
-      return `${who} belongs to the deployment '${said.deployment}', not to '${deployment}': correct the seeds, or its deployment`;
+      return `${who} belongs to the deployment '${introduction.deployment}', not to '${deployment}': correct the seeds, or its deployment`;
     case 'MALFORMED_ADDRESS': {
-      const parsed = parseAddress(said.address);
+      const parsed = parseAddress(introduction.address);
       return `${who} has a malformed address: ${parsed.kind === 'malformed' ? parsed.reason : ''}`;
     }
     case 'MALFORMED_IDENTITY':
@@ -283,15 +293,15 @@ function sentenceOf(code: ContactRefusal, from: NodeId, said: Introduction, depl
 }
 
 /** Returns the reason why a hint is invalid, or null if the hinted node is worth contacting. */
-function wrongWithHint(hint: Hint, context: DiscoveryContext): string | null {
+function hintError(hint: Hint, context: DiscoveryContext): string | null {
   const { node, address, deployment } = hint;
-  if (!isNumber(node, 0) || node > NODE_MAX) return `'${String(node)}' is no node`;
+  if (!isIntegerAtLeast(node, 0) || node > NODE_MAX) return `'${String(node)}' is no node`;
   if (deployment !== context.settings.deployment)
     return `'${address}' belongs to the deployment '${deployment}'`;
   const parsed = parseAddress(address);
   return parsed.kind === 'malformed' ? `'${address}' is malformed: ${parsed.reason}` : null;
 }
 
-function isNumber(value: number, least: number): boolean {
-  return Number.isSafeInteger(value) && value >= least;
+function isIntegerAtLeast(value: number, min: number): boolean {
+  return Number.isSafeInteger(value) && value >= min;
 }

@@ -9,7 +9,7 @@ export type {
   DiscoverySettings,
 } from './discovery-port.ts';
 export {
-  discoveryDue,
+  onDiscoveryTimer,
   onDiscoveryMessage,
   restartSearch,
   stopSearching,

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isUndecided } from '../founding/index.ts';
-import { Chance } from '../founding/testing/chance.ts';
+import { SeededRandom } from '../founding/testing/chance.ts';
 import type { Hint } from './index.ts';
 import { addressOf, Deployment, settings } from './testing/deployment.ts';
 
@@ -17,7 +17,7 @@ function hint(node: number): Hint {
  * Returns a misleading lookup result, with missing, foreign or departed nodes, wrong addresses, or the
  * requester itself.
  */
-function misleading(chance: Chance, nodes: number, asker: number): readonly Hint[] {
+function misleading(chance: SeededRandom, nodes: number, asker: number): readonly Hint[] {
   const hints: Hint[] = [];
   for (let node = 0; node < nodes; node += 1) {
     const dice = chance.below(8);
@@ -44,7 +44,7 @@ describe('nodes that start in any order (S0.5, forms)', () => {
     fc.assert(
       fc.property(shape, ({ founders, spare, seed, seeded, gaps }) => {
         const nodes = Math.min(founders + spare, 2 * founders - 1);
-        const chance = new Chance(seed);
+        const chance = new SeededRandom(seed);
         // Either all nodes have the same seed, which may start last, or they rely on the lookup services
         // alone.
         const hub = chance.below(nodes);
@@ -61,18 +61,18 @@ describe('nodes that start in any order (S0.5, forms)', () => {
         const order = deployment.members.map(({ id }) => ({ id, rank: chance.below(1000) }));
         order.sort((a, b) => a.rank - b.rank);
         for (const [index, { id }] of order.entries()) {
-          deployment.pass((gaps[index] ?? 0) * SECOND);
+          deployment.advance((gaps[index] ?? 0) * SECOND);
           deployment.start(id);
           if (index > 0 && chance.below(3) === 0) {
             const other = order[chance.below(index)]?.id ?? id;
-            deployment.stop(other).pass(chance.below(5) * SECOND);
+            deployment.stop(other).advance(chance.below(5) * SECOND);
             deployment.start(other);
           }
         }
         // From now on, every lookup result includes all real nodes, besides any false hints.
         truthful = true;
         const done = (): boolean => {
-          const charter = deployment.witness.charters()[0];
+          const charter = deployment.witness.chosenConfigurations()[0];
           if (charter === undefined) return false;
           return deployment.members.every(
             ({ cluster, joined, running }) =>
@@ -81,7 +81,7 @@ describe('nodes that start in any order (S0.5, forms)', () => {
               (cluster === charter.cluster || joined.some((contact) => contact.cluster === charter.cluster)),
           );
         };
-        expect(deployment.pass(120 * SECOND, done)).toBe(true);
+        expect(deployment.advance(120 * SECOND, done)).toBe(true);
         const clusters = new Set(
           deployment.members.map(({ cluster }) => cluster).filter((each) => each !== 0),
         );
@@ -102,9 +102,9 @@ describe('nodes that start in any order (S0.5, forms)', () => {
     deployment
       .start(0)
       .start(1)
-      .pass(3600 * SECOND);
-    expect(deployment.witness.charters()).toEqual([]);
-    deployment.start(2).pass(30 * SECOND);
+      .advance(3600 * SECOND);
+    expect(deployment.witness.chosenConfigurations()).toEqual([]);
+    deployment.start(2).advance(30 * SECOND);
     expect(deployment.members.map(({ cluster }) => cluster !== 0)).toEqual([true, true, true]);
   });
 
@@ -116,16 +116,16 @@ describe('nodes that start in any order (S0.5, forms)', () => {
       deployment.loses = (_, message) => message.kind === 'founding-chosen';
       for (const { id } of deployment.members) deployment.start(id);
       const isFounded = ({ cluster }: { readonly cluster: number }): boolean => cluster !== 0;
-      expect(deployment.pass(60 * SECOND, () => deployment.members.some(isFounded))).toBe(true);
+      expect(deployment.advance(60 * SECOND, () => deployment.members.some(isFounded))).toBe(true);
       const knew = deployment.members.findIndex(isFounded);
       // This is long enough for the other nodes to see that a cluster exists, and to wait for it.
-      deployment.pass(10 * SECOND);
+      deployment.advance(10 * SECOND);
       const others = deployment.members.filter(({ id }) => id !== knew);
       if (others.every(({ joined, cluster }) => joined.length > 0 && cluster === 0)) waited += 1;
       deployment.stop(knew).loses = () => false;
-      const charter = deployment.witness.charters()[0];
+      const charter = deployment.witness.chosenConfigurations()[0];
       const founder = others.find(({ id }) => charter?.founders.some(({ node }) => node === id));
-      expect(deployment.pass(300 * SECOND, () => founder?.cluster === charter?.cluster)).toBe(true);
+      expect(deployment.advance(300 * SECOND, () => founder?.cluster === charter?.cluster)).toBe(true);
     }
     expect(waited).toBeGreaterThan(10);
   });

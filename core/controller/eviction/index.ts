@@ -6,6 +6,6 @@ export type {
   EvictionSettings,
   EvictionState,
 } from './eviction.ts';
-export { introduced, lastHeard, sighted } from './sighting.ts';
-export { SIGHTING_GRAIN } from './last-contact.ts';
-export type { Sighting } from './last-contact.ts';
+export { recordNewMembers, lastContactTime, recordContact } from './sighting.ts';
+export { CONTACT_RESOLUTION } from './last-contact.ts';
+export type { LastContact } from './last-contact.ts';

@@ -1,7 +1,7 @@
 import type { Micros } from '../../process/process.ts';
 
 /** Last-contact record of a node id: which disk incarnation sent a message, and at what local time. */
-export interface Sighting {
+export interface LastContact {
   /** The disk incarnation of the last message. */
   readonly disk: number;
   readonly at: Micros;
@@ -17,4 +17,4 @@ export interface Sighting {
  * Resolution of last-contact times: a younger record is not updated, so that not every message changes the state.
  * Evictions wait this much longer.
  */
-export const SIGHTING_GRAIN: Micros = 1_000_000;
+export const CONTACT_RESOLUTION: Micros = 1_000_000;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { ticketNumber } from '../joining/incarnation.ts';
 import type { ControllerMessage } from '../message.ts';
-import { introduced, lastHeard, sighted, SIGHTING_GRAIN } from './index.ts';
+import { recordNewMembers, lastContactTime, recordContact, CONTACT_RESOLUTION } from './index.ts';
 
 const DISK = 77;
 const MEMBER = ticketNumber(DISK, 1);
@@ -26,7 +26,7 @@ const hello = (incarnation: number): ControllerMessage => {
 describe("a leader's last-contact record of a node (S0.4)", () => {
   it('is updated by a message of any kind', () => {
     for (const message of [vote(MEMBER), nameless, hello(DISK)]) {
-      expect(sighted([], 2, message, MEMBER, 5_000_000)[2]).toEqual({
+      expect(recordContact([], 2, message, MEMBER, 5_000_000)[2]).toEqual({
         disk: DISK,
         at: 5_000_000,
         formerDisk: -1,
@@ -36,31 +36,31 @@ describe("a leader's last-contact record of a node (S0.4)", () => {
   });
 
   it('is not updated again until its time resolution has passed', () => {
-    const first = sighted([], 0, nameless, MEMBER, 0);
-    expect(sighted(first, 0, nameless, MEMBER, SIGHTING_GRAIN - 1)).toBe(first);
-    expect(sighted(first, 0, nameless, MEMBER, SIGHTING_GRAIN)[0]?.at).toBe(SIGHTING_GRAIN);
+    const first = recordContact([], 0, nameless, MEMBER, 0);
+    expect(recordContact(first, 0, nameless, MEMBER, CONTACT_RESOLUTION - 1)).toBe(first);
+    expect(recordContact(first, 0, nameless, MEMBER, CONTACT_RESOLUTION)[0]?.at).toBe(CONTACT_RESOLUTION);
   });
 
   it('tracks a new disk separately when the node returns with one, whatever its incarnation number', () => {
     for (const next of [DISK + 13, DISK - 13]) {
-      const before = sighted([], 0, vote(MEMBER), MEMBER, 0);
-      const after = sighted(before, 0, hello(next), MEMBER, 10);
-      expect(lastHeard(after[0], MEMBER)).toBe(0);
-      const later = sighted(after, 0, nameless, MEMBER, 5_000_000);
+      const before = recordContact([], 0, vote(MEMBER), MEMBER, 0);
+      const after = recordContact(before, 0, hello(next), MEMBER, 10);
+      expect(lastContactTime(after[0], MEMBER)).toBe(0);
+      const later = recordContact(after, 0, nameless, MEMBER, 5_000_000);
       expect(later[0]).toEqual({ disk: next, at: 5_000_000, formerDisk: DISK, formerAt: 0 });
       // A delayed message from the former disk counts only for that disk.
-      const late = sighted(later, 0, vote(MEMBER), MEMBER, 6_000_000);
-      expect(lastHeard(late[0], MEMBER)).toBe(6_000_000);
-      expect(lastHeard(late[0], next)).toBe(5_000_000);
+      const late = recordContact(later, 0, vote(MEMBER), MEMBER, 6_000_000);
+      expect(lastContactTime(late[0], MEMBER)).toBe(6_000_000);
+      expect(lastContactTime(late[0], next)).toBe(5_000_000);
     }
   });
 
   it('keeps the last contact with the member’s disk through any number of other disks', () => {
-    let sightings = sighted([], 0, vote(MEMBER), MEMBER, 7);
+    let sightings = recordContact([], 0, vote(MEMBER), MEMBER, 7);
     for (const next of [12, 99, 3, 12]) {
-      sightings = sighted(sightings, 0, hello(next), MEMBER, 2_000_000 + next);
-      expect(lastHeard(sightings[0], MEMBER)).toBe(7);
-      expect(lastHeard(sightings[0], next)).toBe(2_000_000 + next);
+      sightings = recordContact(sightings, 0, hello(next), MEMBER, 2_000_000 + next);
+      expect(lastContactTime(sightings[0], MEMBER)).toBe(7);
+      expect(lastContactTime(sightings[0], next)).toBe(2_000_000 + next);
     }
   });
 
@@ -69,19 +69,19 @@ describe("a leader's last-contact record of a node (S0.4)", () => {
     const asks: ControllerMessage = { kind: 'join-ask', ask: 1, term: 1, question, disk: 99 };
     const acknowledges: ControllerMessage = { kind: 'founding-chosen-ack', cluster: 1, incarnation: 99 };
     for (const message of [asks, acknowledges]) {
-      expect(lastHeard(sighted([], 0, message, MEMBER, 5_000_000)[0], MEMBER)).toBe(-1);
+      expect(lastContactTime(recordContact([], 0, message, MEMBER, 5_000_000)[0], MEMBER)).toBe(-1);
     }
   });
 
   it('starts when a member is added, and stays unchanged for existing members', () => {
     const old = { id: 0, incarnation: 5 };
     const fresh = { id: 1, incarnation: MEMBER };
-    const sightings = sighted([], 0, nameless, 5, 1);
-    const seen = introduced(sightings, [old], [old, fresh], 9);
+    const sightings = recordContact([], 0, nameless, 5, 1);
+    const seen = recordNewMembers(sightings, [old], [old, fresh], 9);
     expect(seen).toEqual([
       { disk: 5, at: 1, formerDisk: -1, formerAt: -1 },
       { disk: DISK, at: 9, formerDisk: -1, formerAt: -1 },
     ]);
-    expect(introduced(seen, [old, fresh], [fresh], 20)).toBe(seen);
+    expect(recordNewMembers(seen, [old, fresh], [fresh], 20)).toBe(seen);
   });
 });

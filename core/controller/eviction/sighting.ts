@@ -1,8 +1,8 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 import { diskOf } from '../joining/incarnation.ts';
 import type { ControllerMessage } from '../message.ts';
-import type { Sighting } from './last-contact.ts';
-import { SIGHTING_GRAIN } from './last-contact.ts';
+import type { LastContact } from './last-contact.ts';
+import { CONTACT_RESOLUTION } from './last-contact.ts';
 
 interface MemberIdentity {
   readonly id: NodeId;
@@ -15,56 +15,67 @@ interface MemberIdentity {
  * disk is indistinguishable from one from a newer disk. A message therefore counts for the disk that it identifies,
  * or else for the disk identified last, initially the member's.
  */
-export function sighted(
-  sightings: readonly (Sighting | undefined)[],
+export function recordContact(
+  sightings: readonly (LastContact | undefined)[],
   from: NodeId,
   message: ControllerMessage,
   member: number,
   now: Micros,
-): readonly (Sighting | undefined)[] {
-  const named = diskNamed(message, from);
+): readonly (LastContact | undefined)[] {
+  const senderDisk = senderDiskOf(message, from);
   const known = sightings[from];
-  if (known !== undefined && (named < 0 || named === known.disk) && now - known.at < SIGHTING_GRAIN) {
+  if (
+    known !== undefined &&
+    (senderDisk < 0 || senderDisk === known.disk) &&
+    now - known.at < CONTACT_RESOLUTION
+  ) {
     return sightings;
   }
   const next = sightings.slice();
   while (next.length <= from) next.push(undefined);
-  next[from] = after(known, named, diskOf(member), now);
+  next[from] = updateLastContact(known, senderDisk, diskOf(member), now);
   return next;
 }
 
-function after(known: Sighting | undefined, named: number, membersDisk: number, now: Micros): Sighting {
-  if (known === undefined) return makeSighting(named >= 0 ? named : membersDisk, now, -1, -1);
+function updateLastContact(
+  known: LastContact | undefined,
+  senderDisk: number,
+  membersDisk: number,
+  now: Micros,
+): LastContact {
+  if (known === undefined) return makeLastContact(senderDisk >= 0 ? senderDisk : membersDisk, now, -1, -1);
   const { disk, at, formerDisk, formerAt } = known;
-  if (named < 0 || named === disk) return makeSighting(disk, now, formerDisk, formerAt);
+  if (senderDisk < 0 || senderDisk === disk) return makeLastContact(disk, now, formerDisk, formerAt);
   // When a node has had three disks, the record of the member's disk is kept.
-  const keepsFormer = formerDisk === membersDisk && formerDisk !== named;
-  return keepsFormer ? makeSighting(named, now, formerDisk, formerAt) : makeSighting(named, now, disk, at);
+  const keepsFormer = formerDisk === membersDisk && formerDisk !== senderDisk;
+  return keepsFormer
+    ? makeLastContact(senderDisk, now, formerDisk, formerAt)
+    : makeLastContact(senderDisk, now, disk, at);
 }
 
-function makeSighting(disk: number, at: Micros, formerDisk: number, formerAt: Micros): Sighting {
+function makeLastContact(disk: number, at: Micros, formerDisk: number, formerAt: Micros): LastContact {
   return { disk, at, formerDisk, formerAt };
 }
 
 /** Records a contact now for each new member, which could not have sent anything as a member before. */
-export function introduced(
-  sightings: readonly (Sighting | undefined)[],
+export function recordNewMembers(
+  sightings: readonly (LastContact | undefined)[],
   before: readonly MemberIdentity[],
   after: readonly MemberIdentity[],
   now: Micros,
-): readonly (Sighting | undefined)[] {
-  let next: (Sighting | undefined)[] | null = null;
+): readonly (LastContact | undefined)[] {
+  let next: (LastContact | undefined)[] | null = null;
   for (const { id, incarnation } of after) {
     if (before.some((each) => each.id === id && each.incarnation === incarnation)) continue;
     next ??= sightings.slice();
     while (next.length <= id) next.push(undefined);
-    next[id] = makeSighting(diskOf(incarnation), now, -1, -1);
+    next[id] = makeLastContact(diskOf(incarnation), now, -1, -1);
   }
   return next ?? sightings;
 }
 
 /** Local time of the last message from that member; -1 for none. */
-export function lastHeard(sighting: Sighting | undefined, incarnation: number): Micros {
+export function lastContactTime(sighting: LastContact | undefined, incarnation: number): Micros {
   if (sighting === undefined) return -1;
   const disk = diskOf(incarnation);
   if (sighting.disk === disk) return sighting.at;
@@ -75,7 +86,7 @@ export function lastHeard(sighting: Sighting | undefined, incarnation: number): 
  * The sender's disk incarnation in a message; -1 if it carries none. A member's incarnation (ticket) is derived from
  * its disk's.
  */
-function diskNamed(message: ControllerMessage, from: NodeId): number {
+function senderDiskOf(message: ControllerMessage, from: NodeId): number {
   switch (message.kind) {
     case 'heartbeat':
     case 'append-response':

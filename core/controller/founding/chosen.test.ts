@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { isUndecided } from './index.ts';
-import { FoundingNetwork } from './testing/founding-network.ts';
+import { BootstrapNetwork } from './testing/founding-network.ts';
 
 /** Node 0 knows the chosen configuration, but all its announcements of it were lost. */
-function untold(nodes = 3, bootstrapExpect = 3): FoundingNetwork {
-  const network = new FoundingNetwork(nodes, bootstrapExpect);
+function untold(nodes = 3, bootstrapExpect = 3): BootstrapNetwork {
+  const network = new BootstrapNetwork(nodes, bootstrapExpect);
   for (const { id } of network.nodes) network.start(id);
   network.introduceAll().fire(0);
   while (network.node(0).state?.durable.decided === null) network.syncAll().deliver(0);
@@ -52,7 +52,7 @@ describe('the chosen initial configuration', () => {
   });
 
   it('is applied after a crash that happened before the Raft state was initialized', () => {
-    const network = new FoundingNetwork(1, 1).start(0).fire(0);
+    const network = new BootstrapNetwork(1, 1).start(0).fire(0);
     while ((network.node(0).disk.founding?.decided ?? null) === null) network.sync(0);
     network.crash(0);
     expect(network.node(0).disk.cluster).toBe(0);

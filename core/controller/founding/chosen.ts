@@ -1,40 +1,40 @@
 import type { NodeId } from '../../process/process.ts';
-import { isFounder } from './founding-port.ts';
+import { isInitialMember } from './founding-port.ts';
 import type {
-  Charter,
-  FoundingChosen,
-  FoundingChosenAck,
-  FoundingContext,
-  FoundingOutbox,
+  InitialConfiguration,
+  BootstrapChosen,
+  BootstrapChosenAck,
+  BootstrapContext,
+  BootstrapOutbox,
 } from './founding-port.ts';
-import { startWait } from './founding-state.ts';
-import type { FoundingState } from './founding-state.ts';
+import { armBootstrapTimer } from './founding-state.ts';
+import type { BootstrapState } from './founding-state.ts';
 
 /**
  * Handles the acceptance of this node's proposal by a quorum. Persists the chosen initial configuration, and
  * sends it to the initial members until they acknowledge it.
  */
-export function chosen(
-  state: FoundingState,
-  charter: Charter,
-  context: FoundingContext,
-  out: FoundingOutbox,
-): FoundingState {
-  const untold: NodeId[] = [];
-  for (const { node } of charter.founders) if (node !== context.self.node) untold.push(node);
-  const next = decided(state, charter, untold, context, out);
-  tellFounders(next, out);
-  return untold.length === 0 ? next : startWait(next, out);
+export function onQuorumAccepted(
+  state: BootstrapState,
+  charter: InitialConfiguration,
+  context: BootstrapContext,
+  out: BootstrapOutbox,
+): BootstrapState {
+  const unacknowledged: NodeId[] = [];
+  for (const { node } of charter.founders) if (node !== context.self.node) unacknowledged.push(node);
+  const next = decided(state, charter, unacknowledged, context, out);
+  announceDecision(next, out);
+  return unacknowledged.length === 0 ? next : armBootstrapTimer(next, out);
 }
 
 /** Handles the announcement of the chosen initial configuration, and acknowledges it once it is persisted. */
 export function onChosen(
-  state: FoundingState,
+  state: BootstrapState,
   from: NodeId,
-  message: FoundingChosen,
-  context: FoundingContext,
-  out: FoundingOutbox,
-): FoundingState {
+  message: BootstrapChosen,
+  context: BootstrapContext,
+  out: BootstrapOutbox,
+): BootstrapState {
   const { charter, to } = message;
   const known = state.durable.decided?.cluster ?? context.cluster;
   let next = state;
@@ -56,26 +56,26 @@ export function onChosen(
 
 /** Handles an initial member's acknowledgement of the chosen configuration. */
 export function onChosenAck(
-  state: FoundingState,
+  state: BootstrapState,
   from: NodeId,
-  message: FoundingChosenAck,
-  out: FoundingOutbox,
-): FoundingState {
+  message: BootstrapChosenAck,
+  out: BootstrapOutbox,
+): BootstrapState {
   const { durable } = state;
   if (durable.decided?.cluster !== message.cluster || !durable.untold.includes(from)) return state;
 
-  const untold = durable.untold.filter((node) => node !== from);
-  const next = { ...durable, untold };
-  out.saveFounding(next);
+  const unacknowledged = durable.untold.filter((node) => node !== from);
+  const next = { ...durable, untold: unacknowledged };
+  out.saveBootstrap(next);
   return { ...state, durable: next, attempt: null };
 }
 
 /** Sends the chosen initial configuration to the initial members that have not acknowledged it. */
-export function tellFounders(state: FoundingState, out: FoundingOutbox): void {
-  const { decided: charter, untold } = state.durable;
+export function announceDecision(state: BootstrapState, out: BootstrapOutbox): void {
+  const { decided: charter, untold: unacknowledged } = state.durable;
   if (charter === null) return;
   for (const { node, incarnation: to } of charter.founders) {
-    if (untold.includes(node)) out.send(node, { kind: 'founding-chosen', to, charter });
+    if (unacknowledged.includes(node)) out.send(node, { kind: 'founding-chosen', to, charter });
   }
 }
 
@@ -83,22 +83,26 @@ export function tellFounders(state: FoundingState, out: FoundingOutbox): void {
  * Applies the chosen initial configuration on an uninitialized node. An initial member initializes its Raft
  * state, and any other node joins the cluster.
  */
-export function applyDecision(charter: Charter, context: FoundingContext, out: FoundingOutbox): void {
+export function applyDecision(
+  charter: InitialConfiguration,
+  context: BootstrapContext,
+  out: BootstrapOutbox,
+): void {
   if (context.cluster !== 0) return;
-  if (isFounder(charter, context.self.node, context.self.incarnation)) out.found(charter);
-  else out.joinFounded(charter);
+  if (isInitialMember(charter, context.self.node, context.self.incarnation)) out.initializeCluster(charter);
+  else out.joinBootstrappedCluster(charter);
 }
 
 /** Persists the chosen initial configuration, then applies it. */
 export function decided(
-  state: FoundingState,
-  charter: Charter,
-  untold: readonly NodeId[],
-  context: FoundingContext,
-  out: FoundingOutbox,
-): FoundingState {
-  const durable = { ...state.durable, decided: charter, untold };
-  out.saveFounding(durable);
+  state: BootstrapState,
+  charter: InitialConfiguration,
+  unacknowledged: readonly NodeId[],
+  context: BootstrapContext,
+  out: BootstrapOutbox,
+): BootstrapState {
+  const durable = { ...state.durable, decided: charter, untold: unacknowledged };
+  out.saveBootstrap(durable);
   out.note({ kind: 'founding-chosen', charter });
   applyDecision(charter, context, out);
   return { ...state, durable, attempt: null, wait: context.settings.retry.min };

@@ -5,7 +5,7 @@ import type { DiscoverySettings } from '../discovery/discovery-port.ts';
  * An initial member of a cluster. A node that loses its disk returns as another incarnation, which is not an
  * initial member.
  */
-export interface Founder {
+export interface InitialMember {
   readonly node: NodeId;
   readonly incarnation: number;
   readonly address: string;
@@ -14,24 +14,24 @@ export interface Founder {
 /**
  * The value on which a cluster bootstrap agrees: the cluster id and the initial members, who are all voters.
  */
-export interface Charter {
+export interface InitialConfiguration {
   /** The cluster id: the incarnation of the proposer; never 0. */
   readonly cluster: number;
   /**
    * The initial members, sorted by node id and without duplicates. There are `bootstrapExpect` of them, or
    * one after an operator's `cluster init`.
    */
-  readonly founders: readonly Founder[];
+  readonly founders: readonly InitialMember[];
 }
 
 /** An accepted Paxos proposal: its ballot and its value. */
 export interface Acceptance {
   readonly ballot: Ballot;
-  readonly charter: Charter;
+  readonly charter: InitialConfiguration;
 }
 
 /** Whether this incarnation of the node is in the initial configuration. */
-export function isFounder(charter: Charter, node: NodeId, incarnation: number): boolean {
+export function isInitialMember(charter: InitialConfiguration, node: NodeId, incarnation: number): boolean {
   for (const founder of charter.founders) {
     if (founder.node === node && founder.incarnation === incarnation) return true;
   }
@@ -39,7 +39,7 @@ export function isFounder(charter: Charter, node: NodeId, incarnation: number): 
 }
 
 /** Paxos phase 1a: requests a promise to ignore lower ballots, and the previously accepted proposal. */
-export interface FoundingPrepare {
+export interface BootstrapPrepare {
   readonly kind: 'founding-prepare';
   /** The addressed incarnation: an acceptor is (node, incarnation), and responds for no other. */
   readonly to: number;
@@ -50,7 +50,7 @@ export interface FoundingPrepare {
 }
 
 /** Paxos phase 1b: the promise, sent after it is persisted. */
-export interface FoundingPromise {
+export interface BootstrapPromise {
   readonly kind: 'founding-promise';
   readonly ballot: Ballot;
   /** The acceptor's incarnation. */
@@ -61,24 +61,24 @@ export interface FoundingPromise {
 }
 
 /** Paxos phase 2a: proposes an initial configuration. */
-export interface FoundingAccept {
+export interface BootstrapAccept {
   readonly kind: 'founding-accept';
   readonly to: number;
   readonly deployment: string;
   readonly expect: number;
   readonly ballot: Ballot;
-  readonly charter: Charter;
+  readonly charter: InitialConfiguration;
 }
 
 /** Paxos phase 2b: the proposal of this ballot is accepted and persisted. */
-export interface FoundingAccepted {
+export interface BootstrapAccepted {
   readonly kind: 'founding-accepted';
   readonly ballot: Ballot;
   readonly incarnation: number;
 }
 
 /** A Paxos acceptor's rejection of a ballot that is lower than the one it has promised. */
-export interface FoundingOutbid {
+export interface BootstrapRejection {
   readonly kind: 'founding-outbid';
   readonly ballot: Ballot;
   readonly promised: Ballot;
@@ -88,17 +88,17 @@ export interface FoundingOutbid {
  * Announces the chosen initial configuration. It is sent to the initial members until they acknowledge it,
  * and to any node that still proposes.
  */
-export interface FoundingChosen {
+export interface BootstrapChosen {
   readonly kind: 'founding-chosen';
   readonly to: number;
-  readonly charter: Charter;
+  readonly charter: InitialConfiguration;
 }
 
 /**
  * Acknowledges `founding-chosen` and stops its retransmission. The sender has persisted the configuration, or
  * has lost the addressed disk.
  */
-export interface FoundingChosenAck {
+export interface BootstrapChosenAck {
   readonly kind: 'founding-chosen-ack';
   readonly cluster: number;
   /** The sender's incarnation. */
@@ -106,14 +106,14 @@ export interface FoundingChosenAck {
 }
 
 /** Messages of the cluster bootstrap protocol. */
-export type FoundingMessage =
-  | FoundingPrepare
-  | FoundingPromise
-  | FoundingAccept
-  | FoundingAccepted
-  | FoundingOutbid
-  | FoundingChosen
-  | FoundingChosenAck;
+export type BootstrapMessage =
+  | BootstrapPrepare
+  | BootstrapPromise
+  | BootstrapAccept
+  | BootstrapAccepted
+  | BootstrapRejection
+  | BootstrapChosen
+  | BootstrapChosenAck;
 
 /** The operator's `cluster init`: bootstraps a single-node cluster. */
 export interface InitRequest {
@@ -124,15 +124,15 @@ export interface InitRequest {
 export type InitRefusal = 'ALREADY_INITIALIZED' | 'FOUNDING_UNDECIDED' | 'RESERVED' | 'CLUSTER_EXISTS';
 
 /** Response to `cluster init`. */
-export type FoundingResponse =
+export type BootstrapResponse =
   | { readonly kind: 'init-done'; readonly cluster: number }
   /** The `init` request was refused. `message` explains the fix. */
   | { readonly kind: 'init-refused'; readonly code: InitRefusal; readonly message: string };
 
 /** The controller state that bootstrap reads. */
-export interface FoundingContext {
+export interface BootstrapContext {
   /** This node; its incarnation is that of its disk, not of any reservation. */
-  readonly self: Founder;
+  readonly self: InitialMember;
   /** This node's current or former cluster id; 0 for a blank (uninitialized) node. */
   readonly cluster: number;
   /**
@@ -145,31 +145,31 @@ export interface FoundingContext {
    */
   readonly connected: boolean;
   /** The other responding uninitialized nodes of the deployment, without duplicates. */
-  readonly contacts: readonly Founder[];
+  readonly contacts: readonly InitialMember[];
   readonly settings: DiscoverySettings;
 }
 
 /** The outbox through which bootstrap emits its effects. */
-export interface FoundingOutbox {
-  send(to: NodeId, message: FoundingMessage): void;
+export interface BootstrapOutbox {
+  send(to: NodeId, message: BootstrapMessage): void;
   /** Persists the state; later effects are released only once it is durable. */
-  saveFounding(durable: FoundingDurable): void;
+  saveBootstrap(durable: BootstrapDurable): void;
   /** Sets the timer for `onBootstrapTimer` to a random delay in `[min, max]`, replacing the previous one. */
-  foundingAfter(min: Micros, max: Micros): void;
+  bootstrapAfter(min: Micros, max: Micros): void;
   /**
    * Writes the initial Raft state of the cluster on an initial member. It may be called again after a crash.
    */
-  found(charter: Charter): void;
+  initializeCluster(charter: InitialConfiguration): void;
   /** Joins a cluster that was bootstrapped without this node, through any of its initial members. */
-  joinFounded(charter: Charter): void;
-  respond(request: number, body: FoundingResponse): void;
-  note(observation: FoundingNote): void;
+  joinBootstrappedCluster(charter: InitialConfiguration): void;
+  respond(request: number, body: BootstrapResponse): void;
+  note(observation: BootstrapNote): void;
 }
 
 /** Events that bootstrap logs. */
-export type FoundingNote =
+export type BootstrapNote =
   /** A quorum has accepted the initial configuration, or another node has announced it. */
-  | { readonly kind: 'founding-chosen'; readonly charter: Charter }
+  | { readonly kind: 'founding-chosen'; readonly charter: InitialConfiguration }
   /** A node with another deployment name or `bootstrapExpect` tried to bootstrap a cluster with this one. */
   | {
       readonly kind: 'founding-mismatch';
@@ -195,7 +195,7 @@ export interface Ballot {
  * The persistent state of the cluster bootstrap protocol. It is never discarded, whatever happens to the node
  * later.
  */
-export interface FoundingDurable {
+export interface BootstrapDurable {
   /**
    * The highest ballot that this acceptor has promised. Lower ballots are rejected, and it never decreases.
    */
@@ -206,7 +206,7 @@ export interface FoundingDurable {
    * The chosen cluster id and initial configuration, or null until they are known. Once set, it never
    * changes.
    */
-  readonly decided: Charter | null;
+  readonly decided: InitialConfiguration | null;
   /** The initial members that have not yet acknowledged the chosen configuration to this node. */
   readonly untold: readonly NodeId[];
 }

@@ -1,12 +1,12 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 import type {
   Acceptance,
-  Charter,
-  Founder,
-  FoundingContext,
-  FoundingOutbox,
+  InitialConfiguration,
+  InitialMember,
+  BootstrapContext,
+  BootstrapOutbox,
   Ballot,
-  FoundingDurable,
+  BootstrapDurable,
 } from './founding-port.ts';
 
 /** A Paxos ballot that is lower than every real one. It is the initial value of `promised`. */
@@ -23,17 +23,22 @@ export function compareBallots(a: Ballot, b: Ballot): number {
 }
 
 /** The bootstrap state of an empty disk. */
-export const UNFOUNDED: FoundingDurable = { promised: NO_BALLOT, accepted: null, decided: null, untold: [] };
+export const EMPTY_BOOTSTRAP_DURABLE: BootstrapDurable = {
+  promised: NO_BALLOT,
+  accepted: null,
+  decided: null,
+  untold: [],
+};
 
 /** A Paxos round of this node as proposer, from prepare to acceptance by a quorum. */
-export interface Attempt {
+export interface PaxosAttempt {
   readonly ballot: Ballot;
   /** The acceptors that have promised, including this node, without duplicates. */
-  readonly promised: readonly Founder[];
+  readonly promised: readonly InitialMember[];
   /** The accepted proposal with the highest ballot among the promises. */
   readonly reported: Acceptance | null;
   /** The proposed value, once a quorum has promised; null before. */
-  readonly charter: Charter | null;
+  readonly charter: InitialConfiguration | null;
   /** The acceptors that have accepted the proposed value. */
   readonly accepted: readonly NodeId[];
   /** Whether an acceptor has promised a higher ballot, so that the next attempt needs a new one. */
@@ -41,9 +46,9 @@ export interface Attempt {
 }
 
 /** A node's bootstrap state. */
-export interface FoundingState {
-  readonly durable: FoundingDurable;
-  readonly attempt: Attempt | null;
+export interface BootstrapState {
+  readonly durable: BootstrapDurable;
+  readonly attempt: PaxosAttempt | null;
   /** The highest ballot round that this node has seen. */
   readonly highestRound: number;
   /** The next backoff delay; grows while there is no progress. */
@@ -58,25 +63,29 @@ export interface FoundingState {
 const SPREAD = 3;
 
 /** Sets the timer to a random delay in the current backoff range, which is capped by the settings. */
-export function startWait(state: FoundingState, out: FoundingOutbox): FoundingState {
-  out.foundingAfter(state.wait, SPREAD * state.wait);
+export function armBootstrapTimer(state: BootstrapState, out: BootstrapOutbox): BootstrapState {
+  out.bootstrapAfter(state.wait, SPREAD * state.wait);
   return state.armed ? state : withWait(state, state.wait, true);
 }
 
 /** Sets the timer and doubles the next delay, up to the cap in the settings. */
-export function backOff(state: FoundingState, context: FoundingContext, out: FoundingOutbox): FoundingState {
-  const waits = startWait(state, out);
+export function backOff(
+  state: BootstrapState,
+  context: BootstrapContext,
+  out: BootstrapOutbox,
+): BootstrapState {
+  const armedState = armBootstrapTimer(state, out);
   const { min, max } = context.settings.retry;
-  return withWait(waits, Math.min(2 * waits.wait, Math.max(min, Math.floor(max / SPREAD))), true);
+  return withWait(armedState, Math.min(2 * armedState.wait, Math.max(min, Math.floor(max / SPREAD))), true);
 }
 
 /** Resets the backoff after progress. */
-export function resetBackoff(state: FoundingState, context: FoundingContext): FoundingState {
+export function resetBackoff(state: BootstrapState, context: BootstrapContext): BootstrapState {
   const shortest = context.settings.retry.min;
   return state.wait === shortest ? state : withWait(state, shortest, state.armed);
 }
 
 /** Returns a copy of the bootstrap state with a new backoff delay and timer flag. */
-export function withWait(state: FoundingState, wait: Micros, armed: boolean): FoundingState {
+export function withWait(state: BootstrapState, wait: Micros, armed: boolean): BootstrapState {
   return { ...state, wait, armed };
 }

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Chance } from './testing/chance.ts';
-import { disturb } from './testing/disturbance.ts';
-import { FoundingNetwork } from './testing/founding-network.ts';
+import { SeededRandom } from './testing/chance.ts';
+import { runRandomSchedule } from './testing/disturbance.ts';
+import { BootstrapNetwork } from './testing/founding-network.ts';
 
 const SECOND = 1_000_000;
 
@@ -22,9 +22,9 @@ describe('cluster bootstrap (S0.5, one-cluster-id)', () => {
     let chosen = 0;
     fc.assert(
       fc.property(deployment, fc.integer(), ({ founders, nodes, wipes }, seed) => {
-        const network = new FoundingNetwork(nodes, founders, seed);
-        disturb(network, new Chance(seed), 800, wipes);
-        chosen += network.witness.charters().length;
+        const network = new BootstrapNetwork(nodes, founders, seed);
+        runRandomSchedule(network, new SeededRandom(seed), 800, wipes);
+        chosen += network.witness.chosenConfigurations().length;
       }),
       { numRuns: 4000, seed: 1 },
     );
@@ -35,14 +35,14 @@ describe('cluster bootstrap (S0.5, one-cluster-id)', () => {
     let worst = 0;
     fc.assert(
       fc.property(deployment, fc.integer(), fc.nat(300), ({ founders, nodes }, seed, steps) => {
-        const network = new FoundingNetwork(nodes, founders, seed);
-        disturb(network, new Chance(seed), steps, 0);
+        const network = new BootstrapNetwork(nodes, founders, seed);
+        runRandomSchedule(network, new SeededRandom(seed), steps, 0);
         for (const node of network.nodes) {
           node.reserved = false;
           network.start(node.id);
         }
         const healed = network.now;
-        const formed = network.pass(120 * SECOND, 5, () => network.witness.founders.size === founders);
+        const formed = network.advance(120 * SECOND, 5, () => network.witness.founders.size === founders);
         worst = Math.max(worst, network.now - healed);
         expect(formed).toBe(true);
       }),

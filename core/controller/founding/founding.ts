@@ -1,20 +1,20 @@
 import type { NodeId } from '../../process/process.ts';
 import { KEEP_DATA, LEAVE_OR_RECOVER } from '../data-advice.ts';
 import type { Contact } from '../discovery/discovery-port.ts';
-import { onAccept, onPrepare, takesPart } from './acceptor.ts';
-import { applyDecision, decided, onChosen, onChosenAck, tellFounders } from './chosen.ts';
+import { onAccept, onPrepare, mayParticipate } from './acceptor.ts';
+import { applyDecision, decided, onChosen, onChosenAck, announceDecision } from './chosen.ts';
 import type {
-  Charter,
-  FoundingContext,
-  FoundingMessage,
-  FoundingOutbox,
+  InitialConfiguration,
+  BootstrapContext,
+  BootstrapMessage,
+  BootstrapOutbox,
   InitRefusal,
   InitRequest,
-  FoundingDurable,
+  BootstrapDurable,
 } from './founding-port.ts';
-import { backOff, startWait, UNFOUNDED, withWait } from './founding-state.ts';
-import type { FoundingState } from './founding-state.ts';
-import { onAccepted, onOutbid, onPromise, resendRequests, startAttempt } from './proposer.ts';
+import { backOff, armBootstrapTimer, EMPTY_BOOTSTRAP_DURABLE, withWait } from './founding-state.ts';
+import type { BootstrapState } from './founding-state.ts';
+import { onAccepted, onBallotRejected, onPromise, resendRequests, startAttempt } from './proposer.ts';
 
 /**
  * Starts the cluster bootstrap, or resumes it from the persisted state (`null` for an empty disk).
@@ -22,36 +22,36 @@ import { onAccepted, onOutbid, onPromise, resendRequests, startAttempt } from '.
  * `bootstrapExpect` distinct nodes. Any two quorums intersect as long as the deployment has had fewer than
  * twice that many nodes, where a node that lost its disk counts again.
  */
-export function startFounding(
-  durable: FoundingDurable | null,
-  context: FoundingContext,
-  out: FoundingOutbox,
-): FoundingState {
-  const found = durable ?? UNFOUNDED;
+export function startBootstrap(
+  durable: BootstrapDurable | null,
+  context: BootstrapContext,
+  out: BootstrapOutbox,
+): BootstrapState {
+  const persisted = durable ?? EMPTY_BOOTSTRAP_DURABLE;
   const { min } = context.settings.retry;
-  const state: FoundingState = {
-    durable: found,
+  const state: BootstrapState = {
+    durable: persisted,
     attempt: null,
-    highestRound: found.promised.round,
+    highestRound: persisted.promised.round,
     wait: min,
     armed: false,
     ready: isReady(context),
   };
-  if (found.decided === null) return founds(state, context) ? startWait(state, out) : state;
+  if (persisted.decided === null) return mayPropose(state, context) ? armBootstrapTimer(state, out) : state;
   // The node may have crashed between persisting the decision and applying it.
-  applyDecision(found.decided, context, out);
-  tellFounders(state, out);
-  return found.untold.length === 0 ? state : startWait(state, out);
+  applyDecision(persisted.decided, context, out);
+  announceDecision(state, out);
+  return persisted.untold.length === 0 ? state : armBootstrapTimer(state, out);
 }
 
 /** Handles a bootstrap message. */
-export function onFoundingMessage(
-  state: FoundingState,
+export function onBootstrapMessage(
+  state: BootstrapState,
   from: NodeId,
-  message: FoundingMessage,
-  context: FoundingContext,
-  out: FoundingOutbox,
-): FoundingState {
+  message: BootstrapMessage,
+  context: BootstrapContext,
+  out: BootstrapOutbox,
+): BootstrapState {
   switch (message.kind) {
     case 'founding-prepare':
       return onPrepare(state, from, message, context, out);
@@ -62,7 +62,7 @@ export function onFoundingMessage(
     case 'founding-accepted':
       return onAccepted(state, from, message, context, out);
     case 'founding-outbid':
-      return onOutbid(state, message);
+      return onBallotRejected(state, message);
     case 'founding-chosen':
       return onChosen(state, from, message, context, out);
     case 'founding-chosen-ack':
@@ -74,24 +74,24 @@ export function onFoundingMessage(
  * Handles the bootstrap timer: resends the decision to the initial members, resends requests to the
  * acceptors, or starts a new ballot.
  */
-export function foundingDue(
-  state: FoundingState,
-  context: FoundingContext,
-  out: FoundingOutbox,
-): FoundingState {
+export function onBootstrapTimer(
+  state: BootstrapState,
+  context: BootstrapContext,
+  out: BootstrapOutbox,
+): BootstrapState {
   if (state.durable.decided !== null) {
-    tellFounders(state, out);
+    announceDecision(state, out);
     return state.durable.untold.length === 0 ? idle(state) : backOff(state, context, out);
   }
-  if (!founds(state, context)) return idle(state);
+  if (!mayPropose(state, context)) return idle(state);
   const ready = isReady(context);
-  const looked = withReady(state, ready);
-  if (!ready) return backOff(looked, context, out);
-  const { attempt } = looked;
+  const checked = withReady(state, ready);
+  if (!ready) return backOff(checked, context, out);
+  const { attempt } = checked;
   const next =
     attempt === null || attempt.outbid
-      ? startAttempt(looked, context, out)
-      : resendRequests(looked, context, out);
+      ? startAttempt(checked, context, out)
+      : resendRequests(checked, context, out);
   // An attempt that needs no other node has already been decided.
   return next.durable.decided === null ? backOff(next, context, out) : next;
 }
@@ -103,12 +103,12 @@ export function foundingDue(
  * configuration and passes it on, even after the initial members have left. If nothing is chosen yet, the
  * contact may complete a quorum.
  */
-export function contactSeen(
-  state: FoundingState,
+export function onContactSeen(
+  state: BootstrapState,
   contact: Contact,
-  context: FoundingContext,
-  out: FoundingOutbox,
-): FoundingState {
+  context: BootstrapContext,
+  out: BootstrapOutbox,
+): BootstrapState {
   const { decided: charter } = state.durable;
   if (charter !== null) {
     if (contact.cluster === 0) {
@@ -118,21 +118,21 @@ export function contactSeen(
   }
   const ready = isReady(context);
   if (ready === state.ready && state.armed) return state;
-  const looked = withReady(state, ready);
-  if (!founds(state, context) || !ready) return looked;
-  return startWait(withWait(looked, context.settings.retry.min, looked.armed), out);
+  const checked = withReady(state, ready);
+  if (!mayPropose(state, context) || !ready) return checked;
+  return armBootstrapTimer(withWait(checked, context.settings.retry.min, checked.armed), out);
 }
 
 /**
  * Returns whether this node has promised or accepted in a bootstrap whose outcome it does not know. It may be
  * an initial member, so it neither initializes nor joins a cluster until it knows.
  */
-export function isUndecided(state: FoundingState): boolean {
+export function isUndecided(state: BootstrapState): boolean {
   return state.durable.decided === null && state.durable.promised.round > 0;
 }
 
 /** Whether this node may act as a proposer; a node that belongs to a cluster never does. */
-function founds(state: FoundingState, context: FoundingContext): boolean {
+function mayPropose(state: BootstrapState, context: BootstrapContext): boolean {
   return state.durable.decided === null && context.cluster === 0 && context.settings.bootstrapExpect > 0;
 }
 
@@ -140,15 +140,15 @@ function founds(state: FoundingState, context: FoundingContext): boolean {
  * Returns whether enough nodes are known to bootstrap a cluster, and there is no cluster to join instead. A
  * node waits for this without a timeout.
  */
-function isReady(context: FoundingContext): boolean {
-  return takesPart(context) && context.contacts.length + 1 >= context.settings.bootstrapExpect;
+function isReady(context: BootstrapContext): boolean {
+  return mayParticipate(context) && context.contacts.length + 1 >= context.settings.bootstrapExpect;
 }
 
-function idle(state: FoundingState): FoundingState {
+function idle(state: BootstrapState): BootstrapState {
   return { ...state, attempt: null, armed: false };
 }
 
-function withReady(state: FoundingState, ready: boolean): FoundingState {
+function withReady(state: BootstrapState, ready: boolean): BootstrapState {
   if (ready === state.ready) return state;
   return { ...state, ready };
 }
@@ -163,25 +163,25 @@ const REASONS: Readonly<Record<InitRefusal, string>> = {
 
 /** Handles `cluster init`: bootstraps a single-node cluster, unless a cluster exists or may exist. */
 export function onInit(
-  state: FoundingState,
+  state: BootstrapState,
   request: number,
   _body: InitRequest,
-  context: FoundingContext,
-  out: FoundingOutbox,
-): FoundingState {
-  const code = refusal(state, context);
+  context: BootstrapContext,
+  out: BootstrapOutbox,
+): BootstrapState {
+  const code = initRefusalOf(state, context);
   if (code !== null) {
     out.respond(request, { kind: 'init-refused', code, message: REASONS[code] });
     return state;
   }
   const { self } = context;
-  const charter: Charter = { cluster: self.incarnation, founders: [self] };
+  const charter: InitialConfiguration = { cluster: self.incarnation, founders: [self] };
   const next = decided(state, charter, [], context, out);
   out.respond(request, { kind: 'init-done', cluster: charter.cluster });
   return next;
 }
 
-function refusal(state: FoundingState, context: FoundingContext): InitRefusal | null {
+function initRefusalOf(state: BootstrapState, context: BootstrapContext): InitRefusal | null {
   if (context.cluster !== 0) return 'ALREADY_INITIALIZED';
   if (state.durable.decided !== null || context.connected) return 'CLUSTER_EXISTS';
   if (isUndecided(state)) return 'FOUNDING_UNDECIDED';

@@ -1,22 +1,22 @@
-export { compareBallots, NO_BALLOT, UNFOUNDED } from './founding-state.ts';
-export type { FoundingState } from './founding-state.ts';
-export type { FoundingDurable } from './founding-port.ts';
-export { isFounder } from './founding-port.ts';
+export { compareBallots, NO_BALLOT, EMPTY_BOOTSTRAP_DURABLE } from './founding-state.ts';
+export type { BootstrapState } from './founding-state.ts';
+export type { BootstrapDurable } from './founding-port.ts';
+export { isInitialMember } from './founding-port.ts';
 export type {
-  Charter,
-  Founder,
-  FoundingMessage,
-  FoundingContext,
-  FoundingNote,
-  FoundingOutbox,
-  FoundingResponse,
+  InitialConfiguration,
+  InitialMember,
+  BootstrapMessage,
+  BootstrapContext,
+  BootstrapNote,
+  BootstrapOutbox,
+  BootstrapResponse,
   InitRequest,
 } from './founding-port.ts';
 export {
-  contactSeen,
-  foundingDue,
+  onContactSeen,
+  onBootstrapTimer,
   isUndecided,
-  onFoundingMessage,
-  startFounding,
+  onBootstrapMessage,
+  startBootstrap,
   onInit,
 } from './founding.ts';

@@ -1,20 +1,24 @@
 import { describe, expect, it } from 'vitest';
 import { compareBallots, NO_BALLOT } from './founding-state.ts';
-import type { Ballot, Charter, FoundingMessage } from './founding-port.ts';
-import { addressOf, FoundingNetwork } from './testing/founding-network.ts';
+import type { Ballot, InitialConfiguration, BootstrapMessage } from './founding-port.ts';
+import { addressOf, BootstrapNetwork } from './testing/founding-network.ts';
 
 /** Returns three nodes with a `bootstrapExpect` of three, which know each other and have sent nothing yet. */
-function three(bootstrapExpect = 3, nodes = 3): FoundingNetwork {
-  const network = new FoundingNetwork(nodes, bootstrapExpect);
+function three(bootstrapExpect = 3, nodes = 3): BootstrapNetwork {
+  const network = new BootstrapNetwork(nodes, bootstrapExpect);
   for (const { id } of network.nodes) network.start(id);
   return network.introduceAll();
 }
 
-function ballotOf(network: FoundingNetwork, round: number, node: number): Ballot {
+function ballotOf(network: BootstrapNetwork, round: number, node: number): Ballot {
   return { round, node, incarnation: network.node(node).incarnation };
 }
 
-function charterOf(network: FoundingNetwork, proposer: number, nodes: readonly number[]): Charter {
+function charterOf(
+  network: BootstrapNetwork,
+  proposer: number,
+  nodes: readonly number[],
+): InitialConfiguration {
   const founders = nodes.map((node) => {
     return { node, incarnation: network.node(node).incarnation, address: addressOf(node) };
   });
@@ -22,18 +26,18 @@ function charterOf(network: FoundingNetwork, proposer: number, nodes: readonly n
 }
 
 /** Delivers a handcrafted message from node `from` to node 1, and returns node 1's response. */
-function told(network: FoundingNetwork, from: number, message: FoundingMessage): FoundingMessage[] {
+function told(network: BootstrapNetwork, from: number, message: BootstrapMessage): BootstrapMessage[] {
   network.inFlight = [{ from, to: 1, message, due: 0 }];
   network.deliver(0).syncAll();
   return network.inFlight.map((answer) => answer.message);
 }
 
-function prepare(network: FoundingNetwork, round: number, from: number): FoundingMessage {
+function prepare(network: BootstrapNetwork, round: number, from: number): BootstrapMessage {
   const ballot = ballotOf(network, round, from);
   return { kind: 'founding-prepare', to: network.node(1).incarnation, deployment: 'test', expect: 3, ballot };
 }
 
-function accept(network: FoundingNetwork, round: number, from: number): FoundingMessage {
+function accept(network: BootstrapNetwork, round: number, from: number): BootstrapMessage {
   const ballot = ballotOf(network, round, from);
   const charter = charterOf(network, from, [0, 1, 2]);
   const to = network.node(1).incarnation;
@@ -99,11 +103,11 @@ describe('an acceptor', () => {
   });
 
   it.each([
-    ['reserved for a join', (network: FoundingNetwork) => (network.node(1).reserved = true)],
-    ['a member of a cluster', (network: FoundingNetwork) => (network.node(1).cluster = 77)],
+    ['reserved for a join', (network: BootstrapNetwork) => (network.node(1).reserved = true)],
+    ['a member of a cluster', (network: BootstrapNetwork) => (network.node(1).cluster = 77)],
     [
       'in reach of a cluster',
-      (network: FoundingNetwork) => {
+      (network: BootstrapNetwork) => {
         network.node(2).cluster = 77;
         network.introduce(1, 2);
       },
@@ -121,7 +125,7 @@ describe('an acceptor', () => {
     (strange) => {
       const network = three();
       const message = { ...prepare(network, 1, 0), ...strange };
-      expect(told(network, 0, message as FoundingMessage)).toEqual([]);
+      expect(told(network, 0, message as BootstrapMessage)).toEqual([]);
       expect(network.notes).toEqual([
         { kind: 'founding-mismatch', from: 0, deployment: 'test', expect: 3, ...strange },
       ]);
@@ -147,7 +151,7 @@ describe('a proposer', () => {
     network.fire(0).sync(0);
     network.inFlight = network.inFlight.filter(({ to }) => to === 2);
     network.deliverAll();
-    expect(network.witness.charters()).toEqual([charterOf(network, 0, [0, 2])]);
+    expect(network.witness.chosenConfigurations()).toEqual([charterOf(network, 0, [0, 2])]);
   });
 
   it('counts a node only once, even if it promises again with a new disk', () => {
@@ -211,17 +215,17 @@ describe('a proposer', () => {
     // Jitter may triple a delay, which then equals the maximum that the settings allow.
     const third = Math.floor(8_000_000 / 3);
     expect(waits).toEqual([1_000_000, 2_000_000, third, third, third, third, third, third]);
-    expect(network.deliverAll().witness.charters().length).toBe(1);
+    expect(network.deliverAll().witness.chosenConfigurations().length).toBe(1);
   });
 
   it('never bootstraps with fewer than bootstrapExpect nodes, however long it waits', () => {
-    const network = new FoundingNetwork(2, 3).start(0).start(1).introduceAll();
-    expect(network.pass(3600 * 1_000_000, 0, () => network.node(0).disk.incarnation !== 0)).toBe(false);
+    const network = new BootstrapNetwork(2, 3).start(0).start(1).introduceAll();
+    expect(network.advance(3600 * 1_000_000, 0, () => network.node(0).disk.incarnation !== 0)).toBe(false);
   });
 
   it('never bootstraps automatically when bootstrapExpect is 0', () => {
-    const network = new FoundingNetwork(3, 0).start(0).start(1).start(2).introduceAll();
+    const network = new BootstrapNetwork(3, 0).start(0).start(1).start(2).introduceAll();
     expect(network.node(0).timerDue).toBe(Infinity);
-    expect(network.pass(3600 * 1_000_000, 0, () => network.node(0).disk.incarnation !== 0)).toBe(false);
+    expect(network.advance(3600 * 1_000_000, 0, () => network.node(0).disk.incarnation !== 0)).toBe(false);
   });
 });

@@ -1,33 +1,33 @@
 import type { NodeId } from '../../process/process.ts';
-import { promise, takesPart } from './acceptor.ts';
+import { promise, mayParticipate } from './acceptor.ts';
 import { compareBallots, resetBackoff } from './founding-state.ts';
-import type { Attempt, FoundingState } from './founding-state.ts';
+import type { PaxosAttempt, BootstrapState } from './founding-state.ts';
 import type {
   Ballot,
-  FoundingDurable,
+  BootstrapDurable,
   Acceptance,
-  Charter,
-  Founder,
-  FoundingAccepted,
-  FoundingContext,
-  FoundingOutbid,
-  FoundingOutbox,
-  FoundingPromise,
+  InitialConfiguration,
+  InitialMember,
+  BootstrapAccepted,
+  BootstrapContext,
+  BootstrapRejection,
+  BootstrapOutbox,
+  BootstrapPromise,
 } from './founding-port.ts';
-import { chosen } from './chosen.ts';
+import { onQuorumAccepted } from './chosen.ts';
 
 /** Starts a Paxos round with a ballot higher than any seen. */
 export function startAttempt(
-  state: FoundingState,
-  context: FoundingContext,
-  out: FoundingOutbox,
-): FoundingState {
+  state: BootstrapState,
+  context: BootstrapContext,
+  out: BootstrapOutbox,
+): BootstrapState {
   const { self } = context;
   const round = Math.max(state.highestRound, state.durable.promised.round) + 1;
   const ballot: Ballot = { round, node: self.node, incarnation: self.incarnation };
   // The node persists its own promise before sending the ballot, so it never reuses the ballot after a crash.
   const promised = promise(state, ballot, out);
-  const attempt: Attempt = {
+  const attempt: PaxosAttempt = {
     ballot,
     promised: [self],
     reported: promised.durable.accepted,
@@ -36,16 +36,16 @@ export function startAttempt(
     outbid: false,
   };
   const next = withAttempt(promised, attempt);
-  const proposed = proposedIfPromised(next, attempt, context, out);
+  const proposed = proposeIfPromised(next, attempt, context, out);
   return proposed === next ? resendRequests(next, context, out) : proposed;
 }
 
 /** Sends the prepare or accept to the nodes that have not responded, with the same ballot, so that responses add up. */
 export function resendRequests(
-  state: FoundingState,
-  context: FoundingContext,
-  out: FoundingOutbox,
-): FoundingState {
+  state: BootstrapState,
+  context: BootstrapContext,
+  out: BootstrapOutbox,
+): BootstrapState {
   const { attempt } = state;
   if (attempt === null) return state;
   const { deployment, bootstrapExpect: expect } = context.settings;
@@ -63,39 +63,39 @@ export function resendRequests(
 
 /** Handles an acceptor's promise. */
 export function onPromise(
-  state: FoundingState,
+  state: BootstrapState,
   from: NodeId,
-  message: FoundingPromise,
-  context: FoundingContext,
-  out: FoundingOutbox,
-): FoundingState {
+  message: BootstrapPromise,
+  context: BootstrapContext,
+  out: BootstrapOutbox,
+): BootstrapState {
   const { attempt } = state;
-  if (attempt === null || attempt.charter !== null || !takesPart(context)) return state;
+  if (attempt === null || attempt.charter !== null || !mayParticipate(context)) return state;
   if (compareBallots(attempt.ballot, message.ballot) !== 0) return state;
   const { incarnation, address } = message;
   const others = attempt.promised.filter(({ node }) => node !== from);
-  const promised: readonly Founder[] = [...others, { node: from, incarnation, address }];
+  const promised: readonly InitialMember[] = [...others, { node: from, incarnation, address }];
   const reported = higher(attempt.reported, message.accepted);
   const next = { ...attempt, promised, reported, accepted: [] };
-  return proposedIfPromised(resetBackoff(withAttempt(state, next), context), next, context, out);
+  return proposeIfPromised(resetBackoff(withAttempt(state, next), context), next, context, out);
 }
 
 /** Handles an acceptor's acceptance. */
 export function onAccepted(
-  state: FoundingState,
+  state: BootstrapState,
   from: NodeId,
-  message: FoundingAccepted,
-  context: FoundingContext,
-  out: FoundingOutbox,
-): FoundingState {
+  message: BootstrapAccepted,
+  context: BootstrapContext,
+  out: BootstrapOutbox,
+): BootstrapState {
   const { attempt } = state;
   if (attempt === null || attempt.charter === null || attempt.accepted.includes(from)) return state;
   if (compareBallots(attempt.ballot, message.ballot) !== 0) return state;
-  return counted(state, attempt, attempt.charter, from, context, out);
+  return countAcceptance(state, attempt, attempt.charter, from, context, out);
 }
 
 /** Handles an acceptor's rejection by recording its higher ballot, which the next attempt must exceed. */
-export function onOutbid(state: FoundingState, message: FoundingOutbid): FoundingState {
+export function onBallotRejected(state: BootstrapState, message: BootstrapRejection): BootstrapState {
   const { attempt } = state;
   if (attempt === null || compareBallots(attempt.ballot, message.ballot) !== 0) return state;
 
@@ -107,41 +107,51 @@ export function onOutbid(state: FoundingState, message: FoundingOutbid): Foundin
  * Once a quorum has promised, persists and sends the proposal: the accepted value with the highest ballot, or else a
  * configuration of the nodes that promised.
  */
-function proposedIfPromised(
-  state: FoundingState,
-  attempt: Attempt,
-  context: FoundingContext,
-  out: FoundingOutbox,
-): FoundingState {
+function proposeIfPromised(
+  state: BootstrapState,
+  attempt: PaxosAttempt,
+  context: BootstrapContext,
+  out: BootstrapOutbox,
+): BootstrapState {
   const { ballot, promised, reported } = attempt;
   if (promised.length < context.settings.bootstrapExpect) return state;
-  const charter = reported === null ? charterOf(promised, context.self.incarnation) : reported.charter;
-  const durable: FoundingDurable = {
+  const charter =
+    reported === null ? initialConfigurationOf(promised, context.self.incarnation) : reported.charter;
+  const durable: BootstrapDurable = {
     promised: state.durable.promised,
     accepted: { ballot, charter },
     decided: null,
     untold: [],
   };
-  out.saveFounding(durable);
+  out.saveBootstrap(durable);
   const proposal = { ...attempt, charter, accepted: [] };
   const proposing = { ...state, durable, attempt: proposal };
-  return counted(resendRequests(proposing, context, out), proposal, charter, context.self.node, context, out);
+  return countAcceptance(
+    resendRequests(proposing, context, out),
+    proposal,
+    charter,
+    context.self.node,
+    context,
+    out,
+  );
 }
 
-function counted(
-  state: FoundingState,
-  attempt: Attempt,
-  charter: Charter,
+function countAcceptance(
+  state: BootstrapState,
+  attempt: PaxosAttempt,
+  charter: InitialConfiguration,
   node: NodeId,
-  context: FoundingContext,
-  out: FoundingOutbox,
-): FoundingState {
+  context: BootstrapContext,
+  out: BootstrapOutbox,
+): BootstrapState {
   const accepted = [...attempt.accepted, node];
   const next = resetBackoff(withAttempt(state, { ...attempt, charter, accepted }), context);
-  return accepted.length < context.settings.bootstrapExpect ? next : chosen(next, charter, context, out);
+  return accepted.length < context.settings.bootstrapExpect
+    ? next
+    : onQuorumAccepted(next, charter, context, out);
 }
 
-function charterOf(promised: readonly Founder[], cluster: number): Charter {
+function initialConfigurationOf(promised: readonly InitialMember[], cluster: number): InitialConfiguration {
   return { cluster, founders: promised.toSorted((a, b) => a.node - b.node) };
 }
 
@@ -150,6 +160,6 @@ function higher(a: Acceptance | null, b: Acceptance | null): Acceptance | null {
   return compareBallots(a.ballot, b.ballot) < 0 ? b : a;
 }
 
-function withAttempt(state: FoundingState, attempt: Attempt): FoundingState {
+function withAttempt(state: BootstrapState, attempt: PaxosAttempt): BootstrapState {
   return { ...state, attempt };
 }

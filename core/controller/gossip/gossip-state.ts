@@ -2,11 +2,11 @@ import type { Micros, NodeId } from '../../process/process.ts';
 import type { Contact, DiscoverySettings } from '../discovery/discovery-port.ts';
 
 /** A node's state in SWIM. */
-export type Standing = 'alive' | 'suspect' | 'dead';
+export type SwimState = 'alive' | 'suspect' | 'dead';
 
 /** A SWIM membership update: a node's address, identity and state, as some node reports them. */
-export interface Rumour extends Contact {
-  readonly standing: Standing;
+export interface GossipUpdate extends Contact {
+  readonly standing: SwimState;
   /**
    * SWIM's incarnation number, renamed because "incarnation" identifies a disk here. Only the node itself increments
    * it, to refute an update about it. The higher number is the newer update.
@@ -14,34 +14,34 @@ export interface Rumour extends Contact {
   readonly refutation: number;
 }
 
-const RANKS: Readonly<Record<Standing, number>> = { alive: 0, suspect: 1, dead: 2 };
+const RANKS: Readonly<Record<SwimState, number>> = { alive: 0, suspect: 1, dead: 2 };
 
 /**
  * Whether `a` overrides `b` (SWIM, 4.2): the newer wins, then the worse state, then the higher disk incarnation, so
  * that all nodes agree until the node itself refutes the wrong one.
  */
-export function overrides(a: Rumour, b: Rumour): boolean {
+export function overrides(a: GossipUpdate, b: GossipUpdate): boolean {
   if (a.refutation !== b.refutation) return a.refutation > b.refutation;
   if (a.standing !== b.standing) return RANKS[a.standing] > RANKS[b.standing];
   return a.incarnation > b.incarnation;
 }
 
 /** Returns the `alive` gossip update that a node publishes about itself. */
-export function rumourOf(contact: Contact, refutation: number): Rumour {
-  return withStanding(contact, 'alive', refutation);
+export function aliveUpdateOf(contact: Contact, refutation: number): GossipUpdate {
+  return makeUpdate(contact, 'alive', refutation);
 }
 
 /** Builds a gossip update from a contact and its SWIM state. */
-export function withStanding(
+export function makeUpdate(
   { node, address, incarnation, cluster }: Contact,
-  standing: Standing,
+  standing: SwimState,
   refutation: number,
-): Rumour {
+): GossipUpdate {
   return { node, address, incarnation, cluster, standing, refutation };
 }
 
 /** Whether an update reports the node as alive with exactly this identity. */
-export function describes(rumour: Rumour, contact: Contact): boolean {
+export function describes(rumour: GossipUpdate, contact: Contact): boolean {
   return (
     rumour.standing === 'alive' &&
     rumour.address === contact.address &&
@@ -63,7 +63,7 @@ interface Gossip {
   /** The probe's sequence number, assigned by the node that started it. */
   readonly sequence: number;
   /** Piggybacked updates: about the sender, about the receiver, and about a few other nodes. */
-  readonly rumours: readonly Rumour[];
+  readonly rumours: readonly GossipUpdate[];
 }
 
 /** SWIM's ping. */
@@ -117,8 +117,8 @@ export const GOSSIP_DEFAULTS: GossipSettings = {
 };
 
 /** The gossip table's entry for one node. */
-export interface Entry {
-  readonly rumour: Rumour;
+export interface GossipEntry {
+  readonly rumour: GossipUpdate;
   /** The local time at which the node's SWIM state last changed. */
   readonly since: Micros;
   /** Number of messages that have carried this update. */
@@ -126,7 +126,7 @@ export interface Entry {
 }
 
 /** A probe in progress. */
-interface Probe {
+interface GossipProbe {
   readonly target: NodeId;
   readonly sequence: number;
   /** The local time at which the probe started. */
@@ -139,10 +139,10 @@ interface Probe {
 /** A node's gossip state. Advisory only (requirement S0.7): no quorum, configuration or status depends on it. */
 export interface GossipState {
   /** The gossip update that this node currently publishes about itself. */
-  readonly own: Rumour;
+  readonly own: GossipUpdate;
   /** The other nodes, sorted by node. */
-  readonly entries: readonly Entry[];
-  readonly probe: Probe | null;
+  readonly entries: readonly GossipEntry[];
+  readonly probe: GossipProbe | null;
   /** Sequence number of the latest probe. */
   readonly sequence: number;
   /**
@@ -180,30 +180,34 @@ export interface GossipOutbox {
 export interface GossipNote {
   readonly kind: 'gossip';
   readonly node: NodeId;
-  readonly standing: Standing | 'forgotten';
+  readonly standing: SwimState | 'forgotten';
 }
 
 /** Returns a copy of the gossip state with this node's own update and the table entries replaced. */
-export function withEntries(state: GossipState, own: Rumour, entries: readonly Entry[]): GossipState {
+export function withEntries(
+  state: GossipState,
+  own: GossipUpdate,
+  entries: readonly GossipEntry[],
+): GossipState {
   if (own === state.own && entries === state.entries) return state;
   const { probe, sequence, probed, reached, recited } = state;
   return { own, entries, probe, sequence, probed, reached, recited };
 }
 
 /** Returns a copy of the gossip state with the current probe replaced. */
-export function withProbe(state: GossipState, probe: Probe | null): GossipState {
+export function withProbe(state: GossipState, probe: GossipProbe | null): GossipState {
   const { own, entries, sequence, probed, reached, recited } = state;
   return { own, entries, probe, sequence, probed, reached, recited };
 }
 
 /** Returns the gossip table's entry for a node, if there is one. */
-export function entryOf(state: GossipState, node: NodeId): Entry | undefined {
+export function entryOf(state: GossipState, node: NodeId): GossipEntry | undefined {
   for (const entry of state.entries) if (entry.rumour.node === node) return entry;
   return undefined;
 }
 
 /** Decimal digits of the number of known nodes: an exact integer substitute for its logarithm. */
-export function magnitude(state: GossipState): number {
+export function clusterSizeDigits(state: GossipState): number {
   let digits = 1;
   for (let bound = 10; state.entries.length + 1 >= bound; bound *= 10) digits += 1;
   return digits;
@@ -211,7 +215,7 @@ export function magnitude(state: GossipState): number {
 
 /** A contact with its gossip state. */
 export interface GossipContact extends Contact {
-  readonly standing: Standing;
+  readonly standing: SwimState;
   /** The time since the node's SWIM state last changed. */
   readonly age: Micros;
 }

@@ -3,13 +3,20 @@ import type { Contact } from '../discovery/discovery-port.ts';
 import {
   describes,
   entryOf,
-  magnitude,
+  clusterSizeDigits,
   overrides,
-  rumourOf,
+  aliveUpdateOf,
   withEntries,
-  withStanding,
+  makeUpdate,
 } from './gossip-state.ts';
-import type { Entry, GossipContext, GossipOutbox, GossipState, Rumour, Standing } from './gossip-state.ts';
+import type {
+  GossipEntry,
+  GossipContext,
+  GossipOutbox,
+  GossipState,
+  GossipUpdate,
+  SwimState,
+} from './gossip-state.ts';
 import type { NodeId } from '../../process/process.ts';
 
 /** The maximum number of entries in the gossip table. */
@@ -23,13 +30,13 @@ const NODE_MAX = 65_535;
 /** Applies another node's updates, and refutes those about this node. */
 export function onUpdates(
   state: GossipState,
-  rumours: readonly Rumour[],
+  rumours: readonly GossipUpdate[],
   context: GossipContext,
   out: GossipOutbox,
 ): GossipState {
   let next = state;
   for (const rumour of rumours) {
-    if (rumour.node === context.self.node) next = refuted(next, rumour, context);
+    if (rumour.node === context.self.node) next = refute(next, rumour, context);
     else next = applyUpdate(next, rumour, context, out);
   }
   return next;
@@ -42,16 +49,16 @@ export function describeSelf(state: GossipState, context: GossipContext): Gossip
 }
 
 /** Changes a node's state on the evidence of this node's own failure detector. */
-export function setStanding(
+export function setSwimState(
   state: GossipState,
-  entry: Entry,
-  standing: Standing,
+  entry: GossipEntry,
+  standing: SwimState,
   context: GossipContext,
   out: GossipOutbox,
 ): GossipState {
-  const rumour = withStanding(entry.rumour, standing, entry.rumour.refutation);
+  const rumour = makeUpdate(entry.rumour, standing, entry.rumour.refutation);
   out.note({ kind: 'gossip', node: rumour.node, standing });
-  return replaced(state, { rumour, since: context.now, told: 0 });
+  return replaceEntry(state, { rumour, since: context.now, told: 0 });
 }
 
 /** Removes nodes that have been dead for `forgetAfter` from the gossip table, except seeds. */
@@ -74,11 +81,11 @@ export function onIntroduction(
   out: GossipOutbox,
 ): GossipState {
   if (state.entries.some(({ rumour }) => rumour.node === contact.node)) return state;
-  return onUpdates(state, [rumourOf(contact, 0)], context, out);
+  return onUpdates(state, [aliveUpdateOf(contact, 0)], context, out);
 }
 
 /** Refutes a wrong update about this node with a higher number, unless the update is already outdated. */
-function refuted(state: GossipState, rumour: Rumour, context: GossipContext): GossipState {
+function refute(state: GossipState, rumour: GossipUpdate, context: GossipContext): GossipState {
   const { refutation } = state.own;
   if (rumour.refutation < refutation || !isCount(rumour.refutation)) return state;
   if (rumour.refutation === refutation && describes(rumour, context.self)) return state;
@@ -86,34 +93,39 @@ function refuted(state: GossipState, rumour: Rumour, context: GossipContext): Go
 }
 
 function publish(state: GossipState, refutation: number, context: GossipContext): GossipState {
-  return withEntries(state, rumourOf(context.self, refutation), state.entries);
+  return withEntries(state, aliveUpdateOf(context.self, refutation), state.entries);
 }
 
 function applyUpdate(
   state: GossipState,
-  rumour: Rumour,
+  rumour: GossipUpdate,
   context: GossipContext,
   out: GossipOutbox,
 ): GossipState {
   const held = entryOf(state, rumour.node);
   if (held === undefined ? rumour.standing === 'dead' : !overrides(rumour, held.rumour)) return state;
-  if (!isSound(rumour)) return state;
-  if (held === undefined) return added(state, rumour, context, out);
+  if (!isValidUpdate(rumour)) return state;
+  if (held === undefined) return addEntry(state, rumour, context, out);
   const same = rumour.standing === held.rumour.standing;
   if (!same) out.note({ kind: 'gossip', node: rumour.node, standing: rumour.standing });
-  return replaced(state, { rumour, since: same ? held.since : context.now, told: 0 });
+  return replaceEntry(state, { rumour, since: same ? held.since : context.now, told: 0 });
 }
 
-function added(state: GossipState, rumour: Rumour, context: GossipContext, out: GossipOutbox): GossipState {
-  let room = state.entries;
-  if (room.length >= ENTRIES_MAX) {
+function addEntry(
+  state: GossipState,
+  rumour: GossipUpdate,
+  context: GossipContext,
+  out: GossipOutbox,
+): GossipState {
+  let kept = state.entries;
+  if (kept.length >= ENTRIES_MAX) {
     const seeds = context.discovery.seeds;
-    const dead = room.find((each) => each.rumour.standing === 'dead' && !seeds.includes(each.rumour.node));
+    const dead = kept.find((each) => each.rumour.standing === 'dead' && !seeds.includes(each.rumour.node));
     if (dead === undefined) return state;
-    room = room.filter((each) => each !== dead);
+    kept = kept.filter((each) => each !== dead);
   }
   out.note({ kind: 'gossip', node: rumour.node, standing: rumour.standing });
-  const entries = [...room, { rumour, since: context.now, told: 0 }];
+  const entries = [...kept, { rumour, since: context.now, told: 0 }];
   return withEntries(
     state,
     state.own,
@@ -121,12 +133,12 @@ function added(state: GossipState, rumour: Rumour, context: GossipContext, out: 
   );
 }
 
-function replaced(state: GossipState, entry: Entry): GossipState {
+function replaceEntry(state: GossipState, entry: GossipEntry): GossipState {
   const index = state.entries.findIndex(({ rumour }) => rumour.node === entry.rumour.node);
   return withEntries(state, state.own, state.entries.with(index, entry));
 }
 
-function isSound({ node, address, incarnation, cluster, refutation }: Rumour): boolean {
+function isValidUpdate({ node, address, incarnation, cluster, refutation }: GossipUpdate): boolean {
   return (
     isCount(node) &&
     node <= NODE_MAX &&
@@ -146,54 +158,57 @@ function isCount(value: number): boolean {
 }
 
 /** Max recent updates per message. */
-const NEWS_MAX = 6;
+const RECENT_UPDATES_MAX = 6;
 /** Max older updates per message, round-robin, so that a node that missed an update eventually learns of all nodes. */
-const RECITED_MAX = 2;
+const OLD_UPDATES_MAX = 2;
 /** Retransmit multiplier: an update is recent until sent this many times per digit of the cluster size. */
-const TOLD_FACTOR = 4;
+const RETRANSMIT_MULTIPLIER = 4;
 
 /**
  * Selects the updates to piggyback on a message: about the sender, about the receiver (which refutes it if wrong),
  * the least-sent recent ones, and a few others round-robin. Their number is bounded.
  */
-export function piggybacked(
+export function selectUpdates(
   state: GossipState,
   to: NodeId,
-): { readonly state: GossipState; readonly rumours: readonly Rumour[] } {
-  const rumours: Rumour[] = [state.own];
+): { readonly state: GossipState; readonly rumours: readonly GossipUpdate[] } {
+  const rumours: GossipUpdate[] = [state.own];
   const held = entryOf(state, to);
   if (held !== undefined) rumours.push(held.rumour);
-  const news = newsOf(state, held);
-  for (const { rumour } of news) rumours.push(rumour);
+  const recent = recentEntries(state, held);
+  for (const { rumour } of recent) rumours.push(rumour);
   let recited = state.recited;
-  for (let i = 0; i < RECITED_MAX; i += 1) {
-    const next = inTurn(state.entries, recited);
+  for (let i = 0; i < OLD_UPDATES_MAX; i += 1) {
+    const next = nextInRotation(state.entries, recited);
     if (next === null) break;
     recited = next.rumour.node;
     if (!rumours.includes(next.rumour)) rumours.push(next.rumour);
   }
-  const entries = news.length === 0 ? state.entries : state.entries.map((each) => toldOnce(each, news));
+  const entries =
+    recent.length === 0 ? state.entries : state.entries.map((each) => countTransmission(each, recent));
   const { own, probe, sequence, probed, reached } = state;
   return { state: { own, entries, probe, sequence, probed, reached, recited }, rumours };
 }
 
 /** Returns the entries with recent updates that have been sent least often. */
-function newsOf(state: GossipState, held: Entry | undefined): readonly Entry[] {
-  const limit = TOLD_FACTOR * magnitude(state);
-  const news: Entry[] = [];
-  for (const entry of state.entries) if (entry.told < limit && entry !== held) news.push(entry);
-  return news.length <= NEWS_MAX ? news : news.sort((a, b) => a.told - b.told).slice(0, NEWS_MAX);
+function recentEntries(state: GossipState, held: GossipEntry | undefined): readonly GossipEntry[] {
+  const limit = RETRANSMIT_MULTIPLIER * clusterSizeDigits(state);
+  const recent: GossipEntry[] = [];
+  for (const entry of state.entries) if (entry.told < limit && entry !== held) recent.push(entry);
+  return recent.length <= RECENT_UPDATES_MAX
+    ? recent
+    : recent.sort((a, b) => a.told - b.told).slice(0, RECENT_UPDATES_MAX);
 }
 
 /**
  * Returns the gossip entry that follows that of `node` in round-robin order, or null if there are no entries.
  */
-export function inTurn(entries: readonly Entry[], node: NodeId): Entry | null {
+export function nextInRotation(entries: readonly GossipEntry[], node: NodeId): GossipEntry | null {
   for (const entry of entries) if (entry.rumour.node > node) return entry;
   return entries[0] ?? null;
 }
 
-function toldOnce(entry: Entry, news: readonly Entry[]): Entry {
-  if (!news.includes(entry)) return entry;
+function countTransmission(entry: GossipEntry, recent: readonly GossipEntry[]): GossipEntry {
+  if (!recent.includes(entry)) return entry;
   return { rumour: entry.rumour, since: entry.since, told: entry.told + 1 };
 }

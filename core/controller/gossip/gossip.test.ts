@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Chance } from '../founding/testing/chance.ts';
+import { SeededRandom } from '../founding/testing/chance.ts';
 import { GOSSIP_DEFAULTS } from './index.ts';
 import { GossipNetwork } from './testing/gossip-network.ts';
 
@@ -9,15 +9,15 @@ const MINUTE = 60 * SECOND;
 
 /** Returns a network of nodes that have node 0 as their seed, after 30 seconds of gossip. */
 function acquainted(count: number, seed = 1): GossipNetwork {
-  return new GossipNetwork(count, [0], seed).startAll().pass(30 * SECOND);
+  return new GossipNetwork(count, [0], seed).startAll().advance(30 * SECOND);
 }
 
 describe('gossip (S0.2): nodes and their addresses', () => {
   it('spreads from a single seed to all nodes, and suspects none while the network is as documented', () => {
     fc.assert(
       fc.property(fc.integer({ min: 2, max: 12 }), fc.integer(), (count, seed) => {
-        const network = acquainted(count, seed).pass(2 * MINUTE);
-        expect(network.mistakes()).toEqual([]);
+        const network = acquainted(count, seed).advance(2 * MINUTE);
+        expect(network.wrongEntries()).toEqual([]);
         expect(network.notes.filter(({ standing }) => standing !== 'alive')).toEqual([]);
       }),
       { numRuns: 30, seed: 1 },
@@ -28,7 +28,7 @@ describe('gossip (S0.2): nodes and their addresses', () => {
     fc.assert(
       fc.property(fc.integer({ min: 2, max: 7 }), fc.integer(), fc.nat(12), (count, seed, faults) => {
         const network = acquainted(count, seed);
-        const chance = new Chance(seed);
+        const chance = new SeededRandom(seed);
         for (let i = 0; i < faults; i += 1) {
           const id = chance.below(count);
           const side = (node: number): boolean => node < 1 + chance.below(count);
@@ -38,15 +38,15 @@ describe('gossip (S0.2): nodes and their addresses', () => {
           else if (dice === 1) network.start(id);
           else if (dice === 2) network.wipe(id).start(id);
           else if (dice === 3) network.bind(id, 77);
-          else if (dice === 4) network.works = (from, to) => sides[from] === sides[to];
+          else if (dice === 4) network.isLinkUp = (from, to) => sides[from] === sides[to];
           else network.loss = chance.below(60);
-          network.pass(chance.between(1, 20) * SECOND);
+          network.advance(chance.between(1, 20) * SECOND);
         }
         network.loss = 0;
-        network.works = () => true;
+        network.isLinkUp = () => true;
         for (const { id } of network.nodes) if (id === 0 || chance.below(3) > 0) network.start(id);
-        network.pass(2 * MINUTE);
-        expect(network.mistakes()).toEqual([]);
+        network.advance(2 * MINUTE);
+        expect(network.wrongEntries()).toEqual([]);
       }),
       { numRuns: 100, seed: 1 },
     );
@@ -55,13 +55,13 @@ describe('gossip (S0.2): nodes and their addresses', () => {
   it('detects a crashed node within a bounded time (SWIM: completeness)', () => {
     const network = acquainted(5)
       .crash(3)
-      .pass(15 * SECOND);
+      .advance(15 * SECOND);
     expect([0, 1, 2, 4].map((id) => network.standing(id, 3))).toEqual(['dead', 'dead', 'dead', 'dead']);
   });
 
   it('declares no node dead before the suspicion timeout, even if the suspicion is not refuted', () => {
     const network = acquainted(5).crash(3);
-    network.pass(MINUTE);
+    network.advance(MINUTE);
     const first = (standing: string): number =>
       Math.min(...network.notes.filter((note) => note.standing === standing).map(({ at }) => at));
     const { suspicionIntervals, probeInterval } = GOSSIP_DEFAULTS;
@@ -71,8 +71,8 @@ describe('gossip (S0.2): nodes and their addresses', () => {
 
   it('probes through others before it suspects a node', () => {
     const network = acquainted(4);
-    network.works = (from, to) => !(from === 1 && to === 2) && !(from === 2 && to === 1);
-    network.pass(2 * MINUTE);
+    network.isLinkUp = (from, to) => !(from === 1 && to === 2) && !(from === 2 && to === 1);
+    network.advance(2 * MINUTE);
     expect(network.notes.filter(({ standing }) => standing !== 'alive')).toEqual([]);
     expect(network.sent.some(({ message }) => message.kind === 'gossip-ping-request')).toBe(true);
   });
@@ -89,8 +89,8 @@ describe('gossip (S0.2): nodes and their addresses', () => {
     } as const;
     network.receive(0, 1, ping);
     expect(network.standing(0, 2)).toBe('dead');
-    network.pass(15 * SECOND);
-    expect(network.mistakes()).toEqual([]);
+    network.advance(15 * SECOND);
+    expect(network.wrongEntries()).toEqual([]);
     expect(network.node(2).state?.own.refutation).toBe(6);
   });
 
@@ -114,9 +114,9 @@ describe('gossip (S0.2): nodes and their addresses', () => {
   );
 
   it('sends each node the update held about it, so that the node can refute it', () => {
-    const network = acquainted(3).pass(MINUTE);
+    const network = acquainted(3).advance(MINUTE);
     network.sent = [];
-    network.pass(10 * SECOND);
+    network.advance(10 * SECOND);
     for (const { to, message } of network.sent) expect(message.rumours[1]?.node).toBe(to);
     expect(network.sent.length).toBeGreaterThan(20);
   });
@@ -124,7 +124,7 @@ describe('gossip (S0.2): nodes and their addresses', () => {
   it('publishes at once that a node has joined a cluster', () => {
     const network = acquainted(3).bind(1, 77);
     network.sent = [];
-    network.pass(1.5 * SECOND);
+    network.advance(1.5 * SECOND);
     const said = network.sent.filter(({ from }) => from === 1).map(({ message }) => message.rumours[0]);
     expect(said.length).toBeGreaterThan(0);
     for (const rumour of said) expect(rumour).toMatchObject({ node: 1, cluster: 77 });
@@ -135,17 +135,17 @@ describe('gossip (S0.2): nodes and their addresses', () => {
       .start(0)
       .start(2)
       .start(3)
-      .pass(5 * MINUTE);
+      .advance(5 * MINUTE);
     // The new node reaches only the seed.
-    network.works = (from, to) => from + to === 1 || (from !== 1 && to !== 1);
-    network.start(1).pass(30 * SECOND);
+    network.isLinkUp = (from, to) => from + to === 1 || (from !== 1 && to !== 1);
+    network.start(1).advance(30 * SECOND);
     expect(network.view(1).map(({ node }) => node)).toEqual([0, 2, 3]);
   });
 
   it('probes all other nodes equally often, in round-robin order', () => {
     const network = acquainted(5);
     network.sent = [];
-    network.pass(40 * SECOND);
+    network.advance(40 * SECOND);
     const probes = network.sent.filter(({ from, message }) => from === 2 && message.kind === 'gossip-ping');
     const counts = [0, 1, 3, 4].map((id) => probes.filter(({ to }) => to === id).length);
     expect(counts).toEqual([10, 10, 10, 10]);
@@ -153,25 +153,25 @@ describe('gossip (S0.2): nodes and their addresses', () => {
 
   it('limits the number of updates per message, however many nodes there are', () => {
     const network = acquainted(20);
-    network.crash(7).crash(11).pass(MINUTE);
+    network.crash(7).crash(11).advance(MINUTE);
     const longest = Math.max(...network.sent.map(({ message }) => message.rumours.length));
     expect(longest).toBeGreaterThan(6);
     expect(longest).toBeLessThanOrEqual(10);
   });
 
   it('stops retransmitting updates when nothing changes', () => {
-    const network = acquainted(12).pass(2 * MINUTE);
+    const network = acquainted(12).advance(2 * MINUTE);
     network.sent = [];
-    network.pass(20 * SECOND);
+    network.advance(20 * SECOND);
     expect(Math.max(...network.sent.map(({ message }) => message.rumours.length))).toBe(4);
   });
 
   it('rediscovers the members in the log after all nodes have forgotten each other', () => {
     const network = new GossipNetwork(3, []);
-    network.startAll().pass(MINUTE);
+    network.startAll().advance(MINUTE);
     expect(network.view(0)).toEqual([]);
     network.logged = [{ id: 0 }, { id: 1 }, { id: 2 }];
-    network.pass(20 * SECOND);
+    network.advance(20 * SECOND);
     expect(network.view(0).map(({ node, standing }) => [node, standing])).toEqual([
       [1, 'alive'],
       [2, 'alive'],
@@ -182,9 +182,9 @@ describe('gossip (S0.2): nodes and their addresses', () => {
     const network = acquainted(4)
       .crash(0)
       .crash(2)
-      .pass(12 * MINUTE);
+      .advance(12 * MINUTE);
     expect(network.view(1).map(({ node }) => node)).toEqual([0, 3]);
-    network.start(0).pass(MINUTE);
+    network.start(0).advance(MINUTE);
     expect(network.view(1).map(({ node, standing }) => [node, standing])).toEqual([
       [0, 'alive'],
       [3, 'alive'],
@@ -195,8 +195,8 @@ describe('gossip (S0.2): nodes and their addresses', () => {
     const network = acquainted(3)
       .wipe(1)
       .start(1)
-      .pass(15 * SECOND);
-    expect(network.mistakes()).toEqual([]);
+      .advance(15 * SECOND);
+    expect(network.wrongEntries()).toEqual([]);
   });
 
   it('ignores updates from another deployment or with a malformed address', () => {
@@ -226,7 +226,7 @@ describe('gossip (S0.2): nodes and their addresses', () => {
       .startAll()
       .introduce(0, 1)
       .introduce(1, 2)
-      .pass(30 * SECOND);
-    expect(network.mistakes()).toEqual([]);
+      .advance(30 * SECOND);
+    expect(network.wrongEntries()).toEqual([]);
   });
 });

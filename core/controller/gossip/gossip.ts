@@ -1,5 +1,5 @@
 import type { NodeId } from '../../process/process.ts';
-import { entryOf, magnitude, rumourOf, withProbe } from './gossip-state.ts';
+import { entryOf, clusterSizeDigits, aliveUpdateOf, withProbe } from './gossip-state.ts';
 import type {
   GossipAck,
   GossipContext,
@@ -9,7 +9,14 @@ import type {
   GossipState,
   Relay,
 } from './gossip-state.ts';
-import { describeSelf, forgetDead, inTurn, onUpdates, piggybacked, setStanding } from './gossip-updates.ts';
+import {
+  describeSelf,
+  forgetDead,
+  nextInRotation,
+  onUpdates,
+  selectUpdates,
+  setSwimState,
+} from './gossip-updates.ts';
 
 /** Every nth probe goes to a lost node: a dead one, or a seed or member without an entry. */
 const LOST_EVERY = 5;
@@ -22,7 +29,7 @@ export function startGossip(context: GossipContext, out: GossipOutbox): GossipSt
   const { self, settings } = context;
   out.gossipAfter(0, settings.probeInterval);
   return {
-    own: rumourOf(self, 0),
+    own: aliveUpdateOf(self, 0),
     entries: [],
     probe: null,
     sequence: 0,
@@ -33,7 +40,7 @@ export function startGossip(context: GossipContext, out: GossipOutbox): GossipSt
 }
 
 /** Timer handler: starts indirect probes for an unanswered probe, or else the next probe. */
-export function gossipDue(state: GossipState, context: GossipContext, out: GossipOutbox): GossipState {
+export function onGossipTimer(state: GossipState, context: GossipContext, out: GossipOutbox): GossipState {
   const { settings } = context;
   const { probe } = state;
   if (probe !== null && !probe.indirect && !probe.answered) {
@@ -103,18 +110,18 @@ function endProbe(state: GossipState, context: GossipContext, out: GossipOutbox)
   const entry = entryOf(state, probe.target);
   const next = withProbe(state, null);
   return !probe.answered && entry?.rumour.standing === 'alive'
-    ? setStanding(next, entry, 'suspect', context, out)
+    ? setSwimState(next, entry, 'suspect', context, out)
     : next;
 }
 
 /** Marks suspects as dead after the suspicion timeout. */
 function expireSuspects(state: GossipState, context: GossipContext, out: GossipOutbox): GossipState {
   const { settings, now } = context;
-  const patience = settings.suspicionIntervals * magnitude(state) * settings.probeInterval;
+  const timeout = settings.suspicionIntervals * clusterSizeDigits(state) * settings.probeInterval;
   let next = state;
   for (const entry of state.entries) {
-    if (entry.rumour.standing !== 'suspect' || now - entry.since < patience) continue;
-    next = setStanding(next, entry, 'dead', context, out);
+    if (entry.rumour.standing !== 'suspect' || now - entry.since < timeout) continue;
+    next = setSwimState(next, entry, 'dead', context, out);
   }
   return next;
 }
@@ -125,9 +132,9 @@ function startProbe(state: GossipState, context: GossipContext, out: GossipOutbo
   const sequence = state.sequence + 1;
   const present = state.entries.filter(({ rumour }) => rumour.standing !== 'dead');
   const lost = lostNode(state, context);
-  const other = inTurn(present, state.probed);
-  const reaching = lost !== null && (other === null || sequence % LOST_EVERY === 0);
-  const target = reaching ? lost : (other?.rumour.node ?? null);
+  const other = nextInRotation(present, state.probed);
+  const probesLost = lost !== null && (other === null || sequence % LOST_EVERY === 0);
+  const target = probesLost ? lost : (other?.rumour.node ?? null);
   if (target === null) {
     out.gossipAfter(settings.probeInterval, settings.probeInterval);
     return state;
@@ -135,7 +142,7 @@ function startProbe(state: GossipState, context: GossipContext, out: GossipOutbo
   out.gossipAfter(settings.probeTimeout, settings.probeTimeout);
   const { own, entries, probed, reached, recited } = state;
   const probe = { target, sequence, begunAt: context.now, indirect: false, answered: false };
-  const next = reaching
+  const next = probesLost
     ? { own, entries, probe, sequence, probed, reached: target, recited }
     : { own, entries, probe, sequence, probed: target, reached, recited };
   return send('gossip-ping', next, target, sequence, null, context, out);
@@ -163,20 +170,20 @@ function requestIndirectProbes(
   context: GossipContext,
   out: GossipOutbox,
 ): GossipState {
-  const able = state.entries.filter(({ rumour }) => rumour.standing === 'alive' && rumour.node !== target);
-  const first = able.findIndex(({ rumour }) => rumour.node > target);
-  const ring = first < 0 ? able : [...able.slice(first), ...able.slice(0, first)];
+  const helpers = state.entries.filter(({ rumour }) => rumour.standing === 'alive' && rumour.node !== target);
+  const first = helpers.findIndex(({ rumour }) => rumour.node > target);
+  const ring = first < 0 ? helpers : [...helpers.slice(first), ...helpers.slice(0, first)];
   let next = state;
   for (const { rumour } of ring.slice(0, context.settings.indirectProbes)) {
     const { deployment } = context.discovery;
-    const said = piggybacked(next, rumour.node);
-    next = said.state;
+    const selected = selectUpdates(next, rumour.node);
+    next = selected.state;
     out.send(rumour.node, {
       kind: 'gossip-ping-request',
       deployment,
       sequence,
       target,
-      rumours: said.rumours,
+      rumours: selected.rumours,
     });
   }
   return next;
@@ -191,7 +198,7 @@ function send(
   context: GossipContext,
   out: GossipOutbox,
 ): GossipState {
-  const { state: next, rumours } = piggybacked(state, to);
+  const { state: next, rumours } = selectUpdates(state, to);
   const { deployment } = context.discovery;
   out.send(to, { kind, deployment, sequence, relay, rumours });
   return next;

@@ -1,4 +1,4 @@
-export { gossipDue, onGossipMessage, startGossip } from './gossip.ts';
+export { onGossipTimer, onGossipMessage, startGossip } from './gossip.ts';
 export type {
   GossipMessage,
   GossipSettings,
@@ -6,7 +6,7 @@ export type {
   GossipNote,
   GossipOutbox,
   GossipState,
-  Standing,
+  SwimState,
 } from './gossip-state.ts';
 export { GOSSIP_DEFAULTS, gossipContacts } from './gossip-state.ts';
 export { onIntroduction } from './gossip-updates.ts';

@@ -4,8 +4,8 @@ import type { RaftState } from '../../raft/index.ts';
 import { replicatedMachine } from '../replicated/replicated.ts';
 import type { Replicated } from '../replicated/replicated.ts';
 import { raftOptions } from '../testing/settings.ts';
-import { silent } from '../testing/silent.ts';
-import { answerHttp, healthJson } from './health.ts';
+import { discardingOutbox } from '../testing/silent.ts';
+import { handleHttpRequest, healthJson } from './health.ts';
 import type { HttpResponse } from './health.ts';
 
 const EPOCH = 1_736_883_733_000_000;
@@ -14,9 +14,9 @@ const EPOCH = 1_736_883_733_000_000;
 function soleVoter(lead: boolean): RaftState<Replicated> {
   const process = raft(raftOptions, replicatedMachine);
   const durable = initialDurable([{ id: 0, incarnation: 1, suffrage: 'voter' }], 1, replicatedMachine);
-  const state = process.start(0, { kind: 'durable', durable }, 2, 0, silent);
+  const state = process.start(0, { kind: 'durable', durable }, 2, 0, discardingOutbox);
   const later = raftOptions.heartbeatTimeout;
-  return lead ? process.step(state, { kind: 'timer', timer: 0 }, later, silent) : state;
+  return lead ? process.step(state, { kind: 'timer', timer: 0 }, later, discardingOutbox) : state;
 }
 
 function ask(
@@ -25,7 +25,7 @@ function ask(
   target: string,
   now = raftOptions.heartbeatTimeout,
 ): HttpResponse {
-  return answerHttp(state, { kind: 'http', tag: 7, method, target }, now);
+  return handleHttpRequest(state, { kind: 'http', tag: 7, method, target }, now);
 }
 
 /** Returns the JSON body of a response. */

@@ -72,28 +72,32 @@ const RAFT_CHECKS = '/raft-checks';
  * Answers a request to the web listener. The leader endpoint (requirement S3.1) answers 200 from a leader that holds a
  * lease, so that no two controllers ever answer 200 at the same instant (S3.5), and 429 from other nodes.
  */
-export function answerHttp(raft: RaftState<Replicated>, request: HttpRequest, now: Micros): HttpResponse {
+export function handleHttpRequest(
+  raft: RaftState<Replicated>,
+  request: HttpRequest,
+  now: Micros,
+): HttpResponse {
   const { method, target } = request;
-  const question = target.indexOf('?');
-  const path = question < 0 ? target : target.slice(0, question);
-  const short = question >= 0 && typeIn(target.slice(question + 1)) === 'short';
+  const queryStart = target.indexOf('?');
+  const path = queryStart < 0 ? target : target.slice(0, queryStart);
+  const short = queryStart >= 0 && typeParameterOf(target.slice(queryStart + 1)) === 'short';
   const leads = holdsLease(raft, now);
   if (path.startsWith(HEALTH_CHECKS)) {
     // Always healthy: a running node has read its store at startup, and every step uses it.
-    const checks = listed([['bolt.read', true]], short, now);
+    const checks = toHealthChecks([['bolt.read', true]], short, now);
     if (!path.endsWith(LEADER)) return healthResponse(request, 200, checks, null);
     return healthResponse(request, leads ? 200 : 429, checks, leads);
   }
   if (path !== RAFT_CHECKS) return emptyResponse(request, 404, null);
   if (method !== 'GET' && method !== 'HEAD') return emptyResponse(request, 405, 'GET, HEAD');
-  const checks = listed(raftChecks(raft), short, now);
+  const checks = toHealthChecks(raftChecks(raft), short, now);
   return healthResponse(request, checks.every(({ healthy }) => healthy) ? 200 : 503, checks, leads);
 }
 
 /** The first `type` parameter of a query string, the only one used; undefined for none. */
-function typeIn(query: string): string | undefined {
-  const stated = query.split('&').find((each) => each === 'type' || each.startsWith('type='));
-  return stated?.slice('type='.length);
+function typeParameterOf(query: string): string | undefined {
+  const parameter = query.split('&').find((each) => each === 'type' || each.startsWith('type='));
+  return parameter?.slice('type='.length);
 }
 
 type Outcome = readonly [id: string, healthy: boolean];
@@ -106,7 +110,7 @@ function raftChecks(raft: RaftState<Replicated>): readonly Outcome[] {
   ];
 }
 
-function listed(outcomes: readonly Outcome[], short: boolean, now: Micros): readonly HealthCheck[] {
+function toHealthChecks(outcomes: readonly Outcome[], short: boolean, now: Micros): readonly HealthCheck[] {
   const times = short ? {} : { lastCheckTime: now, lastCheckDuration: 0 };
   return outcomes.map(([id, healthy]) => ({ id, healthy, ...times }));
 }
@@ -139,8 +143,9 @@ function emptyResponse(
 /** OpenZiti's JSON of a health check, byte for byte. `epoch` is the Unix time, in microseconds, at local time 0. */
 export function healthJson({ data, raft }: HealthBody, epoch: Micros): string {
   const checks = data.checks.map((check) => checkJson(check, epoch));
-  const asked = raft === null ? {} : { raft: { isLeader: raft.isLeader, isRaftEnabled: raft.isRaftEnabled } };
-  const document = { data: { checks, healthy: data.healthy }, meta: {}, ...asked };
+  const raftField =
+    raft === null ? {} : { raft: { isLeader: raft.isLeader, isRaftEnabled: raft.isRaftEnabled } };
+  const document = { data: { checks, healthy: data.healthy }, meta: {}, ...raftField };
   return `${JSON.stringify(document, null, 4)}\n`;
 }
 

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../process/process.ts';
 import { includes, isBound } from './join-context.ts';
-import type { JoinContext, JoinOutbox, NotBound } from './join-context.ts';
-import type { Leading, Unbound } from './leading.ts';
+import type { JoinContext, JoinOutbox, BindingRefusal } from './join-context.ts';
+import type { LeaderJoinState, UnboundMember } from './leading.ts';
 
 /**
  * Starts binding for each committed member without a bound record, including those that an earlier leader added.
@@ -9,7 +9,11 @@ import type { Leading, Unbound } from './leading.ts';
  * and the log confirm it, and removes the member if the node refuses or times out. A voter is bound, or it could not
  * have caught up, but the log may still lack its record.
  */
-export function unboundMembers(leading: Leading, context: JoinContext, out: JoinOutbox): Leading {
+export function trackUnboundMembers(
+  leading: LeaderJoinState,
+  context: JoinContext,
+  out: JoinOutbox,
+): LeaderJoinState {
   const { now, settings } = context;
   const wanted = context.committed.filter((member) => !member.recorded);
   if (wanted.length === 0) return leading.unbound.length === 0 ? leading : { ...leading, unbound: [] };
@@ -18,7 +22,7 @@ export function unboundMembers(leading: Leading, context: JoinContext, out: Join
     const known = find(leading, member.id, member.incarnation);
     if (known !== undefined) return known;
     changed = true;
-    const fresh: Unbound = {
+    const fresh: UnboundMember = {
       node: member.id,
       ticket: member.incarnation,
       deadline: now + settings.bindTimeout,
@@ -32,17 +36,17 @@ export function unboundMembers(leading: Leading, context: JoinContext, out: Join
   return changed ? { ...leading, unbound } : leading;
 }
 
-function find(leading: Leading, node: NodeId, ticket: number): Unbound | undefined {
+function find(leading: LeaderJoinState, node: NodeId, ticket: number): UnboundMember | undefined {
   return leading.unbound.find((each) => each.node === node && each.ticket === ticket);
 }
 
 /** Runs or retries the member's next step: remove it, record its binding, or send `join-bind`. */
-function bindMember(unbound: Unbound, context: JoinContext, out: JoinOutbox): void {
+function bindMember(unbound: UnboundMember, context: JoinContext, out: JoinOutbox): void {
   const { node, ticket, address, failure } = unbound;
   if (failure !== null) {
     // A removal carries only an id, so the id must still belong to this incarnation.
     if (context.ready && canBind(unbound, context))
-      out.askChange('joining', ticket, { kind: 'remove', id: node });
+      out.requestChange('joining', ticket, { kind: 'remove', id: node });
     return;
   }
   if (address !== null) {
@@ -59,23 +63,23 @@ function bindMember(unbound: Unbound, context: JoinContext, out: JoinOutbox): vo
 }
 
 /** Whether this incarnation is in the latest configuration and may still be unbound. */
-function canBind({ node, ticket }: Unbound, context: JoinContext): boolean {
+function canBind({ node, ticket }: UnboundMember, context: JoinContext): boolean {
   return context.active.some((each) => each.id === node && each.incarnation === ticket && !isBound(each));
 }
 
 /** Handles `join-bound`. A late one still counts while the member is in the configuration. */
 export function onBound(
-  leading: Leading,
+  leading: LeaderJoinState,
   from: NodeId,
   ticket: number,
   address: string,
   context: JoinContext,
   out: JoinOutbox,
-): Leading {
+): LeaderJoinState {
   const known = find(leading, from, ticket);
   if (known === undefined || known.address !== null || !includes(context.active, from, ticket))
     return leading;
-  return altered(leading, known, address, null, context, out);
+  return updateBinding(leading, known, address, null, context, out);
 }
 
 /**
@@ -83,46 +87,52 @@ export function onBound(
  * then removes the member.
  */
 export function onNotBound(
-  leading: Leading,
+  leading: LeaderJoinState,
   from: NodeId,
   ticket: number,
-  why: NotBound,
+  reason: BindingRefusal,
   context: JoinContext,
   out: JoinOutbox,
-): Leading {
+): LeaderJoinState {
   const known = find(leading, from, ticket);
   if (known === undefined || known.failure !== null || known.address !== null) return leading;
   if (!canBind(known, context)) return leading;
-  return given(leading, known, why, context, out);
+  return abandonBinding(leading, known, reason, context, out);
 }
 
-function given(
-  leading: Leading,
-  known: Unbound,
-  why: NotBound | 'late',
+function abandonBinding(
+  leading: LeaderJoinState,
+  known: UnboundMember,
+  reason: BindingRefusal | 'late',
   context: JoinContext,
   out: JoinOutbox,
-): Leading {
+): LeaderJoinState {
   const { node, ticket } = known;
-  out.note({ kind: 'join-given-up', cluster: context.cluster, node, ticket, found: WHY_GIVEN_UP[why] });
-  return altered(leading, known, null, why, context, out);
+  out.note({
+    kind: 'join-given-up',
+    cluster: context.cluster,
+    node,
+    ticket,
+    found: BINDING_FAILURES[reason],
+  });
+  return updateBinding(leading, known, null, reason, context, out);
 }
 
-const WHY_GIVEN_UP: Readonly<Record<NotBound | 'late', string>> = {
+const BINDING_FAILURES: Readonly<Record<BindingRefusal | 'late', string>> = {
   elsewhere: 'the node belongs to a cluster as another member',
   expired: 'the reservation is over',
   late: 'no answer in time',
 };
 
-function altered(
-  leading: Leading,
-  known: Unbound,
+function updateBinding(
+  leading: LeaderJoinState,
+  known: UnboundMember,
   address: string | null,
-  failure: Unbound['failure'],
+  failure: UnboundMember['failure'],
   context: JoinContext,
   out: JoinOutbox,
-): Leading {
-  const next: Unbound = {
+): LeaderJoinState {
+  const next: UnboundMember = {
     ...known,
     // A member that is past its deadline and stays, such as a voter, gets a new deadline.
     deadline: context.now < known.deadline ? known.deadline : context.now + context.settings.bindTimeout,
@@ -135,14 +145,18 @@ function altered(
 }
 
 /** Handles the timeouts and retries of unbound members. */
-export function unboundElapsed(leading: Leading, context: JoinContext, out: JoinOutbox): Leading {
+export function checkBindingTimeouts(
+  leading: LeaderJoinState,
+  context: JoinContext,
+  out: JoinOutbox,
+): LeaderJoinState {
   let next = leading;
   for (const each of leading.unbound) {
     const late = each.failure === null && each.address === null && context.now >= each.deadline;
     const mayStay = !canBind(each, context);
-    if (late && !mayStay) next = given(next, each, 'late', context, out);
+    if (late && !mayStay) next = abandonBinding(next, each, 'late', context, out);
     else if (late || context.now >= each.retryAt) {
-      next = altered(next, each, each.address, mayStay ? null : each.failure, context, out);
+      next = updateBinding(next, each, each.address, mayStay ? null : each.failure, context, out);
     }
   }
   return next;

@@ -27,7 +27,7 @@ export function diskOf(incarnation: number): number {
 /**
  * Returns whether this is the incarnation of an initial member, rather than of one that was added by a join.
  */
-export function isFounders(incarnation: number): boolean {
+export function isInitialIncarnation(incarnation: number): boolean {
   return incarnation < STRIDE;
 }
 

@@ -1,4 +1,4 @@
-export type { ChangeAnswer } from './join-steps.ts';
+export type { ChangeResponse } from './join-steps.ts';
 export { DEFAULT_JOIN_TIMES } from './join-context.ts';
 export type {
   JoinContext,
@@ -12,18 +12,18 @@ export type {
   JoinOutcome,
   JoinRequest,
   JoinResponse,
-  JoinSlice,
+  JoinDurable,
   JoinRefusalCode,
 } from './join-context.ts';
 export {
   onJoinContextChanged,
-  onChangeAnswer,
+  onChangeResponse,
   onJoinMessage,
   onJoinRequest,
   onJoinTimer,
   startJoining,
-  hasVoted,
+  markVoted,
   isReserved,
 } from './joining.ts';
 export type { JoiningState } from './joining.ts';
-export { isFounders } from './incarnation.ts';
+export { isInitialIncarnation } from './incarnation.ts';

@@ -8,7 +8,7 @@ import {
   oneCluster,
   outcomeOf,
   suffrageOf,
-  wordOf,
+  labelOf,
 } from './testing/directed.ts';
 import { replicateAll } from './testing/schedule.ts';
 
@@ -16,7 +16,7 @@ describe('S2.5: interrupted joins', () => {
   it('a new leader does not refuse a join before it knows what an earlier leader started', () => {
     const net = oneCluster();
     const cluster = net.cluster(0);
-    const request = net.ask(1, 3, 'voter');
+    const request = net.requestJoin(1, 3, 'voter');
     for (const kind of [
       'join-ask',
       'join-check',
@@ -53,7 +53,7 @@ describe('S2.5: interrupted joins', () => {
   it('a new leader finishes the join whose entry it finds committed', () => {
     const net = oneCluster();
     const cluster = net.cluster(0);
-    const request = net.ask(1, 3, 'learner');
+    const request = net.requestJoin(1, 3, 'learner');
     untilReserved(net);
     net.replicate(cluster, 1);
     net.replicate(cluster, 2);
@@ -61,18 +61,18 @@ describe('S2.5: interrupted joins', () => {
     net.crash(0);
     net.flights.length = 0;
     runWithoutFaults(net, 3);
-    expect(wordOf(outcomeOf(net, request))).not.toBe('TIMEOUT');
+    expect(labelOf(outcomeOf(net, request))).not.toBe('TIMEOUT');
     expect(net.node(3).raft?.cluster).toBe(cluster.id);
     expect(suffrageOf(net, 3)).toBe('learner');
   });
 
   it('the outcome is unknown if the entry is in the log but is not committed in time', () => {
     const net = oneCluster();
-    const request = net.ask(0, 3, 'learner');
+    const request = net.requestJoin(0, 3, 'learner');
     untilReserved(net);
     for (let step = 0; step < 70; step += 1) net.advance(100_000);
     expect(audit(net).at(-1)).toBe('entry unknown: the entry is not committed yet');
-    expect(wordOf(outcomeOf(net, request))).toBe('TIMEOUT');
+    expect(labelOf(outcomeOf(net, request))).toBe('TIMEOUT');
     // The target keeps its reservation, because the entry may still be committed.
     expect(net.flights.map(({ message }) => message.kind)).not.toContain('join-release');
     replicateAll(net);
@@ -81,7 +81,7 @@ describe('S2.5: interrupted joins', () => {
 
   it('a delayed request from an earlier join does not affect a later join', () => {
     const net = oneCluster();
-    net.ask(1, 3, 'learner');
+    net.requestJoin(1, 3, 'learner');
     for (let round = 0; round < 3; round += 1) {
       for (const kind of ['join-ask', 'join-check', 'join-finding']) deliverOnly(net, kind);
     }
@@ -103,32 +103,32 @@ describe('S2.5: interrupted joins', () => {
 
   it('a response from an earlier join is ignored by the current join', () => {
     const net = oneCluster();
-    net.ask(1, 3, 'learner');
+    net.requestJoin(1, 3, 'learner');
     deliverOnly(net, 'join-ask');
     deliverOnly(net, 'join-check');
     const late = net.flights.find(({ message }) => message.kind === 'join-finding');
     net.flights.length = 0;
     net.crash(3);
     net.advance(1_000_000);
-    const request = net.ask(2, 3, 'learner');
+    const request = net.requestJoin(2, 3, 'learner');
     deliverOnly(net, 'join-ask');
     if (late !== undefined) net.flights.push(late);
     runWithoutFaults(net, 7);
-    expect(wordOf(outcomeOf(net, request))).toBe('UNREACHABLE');
+    expect(labelOf(outcomeOf(net, request))).toBe('UNREACHABLE');
     expect(audit(net)).toEqual(['network refused: no answer', 'network refused: no answer']);
   });
 
   it('a repeated join is neither refused nor restarted while its member waits to be bound', () => {
     const net = oneCluster();
     const cluster = net.cluster(0);
-    const request = net.ask(1, 3, 'learner');
+    const request = net.requestJoin(1, 3, 'learner');
     untilReserved(net);
     net.replicate(cluster, 1);
     net.replicate(cluster, 2);
     net.commit(cluster);
     net.crash(0);
     net.flights.length = 0;
-    const other = net.ask(2, 4, 'voter');
+    const other = net.requestJoin(2, 4, 'voter');
     for (let step = 0; step < 5; step += 1) {
       replicateAll(net);
       net.advance(100_000);
@@ -137,14 +137,14 @@ describe('S2.5: interrupted joins', () => {
     }
     expect(audit(net)).toHaveLength(5);
     expect(net.watch.questions.get(request)?.outcome).toBeNull();
-    expect(wordOf(outcomeOf(net, other))).toBe('JOIN_IN_PROGRESS');
+    expect(labelOf(outcomeOf(net, other))).toBe('JOIN_IN_PROGRESS');
     runWithoutFaults(net, 5);
-    expect(wordOf(outcomeOf(net, request))).toBe('repeated');
+    expect(labelOf(outcomeOf(net, request))).toBe('repeated');
   });
 
   it('a reservation that is granted too late is released at once', () => {
     const net = oneCluster();
-    net.ask(1, 3, 'learner');
+    net.requestJoin(1, 3, 'learner');
     for (let round = 0; round < 3; round += 1) {
       for (const kind of ['join-ask', 'join-check', 'join-finding']) deliverOnly(net, kind);
     }
@@ -164,7 +164,7 @@ describe('S2.5: interrupted joins', () => {
   it('an expired reservation does not bind its node, even before the node has noticed', () => {
     const bind = (late: number): JoinNetwork => {
       const net = oneCluster();
-      net.ask(1, 3, 'learner');
+      net.requestJoin(1, 3, 'learner');
       untilReserved(net);
       replicateAll(net);
       const expiresAt = net.node(3).slice?.reservation?.expiresAt ?? NaN;
@@ -183,7 +183,7 @@ describe('S2.5: interrupted joins', () => {
 
   it('a reservation is released only with its own ticket', () => {
     const net = oneCluster();
-    net.ask(1, 3, 'learner');
+    net.requestJoin(1, 3, 'learner');
     untilReserved(net);
     const held = net.node(3).slice?.reservation;
     const ticket = held?.ticket ?? NaN;
@@ -201,13 +201,13 @@ describe('S2.5: interrupted joins', () => {
 
   it('a lost response is sent again', () => {
     const net = oneCluster();
-    const request = net.ask(1, 3, 'learner');
+    const request = net.requestJoin(1, 3, 'learner');
     untilReserved(net);
     replicateAll(net);
     deliverOnly(net, 'join-bind');
     net.flights.length = 0;
     runWithoutFaults(net, 3);
-    expect(wordOf(outcomeOf(net, request))).toBe('joined');
+    expect(labelOf(outcomeOf(net, request))).toBe('joined');
     expect(net.watch.exercised.givenUp).toBe(0);
   });
 
@@ -216,7 +216,7 @@ describe('S2.5: interrupted joins', () => {
     join(net, 1, 3, 'learner');
     net.crash(3);
     const outcome = join(net, 2, 3, 'learner');
-    expect(wordOf(outcome)).toBe('TIMEOUT');
+    expect(labelOf(outcome)).toBe('TIMEOUT');
     expect(outcome.kind === 'refused' && outcome.refusal.found).toContain('a member by its id and address');
   });
 
@@ -233,7 +233,7 @@ describe('S2.5: interrupted joins', () => {
 
   it('a learner that is not bound in time is removed, and its node learns of the removal', () => {
     const net = oneCluster();
-    net.ask(1, 3, 'learner');
+    net.requestJoin(1, 3, 'learner');
     untilReserved(net);
     replicateAll(net);
     expect(suffrageOf(net, 3)).toBe('learner');
@@ -246,7 +246,7 @@ describe('S2.5: interrupted joins', () => {
     net.isolated.clear();
     runWithoutFaults(net, 3);
     expect(net.node(3).raft).toBeNull();
-    expect(wordOf(join(net, 1, 3))).toBe('joined');
+    expect(labelOf(join(net, 1, 3))).toBe('joined');
   });
 
   it('a removed node that has voted stays initialized until its disk is wiped', () => {
@@ -256,12 +256,12 @@ describe('S2.5: interrupted joins', () => {
     net.remove(net.cluster(0), 3);
     runWithoutFaults(net, 3);
     expect(net.node(3).raft?.removed).toBe(true);
-    expect(wordOf(join(net, 1, 3))).toBe('ALREADY_INITIALIZED');
+    expect(labelOf(join(net, 1, 3))).toBe('ALREADY_INITIALIZED');
   });
 
   it('OpenZiti #2221: a node that reports a join lists the new member', () => {
     const net = oneCluster();
-    const request = net.ask(1, 3, 'learner');
+    const request = net.requestJoin(1, 3, 'learner');
     // Node 1 receives the leader's messages, but its log does not grow.
     for (let step = 0; step < 20; step += 1) {
       for (let count = net.flights.length; count > 0; count -= 1) net.deliver(0);
@@ -272,7 +272,7 @@ describe('S2.5: interrupted joins', () => {
     expect(net.node(3).raft).not.toBeNull();
     expect(net.watch.questions.get(request)?.outcome).toBeNull();
     net.replicate(net.cluster(0), 1);
-    expect(wordOf(outcomeOf(net, request))).toBe('joined');
+    expect(labelOf(outcomeOf(net, request))).toBe('joined');
   });
 });
 

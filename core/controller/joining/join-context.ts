@@ -1,14 +1,14 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 import type { MembershipChange, Suffrage } from '../../raft/index.ts';
-import type { AskingContext, Redirect } from '../asking/asked.ts';
+import type { ForwardingContext, Redirect } from '../asking/asked.ts';
 import { KEEP_DATA, LEAVE_OR_RECOVER } from '../data-advice.ts';
-import { isFounders } from './incarnation.ts';
+import { isInitialIncarnation } from './incarnation.ts';
 
 /** A cluster id: the incarnation of the node that proposed the cluster; 0 for none. */
 export type ClusterId = number;
 
 /** The parameters of a join, from an operator or the joining node itself. */
-export interface JoinQuestion {
+export interface JoinParams {
   readonly node: NodeId;
   readonly address: string;
   readonly suffrage: 'voter' | 'learner';
@@ -18,7 +18,7 @@ export interface JoinQuestion {
 export type JoinLayer = 'network' | 'state' | 'consistency';
 
 /** The response of a target (the joining node) to one layer of validation. */
-export type JoinFinding =
+export type JoinCheckData =
   /** The target is reachable; `api` is whether its API is too. */
   | { readonly layer: 'network'; readonly api: boolean }
   /** The target's cluster id, 0 for none, and its incarnation as a member. */
@@ -35,10 +35,10 @@ export type JoinFinding =
     };
 
 /** Why a target refuses a reservation. */
-export type NotReserved = 'initialised' | 'founding' | 'reserved' | 'exhausted';
+export type ReservationRefusal = 'initialised' | 'founding' | 'reserved' | 'exhausted';
 
 /** Why a target is not bound, and never will be with that ticket. */
-export type NotBound = 'elsewhere' | 'expired';
+export type BindingRefusal = 'elsewhere' | 'expired';
 
 /**
  * Messages of the join protocol. The leader validates the target and reserves it, which yields a `ticket`: the new
@@ -55,7 +55,7 @@ export type JoinMessage =
       readonly kind: 'join-ask';
       readonly ask: number;
       readonly term: number;
-      readonly question: JoinQuestion;
+      readonly question: JoinParams;
       readonly disk: number;
     }
   | ({ readonly kind: 'join-redirect' } & Redirect)
@@ -79,7 +79,7 @@ export type JoinMessage =
   | {
       readonly kind: 'join-finding';
       readonly join: number;
-      readonly finding: JoinFinding;
+      readonly finding: JoinCheckData;
       readonly disk: number;
     }
   | { readonly kind: 'join-reserve'; readonly cluster: ClusterId; readonly join: number }
@@ -92,7 +92,7 @@ export type JoinMessage =
   | {
       readonly kind: 'join-not-reserved';
       readonly join: number;
-      readonly why: NotReserved;
+      readonly why: ReservationRefusal;
       readonly disk: number;
     }
   | { readonly kind: 'join-release'; readonly cluster: ClusterId; readonly ticket: number }
@@ -117,7 +117,7 @@ export type JoinMessage =
       readonly kind: 'join-not-bound';
       readonly cluster: ClusterId;
       readonly ticket: number;
-      readonly why: NotBound;
+      readonly why: BindingRefusal;
       readonly disk: number;
     }
   /** Queries whether the ticket's member, added at or before `index`, is still a member. */
@@ -141,7 +141,7 @@ export interface Reservation {
 }
 
 /** A node's persistent join state. */
-export interface JoinSlice {
+export interface JoinDurable {
   /** The incarnation of the disk, assigned when it was empty. */
   readonly incarnation: number;
   /** How many reservations this disk has granted. */
@@ -163,12 +163,16 @@ export interface JoinSlice {
 }
 
 /** The join state of an empty disk. */
-export function blankSlice(incarnation: number): JoinSlice {
-  return makeSlice(incarnation, 0, null);
+export function blankJoinDurable(incarnation: number): JoinDurable {
+  return makeJoinDurable(incarnation, 0, null);
 }
 
 /** The join state of a node that belongs to no cluster. */
-export function makeSlice(incarnation: number, serial: number, reservation: Reservation | null): JoinSlice {
+export function makeJoinDurable(
+  incarnation: number,
+  serial: number,
+  reservation: Reservation | null,
+): JoinDurable {
   return { incarnation, serial, reservation, cluster: 0, ticket: 0, index: 0, contacts: [], voted: false };
 }
 
@@ -194,7 +198,7 @@ export interface JoinRefusal {
   readonly remedy: string;
 }
 
-const REMEDIES: Readonly<Record<JoinRefusalCode, string>> = {
+const HINTS: Readonly<Record<JoinRefusalCode, string>> = {
   UNREACHABLE: 'Start the controller, open its address to the leader, and ask again.',
   ALREADY_INITIALIZED: `${LEAVE_OR_RECOVER} ${KEEP_DATA} Then ask again.`,
   TOPOLOGY_CONFLICT:
@@ -207,7 +211,7 @@ const REMEDIES: Readonly<Record<JoinRefusalCode, string>> = {
 };
 
 /** Builds a refusal, by default with the standard hint for its code. */
-export function refusal(code: JoinRefusalCode, found: string, remedy: string = REMEDIES[code]): JoinRefusal {
+export function refusal(code: JoinRefusalCode, found: string, remedy: string = HINTS[code]): JoinRefusal {
   return { code, found, remedy };
 }
 
@@ -331,7 +335,7 @@ export interface MemberView {
 }
 
 /** The node state that joining reads in each step. */
-export interface JoinContext extends AskingContext {
+export interface JoinContext extends ForwardingContext {
   readonly settings: JoinSettings;
   readonly self: NodeId;
   readonly address: string;
@@ -376,7 +380,7 @@ export function includes(members: readonly MemberView[], id: NodeId, incarnation
  * since become a learner.
  */
 export function isBound(member: MemberView): boolean {
-  return member.recorded || member.suffrage === 'voter' || isFounders(member.incarnation);
+  return member.recorded || member.suffrage === 'voter' || isInitialIncarnation(member.incarnation);
 }
 
 /** The log record that a member's node is bound. */
@@ -392,15 +396,15 @@ export interface JoinOutbox {
   /** Sets the timer for `onJoinTimer`, replacing the previous one. */
   joinAfter(delay: Micros): void;
   /** Persists the join state; later effects are released only once it is durable. */
-  saveJoining(slice: JoinSlice): void;
+  saveJoining(slice: JoinDurable): void;
   /** Atomically persists the join state with an empty Raft state of incarnation `ticket`, and starts Raft on it. */
-  bind(cluster: ClusterId, ticket: number, slice: JoinSlice): void;
+  bind(cluster: ClusterId, ticket: number, slice: JoinDurable): void;
   /** Atomically persists the join state and discards the Raft state: this node is uninitialized again. */
-  unbind(slice: JoinSlice): void;
+  unbind(slice: JoinDurable): void;
   respond(request: number, body: JoinResponse): void;
   note(observation: JoinNote): void;
   /** Submits a membership change to Raft. `onChangeResponse` receives the result with the ticket. */
-  askChange(asker: 'joining', ticket: number, change: MembershipChange): void;
+  requestChange(asker: 'joining', ticket: number, change: MembershipChange): void;
   /** Proposes the record, so that later leaders know that the member is bound; retried until it is applied. */
   recordBound(record: BoundRecord): void;
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { runWithoutFaults, oneCluster, outcomeOf, suffrageOf, wordOf } from './testing/directed.ts';
+import { runWithoutFaults, oneCluster, outcomeOf, suffrageOf, labelOf } from './testing/directed.ts';
 import type { JoinNetwork } from './testing/join-network.ts';
 import { recover, unfinished } from './testing/schedule.ts';
 
@@ -13,7 +13,7 @@ function crashedAt(
 ): { readonly net: JoinNetwork; readonly crashed: boolean } {
   const net = oneCluster();
   net.crashAfter = effect;
-  net.ask(1, 3, 'voter');
+  net.requestJoin(1, 3, 'voter');
   runWithoutFaults(net, 2);
   const crashed = net.nodes.some((node) => !node.alive);
   net.crashAfter = Infinity;
@@ -35,9 +35,9 @@ describe('S2.5: a crash before any single effect of a join, on whichever node pe
         recover(run.net);
         expect(unfinished(run.net), `crash before effect ${effect}`).toBeNull();
         // Repeating the request is safe, and completes the join.
-        const again = run.net.ask(2, 3, 'voter');
+        const again = run.net.requestJoin(2, 3, 'voter');
         runWithoutFaults(run.net, 4);
-        expect(wordOf(outcomeOf(run.net, again)), `crash before effect ${effect}`).toMatch(
+        expect(labelOf(outcomeOf(run.net, again)), `crash before effect ${effect}`).toMatch(
           /^(joined|repeated)$/,
         );
         expect(suffrageOf(run.net, 3)).toBe('voter');

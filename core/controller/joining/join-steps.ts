@@ -1,27 +1,27 @@
 import type { NodeId } from '../../process/process.ts';
-import { withAnswer } from '../asking/asked.ts';
-import type { Asker } from '../asking/asked.ts';
+import { withCachedResponse } from '../asking/asked.ts';
+import type { Requester } from '../asking/asked.ts';
 import { KEEP_DATA } from '../data-advice.ts';
 import { includes, memberOf, refusal } from './join-context.ts';
 import type {
   JoinContext,
-  JoinFinding,
+  JoinCheckData,
   JoinLayer,
   JoinMessage,
   JoinNote,
   JoinOutbox,
   JoinOutcome,
-  JoinQuestion,
+  JoinParams,
   JoinRefusal,
   JoinStep,
-  NotReserved,
+  ReservationRefusal,
 } from './join-context.ts';
-import { judge } from './join-checks.ts';
+import { validateLayer } from './join-checks.ts';
 import { withJob } from './leading.ts';
-import type { Job, Leading } from './leading.ts';
+import type { JoinJob, LeaderJoinState } from './leading.ts';
 
 /** Sends or resends the request for the current step of a join. */
-export function runStep(job: Job, context: JoinContext, out: JoinOutbox): void {
+export function runStep(job: JoinJob, context: JoinContext, out: JoinOutbox): void {
   const { node, suffrage } = job.question;
   if (node === context.self) return;
   const cluster = context.cluster;
@@ -36,7 +36,7 @@ export function runStep(job: Job, context: JoinContext, out: JoinOutbox): void {
       return;
     case 'entry':
       if (job.proposed) return;
-      out.askChange('joining', job.ticket, {
+      out.requestChange('joining', job.ticket, {
         kind: 'add',
         id: node,
         incarnation: job.ticket,
@@ -57,26 +57,26 @@ const NEXT_STEP: Readonly<Record<JoinLayer, JoinStep>> = {
 };
 
 /** Handles the target's response to a check. Responses for any other step are stale and ignored. */
-export function onFinding(
-  leading: Leading,
+export function onCheckResponse(
+  leading: LeaderJoinState,
   from: NodeId,
   join: number,
-  finding: JoinFinding,
+  finding: JoinCheckData,
   context: JoinContext,
-  tell: Tell,
+  tell: SendOutcome,
   out: JoinOutbox,
-): Leading {
+): LeaderJoinState {
   const job = leading.job;
   if (job === null || job.join !== join || job.question.node !== from || job.step !== finding.layer) {
     return leading;
   }
-  const verdict = judge(finding, job.question, context);
+  const verdict = validateLayer(finding, job.question, context);
   switch (verdict.kind) {
     case 'refused':
-      return refused(leading, job, verdict.refusal, context, tell, out);
+      return refuseJob(leading, job, verdict.refusal, context, tell, out);
     case 'repeated':
       out.note(auditNote(context, job, 'passed', verdict.found, ''));
-      return ended(
+      return endJob(
         leading,
         job,
         { kind: 'joined', index: context.committedIndex, repeated: true },
@@ -91,12 +91,12 @@ export function onFinding(
 
 /** Handles a granted reservation. Releases one that a delayed request obtained for a finished join. */
 export function onReserved(
-  leading: Leading,
+  leading: LeaderJoinState,
   from: NodeId,
   message: Extract<JoinMessage, { kind: 'join-reserved' }>,
   context: JoinContext,
   out: JoinOutbox,
-): Leading {
+): LeaderJoinState {
   const { join, ticket, cluster } = message;
   if (cluster !== context.cluster) return leading;
   const job = leading.job;
@@ -113,21 +113,21 @@ export function onReserved(
 
 /** Handles a refused reservation. */
 export function onNotReserved(
-  leading: Leading,
+  leading: LeaderJoinState,
   from: NodeId,
   message: Extract<JoinMessage, { kind: 'join-not-reserved' }>,
   context: JoinContext,
-  tell: Tell,
+  tell: SendOutcome,
   out: JoinOutbox,
-): Leading {
+): LeaderJoinState {
   const job = leading.job;
   if (job === null || job.join !== message.join || job.question.node !== from || job.step !== 'reservation') {
     return leading;
   }
-  return refused(leading, job, whyNotReserved(message.why), context, tell, out);
+  return refuseJob(leading, job, reservationRefusalOf(message.why), context, tell, out);
 }
 
-function whyNotReserved(why: NotReserved): JoinRefusal {
+function reservationRefusalOf(why: ReservationRefusal): JoinRefusal {
   switch (why) {
     case 'initialised':
       return refusal('ALREADY_INITIALIZED', 'initialised since it was checked');
@@ -145,14 +145,14 @@ function whyNotReserved(why: NotReserved): JoinRefusal {
 }
 
 function startStep(
-  leading: Leading,
-  job: Job,
+  leading: LeaderJoinState,
+  job: JoinJob,
   step: JoinStep,
   ticket: number,
   found: string,
   context: JoinContext,
   out: JoinOutbox,
-): Leading {
+): LeaderJoinState {
   const { now, settings } = context;
   out.note(auditNote(context, job, 'passed', found, ''));
   const times = { deadline: now + settings.stepTimeout, retryAt: now + settings.retryInterval };
@@ -162,7 +162,7 @@ function startStep(
 }
 
 /** Raft's response to a membership change. */
-export type ChangeAnswer =
+export type ChangeResponse =
   | { readonly kind: 'changed' }
   | { readonly kind: 'refused'; readonly reason: RaftRefusal };
 
@@ -176,14 +176,14 @@ export type RaftRefusal =
   | 'INCARNATION_REMOVED';
 
 /** Handles Raft's response to the change with this ticket. The commit is detected from the configuration instead. */
-export function onEntryAnswer(
-  leading: Leading,
+export function onEntryResponse(
+  leading: LeaderJoinState,
   ticket: number,
-  answer: ChangeAnswer,
+  answer: ChangeResponse,
   context: JoinContext,
-  tell: Tell,
+  tell: SendOutcome,
   out: JoinOutbox,
-): Leading {
+): LeaderJoinState {
   const job = leading.job;
   if (job === null || job.ticket !== ticket || job.step !== 'entry' || answer.kind === 'changed')
     return leading;
@@ -197,7 +197,7 @@ export function onEntryAnswer(
       return leading;
     case 'INVALID_CHANGE':
     case 'INCARNATION_REMOVED':
-      return refused(
+      return refuseJob(
         leading,
         job,
         refusal('TOPOLOGY_CONFLICT', `the configuration does not take it: ${answer.reason}`),
@@ -209,12 +209,19 @@ export function onEntryAnswer(
 }
 
 /** Handles the timeout or the retry of the current step of the leader's join. */
-export function jobElapsed(leading: Leading, context: JoinContext, tell: Tell, out: JoinOutbox): Leading {
+export function checkJobTimeout(
+  leading: LeaderJoinState,
+  context: JoinContext,
+  tell: SendOutcome,
+  out: JoinOutbox,
+): LeaderJoinState {
   const job = leading.job;
   if (job === null) return leading;
   const { now, settings } = context;
   if (now >= job.deadline) {
-    return job.step === 'binding' ? leading : refused(leading, job, whyTimedOut(job), context, tell, out);
+    return job.step === 'binding'
+      ? leading
+      : refuseJob(leading, job, timeoutRefusalOf(job), context, tell, out);
   }
   if (now < job.retryAt) return leading;
   runStep(job, context, out);
@@ -222,7 +229,7 @@ export function jobElapsed(leading: Leading, context: JoinContext, tell: Tell, o
   return withJob(leading, { ...job, retryAt: now + settings.retryInterval, proposed });
 }
 
-function whyTimedOut({ step, proposed }: Job): JoinRefusal {
+function timeoutRefusalOf({ step, proposed }: JoinJob): JoinRefusal {
   if (step === 'network') return refusal('UNREACHABLE', 'no answer');
   if (step !== 'entry') return refusal('UNREACHABLE', `no answer any more, in the step ${step}`);
   return proposed
@@ -234,7 +241,12 @@ function whyTimedOut({ step, proposed }: Job): JoinRefusal {
  * Advances or finishes the leader's join after a change of the committed configuration or of the bound
  * records.
  */
-export function jobAdvanced(leading: Leading, context: JoinContext, tell: Tell, out: JoinOutbox): Leading {
+export function advanceJob(
+  leading: LeaderJoinState,
+  context: JoinContext,
+  tell: SendOutcome,
+  out: JoinOutbox,
+): LeaderJoinState {
   const job = leading.job;
   if (job === null || job.ticket < 0) return leading;
   const { node } = job.question;
@@ -244,17 +256,23 @@ export function jobAdvanced(leading: Leading, context: JoinContext, tell: Tell, 
     out.note(
       auditNote(context, job, 'passed', `committed, at or before index ${context.committedIndex}`, ''),
     );
-    const binding: Job = { ...job, step: 'binding', deadline: Infinity, retryAt: Infinity, proposed: true };
-    return jobAdvanced(withJob(leading, binding), context, tell, out);
+    const binding: JoinJob = {
+      ...job,
+      step: 'binding',
+      deadline: Infinity,
+      retryAt: Infinity,
+      proposed: true,
+    };
+    return advanceJob(withJob(leading, binding), context, tell, out);
   }
   if (job.step !== 'binding') return leading;
   if (present) {
     if (!member.recorded) return leading;
     out.note(auditNote(context, job, 'passed', 'bound', ''));
     const index = context.committedIndex;
-    return ended(leading, job, { kind: 'joined', index, repeated: false }, context, tell, out);
+    return endJob(leading, job, { kind: 'joined', index, repeated: false }, context, tell, out);
   }
-  return refused(
+  return refuseJob(
     leading,
     job,
     refusal('TIMEOUT', 'not bound in time, and removed again'),
@@ -265,30 +283,30 @@ export function jobAdvanced(leading: Leading, context: JoinContext, tell: Tell, 
 }
 
 /** Sends a join's outcome to a requester, which may be this node. */
-export type Tell = (asker: Asker, outcome: JoinOutcome) => void;
+export type SendOutcome = (asker: Requester, outcome: JoinOutcome) => void;
 
 /**
  * Ends the job with a refusal; with `TIMEOUT` the outcome is unknown. Releases a reservation whose entry was never
  * proposed.
  */
-function refused(
-  leading: Leading,
-  job: Job,
+function refuseJob(
+  leading: LeaderJoinState,
+  job: JoinJob,
   reason: JoinRefusal,
   context: JoinContext,
-  tell: Tell,
+  tell: SendOutcome,
   out: JoinOutbox,
-): Leading {
+): LeaderJoinState {
   const why = isMemberAlready(job.question, context) ? unknownIfSilent(reason) : reason;
   const outcome = why.code === 'TIMEOUT' ? 'unknown' : 'refused';
   out.note(auditNote(context, job, outcome, why.found, why.remedy));
   if (job.ticket >= 0 && outcome === 'refused') {
     out.send(job.question.node, { kind: 'join-release', cluster: context.cluster, ticket: job.ticket });
   }
-  return ended(leading, job, { kind: 'refused', refusal: why }, context, tell, out);
+  return endJob(leading, job, { kind: 'refused', refusal: why }, context, tell, out);
 }
 
-function isMemberAlready({ node, address, suffrage }: JoinQuestion, context: JoinContext): boolean {
+function isMemberAlready({ node, address, suffrage }: JoinParams, context: JoinContext): boolean {
   const member = memberOf(context.active, node);
   if (member === undefined || member.address !== address) return false;
   return (member.suffrage === 'learner') === (suffrage === 'learner');
@@ -304,29 +322,33 @@ function unknownIfSilent(why: JoinRefusal): JoinRefusal {
 }
 
 /** Ends the leader's join, and responds to all its requesters. */
-export function ended(
-  leading: Leading,
-  job: Job,
+export function endJob(
+  leading: LeaderJoinState,
+  job: JoinJob,
   outcome: JoinOutcome,
   context: JoinContext,
-  tell: Tell,
+  tell: SendOutcome,
   out: JoinOutbox,
-): Leading {
+): LeaderJoinState {
   out.note(endNote(context, job.join, job.question.node, outcome));
-  return answered(withJob(leading, null), job.askers, outcome, context, tell);
+  return respondToRequesters(withJob(leading, null), job.askers, outcome, context, tell);
 }
 
 /** Sends the outcome to the requesters, and caches it for duplicate requests. */
-export function answered(
-  leading: Leading,
-  askers: readonly Asker[],
+export function respondToRequesters(
+  leading: LeaderJoinState,
+  askers: readonly Requester[],
   outcome: JoinOutcome,
   context: JoinContext,
-  tell: Tell,
-): Leading {
+  tell: SendOutcome,
+): LeaderJoinState {
   let answers = leading.answers;
   for (const asker of askers) {
-    answers = withAnswer(answers, context.term, { from: asker.from, ask: asker.ask, answer: outcome });
+    answers = withCachedResponse(answers, context.term, {
+      from: asker.from,
+      ask: asker.ask,
+      answer: outcome,
+    });
     tell(asker, outcome);
   }
   return { ...leading, answers };
@@ -335,7 +357,7 @@ export function answered(
 /** The audit record of the job's current step (requirement S2.6). */
 function auditNote(
   context: JoinContext,
-  job: Job,
+  job: JoinJob,
   outcome: 'passed' | 'refused' | 'unknown',
   found: string,
   remedy: string,

@@ -7,7 +7,7 @@ import {
   oneCluster,
   outcomeOf,
   suffrageOf,
-  wordOf,
+  labelOf,
 } from './testing/directed.ts';
 import { replicateAll } from './testing/schedule.ts';
 import { addressOf } from './testing/test-context.ts';
@@ -15,7 +15,7 @@ import { addressOf } from './testing/test-context.ts';
 describe('S2.1 to S2.4: the layers of validation, in their order', () => {
   it('logs an audit record for every step of a successful join', () => {
     const net = oneCluster();
-    expect(wordOf(join(net, 1, 3))).toBe('joined');
+    expect(labelOf(join(net, 1, 3))).toBe('joined');
     expect(audit(net)).toEqual([
       'network passed: the connection and the API endpoint answer',
       'state passed: not initialised',
@@ -31,7 +31,7 @@ describe('S2.1 to S2.4: the layers of validation, in their order', () => {
   it('S2.1: refuses an unreachable node without running the later checks', () => {
     const net = oneCluster();
     net.crash(3);
-    expect(wordOf(join(net, 1, 3))).toBe('UNREACHABLE');
+    expect(labelOf(join(net, 1, 3))).toBe('UNREACHABLE');
     expect(audit(net)).toEqual(['network refused: no answer']);
     expect(suffrageOf(net, 3)).toBeNull();
   });
@@ -39,7 +39,7 @@ describe('S2.1 to S2.4: the layers of validation, in their order', () => {
   it('S2.1: refuses a node whose API does not answer', () => {
     const net = oneCluster();
     net.node(3).traits = { apiReady: false };
-    expect(wordOf(join(net, 1, 3))).toBe('UNREACHABLE');
+    expect(labelOf(join(net, 1, 3))).toBe('UNREACHABLE');
     expect(audit(net)).toEqual(['network refused: the connection answers, but the API endpoint does not']);
   });
 
@@ -48,7 +48,7 @@ describe('S2.1 to S2.4: the layers of validation, in their order', () => {
     for (const cluster of net.clusters) net.elect(cluster, 0);
     replicateAll(net);
     const outcome = join(net, 0, 3);
-    expect(wordOf(outcome)).toBe('ALREADY_INITIALIZED');
+    expect(labelOf(outcome)).toBe('ALREADY_INITIALIZED');
     const remedy = outcome.kind === 'refused' && outcome.refusal.remedy;
     expect(remedy).toMatch(/docs\/recovery\.md.* Keep its data directory.* rename/);
     expect(audit(net)).toEqual([
@@ -68,7 +68,7 @@ describe('S2.1 to S2.4: the layers of validation, in their order', () => {
     it(`S2.3: refuses a node with ${what}`, () => {
       const net = oneCluster();
       net.node(3).traits = traits;
-      expect(wordOf(join(net, 1, 3))).toBe('TOPOLOGY_CONFLICT');
+      expect(labelOf(join(net, 1, 3))).toBe('TOPOLOGY_CONFLICT');
       expect(audit(net).at(-1)).toContain(`consistency refused: ${found}`);
       expect(net.node(3).slice?.reservation ?? null).toBeNull();
     });
@@ -77,19 +77,19 @@ describe('S2.1 to S2.4: the layers of validation, in their order', () => {
   it('S2.3: refuses an address that a member has', () => {
     const net = oneCluster();
     net.node(3).traits = { address: addressOf(1) };
-    expect(wordOf(join(net, 1, 3, 'voter', addressOf(1)))).toBe('TOPOLOGY_CONFLICT');
+    expect(labelOf(join(net, 1, 3, 'voter', addressOf(1)))).toBe('TOPOLOGY_CONFLICT');
     expect(audit(net).at(-1)).toContain('belongs to member 1');
   });
 
   it('refuses a wiped node under its old id until the old member is removed', () => {
     const net = oneCluster();
     net.wipe(2);
-    const request = net.ask(0, 2, 'voter');
+    const request = net.requestJoin(0, 2, 'voter');
     for (let step = 0; step < 20; step += 1) {
       for (let count = net.flights.length; count > 0; count -= 1) net.deliver(0);
       net.advance(100_000);
     }
-    expect(wordOf(outcomeOf(net, request))).toBe('TOPOLOGY_CONFLICT');
+    expect(labelOf(outcomeOf(net, request))).toBe('TOPOLOGY_CONFLICT');
     expect(audit(net).at(-1)).toContain('another incarnation');
   });
 });
@@ -98,9 +98,9 @@ describe('OpenZiti #2922: a malformed address', () => {
   it('is refused by the node that receives the request, and is not forwarded to the leader', () => {
     const net = oneCluster();
     const before = net.flights.length;
-    const request = net.ask(1, 3, 'voter', 'ctrl3:1280');
+    const request = net.requestJoin(1, 3, 'voter', 'ctrl3:1280');
     const outcome = outcomeOf(net, request);
-    expect(wordOf(outcome)).toBe('INVALID_ADDRESS');
+    expect(labelOf(outcome)).toBe('INVALID_ADDRESS');
     expect(outcome.kind === 'refused' && outcome.refusal.remedy).toContain('tls:<host>:<port>');
     expect(net.flights.length).toBe(before);
   });
@@ -111,47 +111,47 @@ describe('S2.5: a repeated join request', () => {
     const net = oneCluster();
     join(net, 1, 3, 'learner');
     const before = net.cluster(0).committed.length;
-    expect(wordOf(join(net, 2, 3, 'learner'))).toBe('repeated');
+    expect(labelOf(join(net, 2, 3, 'learner'))).toBe('repeated');
     expect(net.cluster(0).committed.length).toBe(before);
   });
 
   it("is refused if it has another address, and the refusal names the member's address", () => {
     const net = oneCluster();
     join(net, 1, 3, 'learner');
-    const request = net.ask(1, 3, 'learner', 'tls:elsewhere.example:1280');
+    const request = net.requestJoin(1, 3, 'learner', 'tls:elsewhere.example:1280');
     runWithoutFaults(net, 1);
     const outcome = outcomeOf(net, request);
-    expect(wordOf(outcome)).toBe('ALREADY_INITIALIZED');
+    expect(labelOf(outcome)).toBe('ALREADY_INITIALIZED');
     expect(outcome.kind === 'refused' && outcome.refusal.found).toContain(addressOf(3));
   });
 
   it('succeeds for a voter that is still catching up', () => {
     const net = oneCluster();
     join(net, 1, 3);
-    expect(wordOf(join(net, 3, 3))).toBe('repeated');
+    expect(labelOf(join(net, 3, 3))).toBe('repeated');
   });
 
   it('OpenZiti #2532: is refused if it has another suffrage, with a hint on how to change it', () => {
     const net = oneCluster();
     join(net, 1, 3, 'learner');
     const outcome = join(net, 1, 3, 'voter');
-    expect(wordOf(outcome)).toBe('ALREADY_INITIALIZED');
+    expect(labelOf(outcome)).toBe('ALREADY_INITIALIZED');
     expect(outcome.kind === 'refused' && outcome.refusal.remedy).toContain('suffrage');
     expect(suffrageOf(net, 3)).toBe('learner');
   });
 
   it('succeeds when the node to be joined is the leader itself', () => {
     const net = oneCluster();
-    expect(wordOf(join(net, 0, 0))).toBe('repeated');
-    expect(wordOf(join(net, 1, 0, 'learner'))).toBe('ALREADY_INITIALIZED');
+    expect(labelOf(join(net, 0, 0))).toBe('repeated');
+    expect(labelOf(join(net, 1, 0, 'learner'))).toBe('ALREADY_INITIALIZED');
   });
 
   it('does not bring the node back when a duplicate arrives after its removal', () => {
     const net = oneCluster();
-    const request = net.ask(1, 3, 'learner');
+    const request = net.requestJoin(1, 3, 'learner');
     const late = net.flights.find(({ message }) => message.kind === 'join-ask');
     runWithoutFaults(net, 3);
-    expect(wordOf(outcomeOf(net, request))).toBe('joined');
+    expect(labelOf(outcomeOf(net, request))).toBe('joined');
     net.remove(net.cluster(0), 3);
     runWithoutFaults(net, 3);
     expect(net.node(3).raft).toBeNull();

@@ -1,66 +1,70 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 import {
-  answered,
-  askedDue,
-  dispatched,
-  NOTHING_ASKED,
-  redirected,
-  refusedBy,
-  succeeded,
-  without,
+  completeRequests,
+  nextForwardingDeadline,
+  takeDueRequests,
+  NO_FORWARDED_REQUESTS,
+  onRedirect,
+  findRefusedRequest,
+  recordSuccess,
+  withoutRequest,
   withRequest,
   redirect,
-  tooLate,
+  timeoutError,
 } from '../asking/asked.ts';
-import type { Asked } from '../asking/asked.ts';
-import { onBound, onNotBound, unboundElapsed, unboundMembers } from './bind-members.ts';
+import type { ForwardingState } from '../asking/asked.ts';
+import { onBound, onNotBound, checkBindingTimeouts, trackUnboundMembers } from './bind-members.ts';
 import {
-  jobAdvanced,
-  jobElapsed,
-  onEntryAnswer,
-  onFinding,
+  advanceJob,
+  checkJobTimeout,
+  onEntryResponse,
+  onCheckResponse,
   onNotReserved,
   onReserved,
   endNote,
 } from './join-steps.ts';
-import type { ChangeAnswer, Tell } from './join-steps.ts';
-import { blankSlice, refusal } from './join-context.ts';
+import type { ChangeResponse, SendOutcome } from './join-steps.ts';
+import { blankJoinDurable, refusal } from './join-context.ts';
 import type {
   JoinContext,
   JoinMessage,
   JoinOutbox,
   JoinOutcome,
-  JoinQuestion,
+  JoinParams,
   JoinRefusal,
   JoinRequest,
-  JoinSlice,
+  JoinDurable,
 } from './join-context.ts';
-import { leadingDue, NOT_LEADING } from './leading.ts';
-import type { Leading } from './leading.ts';
+import { nextLeaderDeadline, NOT_LEADING } from './leading.ts';
+import type { LeaderJoinState } from './leading.ts';
 import {
-  findingOf,
+  checkDataOf,
   liveReservation,
   onBind,
   onRelease,
   onRemoved,
   onReserve,
-  onStanding,
-  targetDue,
-  targetElapsed,
+  onMembershipQuery,
+  nextTargetDeadline,
+  checkTargetTimeouts,
 } from './target.ts';
-import type { Target } from './target.ts';
-import { onAsk } from './start-join.ts';
+import type { JoinTarget } from './target.ts';
+import { onJoinRequestAtLeader } from './start-join.ts';
 
 /**
  * Starts the join component. If the join state is bound but the matching Raft state is missing, binds the
  * node again.
  */
-export function startJoining(disk: JoinSlice | null, context: JoinContext, out: JoinOutbox): JoiningState {
-  const slice = disk ?? blankSlice(context.startIncarnation);
+export function startJoining(disk: JoinDurable | null, context: JoinContext, out: JoinOutbox): JoiningState {
+  const slice = disk ?? blankJoinDurable(context.startIncarnation);
   if (slice.cluster !== 0 && context.incarnation !== slice.ticket)
     out.bind(slice.cluster, slice.ticket, slice);
   const standingAt = context.now + context.settings.standingInterval;
-  return armed(make(NOTHING_ASKED, NOT_LEADING, { slice, standingAt }, Infinity), context, out);
+  return armTimer(
+    makeState(NO_FORWARDED_REQUESTS, NOT_LEADING, { slice, standingAt }, Infinity),
+    context,
+    out,
+  );
 }
 
 /** Handles a join request from an operator, or this node's own automatic one. */
@@ -78,15 +82,15 @@ export function onJoinRequest(
   };
   const address = context.settings.parseAddress(request.address);
   if (address === null) return refuse(refusal('INVALID_ADDRESS', `'${request.address}' is no address`));
-  const question: JoinQuestion = { node: request.node, address, suffrage: request.suffrage };
+  const question: JoinParams = { node: request.node, address, suffrage: request.suffrage };
   const asked = withRequest(state.asked, id, request.tag, question, context.settings, context);
   if (asked === null) return refuse(refusal('JOIN_IN_PROGRESS', 'too many requests wait here'));
-  return settle(withAsked(state, asked), context, out);
+  return runDueWork(withForwarding(state, asked), context, out);
 }
 
 /** Handles the join timer by running the retries and timeouts that are due. */
 export function onJoinTimer(state: JoiningState, context: JoinContext, out: JoinOutbox): JoiningState {
-  return settle(make(state.asked, state.leading, state.target, Infinity), context, out);
+  return runDueWork(makeState(state.asked, state.leading, state.target, Infinity), context, out);
 }
 
 /**
@@ -97,21 +101,21 @@ export function onJoinContextChanged(
   context: JoinContext,
   out: JoinOutbox,
 ): JoiningState {
-  return settle(state, context, out);
+  return runDueWork(state, context, out);
 }
 
 /** Handles Raft's response to a membership change. */
-export function onChangeAnswer(
+export function onChangeResponse(
   state: JoiningState,
   ticket: number,
-  answer: ChangeAnswer,
+  answer: ChangeResponse,
   context: JoinContext,
   out: JoinOutbox,
 ): JoiningState {
   const next = asLeader(state, context, out, (tell) =>
-    onEntryAnswer(state.leading, ticket, answer, context, tell, out),
+    onEntryResponse(state.leading, ticket, answer, context, tell, out),
   );
-  return settle(next, context, out);
+  return runDueWork(next, context, out);
 }
 
 /** Handles a join message from another controller. */
@@ -122,10 +126,10 @@ export function onJoinMessage(
   context: JoinContext,
   out: JoinOutbox,
 ): JoiningState {
-  return settle(received(state, from, message, context, out), context, out);
+  return runDueWork(dispatchMessage(state, from, message, context, out), context, out);
 }
 
-function received(
+function dispatchMessage(
   state: JoiningState,
   from: NodeId,
   message: JoinMessage,
@@ -135,40 +139,42 @@ function received(
   const { asked, leading, target, wakeAt } = state;
   switch (message.kind) {
     case 'join-ask':
-      return onAskMessage(state, from, message, context, out);
+      return onForwardedRequest(state, from, message, context, out);
     case 'join-redirect':
-      return make(redirected(asked, message, context.now), leading, target, wakeAt);
+      return makeState(onRedirect(asked, message, context.now), leading, target, wakeAt);
     case 'join-done':
-      return withAsked(state, onDone(asked, message.ask, message.index, message.repeated, context, out));
+      return withForwarding(state, onDone(asked, message.ask, message.index, message.repeated, context, out));
     case 'join-refused':
-      return withAsked(state, onRefused(asked, message.ask, message.term, message.refusal, out));
+      return withForwarding(state, onRefused(asked, message.ask, message.term, message.refusal, out));
     case 'join-check': {
-      const finding = findingOf(message.layer, target.slice, context);
+      const finding = checkDataOf(message.layer, target.slice, context);
       out.send(from, { kind: 'join-finding', join: message.join, finding, disk: target.slice.incarnation });
       return state;
     }
     case 'join-reserve':
-      return make(asked, leading, onReserve(target, from, message, context, out), wakeAt);
+      return makeState(asked, leading, onReserve(target, from, message, context, out), wakeAt);
     case 'join-release':
-      return make(asked, leading, onRelease(target, message, out), wakeAt);
+      return makeState(asked, leading, onRelease(target, message, out), wakeAt);
     case 'join-bind':
-      return make(asked, leading, onBind(target, from, message, context, out), wakeAt);
+      return makeState(asked, leading, onBind(target, from, message, context, out), wakeAt);
     case 'join-standing':
-      onStanding(from, message, context, out);
+      onMembershipQuery(from, message, context, out);
       return state;
     case 'join-removed':
-      return make(asked, leading, onRemoved(target, message.cluster, message.ticket, out), wakeAt);
+      return makeState(asked, leading, onRemoved(target, message.cluster, message.ticket, out), wakeAt);
     case 'join-finding':
     case 'join-reserved':
     case 'join-not-reserved':
     case 'join-bound':
     case 'join-not-bound':
       if (!context.leads) return state;
-      return asLeader(state, context, out, (tell) => checkJob(leading, from, message, context, tell, out));
+      return asLeader(state, context, out, (tell) =>
+        onTargetResponse(leading, from, message, context, tell, out),
+      );
   }
 }
 
-function onAskMessage(
+function onForwardedRequest(
   state: JoiningState,
   from: NodeId,
   message: Extract<JoinMessage, { kind: 'join-ask' }>,
@@ -181,25 +187,25 @@ function onAskMessage(
     return state;
   }
   return asLeader(state, context, out, (tell) =>
-    onAsk(state.leading, { from, ask }, question, context, tell, out),
+    onJoinRequestAtLeader(state.leading, { from, ask }, question, context, tell, out),
   );
 }
 
 /** Handles a target's response, at the leader. */
-function checkJob(
-  leading: Leading,
+function onTargetResponse(
+  leading: LeaderJoinState,
   from: NodeId,
   message: Extract<
     JoinMessage,
     { kind: 'join-finding' | 'join-reserved' | 'join-not-reserved' | 'join-bound' | 'join-not-bound' }
   >,
   context: JoinContext,
-  tell: Tell,
+  tell: SendOutcome,
   out: JoinOutbox,
-): Leading {
+): LeaderJoinState {
   switch (message.kind) {
     case 'join-finding':
-      return onFinding(leading, from, message.join, message.finding, context, tell, out);
+      return onCheckResponse(leading, from, message.join, message.finding, context, tell, out);
     case 'join-reserved':
       return onReserved(leading, from, message, context, out);
     case 'join-not-reserved':
@@ -218,7 +224,7 @@ function asLeader(
   state: JoiningState,
   context: JoinContext,
   out: JoinOutbox,
-  work: (tell: Tell) => Leading,
+  work: (tell: SendOutcome) => LeaderJoinState,
 ): JoiningState {
   const local: { readonly ask: number; readonly outcome: JoinOutcome }[] = [];
   const leading = work(({ from, ask }, outcome) => {
@@ -236,77 +242,87 @@ function asLeader(
         ? onDone(asked, ask, outcome.index, outcome.repeated, context, out)
         : onRefused(asked, ask, context.term, outcome.refusal, out);
   }
-  return make(asked, leading, state.target, state.wakeAt);
+  return makeState(asked, leading, state.target, state.wakeAt);
 }
 
-function withAsked(state: JoiningState, asked: Asked<JoinQuestion>): JoiningState {
-  return asked === state.asked ? state : make(asked, state.leading, state.target, state.wakeAt);
+function withForwarding(state: JoiningState, asked: ForwardingState<JoinParams>): JoiningState {
+  return asked === state.asked ? state : makeState(asked, state.leading, state.target, state.wakeAt);
 }
 
 /** Runs everything that is due or has become possible, then sets the timer for the next deadline. */
-function settle(state: JoiningState, context: JoinContext, out: JoinOutbox): JoiningState {
+function runDueWork(state: JoiningState, context: JoinContext, out: JoinOutbox): JoiningState {
   const { cluster, ticket } = state.target.slice;
   const own = context.removed ? onRemoved(state.target, cluster, ticket, out) : state.target;
-  const elapsed = make(state.asked, state.leading, targetElapsed(own, context, out), state.wakeAt);
-  const next = asLeader(elapsed, context, out, (tell) => led(state.leading, context, tell, out));
-  const answered = withAsked(next, answerDue(next.asked, context, out));
-  return armed(sendQuestions(answered, context, out), context, out);
+  const elapsed = makeState(state.asked, state.leading, checkTargetTimeouts(own, context, out), state.wakeAt);
+  const next = asLeader(elapsed, context, out, (tell) => runLeaderWork(state.leading, context, tell, out));
+  const responded = withForwarding(next, respondToDueRequests(next.asked, context, out));
+  return armTimer(forwardDueRequests(responded, context, out), context, out);
 }
 
-function led(before: Leading, context: JoinContext, tell: Tell, out: JoinOutbox): Leading {
+function runLeaderWork(
+  before: LeaderJoinState,
+  context: JoinContext,
+  tell: SendOutcome,
+  out: JoinOutbox,
+): LeaderJoinState {
   // A leader that steps down drops its joins: the next leader finds the unfinished ones in the configuration.
   if (!context.leads) return before.term < 0 ? before : NOT_LEADING;
-  const leading: Leading = before.term === context.term ? before : { ...NOT_LEADING, term: context.term };
-  const advanced = jobElapsed(jobAdvanced(leading, context, tell, out), context, tell, out);
-  return unboundElapsed(unboundMembers(advanced, context, out), context, out);
+  const leading: LeaderJoinState =
+    before.term === context.term ? before : { ...NOT_LEADING, term: context.term };
+  const advanced = checkJobTimeout(advanceJob(leading, context, tell, out), context, tell, out);
+  return checkBindingTimeouts(trackUnboundMembers(advanced, context, out), context, out);
 }
 
-function sendQuestions(state: JoiningState, context: JoinContext, out: JoinOutbox): JoiningState {
-  const { asked, dispatches } = dispatched(state.asked, context.settings, context);
+function forwardDueRequests(state: JoiningState, context: JoinContext, out: JoinOutbox): JoiningState {
+  const { asked, dispatches } = takeDueRequests(state.asked, context.settings, context);
   const disk = state.target.slice.incarnation;
-  let next = withAsked(state, asked);
+  let next = withForwarding(state, asked);
   for (const { to, ask, term, question } of dispatches) {
     const message = { kind: 'join-ask', ask, term, question, disk } as const;
     if (to !== context.self) out.send(to, message);
-    else if (context.leads) next = onAskMessage(next, to, message, context, out);
+    else if (context.leads) next = onForwardedRequest(next, to, message, context, out);
   }
   return next;
 }
 
-function armed(state: JoiningState, context: JoinContext, out: JoinOutbox): JoiningState {
-  const due = Math.min(askedDue(state.asked), leadingDue(state.leading), targetDue(state.target));
+function armTimer(state: JoiningState, context: JoinContext, out: JoinOutbox): JoiningState {
+  const due = Math.min(
+    nextForwardingDeadline(state.asked),
+    nextLeaderDeadline(state.leading),
+    nextTargetDeadline(state.target),
+  );
   if (due === state.wakeAt || due === Infinity) return state;
   out.joinAfter(Math.max(0, due - context.now));
-  return make(state.asked, state.leading, state.target, due);
+  return makeState(state.asked, state.leading, state.target, due);
 }
 
 /** The join requests that this node is forwarding to the leader. */
-type AskedJoins = Asked<JoinQuestion>;
+type ForwardedJoins = ForwardingState<JoinParams>;
 
 /** Handles the leader's success response. The client gets its response once the change is visible locally. */
 function onDone(
-  asked: AskedJoins,
+  asked: ForwardedJoins,
   ask: number,
   index: number,
   repeated: boolean,
   context: JoinContext,
   out: JoinOutbox,
-): AskedJoins {
-  return answerDue(succeeded(asked, ask, index, repeated), context, out);
+): ForwardedJoins {
+  return respondToDueRequests(recordSuccess(asked, ask, index, repeated), context, out);
 }
 
 /** Passes the leader's refusal on to the client. */
 function onRefused(
-  asked: AskedJoins,
+  asked: ForwardedJoins,
   ask: number,
   term: number,
   why: JoinRefusal,
   out: JoinOutbox,
-): AskedJoins {
-  const pending = refusedBy(asked, ask, term);
+): ForwardedJoins {
+  const pending = findRefusedRequest(asked, ask, term);
   if (pending === undefined) return asked;
   respondRefused(pending.request, pending.tag, why, out);
-  return without(asked, ask);
+  return withoutRequest(asked, ask);
 }
 
 /** Logs a refusal that no leader has logged (requirement S2.6). */
@@ -320,14 +336,14 @@ function respondRefused(request: number, tag: number, why: JoinRefusal, out: Joi
 }
 
 /** Responds to the requests whose success is visible locally, and to those that have timed out. */
-function answerDue(asked: AskedJoins, context: JoinContext, out: JoinOutbox): AskedJoins {
-  return answered(asked, context, (each, isDone) => {
+function respondToDueRequests(asked: ForwardedJoins, context: JoinContext, out: JoinOutbox): ForwardedJoins {
+  return completeRequests(asked, context, (each, isDone) => {
     if (isDone) {
       const outcome = { kind: 'joined', index: each.succeededAt, repeated: each.unchanged } as const;
       out.respond(each.request, { kind: 'joined', tag: each.tag, outcome });
       return;
     }
-    const why = refusal(...tooLate(each));
+    const why = refusal(...timeoutError(each));
     noteRefused(each.question.node, why, context, out);
     respondRefused(each.request, each.tag, why, out);
   });
@@ -335,15 +351,20 @@ function answerDue(asked: AskedJoins, context: JoinContext, out: JoinOutbox): As
 
 /** A node's join state in its three roles: forwarder of requests, leader, and target. */
 export interface JoiningState {
-  readonly asked: AskedJoins;
-  readonly leading: Leading;
-  readonly target: Target;
+  readonly asked: ForwardedJoins;
+  readonly leading: LeaderJoinState;
+  readonly target: JoinTarget;
   /** Local time for which the timer is set; `Infinity` if it is not set. */
   readonly wakeAt: Micros;
 }
 
 /** Builds the join component's state, with its fields in a fixed order. */
-function make(asked: AskedJoins, leading: Leading, target: Target, wakeAt: Micros): JoiningState {
+function makeState(
+  asked: ForwardedJoins,
+  leading: LeaderJoinState,
+  target: JoinTarget,
+  wakeAt: Micros,
+): JoiningState {
   return { asked, leading, target, wakeAt };
 }
 
@@ -356,9 +377,9 @@ export function isReserved(state: JoiningState, now: Micros): boolean {
  * Marks that this node votes or has become a voter, so that it no longer resets itself after a removal. The flag must
  * be persisted together with the vote.
  */
-export function hasVoted(state: JoiningState): JoiningState {
+export function markVoted(state: JoiningState): JoiningState {
   const { slice, standingAt } = state.target;
   if (slice.cluster === 0 || slice.voted) return state;
-  const voted: JoinSlice = { ...slice, voted: true };
-  return make(state.asked, state.leading, { slice: voted, standingAt }, state.wakeAt);
+  const voted: JoinDurable = { ...slice, voted: true };
+  return makeState(state.asked, state.leading, { slice: voted, standingAt }, state.wakeAt);
 }

@@ -1,13 +1,13 @@
 import type { Micros, NodeId } from '../../process/process.ts';
-import { NO_ANSWERS } from '../asking/asked.ts';
-import type { Answers, Asker } from '../asking/asked.ts';
-import type { JoinOutcome, JoinQuestion, JoinStep, NotBound } from './join-context.ts';
+import { EMPTY_RESPONSE_CACHE } from '../asking/asked.ts';
+import type { ResponseCache, Requester } from '../asking/asked.ts';
+import type { JoinOutcome, JoinParams, JoinStep, BindingRefusal } from './join-context.ts';
 
 /** The join in progress at a leader. */
-export interface Job {
+export interface JoinJob {
   readonly join: number;
-  readonly question: JoinQuestion;
-  readonly askers: readonly Asker[];
+  readonly question: JoinParams;
+  readonly askers: readonly Requester[];
   readonly step: JoinStep;
   /**
    * The local time at which the current step times out. The `binding` step has its deadline in
@@ -22,7 +22,7 @@ export interface Job {
 }
 
 /** A committed member without a record that its node is bound (has persisted its cluster id and started Raft). */
-export interface Unbound {
+export interface UnboundMember {
   readonly node: NodeId;
   readonly ticket: number;
   /** The local time at which the leader gives up on binding the member. */
@@ -31,25 +31,31 @@ export interface Unbound {
   /** The node's address, once it has confirmed the binding; only the log record is missing then. */
   readonly address: string | null;
   /** Why the member is being removed; null if it is not. */
-  readonly failure: NotBound | 'late' | null;
+  readonly failure: BindingRefusal | 'late' | null;
 }
 
 /** A leader's join state, discarded at the end of its term. */
-export interface Leading {
+export interface LeaderJoinState {
   /** The term to which this state belongs, or -1 if this node is not the leader. */
   readonly term: number;
   /** The number of joins started in this term. */
   readonly count: number;
-  readonly job: Job | null;
-  readonly unbound: readonly Unbound[];
-  readonly answers: Answers<JoinOutcome>;
+  readonly job: JoinJob | null;
+  readonly unbound: readonly UnboundMember[];
+  readonly answers: ResponseCache<JoinOutcome>;
 }
 
 /** The leader-side join state of a node that is not the leader. */
-export const NOT_LEADING: Leading = { term: -1, count: 0, job: null, unbound: [], answers: NO_ANSWERS };
+export const NOT_LEADING: LeaderJoinState = {
+  term: -1,
+  count: 0,
+  job: null,
+  unbound: [],
+  answers: EMPTY_RESPONSE_CACHE,
+};
 
 /** Returns a copy of the leader's join state with the join in progress replaced, or cleared with null. */
-export function withJob(leading: Leading, job: Job | null): Leading {
+export function withJob(leading: LeaderJoinState, job: JoinJob | null): LeaderJoinState {
   return { ...leading, job };
 }
 
@@ -57,7 +63,7 @@ export function withJob(leading: Leading, job: Job | null): Leading {
  * Returns the local time of the next retry or timeout in the leader's join state, or `Infinity` if there is
  * none.
  */
-export function leadingDue(leading: Leading): Micros {
+export function nextLeaderDeadline(leading: LeaderJoinState): Micros {
   let due = Infinity;
   const { job, unbound } = leading;
   if (job !== null) due = Math.min(job.deadline, job.retryAt);

@@ -1,14 +1,14 @@
-import { answerTo } from '../asking/asked.ts';
-import type { Asker } from '../asking/asked.ts';
-import { answered, ended, endNote, FIRST_STEP, onFinding, runStep } from './join-steps.ts';
-import type { Tell } from './join-steps.ts';
+import { cachedResponse } from '../asking/asked.ts';
+import type { Requester } from '../asking/asked.ts';
+import { respondToRequesters, endJob, endNote, FIRST_STEP, onCheckResponse, runStep } from './join-steps.ts';
+import type { SendOutcome } from './join-steps.ts';
 import { isBound, memberOf, refusal } from './join-context.ts';
-import type { JoinContext, JoinOutbox, JoinQuestion } from './join-context.ts';
+import type { JoinContext, JoinOutbox, JoinParams } from './join-context.ts';
 import { withJob } from './leading.ts';
-import type { Job, Leading } from './leading.ts';
+import type { JoinJob, LeaderJoinState } from './leading.ts';
 import { joinNumber } from './target.ts';
 
-const MAX_ASKERS = 16;
+const MAX_REQUESTERS = 16;
 
 /**
  * Handles a join request at the leader. In two cases it sends no response, and the requester retries. First, until an
@@ -16,51 +16,51 @@ const MAX_ASKERS = 16;
  * in this log or can never commit. Second, while the node is in the configuration and its own join or another one is
  * unfinished: this same request may have added it under an earlier leader.
  */
-export function onAsk(
-  leading: Leading,
-  asker: Asker,
-  question: JoinQuestion,
+export function onJoinRequestAtLeader(
+  leading: LeaderJoinState,
+  asker: Requester,
+  question: JoinParams,
   context: JoinContext,
-  tell: Tell,
+  tell: SendOutcome,
   out: JoinOutbox,
-): Leading {
+): LeaderJoinState {
   if (!context.ready) return leading;
-  const given = answerTo(leading.answers, context.term, asker.from, asker.ask);
-  if (given !== undefined) {
-    tell(asker, given);
+  const cached = cachedResponse(leading.answers, context.term, asker.from, asker.ask);
+  if (cached !== undefined) {
+    tell(asker, cached);
     return leading;
   }
   const job = leading.job;
   if (job !== null && isSame(job.question, question)) {
     if (job.askers.some((each) => each.from === asker.from && each.ask === asker.ask)) return leading;
-    return job.askers.length >= MAX_ASKERS
+    return job.askers.length >= MAX_REQUESTERS
       ? leading
       : withJob(leading, { ...job, askers: [...job.askers, asker] });
   }
   const member = memberOf(context.active, question.node);
   if (member !== undefined && (job !== null || !member.recorded)) return leading;
   const other = job?.question.node ?? otherInProgress(context, question.node);
-  if (job === null && other < 0) return begin(leading, asker, question, context, tell, out);
+  if (job === null && other < 0) return startJob(leading, asker, question, context, tell, out);
   const why = refusal('JOIN_IN_PROGRESS', `the join of node ${other} is under way`);
   const outcome = { kind: 'refused', refusal: why } as const;
   out.note(endNote(context, -1, question.node, outcome));
-  return answered(leading, [asker], outcome, context, tell);
+  return respondToRequesters(leading, [asker], outcome, context, tell);
 }
 
-function isSame(one: JoinQuestion, other: JoinQuestion): boolean {
+function isSame(one: JoinParams, other: JoinParams): boolean {
   return one.node === other.node && one.address === other.address && one.suffrage === other.suffrage;
 }
 
-function begin(
-  leading: Leading,
-  asker: Asker,
-  question: JoinQuestion,
+function startJob(
+  leading: LeaderJoinState,
+  asker: Requester,
+  question: JoinParams,
   context: JoinContext,
-  tell: Tell,
+  tell: SendOutcome,
   out: JoinOutbox,
-): Leading {
+): LeaderJoinState {
   const { now, settings } = context;
-  const job: Job = {
+  const job: JoinJob = {
     join: joinNumber(context.term, leading.count),
     question,
     askers: [asker],
@@ -70,21 +70,35 @@ function begin(
     ticket: -1,
     proposed: false,
   };
-  const begun: Leading = { ...leading, count: leading.count + 1, job };
+  const started: LeaderJoinState = { ...leading, count: leading.count + 1, job };
   if (settings.parseAddress(question.address) !== question.address) {
     const why = refusal('INVALID_ADDRESS', `'${question.address}' is no address`);
-    return ended(begun, job, { kind: 'refused', refusal: why }, context, tell, out);
+    return endJob(started, job, { kind: 'refused', refusal: why }, context, tell, out);
   }
-  if (question.node === context.self) return joinsItself(begun, job, context, tell, out);
+  if (question.node === context.self) return validateSelf(started, job, context, tell, out);
   runStep(job, context, out);
-  return begun;
+  return started;
 }
 
 /** Handles a request to join the leader itself: it is a member, so only its identity is checked against the request. */
-function joinsItself(leading: Leading, job: Job, context: JoinContext, tell: Tell, out: JoinOutbox): Leading {
+function validateSelf(
+  leading: LeaderJoinState,
+  job: JoinJob,
+  context: JoinContext,
+  tell: SendOutcome,
+  out: JoinOutbox,
+): LeaderJoinState {
   const { self, cluster, incarnation, apiReady: api } = context;
-  const checked = onFinding(leading, self, job.join, { layer: 'network', api }, context, tell, out);
-  return onFinding(checked, self, job.join, { layer: 'state', cluster, incarnation }, context, tell, out);
+  const checked = onCheckResponse(leading, self, job.join, { layer: 'network', api }, context, tell, out);
+  return onCheckResponse(
+    checked,
+    self,
+    job.join,
+    { layer: 'state', cluster, incarnation },
+    context,
+    tell,
+    out,
+  );
 }
 
 /** A member other than `node` that is still unbound, so that its join is in progress; -1 for none. */

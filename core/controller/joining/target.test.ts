@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import { makeSlice } from './join-context.ts';
-import type { JoinSlice } from './join-context.ts';
+import { makeJoinDurable } from './join-context.ts';
+import type { JoinDurable } from './join-context.ts';
 import { onReserve } from './target.ts';
 import { contextOf } from './testing/test-context.ts';
 
-const BLANK = makeSlice(7, 0, null);
+const BLANK = makeJoinDurable(7, 0, null);
 
 /** Returns the messages that a validated node sends when it receives the reservation request. */
-function responsesOf(slice: JoinSlice, cluster: number): readonly unknown[] {
+function responsesOf(slice: JoinDurable, cluster: number): readonly unknown[] {
   const sent: unknown[] = [];
   const out = { send: (_to: number, message: unknown) => sent.push(message), saveJoining() {}, note() {} };
   const context = { ...contextOf(3, null, 7, 0, []), cluster };

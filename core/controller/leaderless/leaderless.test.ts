@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { leaderlessDue, leaderMissed, leaderSighted, NO_EPISODE } from './leaderless.ts';
+import { onLeaderlessTimer, onLeaderLost, onLeaderSeen, NO_EPISODE } from './leaderless.ts';
 import type { LeaderlessEpisode, LeaderlessState } from './leaderless.ts';
 
 const SECOND = 1_000_000;
@@ -31,7 +31,7 @@ class Watch {
     while (this.dueAt <= end) {
       this.now = this.dueAt;
       this.dueAt = Infinity;
-      this.state = leaderlessDue(this.state, settings, this.now, this.out);
+      this.state = onLeaderlessTimer(this.state, settings, this.now, this.out);
     }
     this.now = end;
     return this;
@@ -44,12 +44,12 @@ class Watch {
   }
 
   missed(): this {
-    this.state = leaderMissed(this.state, settings, this.now, this.out);
+    this.state = onLeaderLost(this.state, settings, this.now, this.out);
     return this;
   }
 
   sighted(): this {
-    this.state = leaderSighted(this.state, settings, this.now, this.out);
+    this.state = onLeaderSeen(this.state, settings, this.now, this.out);
     return this;
   }
 }

@@ -42,8 +42,8 @@ export function logLineText(line: LogLine): string {
   const fields = Object.keys(line.fields)
     .sort()
     .map((name) => `${name}=[${line.fields[name] ?? ''}]`);
-  const told = fields.length === 0 ? '' : `{${fields.join(' ')}} `;
-  return `${line.level} ${line.component}: ${told}${line.message}`;
+  const prefix = fields.length === 0 ? '' : `{${fields.join(' ')}} `;
+  return `${line.level} ${line.component}: ${prefix}${line.message}`;
 }
 
 const DAY = 86_400;

@@ -3,14 +3,14 @@ import { committedConfiguration, holdsLease, isLeader, isMember } from '../../ra
 import type { Member, RaftState } from '../../raft/index.ts';
 import { addressText, blankContacts, contactsOf, parseAddress, seesCluster } from '../discovery/index.ts';
 import type { Contact, DiscoveryContext, DiscoverySettings } from '../discovery/index.ts';
-import { lastHeard } from '../eviction/index.ts';
+import { lastContactTime } from '../eviction/index.ts';
 import type { EvictionContext } from '../eviction/index.ts';
-import { isFounder, isUndecided } from '../founding/index.ts';
-import type { Charter, Founder, FoundingContext } from '../founding/index.ts';
+import { isInitialMember, isUndecided } from '../founding/index.ts';
+import type { InitialConfiguration, InitialMember, BootstrapContext } from '../founding/index.ts';
 import { gossipContacts } from '../gossip/index.ts';
 import type { GossipContext } from '../gossip/index.ts';
 import { isReserved } from '../joining/index.ts';
-import type { JoinContext, JoinSettings, JoinSlice, MemberView } from '../joining/index.ts';
+import type { JoinContext, JoinSettings, JoinDurable, MemberView } from '../joining/index.ts';
 import type {
   OperateContext,
   OperateSettings,
@@ -33,9 +33,9 @@ export interface ControllerContext {
 }
 
 /** The id of the cluster that a node bootstrapped or joined; 0 for none. */
-function clusterOf(slice: JoinSlice, charter: Charter | null, self: NodeId): number {
+function clusterOf(slice: JoinDurable, charter: InitialConfiguration | null, self: NodeId): number {
   if (slice.cluster !== 0) return slice.cluster;
-  return charter !== null && isFounder(charter, self, slice.incarnation) ? charter.cluster : 0;
+  return charter !== null && isInitialMember(charter, self, slice.incarnation) ? charter.cluster : 0;
 }
 
 /** This node's cluster id; 0 if it is uninitialized. */
@@ -69,14 +69,14 @@ export function gossipContext(state: MembershipState, controller: ControllerCont
 /**
  * The part of the controller's state that bootstrap reads. Fields that scan all contacts are computed lazily.
  */
-class ControllerFoundingContext implements FoundingContext {
-  readonly self: Founder;
+class ControllerBootstrapContext implements BootstrapContext {
+  readonly self: InitialMember;
   readonly cluster: number;
   readonly reserved: boolean;
   readonly settings: DiscoverySettings;
   private readonly state: MembershipState;
   private readonly controller: ControllerContext;
-  private found: readonly Founder[] | undefined;
+  private cachedContacts: readonly InitialMember[] | undefined;
 
   constructor(state: MembershipState, controller: ControllerContext) {
     const { node, address, incarnation, cluster } = ownContact(state, controller);
@@ -92,14 +92,14 @@ class ControllerFoundingContext implements FoundingContext {
     return clusterInView(this.state, this.controller) !== 0;
   }
 
-  get contacts(): readonly Founder[] {
-    return (this.found ??= blankContacts(this.state.discovery));
+  get contacts(): readonly InitialMember[] {
+    return (this.cachedContacts ??= blankContacts(this.state.discovery));
   }
 }
 
 /** Returns the part of the controller's state that bootstrap reads. */
-export function foundingContext(state: MembershipState, controller: ControllerContext): FoundingContext {
-  return new ControllerFoundingContext(state, controller);
+export function bootstrapContext(state: MembershipState, controller: ControllerContext): BootstrapContext {
+  return new ControllerBootstrapContext(state, controller);
 }
 
 /** A cluster of the deployment known from discovery or gossip; 0 for none. */
@@ -134,7 +134,7 @@ export function evictionContext(state: MembershipState, controller: ControllerCo
     leaseSince: state.leaseSince,
     changeInFlight: raft.configuration.index > raft.commit,
     members: raft.configuration.members.map(({ id, incarnation, suffrage }) => {
-      const heard = lastHeard(state.sightings[id], incarnation);
+      const heard = lastContactTime(state.sightings[id], incarnation);
       return {
         id,
         incarnation,
@@ -149,7 +149,7 @@ export function evictionContext(state: MembershipState, controller: ControllerCo
  * The number of entries by which a voter may lag and still count as caught up, because Raft replicates that
  * many quickly at any batch size.
  */
-const LITTLE = 64;
+const MAX_CAUGHT_UP_LAG = 64;
 
 /** Returns the inputs of the preferred-leader check, including the eligibility of each voter. */
 export function preferredContext(controller: ControllerContext): PreferredContext {
@@ -162,7 +162,7 @@ export function preferredContext(controller: ControllerContext): PreferredContex
     if (suffrage !== 'voter' || id === self || peer?.incarnation !== incarnation) continue;
     const match = role.kind === 'leader' ? (role.progress[id]?.match ?? -1) : -1;
     // Under load only the fastest follower ever holds all entries; Raft sends the rest before it transfers leadership.
-    const isCaughtUp = match + Math.max(LITTLE, settings.raft.maxAppendEntries) >= raft.commit;
+    const isCaughtUp = match + Math.max(MAX_CAUGHT_UP_LAG, settings.raft.maxAppendEntries) >= raft.commit;
     voters.push({ id, isPreferred: peer.prefers, isOnline: peer.online, isCaughtUp });
   }
   return {
@@ -187,7 +187,7 @@ abstract class RequestContext {
   protected readonly state: MembershipState;
   protected readonly controller: ControllerContext;
   protected readonly raft: RaftState<Replicated>;
-  private found: readonly NodeId[] | undefined;
+  private cachedContacts: readonly NodeId[] | undefined;
 
   constructor(state: MembershipState, controller: ControllerContext) {
     this.state = state;
@@ -220,7 +220,7 @@ abstract class RequestContext {
   }
 
   get contacts(): readonly NodeId[] {
-    return (this.found ??= clusterContacts(this.state, this.controller));
+    return (this.cachedContacts ??= clusterContacts(this.state, this.controller));
   }
 
   get isMember(): boolean {
@@ -316,7 +316,11 @@ export class ControllerOperateContext extends RequestContext implements OperateC
   }
 }
 
-function viewOf(member: Member, raft: RaftState<Replicated>, charter: Charter | null): MemberView {
+function viewOf(
+  member: Member,
+  raft: RaftState<Replicated>,
+  charter: InitialConfiguration | null,
+): MemberView {
   const { id, incarnation, suffrage } = member;
   const bound = raft.replica.machine.bound[id];
   if (bound?.incarnation === incarnation) {

@@ -1,35 +1,35 @@
 import type { NodeId } from '../../process/process.ts';
 import { leaseUntil, memberWithId } from '../../raft/index.ts';
 import type { RaftState } from '../../raft/index.ts';
-import { NOTHING_ASKED } from '../asking/asked.ts';
+import { NO_FORWARDED_REQUESTS } from '../asking/asked.ts';
 import type { RequestingComponent } from '../component-events.ts';
 import {
-  discoveryDue,
+  onDiscoveryTimer,
   onDiscoveryMessage,
   restartSearch,
   startDiscovery,
   stopSearching,
 } from '../discovery/index.ts';
 import type { Contact } from '../discovery/index.ts';
-import { NO_EVICTIONS, evictionDue, introduced, sighted } from '../eviction/index.ts';
+import { NO_EVICTIONS, evictionDue, recordNewMembers, recordContact } from '../eviction/index.ts';
 import {
-  UNFOUNDED,
-  contactSeen,
-  foundingDue,
-  onFoundingMessage,
+  EMPTY_BOOTSTRAP_DURABLE,
+  onContactSeen,
+  onBootstrapTimer,
+  onBootstrapMessage,
   onInit,
-  startFounding,
+  startBootstrap,
 } from '../founding/index.ts';
-import { gossipDue, onGossipMessage, onIntroduction, startGossip } from '../gossip/index.ts';
+import { onGossipTimer, onGossipMessage, onIntroduction, startGossip } from '../gossip/index.ts';
 import {
-  onChangeAnswer,
+  onChangeResponse,
   onJoinContextChanged,
   onJoinMessage,
   onJoinRequest,
   onJoinTimer,
   startJoining,
 } from '../joining/index.ts';
-import type { ChangeAnswer, JoinRequest } from '../joining/index.ts';
+import type { ChangeResponse, JoinRequest } from '../joining/index.ts';
 import { NOT_LEADING } from '../joining/leading.ts';
 import type { ControllerMessage } from '../message.ts';
 import {
@@ -39,10 +39,10 @@ import {
   onOperateMessage,
   onOperateRequest,
   onOperateTimer,
-  onRaftAnswer,
+  onRaftResponse,
   preferredDue,
 } from '../operating/index.ts';
-import type { RaftAnswer } from '../operating/index.ts';
+import type { RaftChangeResponse } from '../operating/index.ts';
 import { OWN_JOIN } from '../port.ts';
 import type { Port } from '../port.ts';
 import type { Replicated } from '../replicated/replicated.ts';
@@ -51,7 +51,7 @@ import {
   ControllerOperateContext,
   discoveryContext,
   evictionContext,
-  foundingContext,
+  bootstrapContext,
   gossipContext,
   leads,
   ownCluster,
@@ -77,7 +77,7 @@ export type MembershipTimer =
   | 'preference';
 
 /** Records a message of any kind from a member as a contact, for eviction. */
-export function messageSeen(
+export function recordMemberContact(
   state: MembershipState,
   from: NodeId,
   message: ControllerMessage,
@@ -85,7 +85,7 @@ export function messageSeen(
 ): MembershipState {
   const member = memberWithId(raft.configuration, from);
   if (member === undefined) return state;
-  const sightings = sighted(state.sightings, from, message, member.incarnation, now);
+  const sightings = recordContact(state.sightings, from, message, member.incarnation, now);
   return sightings === state.sightings ? state : withParts(state, { sightings });
 }
 
@@ -115,8 +115,8 @@ export function onMembershipMessage(
     case 'founding-outbid':
     case 'founding-chosen':
     case 'founding-chosen-ack': {
-      const context = foundingContext(state, controller);
-      return withParts(state, { founding: onFoundingMessage(state.founding, from, message, context, port) });
+      const context = bootstrapContext(state, controller);
+      return withParts(state, { founding: onBootstrapMessage(state.founding, from, message, context, port) });
     }
     case 'gossip-ping':
     case 'gossip-ack':
@@ -164,14 +164,14 @@ export function onMembershipTimer(
   switch (timer) {
     case 'discovery':
       return withParts(state, {
-        discovery: discoveryDue(state.discovery, discoveryContext(state, controller), port),
+        discovery: onDiscoveryTimer(state.discovery, discoveryContext(state, controller), port),
       });
     case 'founding':
       return withParts(state, {
-        founding: foundingDue(state.founding, foundingContext(state, controller), port),
+        founding: onBootstrapTimer(state.founding, bootstrapContext(state, controller), port),
       });
     case 'gossip':
-      return withGossip(state, gossipDue(state.gossip, gossipContext(state, controller), port));
+      return withGossip(state, onGossipTimer(state.gossip, gossipContext(state, controller), port));
     case 'joining':
       return withParts(state, {
         joining: onJoinTimer(state.joining, new ControllerJoinContext(state, controller), port),
@@ -198,7 +198,7 @@ export function onMembershipRequest(
   switch (body.kind) {
     case 'init':
       return withParts(state, {
-        founding: onInit(state.founding, id, body, foundingContext(state, controller), port),
+        founding: onInit(state.founding, id, body, bootstrapContext(state, controller), port),
       });
     case 'join': {
       const context = new ControllerJoinContext(state, controller);
@@ -214,25 +214,25 @@ export function onMembershipRequest(
 }
 
 /** Dispatches Raft's response to the component that made the request. */
-export function onRaftAnswered(
+export function routeRaftResponse(
   state: MembershipState,
   component: RequestingComponent,
   token: number,
-  answer: RaftAnswer,
+  answer: RaftChangeResponse,
   controller: ControllerContext,
   port: Port,
 ): MembershipState {
   switch (component) {
     case 'joining': {
-      const told = changeAnswerOf(answer);
-      if (told === null) return state;
+      const changeResponse = changeResponseOf(answer);
+      if (changeResponse === null) return state;
       const context = new ControllerJoinContext(state, controller);
-      const joining = onChangeAnswer(state.joining, token, told, context, port);
+      const joining = onChangeResponse(state.joining, token, changeResponse, context, port);
       return withParts(state, { joining });
     }
     case 'operating': {
       const context = new ControllerOperateContext(state, controller);
-      const operating = onRaftAnswer(state.operating, token, answer, context, port);
+      const operating = onRaftResponse(state.operating, token, answer, context, port);
       return withParts(state, { operating });
     }
     case 'eviction':
@@ -246,7 +246,7 @@ export function onRaftAnswered(
  * Maps Raft's response for joining, which only adds members: refusals that cannot occur for additions count as an
  * unknown outcome.
  */
-function changeAnswerOf(answer: RaftAnswer): ChangeAnswer | null {
+function changeResponseOf(answer: RaftChangeResponse): ChangeResponse | null {
   if (answer.kind !== 'refused') return answer.kind === 'changed' ? answer : null;
   switch (answer.reason) {
     case 'NOT_LEADER':
@@ -275,13 +275,13 @@ export function onRaftChanged(
   port: Port,
 ): MembershipState {
   const { raft } = controller;
-  const known = withNewcomers(state, before, controller);
+  const known = trackNewMembers(state, before, controller);
   const leased = trackLease(known, before, controller);
-  const lessor =
+  const checked =
     leased === known ? known : checkPreference(evict(leased, controller, port), controller, port);
-  if (!isMove(before, raft)) return lessor;
-  const joining = onJoinContextChanged(lessor.joining, new ControllerJoinContext(lessor, controller), port);
-  const joined = joining === lessor.joining ? lessor : withParts(lessor, { joining });
+  if (!affectsRequests(before, raft)) return checked;
+  const joining = onJoinContextChanged(checked.joining, new ControllerJoinContext(checked, controller), port);
+  const joined = joining === checked.joining ? checked : withParts(checked, { joining });
   const operating = onOperateContextChanged(
     joined.operating,
     new ControllerOperateContext(joined, controller),
@@ -296,18 +296,18 @@ export function onRaftChanged(
   return changed ? checkPreference(moved, controller, port) : moved;
 }
 
-function withNewcomers(
+function trackNewMembers(
   state: MembershipState,
   before: RaftState<Replicated>,
   { raft, settings, now }: ControllerContext,
 ): MembershipState {
   const { members } = raft.configuration;
   if (settings.eviction.after === null || before.configuration.members === members) return state;
-  const sightings = introduced(state.sightings, before.configuration.members, members, now);
+  const sightings = recordNewMembers(state.sightings, before.configuration.members, members, now);
   return sightings === state.sightings ? state : withParts(state, { sightings });
 }
 
-function isMove(before: RaftState<Replicated>, after: RaftState<Replicated>): boolean {
+function affectsRequests(before: RaftState<Replicated>, after: RaftState<Replicated>): boolean {
   return (
     before.leader !== after.leader ||
     before.role.kind !== after.role.kind ||
@@ -348,7 +348,7 @@ function evict(state: MembershipState, controller: ControllerContext, port: Port
 }
 
 /** Interval at which a leader polls whether a preferred voter has become eligible to lead. */
-const PREFERENCE_LOOK = 1_000_000;
+const PREFERENCE_POLL_INTERVAL = 1_000_000;
 
 /** A leader that is not preferred transfers leadership to an eligible preferred voter. */
 export function checkPreference(
@@ -362,12 +362,13 @@ export function checkPreference(
   const preference = preferredDue(state.preference, settings.preference, context, port);
   const waits = preference.candidate < 0 && context.holdsLease && !context.isPreferred;
   // The leader must poll, because no event reports that a peer has caught up.
-  if (waits && context.voters.some(({ isPreferred }) => isPreferred)) port.preferredAfter(PREFERENCE_LOOK);
+  if (waits && context.voters.some(({ isPreferred }) => isPreferred))
+    port.preferredAfter(PREFERENCE_POLL_INTERVAL);
   return preference === state.preference ? state : withParts(state, { preference });
 }
 
 /** Restarts discovery, as when there has been no leader for too long (requirement S4.5). */
-export function searchAgain(
+export function restartDiscovery(
   state: MembershipState,
   controller: ControllerContext,
   port: Port,
@@ -378,7 +379,7 @@ export function searchAgain(
 }
 
 /** Handles and removes the events between membership components that are queued in `port`. */
-export function settleMembership(
+export function handleMembershipEvents(
   state: MembershipState,
   controller: ControllerContext,
   port: Port,
@@ -387,9 +388,9 @@ export function settleMembership(
   if (events.isEmpty()) return state;
   let next = events.consume('own-join-completed') ? withParts(state, { joins: false }) : state;
   // The node is uninitialized again, and no other node may ever contact it.
-  if (events.consume('unbound')) next = searchAgain(next, controller, port);
+  if (events.consume('unbound')) next = restartDiscovery(next, controller, port);
   for (const { contact } of events.take('contacted')) {
-    const founding = contactSeen(next.founding, contact, foundingContext(next, controller), port);
+    const founding = onContactSeen(next.founding, contact, bootstrapContext(next, controller), port);
     const gossip = onIntroduction(next.gossip, contact, gossipContext(next, controller), port);
     next = withParts(next, { founding, gossip });
   }
@@ -419,24 +420,24 @@ export function startMembership(
   port: Port,
 ): MembershipState {
   // Each component's context reads the state of the others, so all first get a provisional state from the disk.
-  const asleep = beforeStart(disk, controller);
-  const { slice } = asleep.joining.target;
-  const joining = startJoining(slice, new ControllerJoinContext(asleep, controller), port);
-  const joined = withParts(asleep, { joining });
-  const founding = startFounding(disk.founding, foundingContext(joined, controller), port);
-  const founded = withParts(joined, { founding });
-  const gossip = startGossip(gossipContext(founded, controller), port);
-  const discovery = startDiscovery(discoveryContext(founded, controller), port);
-  return settleMembership(withParts(founded, { gossip, discovery }), controller, port);
+  const provisional = provisionalState(disk, controller);
+  const { slice } = provisional.joining.target;
+  const joining = startJoining(slice, new ControllerJoinContext(provisional, controller), port);
+  const joined = withParts(provisional, { joining });
+  const founding = startBootstrap(disk.founding, bootstrapContext(joined, controller), port);
+  const bootstrapped = withParts(joined, { founding });
+  const gossip = startGossip(gossipContext(bootstrapped, controller), port);
+  const discovery = startDiscovery(discoveryContext(bootstrapped, controller), port);
+  return handleMembershipEvents(withParts(bootstrapped, { gossip, discovery }), controller, port);
 }
 
-function beforeStart(disk: MembershipDurable, controller: ControllerContext): MembershipState {
+function provisionalState(disk: MembershipDurable, controller: ControllerContext): MembershipState {
   const { address, discovery } = controller.settings;
   const self = controller.raft.fixed.self;
   const slice = disk.joining;
-  const durable = disk.founding ?? UNFOUNDED;
+  const durable = disk.founding ?? EMPTY_BOOTSTRAP_DURABLE;
   const contact: Contact = { node: self, address, incarnation: slice.incarnation, cluster: 0 };
-  const nothing = { gossipAfter: ignore, send: ignore, note: ignore };
+  const discard = { gossipAfter: ignore, send: ignore, note: ignore };
   const context = {
     self: contact,
     discovery,
@@ -454,9 +455,9 @@ function beforeStart(disk: MembershipDurable, controller: ControllerContext): Me
       armed: false,
       ready: false,
     },
-    gossip: startGossip(context, nothing),
+    gossip: startGossip(context, discard),
     joining: {
-      asked: NOTHING_ASKED,
+      asked: NO_FORWARDED_REQUESTS,
       leading: NOT_LEADING,
       target: { slice, standingAt: controller.now },
       wakeAt: Infinity,

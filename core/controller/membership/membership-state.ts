@@ -1,11 +1,11 @@
 import type { Micros } from '../../process/process.ts';
 import type { DiscoveryMessage, DiscoveryState } from '../discovery/index.ts';
 import type { EvictionState } from '../eviction/eviction.ts';
-import type { Sighting } from '../eviction/last-contact.ts';
-import type { FoundingDurable, FoundingMessage, FoundingState, InitRequest } from '../founding/index.ts';
+import type { LastContact } from '../eviction/last-contact.ts';
+import type { BootstrapDurable, BootstrapMessage, BootstrapState, InitRequest } from '../founding/index.ts';
 import type { GossipMessage, GossipState } from '../gossip/index.ts';
-import { blankSlice } from '../joining/join-context.ts';
-import type { JoiningState, JoinMessage, JoinSlice, JoinRequest } from '../joining/index.ts';
+import { blankJoinDurable } from '../joining/join-context.ts';
+import type { JoiningState, JoinMessage, JoinDurable, JoinRequest } from '../joining/index.ts';
 import type { OperateMessage, OperatingState, PreferredState, OperateRequest } from '../operating/index.ts';
 import type { RaftMessage } from '../../raft/index.ts';
 import type { Replicated } from '../replicated/replicated.ts';
@@ -14,14 +14,14 @@ import type { StatusMessage } from '../status/status-state.ts';
 /** The states of the membership components, which do not depend on each other. */
 export interface MembershipState {
   readonly discovery: DiscoveryState;
-  readonly founding: FoundingState;
+  readonly founding: BootstrapState;
   readonly gossip: GossipState;
   readonly joining: JoiningState;
   readonly operating: OperatingState;
   readonly eviction: EvictionState;
   readonly preference: PreferredState;
   /** The leader's last-contact records by node id, for eviction. */
-  readonly sightings: readonly (Sighting | undefined)[];
+  readonly sightings: readonly (LastContact | undefined)[];
   /** Local time since which this leader has held its lease continuously, as of the last check; -1 without a lease. */
   readonly leaseSince: Micros;
   /** Whether this node's own join request is pending. */
@@ -58,20 +58,20 @@ export function withGossip(state: MembershipState, gossip: GossipState): Members
 /** The persistent membership state. */
 export interface MembershipDurable {
   /** The persistent bootstrap state, or null if this disk has never taken part in a bootstrap. */
-  readonly founding: FoundingDurable | null;
+  readonly founding: BootstrapDurable | null;
   /** The persistent join state. It exists from the first start, because it holds the disk's incarnation. */
-  readonly joining: JoinSlice;
+  readonly joining: JoinDurable;
 }
 
 /** The state of an empty disk, which takes the incarnation of the process start that finds it empty. */
 export function blankMembership(incarnation: number): MembershipDurable {
-  return { founding: null, joining: blankSlice(incarnation) };
+  return { founding: null, joining: blankJoinDurable(incarnation) };
 }
 
 /** Membership messages between controllers. */
 export type MembershipMessage =
   | DiscoveryMessage
-  | FoundingMessage
+  | BootstrapMessage
   | GossipMessage
   | JoinMessage
   | OperateMessage;
@@ -79,7 +79,7 @@ export type MembershipMessage =
 /** The kinds of the messages between controllers that are not membership messages. */
 type OtherKind = RaftMessage<Replicated>['kind'] | StatusMessage['kind'];
 
-const OTHERS: ReadonlySet<string> = new Set<OtherKind>([
+const NON_MEMBERSHIP_KINDS: ReadonlySet<string> = new Set<OtherKind>([
   'append',
   'append-response',
   'vote',
@@ -92,10 +92,10 @@ const OTHERS: ReadonlySet<string> = new Set<OtherKind>([
 ]);
 
 /** Whether this is a membership message. */
-export function isAboutMembership<M extends { readonly kind: string }>(
+export function isMembershipMessage<M extends { readonly kind: string }>(
   message: M | MembershipMessage,
 ): message is MembershipMessage {
-  return !OTHERS.has(message.kind);
+  return !NON_MEMBERSHIP_KINDS.has(message.kind);
 }
 
 /** Membership requests from operators and joining nodes. */

@@ -16,7 +16,7 @@ export {
   onOperateMessage,
   onOperateRequest,
   onOperateTimer,
-  onRaftAnswer,
+  onRaftResponse,
   onOperateContextChanged,
 } from './operating.ts';
 export type { OperatingState } from './operating.ts';
@@ -28,4 +28,4 @@ export type {
   PreferredSettings,
   PreferredState,
 } from './preferred-leader.ts';
-export type { RaftAnswer } from './serve-operator-requests.ts';
+export type { RaftChangeResponse } from './serve-operator-requests.ts';

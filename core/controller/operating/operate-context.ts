@@ -1,6 +1,6 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 import type { Member, MembershipChange } from '../../raft/index.ts';
-import type { AskingContext, AskingSettings, Redirect } from '../asking/asked.ts';
+import type { ForwardingContext, ForwardingSettings, Redirect } from '../asking/asked.ts';
 
 /** An operator's request to change the cluster, other than a join. The verbs are OpenZiti's. */
 export type OperatorVerb =
@@ -82,7 +82,7 @@ export type OperateMessage =
       readonly refusal: OperatorRefusal;
     };
 
-const REMEDIES: Readonly<Record<OperatorRefusalCode, string>> = {
+const HINTS: Readonly<Record<OperatorRefusalCode, string>> = {
   NO_LEADER: 'The outcome is unknown: ask again once the cluster has a leader; repeating is safe.',
   TIMEOUT: 'The outcome is unknown: list the controllers, or ask again; repeating is safe.',
   BUSY: 'Wait until fewer requests wait here, then ask again.',
@@ -96,11 +96,11 @@ const REMEDIES: Readonly<Record<OperatorRefusalCode, string>> = {
 
 /** Builds a refusal with the hint for its code. */
 export function operatorRefusal(code: OperatorRefusalCode, found: string): OperatorRefusal {
-  return { code, found, remedy: REMEDIES[code] };
+  return { code, found, remedy: HINTS[code] };
 }
 
 /** Timeouts of operator requests, in microseconds of local time. */
-export interface OperateSettings extends AskingSettings {
+export interface OperateSettings extends ForwardingSettings {
   /** How long a leader keeps trying to carry out a request. It must be shorter than `timeout`. */
   readonly leaderTimeout: Micros;
 }
@@ -113,7 +113,7 @@ export const DEFAULT_OPERATE_TIMES: OperateSettings = {
 };
 
 /** The node state that operator requests read in each step. */
-export interface OperateContext extends AskingContext {
+export interface OperateContext extends ForwardingContext {
   readonly settings: OperateSettings;
   readonly self: NodeId;
   /** Whether this node is the Raft leader. */
@@ -148,7 +148,7 @@ export interface OperateOutbox {
   respond(request: number, body: OperateResponse): void;
   note(observation: OperateNote): void;
   /** Submits a membership change to Raft. `onRaftResponse` receives the result with the token. */
-  askChange(asker: 'operating', token: number, change: MembershipChange): void;
+  requestChange(asker: 'operating', token: number, change: MembershipChange): void;
   /** Submits a leadership transfer to Raft. `onRaftResponse` receives the result with the token. */
-  askTransfer(asker: 'operating', token: number, target: NodeId | null): void;
+  requestTransfer(asker: 'operating', token: number, target: NodeId | null): void;
 }

@@ -96,13 +96,13 @@ const acts: fc.Arbitrary<Act> = fc.oneof(
           net.handOver(done),
     ),
   },
-  { weight: 4, arbitrary: fc.constant<Act>((net) => net.tend()) },
+  { weight: 4, arbitrary: fc.constant<Act>((net) => net.replicateAll()) },
   {
     weight: 5,
     arbitrary: fc.tuple(node, operation).map(
       ([at, what]): Act =>
         (net) =>
-          void net.ask(at, what),
+          void net.request(at, what),
     ),
   },
 );
@@ -119,7 +119,7 @@ function duplicate(net: OperatingNetwork, at: number): void {
 function settled(): OperatingNetwork {
   const net = new OperatingNetwork();
   net.elect(0);
-  net.tend();
+  net.replicateAll();
   return net;
 }
 
@@ -130,8 +130,8 @@ function outcomeOf(net: OperatingNetwork, request: number): OperatorOutcome {
 }
 
 function operate(net: OperatingNetwork, at: number, what: OperatorVerb): OperatorOutcome {
-  const request = net.ask(at, what);
-  net.calm(7);
+  const request = net.request(at, what);
+  net.runWithoutFaults(7);
   return outcomeOf(net, request);
 }
 
@@ -148,7 +148,7 @@ describe('operator requests under loss, duplication, reordering, crashes and lea
         const net = settled();
         for (const act of schedule) act(net);
         for (const { id } of net.nodes) net.restart(id);
-        net.calm(8);
+        net.runWithoutFaults(8);
         for (const { outcome, lost } of net.questions) {
           expect(outcome !== null || lost).toBe(true);
           if (outcome?.kind === 'done') done += 1;
@@ -219,13 +219,13 @@ describe('operator requests', () => {
 
   it('leadership moves only once when the response is lost and the request is repeated', () => {
     const net = settled();
-    const request = net.ask(2, { verb: 'transfer-leadership', to: null });
+    const request = net.request(2, { verb: 'transfer-leadership', to: null });
     net.deliver(0);
     net.handOver(true);
     const chosen = net.leader()?.id;
     expect(chosen).not.toBe(0);
     net.flights.length = 0;
-    net.calm(3);
+    net.runWithoutFaults(3);
     expect(outcomeOf(net, request).kind).toBe('done');
     expect(net.leader()?.id).toBe(chosen);
     expect(net.transfers).toBe(1);
@@ -233,7 +233,7 @@ describe('operator requests', () => {
 
   it('a failed transfer is reported as failed', () => {
     const net = settled();
-    const request = net.ask(2, { verb: 'transfer-leadership', to: 3 });
+    const request = net.request(2, { verb: 'transfer-leadership', to: 3 });
     net.deliver(0);
     net.handOver(false);
     for (let count = net.flights.length; count > 0; count -= 1) net.deliver(0);
@@ -242,7 +242,7 @@ describe('operator requests', () => {
 
   it('a request fails with NO_LEADER within the timeout when there is no leader', () => {
     const net = new OperatingNetwork();
-    const request = net.ask(1, { verb: 'remove', node: 2 });
+    const request = net.request(1, { verb: 'remove', node: 2 });
     net.advance(5_999_999);
     expect(net.questions[request]?.outcome).toBeNull();
     net.advance(1);
@@ -251,23 +251,23 @@ describe('operator requests', () => {
 
   it('a duplicate request does not undo later changes', () => {
     const net = settled();
-    const request = net.ask(1, { verb: 'set-suffrage', node: 3, suffrage: 'learner' });
+    const request = net.request(1, { verb: 'set-suffrage', node: 3, suffrage: 'learner' });
     const late = net.flights[0];
-    net.calm(2);
+    net.runWithoutFaults(2);
     expect(outcomeOf(net, request).kind).toBe('done');
     operate(net, 2, { verb: 'set-suffrage', node: 3, suffrage: 'voter' });
     if (late !== undefined) net.flights.push(late);
-    net.calm(2);
+    net.runWithoutFaults(2);
     expect(suffrageOf(net, 3)).toBe('voter');
   });
 
   it('a leader does not accept a request addressed to the leader of another term', () => {
     const net = settled();
-    net.ask(1, { verb: 'set-suffrage', node: 3, suffrage: 'learner' });
+    net.request(1, { verb: 'set-suffrage', node: 3, suffrage: 'learner' });
     const late = net.flights.splice(0);
     net.crash(1);
     net.elect(0);
-    net.tend();
+    net.replicateAll();
     net.flights.push(...late);
     net.deliver(0);
     expect(net.changes).toEqual([]);
@@ -278,9 +278,9 @@ describe('operator requests', () => {
     const net = settled();
     net.elect(0);
     const leader = net.leader()?.id ?? -1;
-    const request = net.ask(leader, { verb: 'remove', node: 9 });
+    const request = net.request(leader, { verb: 'remove', node: 9 });
     expect(net.questions[request]?.outcome).toBeNull();
-    net.calm(1);
+    net.runWithoutFaults(1);
     expect(outcomeOf(net, request)).toMatchObject({ kind: 'done', unchanged: true });
   });
 
@@ -290,8 +290,8 @@ describe('operator requests', () => {
     net.elect(deposed === 0 ? 1 : 0);
     expect(net.leader()?.id).not.toBe(deposed);
     const requests = [
-      net.ask(deposed, { verb: 'remove', node: 9 }),
-      net.ask(deposed, { verb: 'transfer-leadership', to: deposed }),
+      net.request(deposed, { verb: 'remove', node: 9 }),
+      net.request(deposed, { verb: 'transfer-leadership', to: deposed }),
     ];
     for (const request of requests) expect(net.questions[request]?.outcome).toBeNull();
   });

@@ -1,18 +1,18 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 import {
-  answered,
-  askedDue,
-  dispatched,
-  NOTHING_ASKED,
-  redirected,
-  refusedBy,
-  succeeded,
-  without,
+  completeRequests,
+  nextForwardingDeadline,
+  takeDueRequests,
+  NO_FORWARDED_REQUESTS,
+  onRedirect,
+  findRefusedRequest,
+  recordSuccess,
+  withoutRequest,
   withRequest,
   redirect,
-  tooLate,
+  timeoutError,
 } from '../asking/asked.ts';
-import type { Asked } from '../asking/asked.ts';
+import type { ForwardingState } from '../asking/asked.ts';
 import { operatorRefusal } from './operate-context.ts';
 import type {
   OperateContext,
@@ -25,18 +25,18 @@ import type {
 } from './operate-context.ts';
 import {
   NOT_SERVING,
-  onAnswer,
+  onOperationResponse,
   onOperatorRequest,
-  servingDue,
-  servingElapsed,
-  servingIn,
+  nextOperationDeadline,
+  checkOperations,
+  operationsForTerm,
 } from './serve-operator-requests.ts';
-import type { RaftAnswer, Serving, Tell } from './serve-operator-requests.ts';
+import type { RaftChangeResponse, LeaderOperations, SendOutcome } from './serve-operator-requests.ts';
 
 /** A node's state for operator requests in its two roles: forwarder and leader. */
 export interface OperatingState {
-  readonly asked: Asked<OperatorVerb>;
-  readonly serving: Serving;
+  readonly asked: ForwardingState<OperatorVerb>;
+  readonly serving: LeaderOperations;
   /** Local time for which the timer is set; `Infinity` if it is not set. */
   readonly wakeAt: Micros;
 }
@@ -46,12 +46,16 @@ export interface OperatingState {
  * requests.
  */
 export const NO_OPERATIONS: OperatingState = {
-  asked: NOTHING_ASKED,
+  asked: NO_FORWARDED_REQUESTS,
   serving: NOT_SERVING,
   wakeAt: Infinity,
 };
 
-function make(asked: Asked<OperatorVerb>, serving: Serving, wakeAt: Micros): OperatingState {
+function makeState(
+  asked: ForwardingState<OperatorVerb>,
+  serving: LeaderOperations,
+  wakeAt: Micros,
+): OperatingState {
   return { asked, serving, wakeAt };
 }
 
@@ -68,7 +72,7 @@ export function onOperateRequest(
     respondRefused(id, request.tag, operatorRefusal('BUSY', 'too many requests wait here'), out);
     return state;
   }
-  return settle(make(asked, state.serving, state.wakeAt), context, out);
+  return runDueWork(makeState(asked, state.serving, state.wakeAt), context, out);
 }
 
 function respondRefused(request: number, tag: number, refusal: OperatorRefusal, out: OperateOutbox): void {
@@ -81,7 +85,7 @@ export function onOperateTimer(
   context: OperateContext,
   out: OperateOutbox,
 ): OperatingState {
-  return settle(make(state.asked, state.serving, Infinity), context, out);
+  return runDueWork(makeState(state.asked, state.serving, Infinity), context, out);
 }
 
 /** Called when the leader, role, term or configuration changes, or the leader first commits in its term. */
@@ -90,21 +94,21 @@ export function onOperateContextChanged(
   context: OperateContext,
   out: OperateOutbox,
 ): OperatingState {
-  return settle(state, context, out);
+  return runDueWork(state, context, out);
 }
 
 /** Handles Raft's response to a membership change or a transfer. */
-export function onRaftAnswer(
+export function onRaftResponse(
   state: OperatingState,
   token: number,
-  answer: RaftAnswer,
+  answer: RaftChangeResponse,
   context: OperateContext,
   out: OperateOutbox,
 ): OperatingState {
   const next = asLeader(state, context, out, (tell) =>
-    onAnswer(state.serving, token, answer, context, tell, out),
+    onOperationResponse(state.serving, token, answer, context, tell, out),
   );
-  return settle(next, context, out);
+  return runDueWork(next, context, out);
 }
 
 /** Handles a message from another controller. */
@@ -115,10 +119,10 @@ export function onOperateMessage(
   context: OperateContext,
   out: OperateOutbox,
 ): OperatingState {
-  return settle(received(state, from, message, context, out), context, out);
+  return runDueWork(dispatchMessage(state, from, message, context, out), context, out);
 }
 
-function received(
+function dispatchMessage(
   state: OperatingState,
   from: NodeId,
   message: OperateMessage,
@@ -127,9 +131,9 @@ function received(
 ): OperatingState {
   switch (message.kind) {
     case 'operate-ask':
-      return onAsk(state, from, message, context, out);
+      return onForwardedRequest(state, from, message, context, out);
     case 'operate-redirect':
-      return make(redirected(state.asked, message, context.now), state.serving, state.wakeAt);
+      return makeState(onRedirect(state.asked, message, context.now), state.serving, state.wakeAt);
     case 'operate-done':
       return onDone(state, message.ask, message.index, message.unchanged, context, out);
     case 'operate-refused':
@@ -137,7 +141,7 @@ function received(
   }
 }
 
-function onAsk(
+function onForwardedRequest(
   state: OperatingState,
   from: NodeId,
   message: Extract<OperateMessage, { kind: 'operate-ask' }>,
@@ -149,7 +153,7 @@ function onAsk(
     out.send(from, redirect('operate-redirect', ask, context));
     return state;
   }
-  const current = servingIn(context.term, state.serving);
+  const current = operationsForTerm(context.term, state.serving);
   return asLeader(state, context, out, (tell) =>
     onOperatorRequest(current, { from, ask }, firstLeader, operation, context, tell, out),
   );
@@ -160,7 +164,7 @@ function asLeader(
   state: OperatingState,
   context: OperateContext,
   out: OperateOutbox,
-  work: (tell: Tell) => Serving,
+  work: (tell: SendOutcome) => LeaderOperations,
 ): OperatingState {
   const local: { readonly ask: number; readonly term: number; readonly outcome: OperatorOutcome }[] = [];
   const serving = work(({ from, ask }, term, outcome) => {
@@ -169,7 +173,7 @@ function asLeader(
       out.send(from, { kind: 'operate-done', ask, index: outcome.index, unchanged: outcome.unchanged });
     } else out.send(from, { kind: 'operate-refused', ask, term, refusal: outcome.refusal });
   });
-  let next = make(state.asked, serving, state.wakeAt);
+  let next = makeState(state.asked, serving, state.wakeAt);
   for (const { ask, term, outcome } of local) {
     next =
       outcome.kind === 'done'
@@ -187,8 +191,8 @@ function onDone(
   context: OperateContext,
   out: OperateOutbox,
 ): OperatingState {
-  const asked = succeeded(state.asked, ask, index, unchanged);
-  return answerVisible(make(asked, state.serving, state.wakeAt), context, out);
+  const asked = recordSuccess(state.asked, ask, index, unchanged);
+  return respondToDueRequests(makeState(asked, state.serving, state.wakeAt), context, out);
 }
 
 function onRefused(
@@ -198,31 +202,35 @@ function onRefused(
   refusal: OperatorRefusal,
   out: OperateOutbox,
 ): OperatingState {
-  const pending = refusedBy(state.asked, ask, term);
+  const pending = findRefusedRequest(state.asked, ask, term);
   if (pending === undefined) return state;
   // An earlier leader also received the request and may have executed it: the outcome is unknown.
   const known = pending.firstTerm === term ? refusal : operatorRefusal('TIMEOUT', refusal.found);
   respondRefused(pending.request, pending.tag, known, out);
-  return make(without(state.asked, ask), state.serving, state.wakeAt);
+  return makeState(withoutRequest(state.asked, ask), state.serving, state.wakeAt);
 }
 
 /** Runs everything that is due or has become possible, then sets the timer for the next deadline. */
-function settle(state: OperatingState, context: OperateContext, out: OperateOutbox): OperatingState {
+function runDueWork(state: OperatingState, context: OperateContext, out: OperateOutbox): OperatingState {
   // Requests of an earlier term are checked first: a transfer may still need a response, and the rest are
   // dropped with the leadership.
-  const next = asLeader(state, context, out, (tell) => servingElapsed(state.serving, context, tell, out));
-  return armed(sendOperatorRequests(answerVisible(next, context, out), context, out), context, out);
+  const next = asLeader(state, context, out, (tell) => checkOperations(state.serving, context, tell, out));
+  return armTimer(sendOperatorRequests(respondToDueRequests(next, context, out), context, out), context, out);
 }
 
-function answerVisible(state: OperatingState, context: OperateContext, out: OperateOutbox): OperatingState {
-  const asked = answered(state.asked, context, (each, isDone) => {
-    if (!isDone) respondRefused(each.request, each.tag, operatorRefusal(...tooLate(each)), out);
+function respondToDueRequests(
+  state: OperatingState,
+  context: OperateContext,
+  out: OperateOutbox,
+): OperatingState {
+  const asked = completeRequests(state.asked, context, (each, isDone) => {
+    if (!isDone) respondRefused(each.request, each.tag, operatorRefusal(...timeoutError(each)), out);
     else {
       const outcome = { kind: 'done', index: each.succeededAt, unchanged: each.unchanged } as const;
       out.respond(each.request, { kind: 'operated', tag: each.tag, outcome });
     }
   });
-  return asked === state.asked ? state : make(asked, state.serving, state.wakeAt);
+  return asked === state.asked ? state : makeState(asked, state.serving, state.wakeAt);
 }
 
 function sendOperatorRequests(
@@ -230,19 +238,19 @@ function sendOperatorRequests(
   context: OperateContext,
   out: OperateOutbox,
 ): OperatingState {
-  const { asked, dispatches } = dispatched(state.asked, context.settings, context);
-  let next = asked === state.asked ? state : make(asked, state.serving, state.wakeAt);
+  const { asked, dispatches } = takeDueRequests(state.asked, context.settings, context);
+  let next = asked === state.asked ? state : makeState(asked, state.serving, state.wakeAt);
   for (const { to, ask, term, firstLeader, question } of dispatches) {
     const message = { kind: 'operate-ask', ask, term, firstLeader, wish: question } as const;
     if (to !== context.self) out.send(to, message);
-    else if (context.leads) next = onAsk(next, to, message, context, out);
+    else if (context.leads) next = onForwardedRequest(next, to, message, context, out);
   }
   return next;
 }
 
-function armed(state: OperatingState, context: OperateContext, out: OperateOutbox): OperatingState {
-  const due = Math.min(askedDue(state.asked), servingDue(state.serving));
+function armTimer(state: OperatingState, context: OperateContext, out: OperateOutbox): OperatingState {
+  const due = Math.min(nextForwardingDeadline(state.asked), nextOperationDeadline(state.serving));
   if (due === state.wakeAt || due === Infinity) return state;
   out.operateAfter(Math.max(0, due - context.now));
-  return make(state.asked, state.serving, due);
+  return makeState(state.asked, state.serving, due);
 }

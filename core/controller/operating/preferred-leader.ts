@@ -57,7 +57,7 @@ export const DEFAULT_PREFERENCE: PreferredSettings = { preferredLeaderDelay: 10_
 /** The initial state of the preferred-leader check, with no candidate and no earlier attempt. */
 export const NO_PREFERENCE: PreferredState = { candidate: -1, since: 0, patience: 1, attemptedAt: -1 };
 
-const MAX_PATIENCE = 64;
+const MAX_BACKOFF = 64;
 
 /**
  * Transfers leadership to a preferred voter that has been eligible throughout the delay. Called when this node gains
@@ -73,11 +73,11 @@ export function preferredDue(
   out: PreferredOutbox,
 ): PreferredState {
   const { now } = context;
-  const candidate = context.holdsLease && !context.isPreferred ? fittest(state, context) : -1;
-  if (candidate < 0) return state.candidate < 0 ? state : make(-1, 0, state.patience, state.attemptedAt);
+  const candidate = context.holdsLease && !context.isPreferred ? chooseCandidate(state, context) : -1;
+  if (candidate < 0) return state.candidate < 0 ? state : makeState(-1, 0, state.patience, state.attemptedAt);
   if (candidate !== state.candidate) {
     out.preferredAfter(delayOf(state, settings, now));
-    return make(candidate, now, state.patience, state.attemptedAt);
+    return makeState(candidate, now, state.patience, state.attemptedAt);
   }
   const delay = delayOf(state, settings, now);
   if (now - state.since < delay) {
@@ -85,15 +85,15 @@ export function preferredDue(
     return state;
   }
   out.handOver(candidate);
-  const patience = isForgotten(state, settings, now) ? 1 : state.patience;
-  return make(-1, 0, Math.min(MAX_PATIENCE, 2 * patience), now);
+  const patience = isBackoffExpired(state, settings, now) ? 1 : state.patience;
+  return makeState(-1, 0, Math.min(MAX_BACKOFF, 2 * patience), now);
 }
 
 /**
  * The current candidate while it is eligible, so that two do not alternate; else the eligible voter with the lowest
  * id.
  */
-function fittest(state: PreferredState, context: PreferredContext): NodeId {
+function chooseCandidate(state: PreferredState, context: PreferredContext): NodeId {
   let first = -1;
   for (const { id, isPreferred, isOnline, isCaughtUp } of context.voters) {
     if (id === context.self || !isPreferred || !isOnline || !isCaughtUp) continue;
@@ -104,13 +104,13 @@ function fittest(state: PreferredState, context: PreferredContext): NodeId {
 }
 
 function delayOf(state: PreferredState, settings: PreferredSettings, now: Micros): Micros {
-  return settings.preferredLeaderDelay * (isForgotten(state, settings, now) ? 1 : state.patience);
+  return settings.preferredLeaderDelay * (isBackoffExpired(state, settings, now) ? 1 : state.patience);
 }
 
-function isForgotten(state: PreferredState, settings: PreferredSettings, now: Micros): boolean {
-  return state.attemptedAt < 0 || now - state.attemptedAt > 2 * MAX_PATIENCE * settings.preferredLeaderDelay;
+function isBackoffExpired(state: PreferredState, settings: PreferredSettings, now: Micros): boolean {
+  return state.attemptedAt < 0 || now - state.attemptedAt > 2 * MAX_BACKOFF * settings.preferredLeaderDelay;
 }
 
-function make(candidate: NodeId, since: Micros, patience: number, attemptedAt: Micros): PreferredState {
+function makeState(candidate: NodeId, since: Micros, patience: number, attemptedAt: Micros): PreferredState {
   return { candidate, since, patience, attemptedAt };
 }

@@ -1,7 +1,7 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 import type { Member, Refusal } from '../../raft/index.ts';
-import { answerTo, NO_ANSWERS, withAnswer } from '../asking/asked.ts';
-import type { Answers, Asker } from '../asking/asked.ts';
+import { cachedResponse, EMPTY_RESPONSE_CACHE, withCachedResponse } from '../asking/asked.ts';
+import type { ResponseCache, Requester } from '../asking/asked.ts';
 import { operatorRefusal } from './operate-context.ts';
 import type {
   OperateContext,
@@ -12,10 +12,10 @@ import type {
 } from './operate-context.ts';
 
 /** An operator request in progress at the leader. */
-interface Work {
+interface ActiveOperation {
   /** Correlates Raft's response with this request. */
   readonly token: number;
-  readonly asker: Asker;
+  readonly asker: Requester;
   readonly operation: OperatorVerb;
   /** The local time at which the leader gives up on the request. */
   readonly deadline: Micros;
@@ -29,48 +29,48 @@ interface Work {
 }
 
 /** A leader's operator requests in progress. All but transfers are dropped at the end of its term. */
-export interface Serving {
+export interface LeaderOperations {
   readonly term: number;
   readonly count: number;
-  readonly works: readonly Work[];
-  readonly answers: Answers<OperatorOutcome>;
+  readonly works: readonly ActiveOperation[];
+  readonly answers: ResponseCache<OperatorOutcome>;
 }
 
 /** The leader-side state for operator requests on a node that is not the leader. */
-export const NOT_SERVING: Serving = { term: -1, count: 0, works: [], answers: NO_ANSWERS };
+export const NOT_SERVING: LeaderOperations = { term: -1, count: 0, works: [], answers: EMPTY_RESPONSE_CACHE };
 
 /** Sends the outcome to a requester, which may be this node. `term` is that of the leader that received the request. */
-export type Tell = (asker: Asker, term: number, outcome: OperatorOutcome) => void;
+export type SendOutcome = (asker: Requester, term: number, outcome: OperatorOutcome) => void;
 
 /** Raft's response to a membership change or a transfer. */
-export type RaftAnswer =
+export type RaftChangeResponse =
   | { readonly kind: 'changed' }
   | { readonly kind: 'transferred' }
   | { readonly kind: 'refused'; readonly reason: Refusal };
 
-const MAX_WORKS = 16;
+const MAX_ACTIVE_OPERATIONS = 16;
 
 /** Handles a request at the leader. If no response is sent, the requester retries. */
 export function onOperatorRequest(
-  serving: Serving,
-  asker: Asker,
+  serving: LeaderOperations,
+  asker: Requester,
   firstLeader: NodeId,
   operation: OperatorVerb,
   context: OperateContext,
-  tell: Tell,
+  tell: SendOutcome,
   out: OperateOutbox,
-): Serving {
+): LeaderOperations {
   if (!context.ready) return serving;
-  const given = answerTo(serving.answers, context.term, asker.from, asker.ask);
-  if (given !== undefined) {
-    tell(asker, context.term, given);
+  const cached = cachedResponse(serving.answers, context.term, asker.from, asker.ask);
+  if (cached !== undefined) {
+    tell(asker, context.term, cached);
     return serving;
   }
-  if (serving.works.some((work) => work.asker.from === asker.from && work.asker.ask === asker.ask)) {
+  if (serving.works.some((active) => active.asker.from === asker.from && active.asker.ask === asker.ask)) {
     return serving;
   }
-  if (serving.works.length >= MAX_WORKS) return serving;
-  const work: Work = {
+  if (serving.works.length >= MAX_ACTIVE_OPERATIONS) return serving;
+  const active: ActiveOperation = {
     token: serving.count,
     asker,
     operation,
@@ -80,180 +80,195 @@ export function onOperatorRequest(
     begun: false,
     lacksVoters: false,
   };
-  const taken = { ...serving, count: serving.count + 1, works: [...serving.works, work] };
+  const taken = { ...serving, count: serving.count + 1, works: [...serving.works, active] };
   const outcome = alreadyDone(operation, firstLeader, context);
   if (outcome !== null) {
     // A leader that was deposed without noticing it may hold outdated state.
-    return context.holdsLease ? finished(taken, work, outcome, context, tell, out) : serving;
+    return context.holdsLease ? finishOperation(taken, active, outcome, context, tell, out) : serving;
   }
-  return attempted(taken, work, context, out);
+  return submitToRaft(taken, active, context, out);
 }
 
-function attempted(serving: Serving, work: Work, context: OperateContext, out: OperateOutbox): Serving {
-  const { operation, token } = work;
+function submitToRaft(
+  serving: LeaderOperations,
+  active: ActiveOperation,
+  context: OperateContext,
+  out: OperateOutbox,
+): LeaderOperations {
+  const { operation, token } = active;
   switch (operation.verb) {
     case 'remove':
-      out.askChange('operating', token, { kind: 'remove', id: operation.node });
+      out.requestChange('operating', token, { kind: 'remove', id: operation.node });
       break;
     case 'set-suffrage':
-      out.askChange('operating', token, {
+      out.requestChange('operating', token, {
         kind: operation.suffrage === 'voter' ? 'promote' : 'demote',
         id: operation.node,
       });
       break;
     case 'transfer-leadership':
-      out.askTransfer('operating', token, operation.to);
+      out.requestTransfer('operating', token, operation.to);
       break;
   }
-  return replaced(serving, work, again(work, context, true, work.begun));
+  return replaceOperation(serving, active, scheduleRetry(active, context, true, active.begun));
 }
 
-function again(
-  work: Work,
+function scheduleRetry(
+  active: ActiveOperation,
   context: OperateContext,
   waiting: boolean,
   begun: boolean,
   lacksVoters = false,
-): Work {
-  return { ...work, retryAt: context.now + context.settings.retryInterval, waiting, begun, lacksVoters };
+): ActiveOperation {
+  return { ...active, retryAt: context.now + context.settings.retryInterval, waiting, begun, lacksVoters };
 }
 
-function replaced(serving: Serving, work: Work, next: Work | null): Serving {
+function replaceOperation(
+  serving: LeaderOperations,
+  active: ActiveOperation,
+  next: ActiveOperation | null,
+): LeaderOperations {
   const works =
     next === null
-      ? serving.works.filter((each) => each.token !== work.token)
-      : serving.works.map((each) => (each.token === work.token ? next : each));
+      ? serving.works.filter((each) => each.token !== active.token)
+      : serving.works.map((each) => (each.token === active.token ? next : each));
   return { ...serving, works };
 }
 
-function finished(
-  serving: Serving,
-  work: Work,
+function finishOperation(
+  serving: LeaderOperations,
+  active: ActiveOperation,
   outcome: OperatorOutcome,
   context: OperateContext,
-  tell: Tell,
+  tell: SendOutcome,
   out: OperateOutbox,
-): Serving {
-  out.note({ kind: 'operator-wish', wish: work.operation, outcome });
-  tell(work.asker, serving.term, outcome);
-  const { term, count, works } = replaced(serving, work, null);
-  const given = { from: work.asker.from, ask: work.asker.ask, answer: outcome };
+): LeaderOperations {
+  out.note({ kind: 'operator-wish', wish: active.operation, outcome });
+  tell(active.asker, serving.term, outcome);
+  const { term, count, works } = replaceOperation(serving, active, null);
+  const cached = { from: active.asker.from, ask: active.asker.ask, answer: outcome };
   // A request from an earlier term gets a response but is not cached: requests for that term are no longer accepted.
-  const answers = term === context.term ? withAnswer(serving.answers, term, given) : serving.answers;
+  const answers = term === context.term ? withCachedResponse(serving.answers, term, cached) : serving.answers;
   return { term, count, works, answers };
 }
 
 /** Handles Raft's response to the membership change or transfer of an operator's request. */
-export function onAnswer(
-  serving: Serving,
+export function onOperationResponse(
+  serving: LeaderOperations,
   token: number,
-  answer: RaftAnswer,
+  answer: RaftChangeResponse,
   context: OperateContext,
-  tell: Tell,
+  tell: SendOutcome,
   out: OperateOutbox,
-): Serving {
-  const work = serving.works.find((each) => each.token === token);
-  if (work === undefined) return serving;
+): LeaderOperations {
+  const active = serving.works.find((each) => each.token === token);
+  if (active === undefined) return serving;
   switch (answer.kind) {
     case 'transferred': {
       const done = { kind: 'done', index: context.committedIndex, unchanged: false } as const;
-      return finished(serving, work, done, context, tell, out);
+      return finishOperation(serving, active, done, context, tell, out);
     }
     case 'changed':
       // Raft may have made a learner staging: it is a voter once it has caught up.
-      return replaced(serving, work, again(work, context, false, true));
+      return replaceOperation(serving, active, scheduleRetry(active, context, false, true));
     case 'refused':
-      return onRefusal(serving, work, answer.reason, context, tell, out);
+      return onRefusal(serving, active, answer.reason, context, tell, out);
   }
 }
 
 function onRefusal(
-  serving: Serving,
-  work: Work,
+  serving: LeaderOperations,
+  active: ActiveOperation,
   reason: Refusal,
   context: OperateContext,
-  tell: Tell,
+  tell: SendOutcome,
   out: OperateOutbox,
-): Serving {
+): LeaderOperations {
   switch (reason) {
     case 'CHANGE_IN_PROGRESS':
     case 'BUSY':
     case 'NOT_CAUGHT_UP': {
       const lacksVoters = reason === 'NOT_CAUGHT_UP';
-      return replaced(serving, work, again(work, context, false, work.begun, lacksVoters));
+      return replaceOperation(
+        serving,
+        active,
+        scheduleRetry(active, context, false, active.begun, lacksVoters),
+      );
     }
     case 'NOT_LEADER':
     case 'UNKNOWN_OUTCOME':
       // The requester retries with the next leader.
-      return replaced(serving, work, null);
+      return replaceOperation(serving, active, null);
     case 'INVALID_CHANGE':
     case 'INCARNATION_REMOVED':
     case 'SESSION_EXPIRED':
     case 'STALE_SEQUENCE': {
       // A request that was begun has changed something, even if that was undone since.
-      const code = work.begun ? 'TIMEOUT' : 'INVALID_CHANGE';
+      const code = active.begun ? 'TIMEOUT' : 'INVALID_CHANGE';
       const refusal = operatorRefusal(code, `the configuration does not take it: ${reason}`);
-      return finished(serving, work, { kind: 'refused', refusal }, context, tell, out);
+      return finishOperation(serving, active, { kind: 'refused', refusal }, context, tell, out);
     }
     case 'TRANSFER_FAILED': {
       const refusal = operatorRefusal('TRANSFER_FAILED', 'leadership was not taken over in time');
-      return finished(serving, work, { kind: 'refused', refusal }, context, tell, out);
+      return finishOperation(serving, active, { kind: 'refused', refusal }, context, tell, out);
     }
   }
 }
 
 /** Checks each operator request in progress at the leader, and completes it, times it out, or retries it. */
-export function servingElapsed(
-  serving: Serving,
+export function checkOperations(
+  serving: LeaderOperations,
   context: OperateContext,
-  tell: Tell,
+  tell: SendOutcome,
   out: OperateOutbox,
-): Serving {
+): LeaderOperations {
   let next = serving;
-  for (const work of serving.works) next = looked(next, work, context, tell, out);
+  for (const active of serving.works) next = checkOperation(next, active, context, tell, out);
   return next;
 }
 
-function looked(
-  serving: Serving,
-  work: Work,
+function checkOperation(
+  serving: LeaderOperations,
+  active: ActiveOperation,
   context: OperateContext,
-  tell: Tell,
+  tell: SendOutcome,
   out: OperateOutbox,
-): Serving {
+): LeaderOperations {
   const leads = context.leads && context.term === serving.term;
-  if (leads && isFulfilled(work.operation, context)) {
+  if (leads && isFulfilled(active.operation, context)) {
     const done = { kind: 'done', index: context.committedIndex, unchanged: false } as const;
-    return finished(serving, work, done, context, tell, out);
+    return finishOperation(serving, active, done, context, tell, out);
   }
-  if (context.now >= work.deadline) {
-    const refusal = operatorRefusal(codeAtDeadline(work), 'the leader has not done it in time');
-    return finished(serving, work, { kind: 'refused', refusal }, context, tell, out);
+  if (context.now >= active.deadline) {
+    const refusal = operatorRefusal(codeAtDeadline(active), 'the leader has not done it in time');
+    return finishOperation(serving, active, { kind: 'refused', refusal }, context, tell, out);
   }
   // Raft reports a successful transfer only after it has stepped down.
   if (!leads)
-    return work.operation.verb === 'transfer-leadership' && work.waiting
+    return active.operation.verb === 'transfer-leadership' && active.waiting
       ? serving
-      : replaced(serving, work, null);
-  return work.waiting || context.now < work.retryAt ? serving : attempted(serving, work, context, out);
+      : replaceOperation(serving, active, null);
+  return active.waiting || context.now < active.retryAt
+    ? serving
+    : submitToRaft(serving, active, context, out);
 }
 
-function codeAtDeadline(work: Work): OperatorRefusalCode {
-  if (work.waiting || work.begun) return 'TIMEOUT';
-  if (work.lacksVoters) return 'NOT_CAUGHT_UP';
-  return work.operation.verb === 'transfer-leadership' ? 'TRANSFER_FAILED' : 'CHANGE_IN_PROGRESS';
+function codeAtDeadline(active: ActiveOperation): OperatorRefusalCode {
+  if (active.waiting || active.begun) return 'TIMEOUT';
+  if (active.lacksVoters) return 'NOT_CAUGHT_UP';
+  return active.operation.verb === 'transfer-leadership' ? 'TRANSFER_FAILED' : 'CHANGE_IN_PROGRESS';
 }
 
 /** Local time of the next retry or timeout; `Infinity` for none. */
-export function servingDue(serving: Serving): Micros {
+export function nextOperationDeadline(serving: LeaderOperations): Micros {
   let due = Infinity;
-  for (const work of serving.works)
-    due = Math.min(due, work.deadline, work.waiting ? Infinity : work.retryAt);
+  for (const active of serving.works)
+    due = Math.min(due, active.deadline, active.waiting ? Infinity : active.retryAt);
   return due;
 }
 
 /** The state for the leader of `term`: requests of an earlier term are dropped, as the requesters retry them. */
-export function servingIn(term: number, before: Serving): Serving {
+export function operationsForTerm(term: number, before: LeaderOperations): LeaderOperations {
   if (before.term === term) return before;
   return { term, count: before.count, works: [], answers: before.answers };
 }

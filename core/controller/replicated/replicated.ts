@@ -50,7 +50,7 @@ export interface StatusAudit {
 }
 
 /** A record's status as it appears in an audit record. */
-function statusWord(record: StatusRecord | undefined): StatusAudit['before'] {
+function statusLabel(record: StatusRecord | undefined): StatusAudit['before'] {
   if (record === undefined) return 'unknown';
   return record.online ? 'online' : 'offline';
 }
@@ -140,7 +140,7 @@ function applyStatus(state: ReplicatedState, command: StatusCommand): Applied<Re
   const record: StatusAudit = {
     number: audited,
     node,
-    before: statusWord(before),
+    before: statusLabel(before),
     after: online ? 'online' : 'offline',
     cause,
     evidenceAge,

@@ -1,6 +1,6 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 import { isMember } from '../../raft/index.ts';
-import { ageOf, averaged, deadlineOf, makePeer, makeStatus, unseenPeer } from './status-state.ts';
+import { ageOf, updateAverage, deadlineOf, makePeer, makeStatus, unseenPeer } from './status-state.ts';
 import type {
   LeaderReport,
   LeaderView,
@@ -9,8 +9,8 @@ import type {
   StatusState,
   SyncResponse,
 } from './status-state.ts';
-import { causeOf, reconciled } from './records.ts';
-import { armed, hasWaited, sendHeartbeats, withView } from './status.ts';
+import { causeOf, reconcile } from './records.ts';
+import { armExpiryTimer, mayHaveQueued, sendHeartbeats, withView } from './status.ts';
 import type { StatusContext, StatusOutbox } from './status.ts';
 
 /**
@@ -26,14 +26,14 @@ export function onHeartbeat(
   out: StatusOutbox,
 ): StatusState {
   if (message.to !== context.raft.durable.incarnation) return status;
-  const peer = status.peers[from] ?? introduced(message, context);
+  const peer = status.peers[from] ?? statusOfUnknownSender(message, context);
   if (peer === undefined || peer.incarnation !== message.incarnation) return status;
-  const seen = proven(peer, message, hasWaited(status, context), context.now);
+  const seen = updatePeer(peer, message, mayHaveQueued(status, context), context.now);
   const online = context.now < deadlineOf(seen, context.settings.heartbeat) && seen.provenAt >= 0;
   const current = online === seen.online ? seen : withOnline(seen, online);
   const newer = message.sentAt >= peer.saidAt;
   // A reordered heartbeat carries a stale view, but its delay can show that the sender is unreachable.
-  const told = newer || !online ? toldBy(status, from, message.view, online) : status.told;
+  const told = newer || !online ? selectLeaderReport(status, from, message.view, online) : status.told;
   const peers = status.peers.slice();
   while (peers.length <= from) peers.push(undefined);
   peers[from] = current;
@@ -51,7 +51,7 @@ export function onHeartbeat(
   if (peer.provenAt < 0 && current.provenAt >= 0) return onPeersChanged(next, [], context, out);
   // A falling average may move a deadline earlier.
   if (online && next.expiresAt > deadlineOf(current, context.settings.heartbeat))
-    return armed(next, context, out);
+    return armExpiryTimer(next, context, out);
   return next;
 }
 
@@ -59,7 +59,10 @@ export function onHeartbeat(
  * Returns a new peer status for an unknown sender, if this node is a new member whose log does not list the
  * members yet. A node that addresses it as a member must itself be one. Otherwise returns undefined.
  */
-function introduced(message: StatusHeartbeat, { raft, now }: StatusContext): PeerStatus | undefined {
+function statusOfUnknownSender(
+  message: StatusHeartbeat,
+  { raft, now }: StatusContext,
+): PeerStatus | undefined {
   const knows = isMember(raft) || raft.durable.removed;
   return knows ? undefined : unseenPeer(message.incarnation, now);
 }
@@ -68,7 +71,7 @@ function introduced(message: StatusHeartbeat, { raft, now }: StatusContext): Pee
 export function onSyncResponse(status: StatusState, from: NodeId, message: SyncResponse): StatusState {
   const peer = status.peers[from];
   if (peer === undefined || message.sentAt < peer.saidAt) return status;
-  const told = toldBy(status, from, message.view, peer.online);
+  const told = selectLeaderReport(status, from, message.view, peer.online);
   const peers = status.peers.with(from, withLeaderUpdate(peer, message.sentAt));
   return makeStatus({
     peers,
@@ -100,7 +103,7 @@ export function onExpiry(status: StatusState, context: StatusContext, out: Statu
     proposed: status.proposed,
     asked: status.asked,
   });
-  return lost.length === 0 ? armed(next, context, out) : onPeersChanged(next, lost, context, out);
+  return lost.length === 0 ? armExpiryTimer(next, context, out) : onPeersChanged(next, lost, context, out);
 }
 
 /** Reports that these peers went offline or online. A leader also informs the other members at once. */
@@ -116,16 +119,16 @@ function onPeersChanged(
   }
   const viewed = withView(status, context);
   if (viewed.view !== null && viewed.view !== status.view) sendHeartbeats(viewed, context, out);
-  return armed(reconciled(viewed, context, causeOf(status, viewed), out), context, out);
+  return armExpiryTimer(reconcile(viewed, context, causeOf(status, viewed), out), context, out);
 }
 
-function proven(peer: PeerStatus, message: StatusHeartbeat, waited: boolean, now: Micros): PeerStatus {
+function updatePeer(peer: PeerStatus, message: StatusHeartbeat, wasQueued: boolean, now: Micros): PeerStatus {
   // One-way delay: half the round trip of the heartbeat that the peer received last, minus the time it was held
   // there; clock drift may make it negative. Samples that include a pause of either node are skipped.
   const delay =
-    waited || message.held < 0
+    wasQueued || message.held < 0
       ? peer.delay
-      : averaged(peer.delay, Math.max(0, Math.floor((now - message.latest - message.held) / 2)));
+      : updateAverage(peer.delay, Math.max(0, Math.floor((now - message.latest - message.held) / 2)));
   return makePeer({
     incarnation: peer.incarnation,
     online: peer.online,
@@ -134,7 +137,7 @@ function proven(peer: PeerStatus, message: StatusHeartbeat, waited: boolean, now
     delay,
     heardSentAt: Math.max(peer.heardSentAt, message.sentAt),
     lastSentAt: message.sentAt,
-    lastAt: waited ? -1 : now,
+    lastAt: wasQueued ? -1 : now,
     saidAt: Math.max(peer.saidAt, message.sentAt),
     prefers: message.preferred,
   });
@@ -171,14 +174,14 @@ function withLeaderUpdate(peer: PeerStatus, saidAt: Micros): PeerStatus {
 }
 
 /** Selects the leader view to trust: that of the highest term, while its leader holds a lease and is reachable. */
-function toldBy(
+function selectLeaderReport(
   status: StatusState,
   from: NodeId,
   view: LeaderView | null,
-  inReach: boolean,
+  isReachable: boolean,
 ): LeaderReport | null {
   const told = status.told;
-  if (view === null || !inReach) return told?.from === from ? null : told;
+  if (view === null || !isReachable) return told?.from === from ? null : told;
   if (told === null) return { from, view };
   if (told.from === from) return told.view === view ? told : { from, view };
   return view.term > told.view.term ? { from, view } : told;

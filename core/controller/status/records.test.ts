@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { settings } from '../testing/settings.ts';
 import { onExpiry, onHeartbeat } from './evidence.ts';
-import { FIRST_DELAY } from './status-state.ts';
-import { causeOf, onSyncRequest, reconciled, underNewLeader } from './records.ts';
+import { INITIAL_DELAY } from './status-state.ts';
+import { causeOf, onSyncRequest, reconcile, onLeaderChanged } from './records.ts';
 import { onBeat, startStatus, withView } from './status.ts';
-import { heartbeat, MS, proven } from './testing/heartbeats.ts';
+import { heartbeat, MS, statusWithProofs } from './testing/heartbeats.ts';
 import { at, follower, leader, MEMBERS, recordingOutbox } from './testing/recording-outbox.ts';
 
 /** A controller counts as offline after this time without proof of liveness. */
-const FIRST_TIMEOUT = settings.heartbeat.baseTimeout + 2 * FIRST_DELAY;
+const FIRST_TIMEOUT = settings.heartbeat.baseTimeout + 2 * INITIAL_DELAY;
 
 describe('reconciliation of the local and the replicated status', () => {
   it('sends one sync request as soon as they differ, and another in each run of the repair task (S1.2, S1.4)', () => {
@@ -19,33 +19,33 @@ describe('reconciliation of the local and the replicated status', () => {
     const status = onHeartbeat(started, 2, message, at(300 * MS, raft), out);
     const request = { kind: 'sync-request', nodes: [2], periodic: false, ages: [200 * MS] };
     expect(effects.sent).toEqual([{ to: 1, message: request }]);
-    const same = reconciled(status, at(400 * MS, raft), 'observed', out);
+    const same = reconcile(status, at(400 * MS, raft), 'observed', out);
     expect(effects.sent).toHaveLength(1);
-    reconciled(same, at(500 * MS, raft), 'repair', out);
+    reconcile(same, at(500 * MS, raft), 'repair', out);
     expect(effects.sent[1]?.message).toMatchObject({ kind: 'sync-request', periodic: true, nodes: [2] });
   });
 
   it('repeats the sync request as soon as a new leader is known', () => {
     const { out, effects } = recordingOutbox();
-    const status = proven([2], 300 * MS, 100 * MS);
+    const status = statusWithProofs([2], 300 * MS, 100 * MS);
     expect(effects.sent).toEqual([]);
-    underNewLeader(status, at(400 * MS, follower([], 1)), out);
+    onLeaderChanged(status, at(400 * MS, follower([], 1)), out);
     expect(effects.sent).toMatchObject([{ to: 1, message: { kind: 'sync-request', nodes: [2] } }]);
   });
 
   it('on a leader, proposes each difference and repeats the proposal until it is applied', () => {
     const raft = leader(400 * MS);
     const { out, effects } = recordingOutbox();
-    const seen = withView(proven([1, 2], 300 * MS, 100 * MS), at(450 * MS, raft));
-    const proposed = reconciled(seen, at(450 * MS, raft), 'observed', out);
+    const seen = withView(statusWithProofs([1, 2], 300 * MS, 100 * MS), at(450 * MS, raft));
+    const proposed = reconcile(seen, at(450 * MS, raft), 'observed', out);
     expect(effects.proposed.map(({ node, online }) => [node, online])).toEqual([
       [0, true],
       [1, true],
       [2, true],
     ]);
-    const waiting = reconciled(proposed, at(500 * MS, raft), 'observed', out);
+    const waiting = reconcile(proposed, at(500 * MS, raft), 'observed', out);
     expect(effects.proposed).toHaveLength(3);
-    reconciled(waiting, at(450 * MS + 4 * settings.heartbeat.interval, raft), 'observed', out);
+    reconcile(waiting, at(450 * MS + 4 * settings.heartbeat.interval, raft), 'observed', out);
     expect(effects.proposed).toHaveLength(6);
   });
 
@@ -56,15 +56,15 @@ describe('reconciliation of the local and the replicated status', () => {
     });
     const raft = leader(400 * MS, [online(1), online(2)]);
     const { out, effects } = recordingOutbox();
-    const seen = withView(proven([1], 300 * MS, 100 * MS), at(450 * MS, raft));
-    reconciled(seen, at(450 * MS, raft), 'observed', out);
+    const seen = withView(statusWithProofs([1], 300 * MS, 100 * MS), at(450 * MS, raft));
+    reconcile(seen, at(450 * MS, raft), 'observed', out);
     expect(effects.proposed).toEqual([]);
   });
 
   it('on a leader, responds to a sync request with its own view and proposes the differences', () => {
     const raft = leader(400 * MS);
     const { out, effects } = recordingOutbox();
-    const seen = withView(proven([1], 300 * MS, 100 * MS), at(450 * MS, raft));
+    const seen = withView(statusWithProofs([1], 300 * MS, 100 * MS), at(450 * MS, raft));
     onSyncRequest(
       seen,
       2,
@@ -84,7 +84,7 @@ describe('reconciliation of the local and the replicated status', () => {
   it('informs the others at once when a leader finds a peer offline (the next heartbeat would be too late)', () => {
     const raft = leader(1200 * MS);
     const { out, effects } = recordingOutbox();
-    const seen = withView(proven([1, 2], 300 * MS, 100 * MS), at(450 * MS, raft));
+    const seen = withView(statusWithProofs([1, 2], 300 * MS, 100 * MS), at(450 * MS, raft));
     const alive = onHeartbeat(
       seen,
       2,
@@ -107,8 +107,8 @@ describe('reconciliation of the local and the replicated status', () => {
     const early = leader(1900 * MS);
     const { out, effects } = recordingOutbox();
     const now = FIRST_TIMEOUT;
-    const seen = withView(proven([1], 300 * MS, 100 * MS), at(now, early));
-    reconciled(seen, at(now, early), 'elected', out);
+    const seen = withView(statusWithProofs([1], 300 * MS, 100 * MS), at(now, early));
+    reconcile(seen, at(now, early), 'elected', out);
     expect(effects.proposed.map(({ node, cause, evidenceAge }) => [node, cause, evidenceAge])).toEqual([
       [0, 'elected', 0],
       [1, 'elected', now - 100 * MS],
@@ -119,7 +119,7 @@ describe('reconciliation of the local and the replicated status', () => {
   it("on a leader, records the cause 'repair' for a change triggered by a periodic sync request", () => {
     const raft = leader(400 * MS);
     const { out, effects } = recordingOutbox();
-    const seen = withView(proven([1], 300 * MS, 100 * MS), at(450 * MS, raft));
+    const seen = withView(statusWithProofs([1], 300 * MS, 100 * MS), at(450 * MS, raft));
     const request = { kind: 'sync-request', nodes: [1], periodic: true, ages: [5] } as const;
     onSyncRequest(seen, 2, request, at(450 * MS, raft), out);
     expect(effects.proposed.map(({ cause }) => cause)).toEqual(['repair', 'repair']);
@@ -127,7 +127,7 @@ describe('reconciliation of the local and the replicated status', () => {
 
   it("records the cause 'elected' for a leader's first view in a term, and 'observed' afterwards", () => {
     const { out } = recordingOutbox();
-    const before = proven([1], 300 * MS, 100 * MS);
+    const before = statusWithProofs([1], 300 * MS, 100 * MS);
     const first = withView(before, at(450 * MS, leader(400 * MS)));
     const later = withView(first, at(500 * MS, leader(400 * MS)));
     const lost = withView(later, at(500 * MS, follower()));

@@ -9,20 +9,22 @@ import type { StatusContext, StatusOutbox } from './status.ts';
  * Heartbeat intervals after which an unapplied change is proposed again: longer than a commit takes in the documented
  * network, and short enough for the record to be on time if a busy log refused the first proposal.
  */
-const BEATS_TO_HOLD = 4;
+const REPROPOSE_AFTER_BEATS = 4;
 
 /**
  * Reconciles `LocalState` with `ClusterState`. A leader with a lease proposes each difference until it is applied.
  * Other nodes send the leader a sync request, as soon as the two differ (requirement S1.2) and in every run of the
  * repair task (S1.4).
  */
-export function reconciled(
+export function reconcile(
   status: StatusState,
   context: StatusContext,
   cause: StatusCause,
   out: StatusOutbox,
 ): StatusState {
-  return status.view === null ? asking(status, context, cause, out) : proposing(status, context, cause, out);
+  return status.view === null
+    ? requestSync(status, context, cause, out)
+    : proposeDifferences(status, context, cause, out);
 }
 
 /** The audit cause after a leader has updated its view: `elected` for the first view of its term, else `observed`. */
@@ -31,7 +33,7 @@ export function causeOf(before: StatusState, after: StatusState): StatusCause {
 }
 
 /** After a change of leader: forgets pending proposals and sync requests, and reconciles. */
-export function underNewLeader(status: StatusState, context: StatusContext, out: StatusOutbox): StatusState {
+export function onLeaderChanged(status: StatusState, context: StatusContext, out: StatusOutbox): StatusState {
   const cleared = makeStatus({
     peers: status.peers,
     told: status.told,
@@ -41,7 +43,7 @@ export function underNewLeader(status: StatusState, context: StatusContext, out:
     proposed: [],
     asked: [],
   });
-  return reconciled(cleared, context, 'elected', out);
+  return reconcile(cleared, context, 'elected', out);
 }
 
 /** Handles a sync request: a leader with a lease responds with its view and proposes the differences. */
@@ -54,10 +56,10 @@ export function onSyncRequest(
 ): StatusState {
   if (status.view === null) return status;
   out.send(from, { kind: 'sync-response', sentAt: context.now, view: status.view });
-  return proposing(status, context, message.periodic ? 'repair' : 'sync', out);
+  return proposeDifferences(status, context, message.periodic ? 'repair' : 'sync', out);
 }
 
-function proposing(
+function proposeDifferences(
   status: StatusState,
   context: StatusContext,
   cause: StatusCause,
@@ -67,7 +69,7 @@ function proposing(
   const view = status.view;
   if (view === null) return status;
   const records = raft.replica.machine.status;
-  const patience = BEATS_TO_HOLD * context.settings.heartbeat.interval;
+  const retryAfter = REPROPOSE_AFTER_BEATS * context.settings.heartbeat.interval;
   let proposed = status.proposed;
   for (const { id, incarnation } of raft.configuration.members) {
     const online = view.online[id];
@@ -78,7 +80,7 @@ function proposing(
       continue;
     }
     const earlier = proposed[id];
-    if (earlier !== undefined && earlier.online === online && now - earlier.at < patience) continue;
+    if (earlier !== undefined && earlier.online === online && now - earlier.at < retryAfter) continue;
     proposed = setAt(proposed, id, { online, at: now });
     const peer = status.peers[id];
     const evidenceAge: Micros = peer === undefined ? 0 : ageOf(peer, now);
@@ -96,7 +98,7 @@ function proposing(
   });
 }
 
-function asking(
+function requestSync(
   status: StatusState,
   context: StatusContext,
   cause: StatusCause,

@@ -157,7 +157,7 @@ export interface PeerStatus {
 }
 
 /** Initial moving average, in microseconds: the mean of the documented profile's 50 to 200 ms. */
-export const FIRST_DELAY = 125_000;
+export const INITIAL_DELAY = 125_000;
 
 /** Returns the status of a new peer, which is offline until it is proven alive. */
 export function unseenPeer(incarnation: number, now: Micros): PeerStatus {
@@ -166,7 +166,7 @@ export function unseenPeer(incarnation: number, now: Micros): PeerStatus {
     online: false,
     provenAt: -1,
     awaitedAt: now,
-    delay: FIRST_DELAY,
+    delay: INITIAL_DELAY,
     heardSentAt: -1,
     lastSentAt: -1,
     lastAt: -1,
@@ -213,7 +213,7 @@ export function deadlineOf(peer: PeerStatus, settings: HeartbeatSettings): Micro
 }
 
 /** Returns the moving average of the one-way delay after adding one sample with weight 1/8. */
-export function averaged(delay: number, observed: Micros): number {
+export function updateAverage(delay: number, observed: Micros): number {
   return delay + Math.round((observed - delay) / 8);
 }
 

@@ -2,10 +2,10 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { settings } from '../testing/settings.ts';
 import { onExpiry, onHeartbeat, onSyncResponse } from './evidence.ts';
-import { averaged, FIRST_DELAY, timeoutOf, unseenPeer } from './status-state.ts';
+import { updateAverage, INITIAL_DELAY, timeoutOf, unseenPeer } from './status-state.ts';
 import type { LeaderView } from './status-state.ts';
 import { isOnline, isOnlineLocally, onBeat, startStatus, withMembers } from './status.ts';
-import { heartbeat, MS, proven, SECOND } from './testing/heartbeats.ts';
+import { heartbeat, MS, statusWithProofs, SECOND } from './testing/heartbeats.ts';
 import { at, follower, leader, MEMBERS, recordingOutbox } from './testing/recording-outbox.ts';
 
 describe('LocalState: what a controller sees itself (S1.1)', () => {
@@ -25,13 +25,13 @@ describe('LocalState: what a controller sees itself (S1.1)', () => {
   });
 
   it('accepts the echo of its own heartbeat as proof of liveness, dated when that heartbeat was sent', () => {
-    const status = proven([1], 300 * MS, 100 * MS);
+    const status = statusWithProofs([1], 300 * MS, 100 * MS);
     expect(isOnlineLocally(status, 0, 1)).toBe(true);
     expect(status.peers[1]?.provenAt).toBe(100 * MS);
   });
 
   it('lets a peer go offline when the newest proof has aged past base + 2 × average, and not before (S1.3)', () => {
-    const status = proven([1], 300 * MS, 100 * MS);
+    const status = statusWithProofs([1], 300 * MS, 100 * MS);
     const peer = status.peers[1] ?? expect.unreachable();
     const deadline = 100 * MS + timeoutOf(peer, settings.heartbeat);
     const { out, effects } = recordingOutbox();
@@ -86,7 +86,7 @@ describe('the timeout adapts to the delay (S1.3)', () => {
       fc.property(fc.array(fc.integer({ min: 0, max: 3 * SECOND }), { maxLength: 40 }), (delays) => {
         const { out } = recordingOutbox();
         let status = startStatus(at(0, follower()), out);
-        let average = FIRST_DELAY;
+        let average = INITIAL_DELAY;
         let now = 0;
         for (const [index, delay] of delays.entries()) {
           const echo = now;
@@ -95,7 +95,7 @@ describe('the timeout adapts to the delay (S1.3)', () => {
           // The heartbeat timer fires on time throughout, because messages queued during a stall are not used
           // as delay samples.
           status = { ...status, pace: { beatAt: now, catchingUp: false } };
-          average = averaged(average, delay);
+          average = updateAverage(average, delay);
           const message = heartbeat(1, { sentAt: index, echo, held: held + 1 });
           status = onHeartbeat(status, 1, message, at(now, follower()), out);
         }
@@ -108,7 +108,7 @@ describe('the timeout adapts to the delay (S1.3)', () => {
 
   it('takes no delay sample from a heartbeat queued during its own pause, but accepts it as proof', () => {
     const { out } = recordingOutbox();
-    const status = proven([1], 300 * MS, 100 * MS);
+    const status = statusWithProofs([1], 300 * MS, 100 * MS);
     const resumed = at(9 * SECOND, follower());
     const message = heartbeat(1, { sentAt: 2, echo: 200 * MS });
     const before = onHeartbeat(status, 1, message, resumed, out);
@@ -121,7 +121,7 @@ describe('the timeout adapts to the delay (S1.3)', () => {
 
   it("takes no delay sample from a heartbeat queued during the peer's pause", () => {
     const { out } = recordingOutbox();
-    const status = proven([1], 300 * MS, 100 * MS);
+    const status = statusWithProofs([1], 300 * MS, 100 * MS);
     const message = heartbeat(1, { sentAt: 2, echo: 200 * MS, held: -1 });
     const after = onHeartbeat(status, 1, message, at(400 * MS, follower()), out);
     expect(after.peers[1]).toMatchObject({ provenAt: 200 * MS, delay: status.peers[1]?.delay });
@@ -133,13 +133,13 @@ describe('the timeout adapts to the delay (S1.3)', () => {
   });
 
   it('samples reordered heartbeats too, so that the average is not biased towards fast deliveries', () => {
-    const once = proven([1], 300 * MS, 100 * MS);
+    const once = statusWithProofs([1], 300 * MS, 100 * MS);
     const { out } = recordingOutbox();
     // The timers fire on time, so no message counts as queued.
     const punctual = { ...once, pace: { beatAt: 900 * MS, catchingUp: false } };
     const overtaken = heartbeat(1, { sentAt: 3, echo: 100 * MS, latest: 50 * MS, held: 20 * MS });
     const status = onHeartbeat(punctual, 1, overtaken, at(900 * MS, follower()), out);
-    const delay = averaged(once.peers[1]?.delay ?? -1, ((900 - 50 - 20) * MS) / 2);
+    const delay = updateAverage(once.peers[1]?.delay ?? -1, ((900 - 50 - 20) * MS) / 2);
     expect(status.peers[1]).toMatchObject({ delay, provenAt: 100 * MS });
   });
 
@@ -155,7 +155,7 @@ describe('the timeout adapts to the delay (S1.3)', () => {
 
 describe('heartbeats', () => {
   it('go to every peer, and echo the newest heartbeat of each with the time it was held', () => {
-    const status = proven([1], 300 * MS, 100 * MS);
+    const status = statusWithProofs([1], 300 * MS, 100 * MS);
     const { out, effects } = recordingOutbox();
     onBeat(status, at(500 * MS, follower()), out);
     expect(effects.sent).toEqual([
@@ -192,7 +192,7 @@ describe('heartbeats', () => {
   });
 
   it("carry a leader's view while it holds a lease, and none after", () => {
-    const status = proven([1], 300 * MS, 100 * MS);
+    const status = statusWithProofs([1], 300 * MS, 100 * MS);
     const { out } = recordingOutbox();
     const held = onBeat(status, at(500 * MS, leader(400 * MS)), out);
     expect(held.view).toEqual({ term: 5, online: [true, true, undefined] });
@@ -229,7 +229,7 @@ describe('the status that a controller lists for a member', () => {
 
   it("is the leader's view while the leader is reachable, whatever this controller observes itself", () => {
     const { out } = recordingOutbox();
-    const seen = proven([1, 2], 300 * MS, 100 * MS);
+    const seen = statusWithProofs([1, 2], 300 * MS, 100 * MS);
     const told = heartbeat(1, { sentAt: 2, echo: 150 * MS, view });
     const status = onHeartbeat(seen, 1, told, at(400 * MS, follower()), out);
     expect(isOnline(status, 0, 2)).toBe(false);
@@ -238,7 +238,7 @@ describe('the status that a controller lists for a member', () => {
 
   it('is the local observation once the leader has rejoined with another disk', () => {
     const { out } = recordingOutbox();
-    const seen = proven([1, 2], 300 * MS, 100 * MS);
+    const seen = statusWithProofs([1, 2], 300 * MS, 100 * MS);
     const told = heartbeat(1, { sentAt: 2, echo: 150 * MS, view });
     const status = onHeartbeat(seen, 1, told, at(400 * MS, follower()), out);
     const listedWith = (incarnation: number) => {
@@ -253,7 +253,7 @@ describe('the status that a controller lists for a member', () => {
 
   it('is the local observation once the leader is unreachable', () => {
     const { out } = recordingOutbox();
-    const seen = proven([1, 2], 300 * MS, 100 * MS);
+    const seen = statusWithProofs([1, 2], 300 * MS, 100 * MS);
     const told = heartbeat(1, { sentAt: 2, echo: 150 * MS, view });
     const status = onHeartbeat(seen, 1, told, at(400 * MS, follower()), out);
     const later = onExpiry(status, at(3 * SECOND, follower()), out);
@@ -263,7 +263,7 @@ describe('the status that a controller lists for a member', () => {
 
   it('is the local observation while the leader does not hear this controller, although its heartbeats still arrive', () => {
     const { out } = recordingOutbox();
-    const seen = proven([1, 2], 300 * MS, 100 * MS);
+    const seen = statusWithProofs([1, 2], 300 * MS, 100 * MS);
     for (const heard of [false, undefined]) {
       const deaf: LeaderView = { term: 4, online: [heard, true, false] };
       const told = heartbeat(1, { sentAt: 2, echo: 150 * MS, view: deaf });
@@ -275,7 +275,7 @@ describe('the status that a controller lists for a member', () => {
 
   it('is not the earlier view of a leader that has lost its lease', () => {
     const { out } = recordingOutbox();
-    const seen = proven([1], 300 * MS, 100 * MS);
+    const seen = statusWithProofs([1], 300 * MS, 100 * MS);
     const context = at(400 * MS, follower());
     const told = onHeartbeat(seen, 1, heartbeat(1, { sentAt: 2, echo: 150 * MS, view }), context, out);
     const silent = onHeartbeat(told, 1, heartbeat(1, { sentAt: 3, echo: 160 * MS }), context, out);
@@ -285,7 +285,7 @@ describe('the status that a controller lists for a member', () => {
   it('follows the leader of the highest term, in the order in which its views were sent rather than received', () => {
     const { out } = recordingOutbox();
     const context = at(400 * MS, follower());
-    const seen = proven([1, 2], 300 * MS, 100 * MS);
+    const seen = statusWithProofs([1, 2], 300 * MS, 100 * MS);
     const newer: LeaderView = { term: 6, online: [true, false, true] };
     const first = onHeartbeat(
       seen,
@@ -305,7 +305,7 @@ describe('the status that a controller lists for a member', () => {
   it('is not reverted by a heartbeat that is older than the last sync response', () => {
     const { out } = recordingOutbox();
     const context = at(400 * MS, follower());
-    const seen = proven([1, 2], 300 * MS, 100 * MS);
+    const seen = statusWithProofs([1, 2], 300 * MS, 100 * MS);
     const newer: LeaderView = { term: 4, online: [true, true, true] };
     const answered = onSyncResponse(seen, 1, { kind: 'sync-response', sentAt: 7, view: newer });
     const overtaken = onHeartbeat(

@@ -39,9 +39,9 @@ export interface StatusContext {
 export function isOnline(status: StatusState, self: NodeId, node: NodeId): boolean {
   if (status.view === null && status.told !== null) {
     const { online } = status.told.view;
-    const told = online[node];
+    const reported = online[node];
     // A leader that receives nothing from this controller is not reachable, although its heartbeats arrive.
-    if (online[self] === true && told !== undefined) return told;
+    if (online[self] === true && reported !== undefined) return reported;
   }
   return isOnlineLocally(status, self, node);
 }
@@ -60,7 +60,7 @@ export function isDecided(peer: PeerStatus, context: StatusContext): boolean {
 export function startStatus(context: StatusContext, out: StatusOutbox): StatusState {
   out.beatAfter(0);
   out.repairAfter(context.settings.stateSyncInterval);
-  return withMembers(paced(NO_PEERS, { beatAt: context.now, catchingUp: false }), context);
+  return withMembers(withPace(NO_PEERS, { beatAt: context.now, catchingUp: false }), context);
 }
 
 /**
@@ -104,12 +104,12 @@ export function withoutPeers({ pace }: StatusState): StatusState {
 export function onBeat(status: StatusState, context: StatusContext, out: StatusOutbox): StatusState {
   out.beatAfter(context.settings.heartbeat.interval);
   const pace = { beatAt: context.now, catchingUp: isLate(status.pace, context) };
-  const viewed = withView(paced(status, pace), context);
+  const viewed = withView(withPace(status, pace), context);
   sendHeartbeats(viewed, context, out);
   return viewed;
 }
 
-function paced(status: StatusState, pace: Pace): StatusState {
+function withPace(status: StatusState, pace: Pace): StatusState {
   return makeStatus({
     peers: status.peers,
     told: status.told,
@@ -130,7 +130,7 @@ function isLate(pace: Pace, context: StatusContext): boolean {
  * Returns whether this controller has stalled recently, so that the messages it handles now may have been
  * queued for a long time.
  */
-export function hasWaited(status: StatusState, context: StatusContext): boolean {
+export function mayHaveQueued(status: StatusState, context: StatusContext): boolean {
   return status.pace.catchingUp || isLate(status.pace, context);
 }
 
@@ -177,7 +177,8 @@ export function withView(status: StatusState, context: StatusContext): StatusSta
   }
   const online = viewOf(status, context);
   const term = raft.durable.term;
-  if (status.view !== null && status.view.term === term && same(status.view.online, online)) return status;
+  if (status.view !== null && status.view.term === term && isSameView(status.view.online, online))
+    return status;
   return makeStatus({
     peers: status.peers,
     told: null,
@@ -197,25 +198,25 @@ export function withView(status: StatusState, context: StatusContext): StatusSta
 function viewOf(status: StatusState, context: StatusContext): readonly (boolean | undefined)[] {
   const { raft } = context;
   const { peers, view } = status;
-  const said = view !== null && view.term === raft.durable.term ? view.online : [];
+  const previous = view !== null && view.term === raft.durable.term ? view.online : [];
   const online: (boolean | undefined)[] = [];
-  for (let id = 0; id < Math.max(peers.length, said.length, raft.fixed.self + 1); id += 1) {
+  for (let id = 0; id < Math.max(peers.length, previous.length, raft.fixed.self + 1); id += 1) {
     const peer = peers[id];
     if (id === raft.fixed.self) online.push(true);
-    else if (peer === undefined) online.push(said[id]);
+    else if (peer === undefined) online.push(previous[id]);
     else online.push(isDecided(peer, context) ? peer.online : undefined);
   }
   return online;
 }
 
-function same(a: readonly (boolean | undefined)[], b: readonly (boolean | undefined)[]): boolean {
+function isSameView(a: readonly (boolean | undefined)[], b: readonly (boolean | undefined)[]): boolean {
   if (a.length !== b.length) return false;
   for (let i = 0; i < a.length; i += 1) if (a[i] !== b[i]) return false;
   return true;
 }
 
 /** Sets the expiry timer to the earliest deadline of the online peers, unless it already fires earlier. */
-export function armed(status: StatusState, context: StatusContext, out: StatusOutbox): StatusState {
+export function armExpiryTimer(status: StatusState, context: StatusContext, out: StatusOutbox): StatusState {
   let earliest = Infinity;
   for (let id = 0; id < status.peers.length; id += 1) {
     const peer = status.peers[id];

@@ -5,7 +5,7 @@ function nothing(): void {
 }
 
 /** An outbox that discards all effects. */
-export const silent: Outbox<unknown, unknown, unknown, unknown> = {
+export const discardingOutbox: Outbox<unknown, unknown, unknown, unknown> = {
   send: nothing,
   save: nothing,
   setTimer: nothing,

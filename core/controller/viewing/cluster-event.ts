@@ -65,7 +65,7 @@ export interface ClusterView {
   /** Whether writes are refused because versions are mixed. */
   readonly isReadOnly: boolean;
   /** Connected non-members that will be reported with `peer.not_member`. */
-  readonly strangers: readonly Stranger[];
+  readonly strangers: readonly NonMember[];
 }
 
 /**
@@ -113,15 +113,15 @@ function peerEvents(
 ): void {
   const connectedBefore = before?.connected ?? [];
   for (const peer of connectedBefore) {
-    if (!has(after.connected, peer.id)) event('peer.disconnected', { peers: [peer] });
+    if (!hasPeer(after.connected, peer.id)) event('peer.disconnected', { peers: [peer] });
   }
   for (const peer of after.connected) {
-    if (!has(connectedBefore, peer.id)) event('peer.connected', { peers: [peer] });
+    if (!hasPeer(connectedBefore, peer.id)) event('peer.connected', { peers: [peer] });
   }
 }
 
 /** Whether the node is among these peers. */
-export function has(peers: readonly ClusterPeer[], id: NodeId): boolean {
+export function hasPeer(peers: readonly ClusterPeer[], id: NodeId): boolean {
   return peers.some((peer) => peer.id === id);
 }
 
@@ -154,7 +154,7 @@ function peerJson(peer: ClusterPeer, nameOf: (node: NodeId) => string): object {
 }
 
 /** A non-member that has connected to this leader and is still connected. */
-export interface Stranger {
+export interface NonMember {
   readonly id: NodeId;
   /** The local time at which the non-member connected. */
   readonly since: Micros;

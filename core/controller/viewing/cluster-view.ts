@@ -6,8 +6,8 @@ import { knownConfiguration } from '../known-configuration.ts';
 import type { Replicated } from '../replicated/replicated.ts';
 import type { ControllerState } from '../state.ts';
 import type { PeerStatus } from '../status/status-state.ts';
-import { clusterEvents, has } from './cluster-event.ts';
-import type { ClusterEvent, ClusterPeer, ClusterView, Stranger } from './cluster-event.ts';
+import { clusterEvents, hasPeer } from './cluster-event.ts';
+import type { ClusterEvent, ClusterPeer, ClusterView, NonMember } from './cluster-event.ts';
 
 /** A controller's current view of its cluster. */
 function clusterView(state: ControllerState): ClusterView {
@@ -38,7 +38,7 @@ export function isReportDue({ view }: ControllerState, now: Micros): boolean {
  * Returns the controller's current view, and the cluster events since `state.view`, oldest first.
  * Configurations committed in the same step each get an event (requirement S0.6).
  */
-export function viewMoved(
+export function updateView(
   state: ControllerState,
   at: Micros,
 ): { readonly view: ClusterView; readonly events: readonly ClusterEvent[] } {
@@ -53,10 +53,10 @@ export function viewMoved(
     last = passed;
   }
   events.push(...clusterEvents(last, view, at));
-  const strangers = strangersIn(before, view, at);
+  const strangers = nonMembersIn(before, view, at);
   if (strangers.length === 0) return { view, events };
   const watched = { ...view, strangers };
-  return { view: { ...watched, strangers: reportStrangers(watched, at, events) }, events };
+  return { view: { ...watched, strangers: reportNonMembers(watched, at, events) }, events };
 }
 
 /** The configurations in the log at indices above `from` and below `to`. */
@@ -84,7 +84,7 @@ export function connectedNodes(state: ControllerState): readonly NodeId[] {
   const { self } = raft.fixed;
   status.peers.forEach((peer, id) => {
     if (peer === undefined) return;
-    if (peer.online || (isAwaited(peer, state, status.pace.beatAt) && has(view?.connected ?? [], id)))
+    if (peer.online || (isAwaited(peer, state, status.pace.beatAt) && hasPeer(view?.connected ?? [], id)))
       nodes.push(id);
   });
   for (const { rumour } of membership.gossip.entries) {
@@ -102,7 +102,7 @@ function isAwaited(peer: PeerStatus, { fixed }: ControllerState, beatAt: Micros)
 /**
  * Whether, at this heartbeat, the wait has expired for a new member that is reported as connected but is not online.
  */
-export function hasAwaitedInVain(state: ControllerState, beatAt: Micros): boolean {
+export function hasNewPeerTimedOut(state: ControllerState, beatAt: Micros): boolean {
   for (const { id } of state.view?.connected ?? []) {
     const peer = state.status.peers[id];
     if (peer?.online === false && !isAwaited(peer, state, beatAt)) return true;
@@ -111,7 +111,7 @@ export function hasAwaitedInVain(state: ControllerState, beatAt: Micros): boolea
 }
 
 /** A node's address: from the log, else the initial configuration, else gossip; empty if unknown. */
-export function addressIn(state: ControllerState, node: NodeId): string {
+export function addressOfNode(state: ControllerState, node: NodeId): string {
   const { fixed, raft, membership } = state;
   if (node === raft.fixed.self) return fixed.settings.address;
   const heard = entryOf(membership.gossip, node)?.rumour;
@@ -127,7 +127,7 @@ function peersOf(members: readonly Member[], state: ControllerState): readonly C
 function peerOf(id: NodeId, state: ControllerState): ClusterPeer {
   const { version } = state.fixed.settings;
   const isPreferredLeader = isPreferred(id, state);
-  return { id, addr: addressIn(state, id), version, apiAddresses: null, isPreferredLeader };
+  return { id, addr: addressOfNode(state, id), version, apiAddresses: null, isPreferredLeader };
 }
 
 /**
@@ -150,16 +150,16 @@ export function isPreferred(id: NodeId, { raft, fixed, status }: ControllerState
  * The time, in microseconds, that a connected non-member has to become a member before it is reported.
  * OpenZiti uses one minute.
  */
-export const STRANGER_GRACE = 60_000_000;
+export const NON_MEMBER_GRACE = 60_000_000;
 
-const NONE: readonly Stranger[] = [];
+const NONE: readonly NonMember[] = [];
 
 /** Returns the connected non-members in `after` that will be reported unless they join in time. */
-export function strangersIn(before: ClusterView, after: ClusterView, at: Micros): readonly Stranger[] {
-  const strangers = before.strangers.filter(({ id }) => isStranger(after, id));
+export function nonMembersIn(before: ClusterView, after: ClusterView, at: Micros): readonly NonMember[] {
+  const strangers = before.strangers.filter(({ id }) => isNonMember(after, id));
   if (after.isLeader) {
     for (const { id } of after.connected) {
-      if (isStranger(after, id) && !has(before.connected, id)) strangers.push({ id, since: at });
+      if (isNonMember(after, id) && !hasPeer(before.connected, id)) strangers.push({ id, since: at });
     }
   }
   return strangers.length === 0 ? NONE : strangers;
@@ -168,15 +168,19 @@ export function strangersIn(before: ClusterView, after: ClusterView, at: Micros)
 /** Local time of the next `peer.not_member` event; `Infinity` for none. */
 export function nextReport({ strangers }: ClusterView): Micros {
   let next = Infinity;
-  for (const { since } of strangers) next = Math.min(next, since + STRANGER_GRACE);
+  for (const { since } of strangers) next = Math.min(next, since + NON_MEMBER_GRACE);
   return next;
 }
 
 /** Adds an event for each non-member whose grace period has expired, and returns the others. */
-export function reportStrangers(view: ClusterView, at: Micros, events: ClusterEvent[]): readonly Stranger[] {
+export function reportNonMembers(
+  view: ClusterView,
+  at: Micros,
+  events: ClusterEvent[],
+): readonly NonMember[] {
   if (nextReport(view) > at) return view.strangers;
   return view.strangers.filter(({ id, since }) => {
-    if (at < since + STRANGER_GRACE) return true;
+    if (at < since + NON_MEMBER_GRACE) return true;
     const peers = view.connected.filter((peer) => peer.id === id);
     events.push({ eventType: 'peer.not_member', source: view.id, at, peers });
     return false;
@@ -187,6 +191,6 @@ export function reportStrangers(view: ClusterView, at: Micros, events: ClusterEv
  * Returns whether a node is connected without being a member. It is always false while this node knows no
  * members.
  */
-function isStranger({ members, connected }: ClusterView, id: NodeId): boolean {
-  return members.length > 0 && has(connected, id) && !has(members, id);
+function isNonMember({ members, connected }: ClusterView, id: NodeId): boolean {
+  return members.length > 0 && hasPeer(connected, id) && !hasPeer(members, id);
 }

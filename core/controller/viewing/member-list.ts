@@ -1,7 +1,7 @@
 import type { NodeId } from '../../process/process.ts';
 import { listedMembers } from '../known-configuration.ts';
 import type { ControllerState } from '../state.ts';
-import { addressIn, connectedNodes, isPreferred } from './cluster-view.ts';
+import { addressOfNode, connectedNodes, isPreferred } from './cluster-view.ts';
 import type { ListedMember } from './member-list-types.ts';
 
 /** OpenZiti's placeholder for the version of a disconnected peer. */
@@ -24,7 +24,7 @@ export function listMembers(state: ControllerState): readonly ListedMember[] {
     const isConnected = isSelf || connected.includes(id);
     listed.push({
       id,
-      addr: addressIn(state, id),
+      addr: addressOfNode(state, id),
       isVoter,
       isLeader: raft.leader === id,
       version: isConnected ? fixed.settings.version : NOT_CONNECTED,

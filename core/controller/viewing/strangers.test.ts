@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterEvent, ClusterPeer, ClusterView } from './cluster-event.ts';
-import { nextReport, reportStrangers, STRANGER_GRACE, strangersIn } from './cluster-view.ts';
+import { nextReport, reportNonMembers, NON_MEMBER_GRACE, nonMembersIn } from './cluster-view.ts';
 
 const peer = (id: number): ClusterPeer => {
   return { id, addr: '', version: 'v2.0.0', apiAddresses: null, isPreferredLeader: false };
@@ -12,32 +12,32 @@ const alone: ClusterView = {
 const visited: ClusterView = { ...alone, connected: [peer(1), peer(8)] };
 
 /** Returns a view in which node 8 has connected at the given time. */
-const waiting = (at: number): ClusterView => ({ ...visited, strangers: strangersIn(alone, visited, at) });
+const waiting = (at: number): ClusterView => ({ ...visited, strangers: nonMembersIn(alone, visited, at) });
 
 describe('a non-member that connects to the leader', () => {
   it('is reported once, after a minute', () => {
     const view = waiting(7);
     expect(view.strangers).toEqual([{ id: 8, since: 7 }]);
-    expect(nextReport(view)).toBe(STRANGER_GRACE + 7);
+    expect(nextReport(view)).toBe(NON_MEMBER_GRACE + 7);
     const events: ClusterEvent[] = [];
-    expect(reportStrangers(view, STRANGER_GRACE + 6, events)).toEqual(view.strangers);
+    expect(reportNonMembers(view, NON_MEMBER_GRACE + 6, events)).toEqual(view.strangers);
     expect(events).toEqual([]);
-    const at = STRANGER_GRACE + 7;
-    const after = { ...view, strangers: reportStrangers(view, at, events) };
+    const at = NON_MEMBER_GRACE + 7;
+    const after = { ...view, strangers: reportNonMembers(view, at, events) };
     expect(events).toEqual([{ eventType: 'peer.not_member', source: 0, at, peers: [peer(8)] }]);
     expect(after.strangers).toEqual([]);
-    expect(strangersIn(after, after, at + 1)).toEqual([]);
+    expect(nonMembersIn(after, after, at + 1)).toEqual([]);
   });
 
   it('is not reported if it joins or disconnects first, or if this node is not the leader', () => {
     const view = waiting(7);
-    expect(strangersIn(view, { ...view, members: [...view.members, peer(8)] }, 8)).toEqual([]);
-    expect(strangersIn(view, { ...view, connected: [peer(1)] }, 8)).toEqual([]);
-    expect(strangersIn(alone, { ...visited, isLeader: false }, 7)).toEqual([]);
+    expect(nonMembersIn(view, { ...view, members: [...view.members, peer(8)] }, 8)).toEqual([]);
+    expect(nonMembersIn(view, { ...view, connected: [peer(1)] }, 8)).toEqual([]);
+    expect(nonMembersIn(alone, { ...visited, isLeader: false }, 7)).toEqual([]);
   });
 
   it('is reported although the leader has changed since', () => {
     const view = waiting(7);
-    expect(strangersIn(view, { ...view, isLeader: false, leader: 1 }, 8)).toEqual(view.strangers);
+    expect(nonMembersIn(view, { ...view, isLeader: false, leader: 1 }, 8)).toEqual(view.strangers);
   });
 });

@@ -1,4 +1,4 @@
-import { NO_BALLOT, blankSlice, replicatedMachine } from '../../../core/controller/index.ts';
+import { NO_BALLOT, blankJoinDurable, replicatedMachine } from '../../../core/controller/index.ts';
 import type { ControllerDurable } from '../../../core/controller/index.ts';
 import { RAFT_DEFAULTS, initialDurable, raft } from '../../../core/raft/index.ts';
 
@@ -23,7 +23,7 @@ export function* memberImages(writes: number, from: ControllerDurable | null): G
     from?.raft ?? initialDurable([{ id: 0, incarnation: 1, suffrage: 'voter' }], 1, replicatedMachine);
   const membership = {
     founding: { promised: NO_BALLOT, accepted: null, decided: null, untold: [] },
-    joining: blankSlice(1),
+    joining: blankJoinDurable(1),
   };
   if (from === null) yield { raft: founded, membership, settled: 0 };
   let state = process.start(0, { kind: 'durable', durable: founded }, 1, 0, out);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { watchedScenario } from '../../findings/testing/watched-scenario.ts';
-import type { Charter } from '../../../core/controller/index.ts';
+import type { InitialConfiguration } from '../../../core/controller/index.ts';
 import { DEFAULTS } from '../../file/defaults.ts';
 import { ControllerBench } from '../testing/controllers.ts';
 import { leading } from '../testing/building.ts';
@@ -187,7 +187,10 @@ describe('founding-agrees (S0.5, S2.8)', () => {
   });
 
   it('sees two charters in one ballot, and one without a quorum', () => {
-    const renamed = (charter: Charter, cluster: number): Charter => ({ cluster, founders: charter.founders });
+    const renamed = (charter: InitialConfiguration, cluster: number): InitialConfiguration => ({
+      cluster,
+      founders: charter.founders,
+    });
     const two = sabotaged(check, (node, out) => ({
       save(durable) {
         const founding = 'membership' in durable ? durable.membership.founding : null;

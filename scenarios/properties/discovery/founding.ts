@@ -1,5 +1,5 @@
 import { compareBallots } from '../../../core/controller/index.ts';
-import type { Charter } from '../../../core/controller/index.ts';
+import type { InitialConfiguration } from '../../../core/controller/index.ts';
 import type { Disk, PropertyInfo } from '../../../sim/index.ts';
 import type { AboveRaft } from '../../raft-cluster/system.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
@@ -45,7 +45,7 @@ class Agreeing implements ClusterMonitor {
   /** The first charter that a quorum held in one ballot. */
   private chosen: {
     readonly ballot: Ballot;
-    readonly charter: Charter;
+    readonly charter: InitialConfiguration;
     readonly disks: ReadonlySet<number>;
   } | null = null;
 
@@ -92,7 +92,7 @@ class Agreeing implements ClusterMonitor {
     this.violate(from, `It sends a ${payload.kind} that its disk does not hold.`, told(ballot), 'less');
   }
 
-  private accepts(node: number, charter: Charter, record: BallotRecord): void {
+  private accepts(node: number, charter: InitialConfiguration, record: BallotRecord): void {
     const { ballot, proposal: first, disks } = record;
     if (first !== null && !isSameInitialConfiguration(first, charter)) {
       this.violate(node, 'Two charters are proposed in one ballot.', words(first), words(charter));
@@ -123,7 +123,7 @@ class Agreeing implements ClusterMonitor {
   }
 
   /** An operator's charter, and one from before the run, need no quorum. */
-  private decides(node: number, charter: Charter): void {
+  private decides(node: number, charter: InitialConfiguration): void {
     if (this.prepared.has(charter.cluster) || this.asked.isRequested(node, charter)) return;
     if (this.expect > 0 && this.record.isChosen(charter)) return;
     this.violate(
@@ -141,7 +141,7 @@ class Agreeing implements ClusterMonitor {
   }
 }
 
-function words({ cluster, founders }: Charter): string {
+function words({ cluster, founders }: InitialConfiguration): string {
   return `cluster ${cluster} of nodes ${founders.map(({ node }) => node).join(' ')}`;
 }
 

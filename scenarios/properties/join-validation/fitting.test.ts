@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { blankSlice } from '../../../core/controller/index.ts';
+import { blankJoinDurable } from '../../../core/controller/index.ts';
 import { INCARNATION, JoinFixture, LEADER, NEWCOMER } from './testing/join-bench.ts';
 
 const bench = (): JoinFixture => new JoinFixture();
@@ -26,18 +26,18 @@ describe('join-rejects-misfits (S2.3, S2.8)', () => {
     const member = 'tls:ctrl2.lockstep:1280';
     const same = bench()
       .restartWith({ address: member })
-      .saveJoinState(blankSlice(INCARNATION))
+      .saveJoinState(blankJoinDurable(INCARNATION))
       .enterConsistencyStep(member);
     expect(passing(same.exchangeConsistency())).toEqual(['join-rejects-misfits']);
   });
 
   it("uses the node's real settings, not its response", () => {
-    const version = bench().restartWith({ version: 'v3.0.0' }).saveJoinState(blankSlice(INCARNATION));
+    const version = bench().restartWith({ version: 'v3.0.0' }).saveJoinState(blankJoinDurable(INCARNATION));
     expect(passing(version.enterConsistencyStep().exchangeConsistency())).toEqual(['join-rejects-misfits']);
     const { discovery } = bench().controller(NEWCOMER).fixed.settings;
     const elsewhere = bench()
       .restartWith({ discovery: { ...discovery, deployment: 'test' } })
-      .saveJoinState(blankSlice(INCARNATION));
+      .saveJoinState(blankJoinDurable(INCARNATION));
     expect(passing(elsewhere.enterConsistencyStep().exchangeConsistency())).toEqual(['join-rejects-misfits']);
   });
 

@@ -1,9 +1,9 @@
-import type { JoinSlice } from '../../../core/controller/index.ts';
+import type { JoinDurable } from '../../../core/controller/index.ts';
 import { diskOf } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 
 /** Returns the join state on a controller's disk, or undefined if it is not a controller's disk. */
-export function joinStateOf(durable: ClusterTypes['Durable'] | undefined): JoinSlice | undefined {
+export function joinStateOf(durable: ClusterTypes['Durable'] | undefined): JoinDurable | undefined {
   return diskOf(durable)?.membership.joining;
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { NO_BALLOT, blankSlice } from '../../../core/controller/index.ts';
+import { NO_BALLOT, blankJoinDurable } from '../../../core/controller/index.ts';
 import type { OperatorOutcome } from '../../../core/controller/index.ts';
 import {
   CLUSTER,
@@ -42,7 +42,7 @@ describe('join-atomic (S2.5, S2.8)', () => {
   it('fails if a node is bound without a committed entry, without a reservation, or twice', () => {
     expect(bench().reserve().bind().violated).toEqual(['join-atomic']);
     const b = bench().validate().addMember();
-    b.saveJoinState(blankSlice(INCARNATION));
+    b.saveJoinState(blankJoinDurable(INCARNATION));
     expect(b.bind().violated).toEqual(['join-atomic']);
     const twice = bench().completeJoin();
     expect(twice.violated).toEqual([]);
@@ -58,7 +58,7 @@ describe('join-atomic (S2.5, S2.8)', () => {
       const { baseIndex, length } = raft.log;
       const decided = { cluster: CLUSTER, founders: [] };
       const founding = { promised: NO_BALLOT, accepted: null, decided, untold: [] };
-      const membership = { founding, joining: blankSlice(1) };
+      const membership = { founding, joining: blankJoinDurable(1) };
       return b.saveDisk(LEADER, { raft, membership, settled: isKept ? baseIndex + length : 0 }).bind()
         .violated;
     };
@@ -91,13 +91,13 @@ describe('join-atomic (S2.5, S2.8)', () => {
     const dropped = (ticket: number, cluster = CLUSTER): string[] => {
       const b = bench().reserve();
       b.deliver(LEADER, NEWCOMER, { kind: 'join-release', cluster, ticket });
-      return b.saveJoinState(blankSlice(INCARNATION)).violated;
+      return b.saveJoinState(blankJoinDurable(INCARNATION)).violated;
     };
     expect(dropped(TICKET)).toEqual([]);
     expect(dropped(TICKET + 1)).toEqual(['join-atomic']);
     expect(dropped(TICKET, 77)).toEqual(['join-atomic']);
     const over = bench().reserve().pass(TIMES.reservationTime);
-    expect(over.saveJoinState(blankSlice(INCARNATION)).violated).toEqual([]);
+    expect(over.saveJoinState(blankJoinDurable(INCARNATION)).violated).toEqual([]);
   });
 
   it('fails if an earlier join of the same cluster replaces a later reservation', () => {
@@ -135,7 +135,9 @@ describe('join-atomic (S2.5, S2.8)', () => {
   });
 
   it('fails if a node unbinds without having been removed, or after it has voted', () => {
-    expect(bench().completeJoin().saveJoinState(blankSlice(INCARNATION)).violated).toEqual(['join-atomic']);
+    expect(bench().completeJoin().saveJoinState(blankJoinDurable(INCARNATION)).violated).toEqual([
+      'join-atomic',
+    ]);
     const gone = (vote: number): string[] => {
       const b = bench().completeJoin();
       b.note(LEADER, {
@@ -147,7 +149,7 @@ describe('join-atomic (S2.5, S2.8)', () => {
       });
       b.setMembers(b.controller(LEADER).raft.configuration.members.filter(({ id }) => id !== NEWCOMER));
       b.bind(TICKET, CLUSTER, { incarnation: TICKET, vote });
-      return b.saveJoinState(blankSlice(INCARNATION), { incarnation: INCARNATION }).violated;
+      return b.saveJoinState(blankJoinDurable(INCARNATION), { incarnation: INCARNATION }).violated;
     };
     expect(gone(-1)).toEqual([]);
     expect(gone(0)).toEqual(['join-atomic']);
@@ -229,7 +231,7 @@ describe('join-settles (S2.5, S2.7)', () => {
     const gone = bench().reserve();
     const release = { kind: 'join-release', cluster: CLUSTER, ticket: TICKET } as const;
     gone.send(LEADER, NEWCOMER, release).deliver(LEADER, NEWCOMER, release);
-    expect(gone.saveJoinState(blankSlice(INCARNATION)).pass(LONG).violated).toEqual([]);
+    expect(gone.saveJoinState(blankJoinDurable(INCARNATION)).pass(LONG).violated).toEqual([]);
   });
 });
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { blankSlice } from '../../../core/controller/index.ts';
+import { blankJoinDurable } from '../../../core/controller/index.ts';
 import {
   CLUSTER,
   INCARNATION,
@@ -77,7 +77,7 @@ describe('join-order (S2.4)', () => {
 
 describe('join-rejects-initialised (S2.2, S2.8)', () => {
   const initialised = (): JoinFixture =>
-    bench().saveJoinState({ ...blankSlice(INCARNATION), cluster: 77, ticket: 5 });
+    bench().saveJoinState({ ...blankJoinDurable(INCARNATION), cluster: 77, ticket: 5 });
 
   it('fails if an initialized node passes the state check', () => {
     const b = initialised()
@@ -89,7 +89,7 @@ describe('join-rejects-initialised (S2.2, S2.8)', () => {
   });
 
   it("uses the node's disk, not its response", () => {
-    const b = bench().saveJoinState(blankSlice(INCARNATION), { removed: true });
+    const b = bench().saveJoinState(blankJoinDurable(INCARNATION), { removed: true });
     b.exchangeCheck('network').logAudit('network').exchangeCheck('state').logAudit('state');
     expect(b.violated).toEqual(['join-rejects-initialised']);
   });
@@ -118,7 +118,7 @@ describe('join-rejects-initialised (S2.2, S2.8)', () => {
   it('uses the disk that the node had when it responded, even if that has since been lost', () => {
     const asked = (saidAs: number, since: number): string[] => {
       const b = bench().addMember();
-      const slice = { ...blankSlice(INCARNATION), cluster: CLUSTER, ticket: TICKET };
+      const slice = { ...blankJoinDurable(INCARNATION), cluster: CLUSTER, ticket: TICKET };
       b.saveJoinState(slice, { incarnation: saidAs });
       b.exchangeCheck('network').logAudit('network').exchangeCheck('state');
       return b.saveJoinState(slice, { incarnation: since }).logAudit('state').violated;
@@ -129,7 +129,7 @@ describe('join-rejects-initialised (S2.2, S2.8)', () => {
 
   it('allows a node that was blank when it responded and has since been bound', () => {
     const b = bench().exchangeCheck('network').logAudit('network').exchangeCheck('state');
-    b.saveJoinState({ ...blankSlice(INCARNATION), cluster: 77, ticket: 5 });
+    b.saveJoinState({ ...blankJoinDurable(INCARNATION), cluster: 77, ticket: 5 });
     expect(b.logAudit('state').violated).not.toContain('join-rejects-initialised');
   });
 });

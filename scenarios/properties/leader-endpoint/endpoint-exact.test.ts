@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { HttpResponse } from '../../../core/controller/index.ts';
-import { answerHttp } from '../../../core/controller/health/health.ts';
+import { handleHttpRequest } from '../../../core/controller/health/health.ts';
 import { DEFAULTS } from '../../file/defaults.ts';
 import { ControllerBench, documented } from '../testing/controllers.ts';
 import { leaderEndpoint } from './leader-endpoint.ts';
@@ -22,7 +22,7 @@ function answers(
 ): readonly string[] {
   const request = { kind: 'http' as const, tag: 5, method, target };
   const { raft } = bench.controller(node);
-  const answer = answerHttp(raft, request, bench.world.localClock(node));
+  const answer = handleHttpRequest(raft, request, bench.world.localClock(node));
   bench.respond(node, bench.request(node, request), { ...answer, ...change });
   return bench.end().violated;
 }

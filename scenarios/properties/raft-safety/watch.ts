@@ -1,4 +1,4 @@
-import type { Charter } from '../../../core/controller/index.ts';
+import type { InitialConfiguration } from '../../../core/controller/index.ts';
 import { counterOf } from '../../../sim/index.ts';
 import type { Counter } from '../../../sim/index.ts';
 import { asMember } from '../../raft-cluster/types.ts';
@@ -73,7 +73,7 @@ export class Watch {
 /** The nodes whose disks belong to a cluster, and its charter if it was founded in this run. */
 interface Cluster {
   readonly nodes: readonly number[];
-  readonly charter: Charter | null;
+  readonly charter: InitialConfiguration | null;
 }
 
 /** By their number. */
@@ -104,7 +104,7 @@ function sharesFounder({ charter }: Cluster, { nodes }: Cluster): boolean {
 }
 
 function clustersOf(disks: readonly (ClusterTypes['Durable'] | undefined)[]): Clusters {
-  const clusters = new Map<number, { nodes: number[]; charter: Charter | null }>();
+  const clusters = new Map<number, { nodes: number[]; charter: InitialConfiguration | null }>();
   disks.forEach((disk, node) => {
     if (disk === undefined || !('membership' in disk)) return;
     const { joining, founding } = disk.membership;

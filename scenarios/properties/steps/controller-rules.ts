@@ -1,4 +1,4 @@
-import { compareBallots, isFounders } from '../../../core/controller/index.ts';
+import { compareBallots, isInitialIncarnation } from '../../../core/controller/index.ts';
 import { holdsLease } from '../../../core/raft/index.ts';
 import { controllerRule, RAFT_MESSAGES, sentTo } from './step.ts';
 import type { ControllerStep, Rule } from './step.ts';
@@ -284,7 +284,7 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
       const { configuration, replica } = step.after;
       const node = step.is.membership.joining.leading.job?.question.node;
       const member = configuration.members.find(({ id }) => id === node);
-      if (member === undefined || isFounders(member.incarnation)) return null;
+      if (member === undefined || isInitialIncarnation(member.incarnation)) return null;
       return replica.machine.bound[member.id]?.incarnation === member.incarnation
         ? null
         : `checks ${step.name(member.id)} again, whose join is not over`;

@@ -1,18 +1,18 @@
-import { Chance } from '../../founding/testing/chance.ts';
-import { FoundingWitness } from '../../founding/testing/founding-witness.ts';
-import { contactSeen, foundingDue, onFoundingMessage, startFounding } from '../../founding/index.ts';
+import { SeededRandom } from '../../founding/testing/chance.ts';
+import { BootstrapChecker } from '../../founding/testing/founding-witness.ts';
+import { onContactSeen, onBootstrapTimer, onBootstrapMessage, startBootstrap } from '../../founding/index.ts';
 import type {
-  Charter,
-  FoundingContext,
-  FoundingDurable,
-  FoundingMessage,
-  FoundingOutbox,
-  FoundingState,
+  InitialConfiguration,
+  BootstrapContext,
+  BootstrapDurable,
+  BootstrapMessage,
+  BootstrapOutbox,
+  BootstrapState,
 } from '../../founding/index.ts';
 import {
   blankContacts,
   contactsOf,
-  discoveryDue,
+  onDiscoveryTimer,
   onDiscoveryMessage,
   restartSearch,
   stopSearching,
@@ -32,19 +32,19 @@ import type {
 
 const MS = 1000;
 
-type Message = DiscoveryMessage | FoundingMessage;
+type Message = DiscoveryMessage | BootstrapMessage;
 
 /**
  * A test node that combines discovery and bootstrap as a controller does. Its saves are durable immediately.
  */
-interface Member {
+interface DeploymentNode {
   readonly id: number;
   readonly settings: DiscoverySettings;
   readonly address: string;
   incarnation: number;
-  founding: FoundingDurable | null;
+  founding: BootstrapDurable | null;
   cluster: number;
-  running: { discovery: DiscoveryState; founding: FoundingState } | null;
+  running: { discovery: DiscoveryState; founding: BootstrapState } | null;
   discoverDue: number;
   foundDue: number;
   joined: Contact[];
@@ -58,7 +58,7 @@ interface InFlight {
   readonly due: number;
 }
 
-function isFounding(message: Message): message is FoundingMessage {
+function isBootstrapMessage(message: Message): message is BootstrapMessage {
   return message.kind.startsWith('founding-');
 }
 
@@ -78,10 +78,10 @@ export function addressOf(node: number): string {
  * whose results the test controls.
  */
 export class Deployment {
-  readonly members: Member[];
+  readonly members: DeploymentNode[];
   readonly notes: (DiscoveryNote & { readonly by: number })[] = [];
   readonly sent: InFlight[] = [];
-  readonly witness: FoundingWitness;
+  readonly witness: BootstrapChecker;
   now = 0;
   /** The probability that a message is lost, in percent. */
   loss = 0;
@@ -90,11 +90,11 @@ export class Deployment {
   /** Returns the hints with which a lookup service responds to a requester. */
   lookup: (service: number, asker: number) => readonly Hint[] = () => [];
   private readonly inFlight: InFlight[] = [];
-  private readonly chance: Chance;
+  private readonly chance: SeededRandom;
 
   constructor(all: readonly DiscoverySettings[], seed = 1) {
-    this.chance = new Chance(seed);
-    this.witness = new FoundingWitness(Math.max(...all.map(({ bootstrapExpect }) => bootstrapExpect)));
+    this.chance = new SeededRandom(seed);
+    this.witness = new BootstrapChecker(Math.max(...all.map(({ bootstrapExpect }) => bootstrapExpect)));
     this.members = all.map((each, id) => ({
       id,
       settings: each,
@@ -110,7 +110,7 @@ export class Deployment {
     }));
   }
 
-  member(id: number): Member {
+  member(id: number): DeploymentNode {
     const member = this.members[id];
     if (member === undefined) throw new Error(`no node ${String(id)}`);
     return member;
@@ -121,10 +121,10 @@ export class Deployment {
     const discovery = startDiscovery(this.contextOf(member), this.outboxOf(member));
     member.running = {
       discovery,
-      founding: startFounding(
+      founding: startBootstrap(
         member.founding,
-        this.foundingContextOf(member, discovery),
-        this.foundingOutboxOf(member),
+        this.bootstrapContextOf(member, discovery),
+        this.bootstrapOutboxOf(member),
       ),
     };
     return this;
@@ -138,11 +138,13 @@ export class Deployment {
   }
 
   rediscover(id: number, members: readonly number[] = []): this {
-    return this.search(this.member(id), (state, context, out) => restartSearch(state, members, context, out));
+    return this.stepDiscovery(this.member(id), (state, context, out) =>
+      restartSearch(state, members, context, out),
+    );
   }
 
-  rest(id: number): this {
-    return this.search(this.member(id), stopSearching);
+  stopSearch(id: number): this {
+    return this.stepDiscovery(this.member(id), stopSearching);
   }
 
   contacts(id: number): readonly Contact[] {
@@ -152,23 +154,28 @@ export class Deployment {
 
   receive(to: number, from: number, message: Message): this {
     const member = this.member(to);
-    return isFounding(message)
-      ? this.found(member, (state, context, out) => onFoundingMessage(state, from, message, context, out))
-      : this.search(member, (state, context, out) => onDiscoveryMessage(state, from, message, context, out));
+    return isBootstrapMessage(message)
+      ? this.stepBootstrap(member, (state, context, out) =>
+          onBootstrapMessage(state, from, message, context, out),
+        )
+      : this.stepDiscovery(member, (state, context, out) =>
+          onDiscoveryMessage(state, from, message, context, out),
+        );
   }
 
   /**
    * Advances virtual time until `done` returns true, for at most `duration`. Returns whether `done` was
    * reached.
    */
-  pass(duration: number, done: () => boolean = () => false): boolean {
+  advance(duration: number, done: () => boolean = () => false): boolean {
     const end = this.now + duration;
     while (!done()) {
       let due = Infinity;
       let act = (): unknown => undefined;
       for (const member of this.members) {
-        if (member.discoverDue < due) [due, act] = [member.discoverDue, () => this.searchDue(member)];
-        if (member.foundDue < due) [due, act] = [member.foundDue, () => this.foundingDue(member)];
+        if (member.discoverDue < due)
+          [due, act] = [member.discoverDue, () => this.fireDiscoveryTimer(member)];
+        if (member.foundDue < due) [due, act] = [member.foundDue, () => this.fireBootstrapTimer(member)];
       }
       for (const [index, message] of this.inFlight.entries()) {
         if (message.due < due) [due, act] = [message.due, () => this.deliver(index)];
@@ -183,14 +190,14 @@ export class Deployment {
     return true;
   }
 
-  private searchDue(member: Member): void {
+  private fireDiscoveryTimer(member: DeploymentNode): void {
     member.discoverDue = Infinity;
-    this.search(member, discoveryDue);
+    this.stepDiscovery(member, onDiscoveryTimer);
   }
 
-  private foundingDue(member: Member): void {
+  private fireBootstrapTimer(member: DeploymentNode): void {
     member.foundDue = Infinity;
-    this.found(member, foundingDue);
+    this.stepBootstrap(member, onBootstrapTimer);
   }
 
   private deliver(index: number): void {
@@ -204,8 +211,8 @@ export class Deployment {
     }
   }
 
-  private search(
-    member: Member,
+  private stepDiscovery(
+    member: DeploymentNode,
     change: (state: DiscoveryState, context: DiscoveryContext, out: DiscoveryOutbox) => DiscoveryState,
   ): this {
     const { running } = member;
@@ -213,19 +220,19 @@ export class Deployment {
     member.seen = [];
     running.discovery = change(running.discovery, this.contextOf(member), this.outboxOf(member));
     for (const contact of member.seen) {
-      this.found(member, (state, context, out) => contactSeen(state, contact, context, out));
+      this.stepBootstrap(member, (state, context, out) => onContactSeen(state, contact, context, out));
     }
     return this;
   }
 
-  private found(
-    member: Member,
-    change: (state: FoundingState, context: FoundingContext, out: FoundingOutbox) => FoundingState,
+  private stepBootstrap(
+    member: DeploymentNode,
+    change: (state: BootstrapState, context: BootstrapContext, out: BootstrapOutbox) => BootstrapState,
   ): this {
     const { running } = member;
     if (running === null) return this;
-    const context = this.foundingContextOf(member, running.discovery);
-    running.founding = change(running.founding, context, this.foundingOutboxOf(member));
+    const context = this.bootstrapContextOf(member, running.discovery);
+    running.founding = change(running.founding, context, this.bootstrapOutboxOf(member));
     return this;
   }
 
@@ -235,11 +242,11 @@ export class Deployment {
     this.inFlight.push(sent);
   }
 
-  private contextOf({ id, address, incarnation, cluster, settings: own }: Member): DiscoveryContext {
+  private contextOf({ id, address, incarnation, cluster, settings: own }: DeploymentNode): DiscoveryContext {
     return { self: { node: id, address, incarnation, cluster }, settings: own };
   }
 
-  private foundingContextOf(member: Member, discovery: DiscoveryState): FoundingContext {
+  private bootstrapContextOf(member: DeploymentNode, discovery: DiscoveryState): BootstrapContext {
     const { id, address, incarnation, cluster } = member;
     return {
       self: { node: id, incarnation, address },
@@ -251,7 +258,7 @@ export class Deployment {
     };
   }
 
-  private outboxOf(member: Member): DiscoveryOutbox {
+  private outboxOf(member: DeploymentNode): DiscoveryOutbox {
     return {
       send: (to, message) => {
         this.send(member.id, to, message);
@@ -265,23 +272,23 @@ export class Deployment {
     };
   }
 
-  private foundingOutboxOf(member: Member): FoundingOutbox {
+  private bootstrapOutboxOf(member: DeploymentNode): BootstrapOutbox {
     return {
       send: (to, message) => {
         this.send(member.id, to, message);
       },
-      saveFounding: (durable) => {
-        this.witness.saved(member.id, member.incarnation, durable);
+      saveBootstrap: (durable) => {
+        this.witness.onSave(member.id, member.incarnation, durable);
         member.founding = durable;
       },
-      foundingAfter: (min, max) => {
+      bootstrapAfter: (min, max) => {
         member.foundDue = this.now + this.chance.between(min, max);
       },
-      found: (charter: Charter) => {
+      initializeCluster: (charter: InitialConfiguration) => {
         member.cluster = charter.cluster;
-        this.witness.founded(member.id, member.incarnation, charter);
+        this.witness.onInitialized(member.id, member.incarnation, charter);
       },
-      joinFounded: () => undefined,
+      joinBootstrappedCluster: () => undefined,
       respond: () => undefined,
       note: () => undefined,
     };

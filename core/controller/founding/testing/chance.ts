@@ -1,5 +1,5 @@
 /** A small seeded generator of uniform integers (xorshift32), for schedules that fast-check draws as one number. */
-export class Chance {
+export class SeededRandom {
   private state: number;
 
   constructor(seed: number) {

@@ -1,11 +1,11 @@
-import type { Chance } from './chance.ts';
-import type { FoundingNetwork } from './founding-network.ts';
+import type { SeededRandom } from './chance.ts';
+import type { BootstrapNetwork } from './founding-network.ts';
 
 /**
  * The actions of a random schedule, each with its minimum and maximum weight. The actual weights are drawn
  * for each run.
  */
-const HAPPENINGS = [
+const ACTIONS = [
   ['deliver', 30, 60],
   ['sync', 15, 40],
   ['fire', 3, 20],
@@ -19,9 +19,14 @@ const HAPPENINGS = [
 ] as const;
 
 /** Applies `steps` random actions and faults to the network, wiping at most `wipesAllowed` disks. */
-export function disturb(network: FoundingNetwork, chance: Chance, steps: number, wipesAllowed: number): void {
-  const weights = HAPPENINGS.map(([, least, most]) =>
-    least === 0 && chance.below(2) === 0 ? 0 : chance.between(least, most),
+export function runRandomSchedule(
+  network: BootstrapNetwork,
+  chance: SeededRandom,
+  steps: number,
+  wipesAllowed: number,
+): void {
+  const weights = ACTIONS.map(([, min, max]) =>
+    min === 0 && chance.below(2) === 0 ? 0 : chance.between(min, max),
   );
   const total = weights.reduce((sum, weight) => sum + weight, 0);
   let wipes = wipesAllowed;
@@ -31,9 +36,9 @@ export function disturb(network: FoundingNetwork, chance: Chance, steps: number,
   for (let i = 0; i < steps; i += 1) {
     const id = chance.below(network.nodes.length);
     const message = chance.below(Math.max(1, network.inFlight.length));
-    let dice = chance.below(total);
-    const index = weights.findIndex((weight) => (dice -= weight) < 0);
-    switch (HAPPENINGS[index]?.[0]) {
+    let roll = chance.below(total);
+    const index = weights.findIndex((weight) => (roll -= weight) < 0);
+    switch (ACTIONS[index]?.[0]) {
       case 'deliver':
         network.deliver(message);
         break;
@@ -68,7 +73,7 @@ export function disturb(network: FoundingNetwork, chance: Chance, steps: number,
         network.node(id).reserved = !network.node(id).reserved;
         break;
       case undefined:
-        throw new Error('the dice fell off the table');
+        throw new Error('the random roll exceeds the total weight');
     }
   }
 }

@@ -1,14 +1,14 @@
 import type { Contact, DiscoverySettings } from '../../discovery/discovery-port.ts';
-import { contactSeen, foundingDue, onFoundingMessage, onInit, startFounding } from '../index.ts';
+import { onContactSeen, onBootstrapTimer, onBootstrapMessage, onInit, startBootstrap } from '../index.ts';
 import type {
-  FoundingContext,
-  FoundingNote,
-  FoundingOutbox,
-  FoundingResponse,
-  FoundingState,
+  BootstrapContext,
+  BootstrapNote,
+  BootstrapOutbox,
+  BootstrapResponse,
+  BootstrapState,
 } from '../index.ts';
-import { Chance } from './chance.ts';
-import { FoundingWitness } from './founding-witness.ts';
+import { SeededRandom } from './chance.ts';
+import { BootstrapChecker } from './founding-witness.ts';
 import { newNode } from './test-node.ts';
 import type { InFlight, TestNode } from './test-node.ts';
 
@@ -24,21 +24,21 @@ export function settingsOf(bootstrapExpect: number): DiscoverySettings {
  * A test harness with a few nodes that bootstrap a cluster, their disks, and a network whose deliveries the
  * test controls.
  */
-export class FoundingNetwork {
+export class BootstrapNetwork {
   readonly nodes: TestNode[] = [];
-  readonly witness: FoundingWitness;
-  readonly responses: FoundingResponse[] = [];
-  readonly notes: FoundingNote[] = [];
+  readonly witness: BootstrapChecker;
+  readonly responses: BootstrapResponse[] = [];
+  readonly notes: BootstrapNote[] = [];
   inFlight: InFlight[] = [];
   now = 0;
   readonly settings: DiscoverySettings;
-  private readonly chance: Chance;
+  private readonly chance: SeededRandom;
   private nextIncarnation = 1000;
 
   constructor(count: number, bootstrapExpect: number, seed = 1) {
     this.settings = settingsOf(bootstrapExpect);
-    this.chance = new Chance(seed);
-    this.witness = new FoundingWitness(bootstrapExpect);
+    this.chance = new SeededRandom(seed);
+    this.witness = new BootstrapChecker(bootstrapExpect);
     for (let id = 0; id < count; id += 1) this.nodes.push(newNode(id));
   }
 
@@ -56,7 +56,7 @@ export class FoundingNetwork {
     node.incarnation = node.disk.incarnation === 0 ? this.nextIncarnation : node.disk.incarnation;
     node.cluster = node.disk.cluster;
     node.contacts = [];
-    node.state = startFounding(node.disk.founding, this.contextOf(node), this.outboxOf(node));
+    node.state = startBootstrap(node.disk.founding, this.contextOf(node), this.outboxOf(node));
     this.release(node);
     return this;
   }
@@ -87,7 +87,7 @@ export class FoundingNetwork {
     const { incarnation, cluster } = seen;
     const contact: Contact = { node: other, address: addressOf(other), incarnation, cluster };
     node.contacts[other] = contact;
-    this.step(node, (state, context, out) => contactSeen(state, contact, context, out));
+    this.step(node, (state, context, out) => onContactSeen(state, contact, context, out));
     return this;
   }
 
@@ -100,12 +100,12 @@ export class FoundingNetwork {
     const node = this.node(id);
     if (node.state === null || node.timerDue === Infinity || node.unsaved.length > 0) return this;
     node.timerDue = Infinity;
-    this.step(node, foundingDue);
+    this.step(node, onBootstrapTimer);
     return this;
   }
 
   init(id: number): this {
-    this.witness.waive();
+    this.witness.disableChecks();
     this.step(this.node(id), (state, context, out) => onInit(state, 0, { kind: 'init' }, context, out));
     return this;
   }
@@ -116,10 +116,10 @@ export class FoundingNetwork {
     const first = node.unsaved.shift();
     if (first === undefined) return this;
     if (first.kind === 'save') {
-      this.witness.saved(id, node.incarnation, first.founding);
+      this.witness.onSave(id, node.incarnation, first.founding);
       node.disk = { ...node.disk, incarnation: node.incarnation, founding: first.founding };
     } else if (first.kind === 'format') {
-      this.witness.founded(id, node.incarnation, first.charter);
+      this.witness.onInitialized(id, node.incarnation, first.charter);
       node.disk = { ...node.disk, incarnation: node.incarnation, cluster: first.charter.cluster };
     }
     this.release(node);
@@ -143,7 +143,7 @@ export class FoundingNetwork {
     if (!keep) this.inFlight.splice(index, 1);
     if (node.state === null) return this;
     this.step(node, (state, context, out) =>
-      onFoundingMessage(state, message.from, message.message, context, out),
+      onBootstrapMessage(state, message.from, message.message, context, out),
     );
     return this;
   }
@@ -164,7 +164,7 @@ export class FoundingNetwork {
    * Advances time until `done` returns true, for at most `duration`, and returns whether `done` was reached.
    * The only fault is message loss of `loss` percent. Discovery runs every second.
    */
-  pass(duration: number, loss: number, done: () => boolean): boolean {
+  advance(duration: number, loss: number, done: () => boolean): boolean {
     const end = this.now + duration;
     let introduction = this.now;
     while (!done()) {
@@ -179,7 +179,7 @@ export class FoundingNetwork {
     return true;
   }
 
-  contextOf(node: TestNode): FoundingContext {
+  contextOf(node: TestNode): BootstrapContext {
     const contacts = [];
     let connected = false;
     for (const contact of node.contacts) {
@@ -223,7 +223,7 @@ export class FoundingNetwork {
 
   private step(
     node: TestNode,
-    change: (state: FoundingState, context: FoundingContext, out: FoundingOutbox) => FoundingState,
+    change: (state: BootstrapState, context: BootstrapContext, out: BootstrapOutbox) => BootstrapState,
   ): void {
     if (node.state === null) return;
     node.state = change(node.state, this.contextOf(node), this.outboxOf(node));
@@ -258,18 +258,18 @@ export class FoundingNetwork {
     }
   }
 
-  private outboxOf(node: TestNode): FoundingOutbox {
+  private outboxOf(node: TestNode): BootstrapOutbox {
     return {
       send: (to, message) => node.unsaved.push({ kind: 'send', to, message }),
-      saveFounding: (founding) => node.unsaved.push({ kind: 'save', founding }),
-      foundingAfter: (min, max) => {
+      saveBootstrap: (founding) => node.unsaved.push({ kind: 'save', founding }),
+      bootstrapAfter: (min, max) => {
         node.timerDue = this.now + this.chance.between(min, max);
       },
-      found: (charter) => {
+      initializeCluster: (charter) => {
         node.cluster = charter.cluster;
         node.unsaved.push({ kind: 'format', charter });
       },
-      joinFounded: (charter) => node.joined.push(charter),
+      joinBootstrappedCluster: (charter) => node.joined.push(charter),
       respond: (request, body) => node.unsaved.push({ kind: 'respond', request, body }),
       note: (note) => node.unsaved.push({ kind: 'note', note }),
     };

@@ -1,19 +1,22 @@
 import { compareBallots } from '../founding-state.ts';
-import type { FoundingDurable, Charter } from '../founding-port.ts';
+import type { BootstrapDurable, InitialConfiguration } from '../founding-port.ts';
 
 /**
  * Observes every save, and throws as soon as two clusters have been, or could have been, bootstrapped. It
  * counts quorums independently: a quorum is `expect` acceptors, each identified by node id and disk
  * incarnation.
  */
-export class FoundingWitness {
+export class BootstrapChecker {
   private readonly expect: number;
-  private waived = false;
-  private readonly last = new Map<string, FoundingDurable>();
-  private readonly votes = new Map<string, { readonly charter: Charter; readonly voters: Set<string> }>();
-  private readonly chosen = new Map<string, Charter>();
+  private disabled = false;
+  private readonly last = new Map<string, BootstrapDurable>();
+  private readonly votes = new Map<
+    string,
+    { readonly charter: InitialConfiguration; readonly voters: Set<string> }
+  >();
+  private readonly chosen = new Map<string, InitialConfiguration>();
   /** The nodes that have initialized their Raft state, each with the initial configuration that it used. */
-  readonly founders = new Map<string, Charter>();
+  readonly founders = new Map<string, InitialConfiguration>();
 
   constructor(expect: number) {
     this.expect = expect;
@@ -23,17 +26,17 @@ export class FoundingWitness {
    * Disables the checks. An operator's `cluster init` bypasses Paxos, so the protocol's guarantees no longer
    * apply.
    */
-  waive(): void {
-    this.waived = true;
+  disableChecks(): void {
+    this.disabled = true;
   }
 
   /** Returns every initial configuration that a quorum has accepted. */
-  charters(): readonly Charter[] {
+  chosenConfigurations(): readonly InitialConfiguration[] {
     return [...this.chosen.values()];
   }
 
   /** Checks a node's bootstrap state when it becomes durable. */
-  saved(node: number, incarnation: number, durable: FoundingDurable): void {
+  onSave(node: number, incarnation: number, durable: BootstrapDurable): void {
     const acceptor = `${String(node)}/${String(incarnation)}`;
     const before = this.last.get(acceptor);
     if (before !== undefined) {
@@ -62,7 +65,7 @@ export class FoundingWitness {
   }
 
   /** Checks that a node that initializes its Raft state is an initial member of the chosen configuration. */
-  founded(node: number, incarnation: number, charter: Charter): void {
+  onInitialized(node: number, incarnation: number, charter: InitialConfiguration): void {
     const acceptor = `${String(node)}/${String(incarnation)}`;
     this.check(this.chosen.has(JSON.stringify(charter)), `${acceptor} founds what was not chosen`);
     this.check(
@@ -72,7 +75,7 @@ export class FoundingWitness {
     this.founders.set(acceptor, charter);
   }
 
-  private choose(charter: Charter): void {
+  private choose(charter: InitialConfiguration): void {
     const text = JSON.stringify(charter);
     if (this.chosen.has(text)) return;
     this.chosen.set(text, charter);
@@ -85,7 +88,7 @@ export class FoundingWitness {
     }
   }
 
-  private check(condition: boolean, sentence: string): void {
-    if (!condition && !this.waived) throw new Error(sentence);
+  private check(condition: boolean, message: string): void {
+    if (!condition && !this.disabled) throw new Error(message);
   }
 }

@@ -1,34 +1,34 @@
 import type { Contact } from '../../discovery/discovery-port.ts';
 import type {
-  Charter,
-  FoundingDurable,
-  FoundingMessage,
-  FoundingNote,
-  FoundingResponse,
-  FoundingState,
+  InitialConfiguration,
+  BootstrapDurable,
+  BootstrapMessage,
+  BootstrapNote,
+  BootstrapResponse,
+  BootstrapState,
 } from '../index.ts';
 
 /** The part of a test node's disk that bootstrap uses. */
-interface FoundingDisk {
+interface BootstrapDisk {
   /** The disk's incarnation, or 0 until the first save. */
   incarnation: number;
-  founding: FoundingDurable | null;
+  founding: BootstrapDurable | null;
   cluster: number;
 }
 
 /** An effect of a bootstrap step, as data. */
 export type Effect =
-  | { readonly kind: 'send'; readonly to: number; readonly message: FoundingMessage }
-  | { readonly kind: 'save'; readonly founding: FoundingDurable }
-  | { readonly kind: 'format'; readonly charter: Charter }
-  | { readonly kind: 'respond'; readonly request: number; readonly body: FoundingResponse }
-  | { readonly kind: 'note'; readonly note: FoundingNote };
+  | { readonly kind: 'send'; readonly to: number; readonly message: BootstrapMessage }
+  | { readonly kind: 'save'; readonly founding: BootstrapDurable }
+  | { readonly kind: 'format'; readonly charter: InitialConfiguration }
+  | { readonly kind: 'respond'; readonly request: number; readonly body: BootstrapResponse }
+  | { readonly kind: 'note'; readonly note: BootstrapNote };
 
 /** A node in the bootstrap tests, with its disk and its volatile state. */
 export interface TestNode {
   readonly id: number;
-  disk: FoundingDisk;
-  state: FoundingState | null;
+  disk: BootstrapDisk;
+  state: BootstrapState | null;
   incarnation: number;
   cluster: number;
   reserved: boolean;
@@ -39,14 +39,14 @@ export interface TestNode {
   unsaved: Effect[];
   saveDue: number;
   /** The clusters that were bootstrapped without this node, and that it has requested to join. */
-  joined: Charter[];
+  joined: InitialConfiguration[];
 }
 
 /** A bootstrap message in flight, with its delivery time. */
 export interface InFlight {
   readonly from: number;
   readonly to: number;
-  readonly message: FoundingMessage;
+  readonly message: BootstrapMessage;
   readonly due: number;
 }
 

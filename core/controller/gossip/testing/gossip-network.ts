@@ -1,9 +1,9 @@
 import type { Contact, DiscoverySettings } from '../../discovery/discovery-port.ts';
-import { Chance } from '../../founding/testing/chance.ts';
+import { SeededRandom } from '../../founding/testing/chance.ts';
 import {
   GOSSIP_DEFAULTS,
   gossipContacts,
-  gossipDue,
+  onGossipTimer,
   onGossipMessage,
   onIntroduction,
   startGossip,
@@ -14,7 +14,7 @@ import type {
   GossipNote,
   GossipOutbox,
   GossipState,
-  Standing,
+  SwimState,
 } from '../index.ts';
 
 const MS = 1000;
@@ -48,14 +48,14 @@ export class GossipNetwork {
   /** The probability that a message is lost, in percent. */
   loss = 0;
   /** Returns whether messages from `from` reach `to`. */
-  works: (from: number, to: number) => boolean = () => true;
+  isLinkUp: (from: number, to: number) => boolean = () => true;
   private readonly inFlight: InFlight[] = [];
   private readonly discovery: DiscoverySettings;
-  private readonly chance: Chance;
+  private readonly chance: SeededRandom;
   private nextIncarnation = 1000;
 
   constructor(count: number, seeds: readonly number[], seed = 1) {
-    this.chance = new Chance(seed);
+    this.chance = new SeededRandom(seed);
     this.discovery = {
       deployment: 'test',
       seeds,
@@ -119,7 +119,7 @@ export class GossipNetwork {
     return this;
   }
 
-  pass(duration: number): this {
+  advance(duration: number): this {
     const end = this.now + duration;
     for (;;) {
       let due = Infinity;
@@ -139,7 +139,7 @@ export class GossipNetwork {
   }
 
   /** Returns the SWIM state that node `id` holds for node `other`. */
-  standing(id: number, other: number): Standing | undefined {
+  standing(id: number, other: number): SwimState | undefined {
     return this.view(id).find(({ node }) => node === other)?.standing;
   }
 
@@ -149,8 +149,8 @@ export class GossipNetwork {
   }
 
   /** Describes each wrong gossip entry in the network. The list is empty once gossip has converged. */
-  mistakes(): string[] {
-    const mistakes: string[] = [];
+  wrongEntries(): string[] {
+    const wrongEntries: string[] = [];
     for (const { id, state } of this.nodes) {
       if (state === null) continue;
       for (const other of this.nodes) {
@@ -161,10 +161,10 @@ export class GossipNetwork {
           other.state === null
             ? held === undefined || held.standing === 'dead'
             : held?.standing === 'alive' && held.incarnation === incarnation && held.cluster === cluster;
-        if (!right) mistakes.push(`${String(id)} of ${String(other.id)}: ${JSON.stringify(held)}`);
+        if (!right) wrongEntries.push(`${String(id)} of ${String(other.id)}: ${JSON.stringify(held)}`);
       }
     }
-    return mistakes;
+    return wrongEntries;
   }
 
   private contact(node: number): Contact {
@@ -175,12 +175,13 @@ export class GossipNetwork {
 
   private fire(node: GossipNode): void {
     node.timerDue = Infinity;
-    if (node.state !== null) node.state = gossipDue(node.state, this.contextOf(node), this.outboxOf(node));
+    if (node.state !== null)
+      node.state = onGossipTimer(node.state, this.contextOf(node), this.outboxOf(node));
   }
 
   private deliver(index: number): void {
     const [message] = this.inFlight.splice(index, 1);
-    if (message === undefined || !this.works(message.from, message.to)) return;
+    if (message === undefined || !this.isLinkUp(message.from, message.to)) return;
     if (this.chance.below(100) >= this.loss) this.receive(message.to, message.from, message.message);
   }
 

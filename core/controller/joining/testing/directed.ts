@@ -30,7 +30,7 @@ export function join(
   suffrage: 'voter' | 'learner' = 'voter',
   address: string = addressOf(node),
 ): JoinOutcome {
-  const request = net.ask(at, node, suffrage, address);
+  const request = net.requestJoin(at, node, suffrage, address);
   runWithoutFaults(net, 7);
   return outcomeOf(net, request);
 }
@@ -42,7 +42,7 @@ export function outcomeOf(net: JoinNetwork, request: number): JoinOutcome {
 }
 
 /** Returns a one-word label for a join's outcome: `joined`, `repeated` or the refusal code. */
-export function wordOf(outcome: JoinOutcome): string {
+export function labelOf(outcome: JoinOutcome): string {
   if (outcome.kind === 'refused') return outcome.refusal.code;
   return outcome.repeated ? 'repeated' : 'joined';
 }

@@ -27,7 +27,7 @@ export function blankRaft(cluster: ClusterId, incarnation: number): FakeRaft {
   return { cluster, incarnation, log: [], commit: 0, term: 0, leader: -1, leads: false, removed: false };
 }
 
-export function founderRaft(
+export function initialMemberRaft(
   cluster: ClusterId,
   incarnation: number,
   members: readonly Member[],
@@ -58,7 +58,7 @@ export function configurationIn(
 }
 
 /** Returns the members after a change. Returns null for an invalid change, and the same array for a no-op. */
-export function changedBy(members: readonly Member[], change: MembershipChange): readonly Member[] | null {
+export function applyChange(members: readonly Member[], change: MembershipChange): readonly Member[] | null {
   const member = members.find((each) => each.id === change.id);
   switch (change.kind) {
     case 'add':

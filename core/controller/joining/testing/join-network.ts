@@ -1,9 +1,9 @@
 import type { Micros, NodeId } from '../../../process/process.ts';
 import type { Member, MembershipChange } from '../../../raft/index.ts';
 import {
-  hasVoted,
+  markVoted,
   onJoinContextChanged,
-  onChangeAnswer,
+  onChangeResponse,
   onJoinMessage,
   onJoinRequest,
   onJoinTimer,
@@ -11,7 +11,7 @@ import {
 } from '../index.ts';
 import type {
   BoundRecord,
-  ChangeAnswer,
+  ChangeResponse,
   ClusterId,
   JoinContext,
   JoiningState,
@@ -19,20 +19,20 @@ import type {
   JoinNote,
   JoinOutbox,
   JoinResponse,
-  JoinSlice,
+  JoinDurable,
 } from '../index.ts';
-import { blankRaft, changedBy, configurationIn, founderRaft, mayChange } from './fake-raft.ts';
+import { blankRaft, applyChange, configurationIn, initialMemberRaft, mayChange } from './fake-raft.ts';
 import type { FakeEntry, FakeRaft } from './fake-raft.ts';
 import { addressOf, contextOf } from './test-context.ts';
 import type { NodeSetup } from './test-context.ts';
-import { JoinWatch } from './join-watch.ts';
+import { JoinChecker } from './join-watch.ts';
 
 /** A node in the join tests, with its persistent and volatile state. */
 export interface TestNode {
   readonly id: NodeId;
   alive: boolean;
   raft: FakeRaft | null;
-  slice: JoinSlice | null;
+  slice: JoinDurable | null;
   state: JoiningState | null;
   start: number;
   wakeAt: Micros;
@@ -49,7 +49,7 @@ export interface TestCluster {
 }
 
 /** A join message in flight. */
-export interface Flight {
+export interface InFlightMessage {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly message: JoinMessage;
@@ -58,7 +58,7 @@ export interface Flight {
 type Effect =
   | { readonly kind: 'send'; readonly to: NodeId; readonly message: JoinMessage }
   | { readonly kind: 'wake'; readonly at: Micros }
-  | { readonly kind: 'save'; readonly slice: JoinSlice; readonly raft: FakeRaft | null | undefined }
+  | { readonly kind: 'save'; readonly slice: JoinDurable; readonly raft: FakeRaft | null | undefined }
   | { readonly kind: 'respond'; readonly request: number; readonly body: JoinResponse }
   | { readonly kind: 'note'; readonly note: JoinNote }
   | { readonly kind: 'change'; readonly ticket: number; readonly change: MembershipChange }
@@ -72,8 +72,8 @@ export class JoinNetwork {
   now: Micros = 1_000_000;
   readonly nodes: TestNode[] = [];
   readonly clusters: TestCluster[] = [];
-  readonly flights: Flight[] = [];
-  readonly watch: JoinWatch = new JoinWatch(this);
+  readonly flights: InFlightMessage[] = [];
+  readonly watch: JoinChecker = new JoinChecker(this);
   /**
    * The number of effects that may still be performed before the node performing them crashes, or `Infinity`
    * for no crash.
@@ -101,8 +101,8 @@ export class JoinNetwork {
     for (const [at, group] of founders.entries()) {
       const members = group.map((id): Member => ({ id, incarnation: 10 + id, suffrage: 'voter' }));
       const cluster = 7001 + at;
-      for (const id of group) this.node(id).raft = founderRaft(cluster, 10 + id, members, addressOf);
-      const committed = founderRaft(cluster, 0, members, addressOf).log;
+      for (const id of group) this.node(id).raft = initialMemberRaft(cluster, 10 + id, members, addressOf);
+      const committed = initialMemberRaft(cluster, 0, members, addressOf).log;
       this.clusters.push({ id: cluster, founders: group, term: 1, committed });
       // The members share the same entry objects, so that logs can be compared by identity.
       for (const id of group) {
@@ -138,11 +138,16 @@ export class JoinNetwork {
 
   // Requests, message delivery, time and faults.
 
-  ask(at: NodeId, node: NodeId, suffrage: 'voter' | 'learner', address: string = addressOf(node)): number {
+  requestJoin(
+    at: NodeId,
+    node: NodeId,
+    suffrage: 'voter' | 'learner',
+    address: string = addressOf(node),
+  ): number {
     this.requests += 1;
     const request = this.requests;
     if (!this.node(at).alive) return request;
-    this.watch.asked(request, at, node);
+    this.watch.onRequest(request, at, node);
     const body = { kind: 'join', tag: request, node, address, suffrage } as const;
     this.run(at, (state, context, out) => onJoinRequest(state, request, body, context, out));
     return request;
@@ -164,7 +169,7 @@ export class JoinNetwork {
       node.wakeAt = Infinity;
       this.run(node.id, onJoinTimer);
     }
-    this.watch.elapsed();
+    this.watch.checkTimeouts();
   }
 
   crash(id: NodeId): void {
@@ -177,7 +182,7 @@ export class JoinNetwork {
       node.raft.leads = false;
       node.raft.leader = -1;
     }
-    this.watch.crashed(id);
+    this.watch.onCrash(id);
   }
 
   restart(id: NodeId): void {
@@ -212,8 +217,8 @@ export class JoinNetwork {
     raft.leader = chosen.id;
     raft.leads = true;
     raft.log.push({ term: raft.term, members: null, record: null, ticket: -1 });
-    if (wasLeader) this.deposedTickets(chosen);
-    this.moved(chosen);
+    if (wasLeader) this.failPendingChanges(chosen);
+    this.notifyContextChanged(chosen);
   }
 
   private mayLead(node: TestNode, cluster: TestCluster): boolean {
@@ -232,15 +237,15 @@ export class JoinNetwork {
     if (node?.alive !== true || node.raft?.cluster !== cluster.id || !node.raft.leads) return;
     node.raft.leads = false;
     node.raft.leader = -1;
-    this.deposedTickets(node);
-    this.moved(node);
+    this.failPendingChanges(node);
+    this.notifyContextChanged(node);
   }
 
-  private deposedTickets(node: TestNode): void {
+  private failPendingChanges(node: TestNode): void {
     const raft = node.raft;
     if (raft === null) return;
     for (const { ticket } of raft.log.slice(raft.commit)) {
-      if (ticket >= 0) this.answerChange(node, ticket, { kind: 'refused', reason: 'UNKNOWN_OUTCOME' });
+      if (ticket >= 0) this.respondToChange(node, ticket, { kind: 'refused', reason: 'UNKNOWN_OUTCOME' });
     }
   }
 
@@ -253,13 +258,13 @@ export class JoinNetwork {
     if (!node.alive || raft?.cluster !== cluster.id || raft.removed) return;
     const { members } = configurationIn(leader.raft.log, leader.raft.log.length);
     if (!members.some((each) => each.id === to && each.incarnation === raft.incarnation)) return;
-    if (raft.leads) this.deposedTickets(node);
+    if (raft.leads) this.failPendingChanges(node);
     raft.log = [...leader.raft.log];
     raft.commit = Math.max(raft.commit, leader.raft.commit);
     raft.term = leader.raft.term;
     raft.leader = leader.id;
     raft.leads = false;
-    this.moved(node);
+    this.notifyContextChanged(node);
   }
 
   /** Commits the leader's log if a majority of the voters holds it. */
@@ -280,8 +285,9 @@ export class JoinNetwork {
     const fresh = raft.log.slice(raft.commit);
     raft.commit = raft.log.length;
     cluster.committed = [...raft.log];
-    for (const { ticket } of fresh) if (ticket >= 0) this.answerChange(leader, ticket, { kind: 'changed' });
-    this.moved(leader);
+    for (const { ticket } of fresh)
+      if (ticket >= 0) this.respondToChange(leader, ticket, { kind: 'changed' });
+    this.notifyContextChanged(leader);
   }
 
   /** Promotes a staging member that has the whole log to voter. */
@@ -297,7 +303,7 @@ export class JoinNetwork {
     if (staging === undefined) return;
     this.propose(leader, -1, { kind: 'promote', id: staging.id });
     const promoted = this.node(staging.id);
-    if (promoted.state !== null) promoted.state = hasVoted(promoted.state);
+    if (promoted.state !== null) promoted.state = markVoted(promoted.state);
     if (promoted.state !== null) promoted.slice = promoted.state.target.slice;
   }
 
@@ -320,36 +326,37 @@ export class JoinNetwork {
     raft.removed = true;
     raft.leads = false;
     raft.leader = -1;
-    this.moved(node);
+    this.notifyContextChanged(node);
   }
 
   private propose(leader: TestNode, ticket: number, change: MembershipChange): void {
     const raft = leader.raft;
     if (raft?.leads !== true) {
-      if (ticket >= 0) this.answerChange(leader, ticket, { kind: 'refused', reason: 'NOT_LEADER' });
+      if (ticket >= 0) this.respondToChange(leader, ticket, { kind: 'refused', reason: 'NOT_LEADER' });
       return;
     }
     if (!mayChange(raft)) {
-      if (ticket >= 0) this.answerChange(leader, ticket, { kind: 'refused', reason: 'CHANGE_IN_PROGRESS' });
+      if (ticket >= 0)
+        this.respondToChange(leader, ticket, { kind: 'refused', reason: 'CHANGE_IN_PROGRESS' });
       return;
     }
     const { members } = configurationIn(raft.log, raft.log.length);
-    const changed = changedBy(members, change);
-    if (changed === null) this.answerChange(leader, ticket, { kind: 'refused', reason: 'INVALID_CHANGE' });
-    else if (changed === members) this.answerChange(leader, ticket, { kind: 'changed' });
+    const changed = applyChange(members, change);
+    if (changed === null) this.respondToChange(leader, ticket, { kind: 'refused', reason: 'INVALID_CHANGE' });
+    else if (changed === members) this.respondToChange(leader, ticket, { kind: 'changed' });
     else {
       raft.log.push({ term: raft.term, members: changed, record: null, ticket });
-      this.moved(leader);
+      this.notifyContextChanged(leader);
     }
   }
 
-  private answerChange(node: TestNode, ticket: number, answer: ChangeAnswer): void {
-    this.run(node.id, (state, context, out) => onChangeAnswer(state, ticket, answer, context, out));
+  private respondToChange(node: TestNode, ticket: number, answer: ChangeResponse): void {
+    this.run(node.id, (state, context, out) => onChangeResponse(state, ticket, answer, context, out));
   }
 
-  private moved(node: TestNode): void {
+  private notifyContextChanged(node: TestNode): void {
     this.run(node.id, onJoinContextChanged);
-    this.watch.stepped();
+    this.watch.afterStep();
   }
 
   // Running the steps of the join component.
@@ -383,29 +390,29 @@ export class JoinNetwork {
       this.effect(node, effect, proposals);
     }
     for (const proposal of proposals) this.applyProposal(node, proposal);
-    if (node.raft !== before) this.moved(node);
-    this.watch.stepped();
+    if (node.raft !== before) this.notifyContextChanged(node);
+    this.watch.afterStep();
   }
 
   private effect(node: TestNode, effect: Effect, proposals: Effect[]): void {
     switch (effect.kind) {
       case 'send':
-        this.watch.sent(node, effect.to, effect.message);
+        this.watch.onSend(node, effect.to, effect.message);
         this.flights.push({ from: node.id, to: effect.to, message: effect.message });
         return;
       case 'wake':
         node.wakeAt = effect.at;
         return;
       case 'save':
-        this.watch.saves(node, effect.slice);
+        this.watch.onSave(node, effect.slice);
         node.slice = effect.slice;
         if (effect.raft !== undefined) node.raft = effect.raft;
         return;
       case 'respond':
-        this.watch.responded(node, effect.request, effect.body.outcome);
+        this.watch.onResponse(node, effect.request, effect.body.outcome);
         return;
       case 'note':
-        this.watch.noted(node, effect.note);
+        this.watch.onNote(node, effect.note);
         return;
       case 'change':
       case 'record':
@@ -432,12 +439,12 @@ export class JoinNetwork {
       saveJoining: (slice) => effects.push({ kind: 'save', slice, raft: undefined }),
       bind: (cluster, ticket, slice) => {
         effects.push({ kind: 'save', slice, raft: blankRaft(cluster, ticket) });
-        this.watch.binds(node, cluster);
+        this.watch.onBind(node, cluster);
       },
       unbind: (slice) => effects.push({ kind: 'save', slice, raft: null }),
       respond: (request, body) => effects.push({ kind: 'respond', request, body }),
       note: (note) => effects.push({ kind: 'note', note }),
-      askChange: (_asker, ticket, change) => effects.push({ kind: 'change', ticket, change }),
+      requestChange: (_asker, ticket, change) => effects.push({ kind: 'change', ticket, change }),
       recordBound: (record) => effects.push({ kind: 'record', record }),
     };
   }

@@ -1,10 +1,10 @@
 import type { Micros, NodeId } from '../../../process/process.ts';
 import type { MembershipChange } from '../../../raft/index.ts';
-import type { ClusterId, JoinMessage, JoinNote, JoinOutcome, JoinSlice } from '../index.ts';
+import type { ClusterId, JoinMessage, JoinNote, JoinOutcome, JoinDurable } from '../index.ts';
 import type { JoinNetwork, TestNode } from './join-network.ts';
 import { TEST_SETTINGS } from './test-context.ts';
 
-interface Question {
+interface TrackedRequest {
   readonly at: NodeId;
   readonly node: NodeId;
   readonly since: Micros;
@@ -13,7 +13,7 @@ interface Question {
 }
 
 /** The observed progress of one join, across the whole network. */
-interface Seen {
+interface JoinProgress {
   readonly steps: string[];
   answeredNetwork: boolean;
   /** Whether the target really was uninitialized when it responded to the state check. */
@@ -24,13 +24,13 @@ interface Seen {
  * Observes a whole test network, and throws when a safety rule of joins is violated (property
  * `join-validation`).
  */
-export class JoinWatch {
-  readonly questions = new Map<number, Question>();
+export class JoinChecker {
+  readonly questions = new Map<number, TrackedRequest>();
   readonly notes: { readonly node: NodeId; readonly note: JoinNote }[] = [];
   readonly exercised = { adds: 0, joined: 0, refused: 0, unknown: 0, unbound: 0, givenUp: 0, superseded: 0 };
   /** The nodes that lost their disks. Their members no longer exist, but are still in the configuration. */
   readonly wiped = new Set<NodeId>();
-  private readonly joins = new Map<string, Seen>();
+  private readonly joins = new Map<string, JoinProgress>();
   private readonly tickets = new Map<string, ClusterId>();
   private readonly net: JoinNetwork;
 
@@ -38,15 +38,15 @@ export class JoinWatch {
     this.net = net;
   }
 
-  asked(request: number, at: NodeId, node: NodeId): void {
+  onRequest(request: number, at: NodeId, node: NodeId): void {
     this.questions.set(request, { at, node, since: this.net.now, outcome: null, lost: false });
   }
 
-  crashed(at: NodeId): void {
+  onCrash(at: NodeId): void {
     for (const question of this.questions.values()) if (question.at === at) question.lost = true;
   }
 
-  elapsed(): void {
+  checkTimeouts(): void {
     for (const [request, question] of this.questions) {
       if (question.outcome !== null || question.lost) continue;
       const waited = this.net.now - question.since;
@@ -54,7 +54,7 @@ export class JoinWatch {
     }
   }
 
-  sent(node: TestNode, _to: NodeId, message: JoinMessage): void {
+  onSend(node: TestNode, _to: NodeId, message: JoinMessage): void {
     if (message.kind === 'join-finding') {
       const { finding } = message;
       // The message does not name the requesting cluster, but the two clusters use different join numbers in
@@ -82,14 +82,14 @@ export class JoinWatch {
     }
   }
 
-  binds(node: TestNode, cluster: ClusterId): void {
+  onBind(node: TestNode, cluster: ClusterId): void {
     this.expect(
       node.raft === null || node.raft.cluster === cluster,
       `node ${node.id} is bound to two clusters`,
     );
   }
 
-  noted(node: TestNode, note: JoinNote): void {
+  onNote(node: TestNode, note: JoinNote): void {
     this.notes.push({ node: node.id, note });
     if (note.kind === 'join-audit') {
       this.expect(note.outcome === 'passed' || note.remedy !== '', 'a refusal says what to do');
@@ -106,7 +106,7 @@ export class JoinWatch {
   }
 
   /** Checks a save: a node must not replace an unexpired reservation with one for another cluster. */
-  saves(node: TestNode, slice: JoinSlice): void {
+  onSave(node: TestNode, slice: JoinDurable): void {
     const before = node.slice?.reservation ?? null;
     const after = slice.reservation;
     if (before === null || after === null || before.cluster === after.cluster) return;
@@ -129,7 +129,7 @@ export class JoinWatch {
     this.expect(seen.wasBlank, 'proposed only if the target was not initialised');
   }
 
-  responded(node: TestNode, request: number, outcome: JoinOutcome): void {
+  onResponse(node: TestNode, request: number, outcome: JoinOutcome): void {
     const question = this.questions.get(request);
     this.expect(question?.outcome === null, `request ${request} is answered once`);
     if (question === undefined) return;
@@ -159,7 +159,7 @@ export class JoinWatch {
   }
 
   /** Checks after every step that each voter of a cluster is bound to that cluster, and so to no other. */
-  stepped(): void {
+  afterStep(): void {
     for (const cluster of this.net.clusters) {
       for (const member of this.net.committed(cluster)) {
         if (member.suffrage !== 'voter' || this.wiped.has(member.id)) continue;
@@ -170,7 +170,7 @@ export class JoinWatch {
     }
   }
 
-  private seen(join: number, node: NodeId): Seen {
+  private seen(join: number, node: NodeId): JoinProgress {
     const key = `${join}/${node}`;
     let seen = this.joins.get(key);
     if (seen === undefined) {
@@ -180,7 +180,7 @@ export class JoinWatch {
     return seen;
   }
 
-  private expect(condition: boolean, what: string): void {
-    if (!condition) throw new Error(`violated at ${this.net.now}: ${what}`);
+  private expect(condition: boolean, rule: string): void {
+    if (!condition) throw new Error(`violated at ${this.net.now}: ${rule}`);
   }
 }

@@ -101,7 +101,7 @@ export function act(net: JoinNetwork, { kind, pick }: Action): void {
       return net.advance(((pick % 10) + 1) * 500_000);
     case 'ask': {
       const target = rest % 5 === 0 ? 3 * ((rest >> 3) % 2) : 6 + (rest % 2);
-      net.ask((rest >> 4) % 8, target, pick % 3 === 0 ? 'learner' : 'voter', addressOf(target));
+      net.requestJoin((rest >> 4) % 8, target, pick % 3 === 0 ? 'learner' : 'voter', addressOf(target));
       return;
     }
   }

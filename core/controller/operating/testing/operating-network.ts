@@ -1,12 +1,12 @@
 import type { Micros, NodeId } from '../../../process/process.ts';
 import type { Member, MembershipChange } from '../../../raft/index.ts';
-import { changedBy, configurationIn, isReady, mayChange } from '../../joining/testing/fake-raft.ts';
+import { applyChange, configurationIn, isReady, mayChange } from '../../joining/testing/fake-raft.ts';
 import {
   NO_OPERATIONS,
   onOperateMessage,
   onOperateRequest,
   onOperateTimer,
-  onRaftAnswer,
+  onRaftResponse,
   onOperateContextChanged,
 } from '../index.ts';
 import type {
@@ -17,7 +17,7 @@ import type {
   OperatingState,
   OperatorOutcome,
   OperatorVerb,
-  RaftAnswer,
+  RaftChangeResponse,
 } from '../index.ts';
 
 const TEST_TIMES: OperateSettings = {
@@ -50,7 +50,7 @@ interface Node {
   transferTo: NodeId | null;
 }
 
-interface Question {
+interface TrackedRequest {
   readonly at: NodeId;
   readonly operation: OperatorVerb;
   readonly since: Micros;
@@ -68,7 +68,7 @@ export class OperatingNetwork {
   term = 1;
   readonly nodes: Node[] = [];
   readonly flights: { readonly from: NodeId; readonly to: NodeId; readonly message: OperateMessage }[] = [];
-  readonly questions: Question[] = [];
+  readonly questions: TrackedRequest[] = [];
   /** Every membership change that was submitted to the fake Raft, in order. */
   readonly changes: MembershipChange[] = [];
   /** The number of leadership transfers that have been started. */
@@ -116,7 +116,7 @@ export class OperatingNetwork {
     return configurationIn(this.committed, this.committed.length).members;
   }
 
-  ask(at: NodeId, operation: OperatorVerb): number {
+  request(at: NodeId, operation: OperatorVerb): number {
     const node = this.node(at);
     const request = this.questions.length;
     const length = this.committed.length;
@@ -173,10 +173,10 @@ export class OperatingNetwork {
       return node.alive && votes && this.committed.every((entry, at) => node.log[at] === entry);
     });
     const chosen = able[pick % Math.max(1, able.length)];
-    if (chosen !== undefined) this.crown(chosen);
+    if (chosen !== undefined) this.makeLeader(chosen);
   }
 
-  private crown(chosen: Node): void {
+  private makeLeader(chosen: Node): void {
     this.term += 1;
     chosen.term = this.term;
     chosen.leader = chosen.id;
@@ -202,7 +202,7 @@ export class OperatingNetwork {
   private depose(node: Node): void {
     node.leads = false;
     for (const { ticket } of node.log.slice(node.commit)) {
-      if (ticket >= 0) this.answer(node, ticket, { kind: 'refused', reason: 'UNKNOWN_OUTCOME' });
+      if (ticket >= 0) this.respondToChange(node, ticket, { kind: 'refused', reason: 'UNKNOWN_OUTCOME' });
     }
   }
 
@@ -218,7 +218,8 @@ export class OperatingNetwork {
     const fresh = leader.log.slice(leader.commit);
     leader.commit = leader.log.length;
     this.committed = [...leader.log];
-    for (const { ticket } of fresh) if (ticket >= 0) this.answer(leader, ticket, { kind: 'changed' });
+    for (const { ticket } of fresh)
+      if (ticket >= 0) this.respondToChange(leader, ticket, { kind: 'changed' });
     this.run(leader, onOperateContextChanged);
   }
 
@@ -239,17 +240,17 @@ export class OperatingNetwork {
           ),
       );
       if (succeeds && node.leads && node.term === this.term && target !== undefined) {
-        this.crown(target);
+        this.makeLeader(target);
         node.leads = false;
         node.leader = target.id;
         node.term = this.term;
-        this.answer(node, token, { kind: 'transferred' });
-      } else this.answer(node, token, { kind: 'refused', reason: 'TRANSFER_FAILED' });
+        this.respondToChange(node, token, { kind: 'transferred' });
+      } else this.respondToChange(node, token, { kind: 'refused', reason: 'TRANSFER_FAILED' });
     }
   }
 
   /** Replicates the log to every node, commits it, and completes pending transfers. */
-  tend(): void {
+  replicateAll(): void {
     if (this.leader() === undefined) this.elect(0);
     for (let round = 0; round < 2; round += 1) {
       for (const { id } of this.nodes) this.replicate(id);
@@ -266,10 +267,10 @@ export class OperatingNetwork {
     }
   }
 
-  calm(seconds: number): void {
+  runWithoutFaults(seconds: number): void {
     for (let step = 0; step < 10 * seconds; step += 1) {
       for (let count = this.flights.length; count > 0; count -= 1) this.deliver(0);
-      this.tend();
+      this.replicateAll();
       this.advance(100_000);
     }
   }
@@ -308,16 +309,16 @@ export class OperatingNetwork {
         this.responded(node, request, body.outcome);
       },
       note: () => undefined,
-      askChange: (_asker, token, change) => later.push(() => this.change(node, token, change)),
-      askTransfer: (_asker, token, target) => later.push(() => this.transfer(node, token, target)),
+      requestChange: (_asker, token, change) => later.push(() => this.change(node, token, change)),
+      requestTransfer: (_asker, token, target) => later.push(() => this.transfer(node, token, target)),
     });
     for (const each of later) each();
   }
 
   private change(node: Node, token: number, change: MembershipChange): void {
     this.changes.push(change);
-    const refuse = (reason: Extract<RaftAnswer, { kind: 'refused' }>['reason']): void =>
-      this.answer(node, token, { kind: 'refused', reason });
+    const refuse = (reason: Extract<RaftChangeResponse, { kind: 'refused' }>['reason']): void =>
+      this.respondToChange(node, token, { kind: 'refused', reason });
     if (!node.leads) return refuse('NOT_LEADER');
     if (!mayChange({ ...node, cluster: 1, incarnation: 0 }) || node.transfer >= 0) {
       return refuse('CHANGE_IN_PROGRESS');
@@ -331,10 +332,10 @@ export class OperatingNetwork {
       node.transferTo = null;
       return refuse('BUSY');
     }
-    const changed = changedBy(members, change);
+    const changed = applyChange(members, change);
     if (changed === null || !changed.some((each) => each.suffrage === 'voter'))
       return refuse('INVALID_CHANGE');
-    if (changed === members) this.answer(node, token, { kind: 'changed' });
+    if (changed === members) this.respondToChange(node, token, { kind: 'changed' });
     else {
       node.log.push({ term: node.term, members: changed, record: null, ticket: token });
       this.run(node, onOperateContextChanged);
@@ -342,15 +343,15 @@ export class OperatingNetwork {
   }
 
   private transfer(node: Node, token: number, target: NodeId | null): void {
-    if (!node.leads) return this.answer(node, token, { kind: 'refused', reason: 'NOT_LEADER' });
-    if (node.transfer >= 0) return this.answer(node, token, { kind: 'refused', reason: 'BUSY' });
+    if (!node.leads) return this.respondToChange(node, token, { kind: 'refused', reason: 'NOT_LEADER' });
+    if (node.transfer >= 0) return this.respondToChange(node, token, { kind: 'refused', reason: 'BUSY' });
     this.transfers += 1;
     node.transfer = token;
     node.transferTo = target;
   }
 
-  private answer(node: Node, token: number, answer: RaftAnswer): void {
-    this.run(node, (state, context, out) => onRaftAnswer(state, token, answer, context, out));
+  private respondToChange(node: Node, token: number, answer: RaftChangeResponse): void {
+    this.run(node, (state, context, out) => onRaftResponse(state, token, answer, context, out));
   }
 
   private responded(node: Node, request: number, outcome: OperatorOutcome): void {
@@ -373,8 +374,8 @@ export class OperatingNetwork {
     this.expect(shown, `the node that acknowledges request ${request} shows it`);
   }
 
-  private expect(condition: boolean, what: string): void {
-    if (!condition) throw new Error(`violated at ${this.now}: ${what}`);
+  private expect(condition: boolean, rule: string): void {
+    if (!condition) throw new Error(`violated at ${this.now}: ${rule}`);
   }
 }
 

@@ -28,7 +28,7 @@ export function heartbeat(from: number, changes: Partial<StatusHeartbeat> = {}):
  * Returns the status of follower node 0 after it has received a heartbeat with this echo from each of
  * `nodes`.
  */
-export function proven(nodes: readonly number[], now: number, echo: number): StatusState {
+export function statusWithProofs(nodes: readonly number[], now: number, echo: number): StatusState {
   const { out } = recordingOutbox();
   let status = startStatus(at(0, follower()), out);
   for (const node of nodes) {

@@ -3,7 +3,7 @@ import type { Configuration, RaftState } from '../../../raft/index.ts';
 import { replicatedMachine } from '../../replicated/replicated.ts';
 import type { Replicated, StatusCommand, StatusRecord } from '../../replicated/replicated.ts';
 import { settings } from '../../testing/settings.ts';
-import { silent } from '../../testing/silent.ts';
+import { discardingOutbox } from '../../testing/silent.ts';
 import type { StatusMessage } from '../status-state.ts';
 import type { StatusContext, StatusOutbox } from '../status.ts';
 
@@ -13,7 +13,7 @@ export const MEMBERS: Configuration['members'] = [0, 1, 2].map((id) => {
 });
 
 /** The effects of the status component, as recorded by a test. */
-export interface Requested {
+export interface RecordedEffects {
   readonly sent: { readonly to: number; readonly message: StatusMessage }[];
   readonly proposed: StatusCommand[];
   readonly turned: { readonly node: number; readonly online: boolean; readonly age: number }[];
@@ -23,8 +23,8 @@ export interface Requested {
 }
 
 /** Returns an outbox that records the status component's effects. */
-export function recordingOutbox(): { readonly out: StatusOutbox; readonly effects: Requested } {
-  const effects: Requested = { sent: [], proposed: [], turned: [], beat: -1, expire: -1, repair: -1 };
+export function recordingOutbox(): { readonly out: StatusOutbox; readonly effects: RecordedEffects } {
+  const effects: RecordedEffects = { sent: [], proposed: [], turned: [], beat: -1, expire: -1, repair: -1 };
   const out: StatusOutbox = {
     send: (to, message) => effects.sent.push({ to, message }),
     beatAfter: (delay) => (effects.beat = delay),
@@ -44,7 +44,7 @@ export function follower(
   leader = -1,
 ): RaftState<Replicated> {
   const durable = initialDurable(MEMBERS, 1, replicatedMachine);
-  const state = process.start(0, { kind: 'durable', durable }, 9, 0, silent);
+  const state = process.start(0, { kind: 'durable', durable }, 9, 0, discardingOutbox);
   return withRecords({ ...state, leader }, records);
 }
 

@@ -1,8 +1,8 @@
-import { blankSlice } from '../../../../core/controller/index.ts';
+import { blankJoinDurable } from '../../../../core/controller/index.ts';
 import type {
   ControllerDurable,
   ControllerState,
-  JoinSlice,
+  JoinDurable,
   MembershipNote,
 } from '../../../../core/controller/index.ts';
 import type { Suffrage } from '../../../../core/raft/index.ts';
@@ -50,11 +50,11 @@ export class JoinFixture extends ControllerBench {
 
   private startBlank(): void {
     this.startController(NEWCOMER, 3);
-    this.saveJoinState(blankSlice(INCARNATION));
+    this.saveJoinState(blankJoinDurable(INCARNATION));
   }
 
   /** Writes this join state to the joining node's disk. */
-  saveJoinState(joining: JoinSlice, raft?: Partial<ControllerDurable['raft']>): this {
+  saveJoinState(joining: JoinDurable, raft?: Partial<ControllerDurable['raft']>): this {
     const disk = diskOf(this.world.durable(NEWCOMER));
     const blank = this.controller(NEWCOMER).raft.durable;
     const image = { ...(disk?.raft ?? blank), ...raft };
@@ -74,7 +74,7 @@ export class JoinFixture extends ControllerBench {
   reserve(ticket = TICKET, cluster = CLUSTER, join = JOIN): this {
     const expiresAt = this.world.localClock(NEWCOMER) + TIMES.reservationTime;
     return this.saveJoinState({
-      ...blankSlice(INCARNATION),
+      ...blankJoinDurable(INCARNATION),
       serial: 1,
       reservation: { cluster, ticket, join, expiresAt },
     });
@@ -87,7 +87,7 @@ export class JoinFixture extends ControllerBench {
     raft: Partial<ControllerDurable['raft']> = { incarnation: ticket },
   ): this {
     return this.saveJoinState(
-      { ...blankSlice(INCARNATION), serial: 1, cluster, ticket, index: 2, contacts: [0, 1, 2] },
+      { ...blankJoinDurable(INCARNATION), serial: 1, cluster, ticket, index: 2, contacts: [0, 1, 2] },
       raft,
     );
   }
