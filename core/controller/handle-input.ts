@@ -372,8 +372,8 @@ function withMembership(
     : settled;
   if (membership === state.membership && port.saved === state.saved) return state;
   const { fixed, raft, status, leaderless, view } = state;
-  const { joining, founding } = state.membership;
-  const same = membership.joining === joining && membership.founding === founding;
+  const { joining, bootstrap } = state.membership;
+  const same = membership.joining === joining && membership.bootstrap === bootstrap;
   const cluster = same ? state.cluster : ownCluster(membership, raft.fixed.self);
   return makeController({
     fixed,

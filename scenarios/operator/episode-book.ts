@@ -54,10 +54,10 @@ export class EpisodeBook {
   private open(node: number, state: ControllerState | undefined): SeenEpisode | undefined {
     if (state === undefined || state.leaderless.since < 0) return undefined;
     const { view } = this;
-    const { since, sightedAt, level } = state.leaderless;
+    const { since, leaderSeenAt, level } = state.leaderless;
     const length = view.localClock(node) - since;
     // A leader that is known, if not for long enough yet, is no reason to report that there is none.
-    if (sightedAt >= 0 || length <= 0) return undefined;
+    if (leaderSeenAt >= 0 || length <= 0) return undefined;
     return { node: view.name(node), ending: 'ongoing', at: view.now, length, level };
   }
 

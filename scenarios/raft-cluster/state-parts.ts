@@ -62,7 +62,7 @@ function changedInController(before: ControllerState, after: ControllerState): n
   if (was !== is) {
     parts |= MEMBERSHIP;
     if (was.discovery !== is.discovery) parts |= DISCOVERY;
-    if (was.founding !== is.founding) parts |= DECISIONS;
+    if (was.bootstrap !== is.bootstrap) parts |= DECISIONS;
     if (was.gossip.entries !== is.gossip.entries) parts |= RUMOURS;
   }
   if (before.raft !== after.raft) {
@@ -135,7 +135,7 @@ export function haveTurned(was: Peers, is: Peers): boolean {
   for (let id = 0; id < is.length; id += 1) {
     const before = was[id];
     const after = is[id];
-    if (before !== after && (before?.online !== after?.online || before?.prefers !== after?.prefers))
+    if (before !== after && (before?.online !== after?.online || before?.isPreferred !== after?.isPreferred))
       return true;
   }
   return false;

@@ -31,27 +31,27 @@ function asking(question = 'q'): ForwardingState<string> {
   return asked;
 }
 
-const askOf = (asked: ForwardingState<string>): number => asked.pending[0]?.ask ?? -1;
+const askOf = (asked: ForwardingState<string>): number => asked.pending[0]?.forwardId ?? -1;
 
 describe('a node that forwards requests to the leader', () => {
   it('follows a change of leader, and then ignores refusals from the earlier leader', () => {
     const first = takeDueRequests(asking(), settings, context({ leader: 3, term: 5 }));
     expect(first.dispatches).toMatchObject([{ to: 3, term: 5, firstLeader: 3 }]);
-    const ask = askOf(first.asked);
-    expect(findRefusedRequest(first.asked, ask, 5)).toBeDefined();
-    const second = takeDueRequests(first.asked, settings, context({ now: 1000, leader: 4, term: 6 }));
+    const ask = askOf(first.forwarding);
+    expect(findRefusedRequest(first.forwarding, ask, 5)).toBeDefined();
+    const second = takeDueRequests(first.forwarding, settings, context({ now: 1000, leader: 4, term: 6 }));
     expect(second.dispatches).toMatchObject([{ to: 4, term: 6, firstLeader: 3 }]);
-    expect(findRefusedRequest(second.asked, ask, 5)).toBeUndefined();
+    expect(findRefusedRequest(second.forwarding, ask, 5)).toBeUndefined();
     // The second leader does not know what the first did with the request, so its refusal is not definitive.
-    expect(findRefusedRequest(second.asked, ask, 6)).toMatchObject({ firstTerm: 5 });
+    expect(findRefusedRequest(second.forwarding, ask, 6)).toMatchObject({ firstTerm: 5 });
   });
 
   it('never forwards to a leader of an earlier term or of another cluster', () => {
     const first = takeDueRequests(asking(), settings, context({ leader: 3, term: 5 }));
-    const earlier = takeDueRequests(first.asked, settings, context({ now: 1000, leader: 2, term: 4 }));
+    const earlier = takeDueRequests(first.forwarding, settings, context({ now: 1000, leader: 2, term: 4 }));
     expect(earlier.dispatches).toEqual([]);
     const other = takeDueRequests(
-      first.asked,
+      first.forwarding,
       settings,
       context({ now: 1000, leader: 2, term: 9, cluster: 8 }),
     );
@@ -62,11 +62,11 @@ describe('a node that forwards requests to the leader', () => {
     const contacts = [1, 2];
     const first = takeDueRequests(asking(), settings, context({ contacts, cluster: 0 }));
     expect(first.dispatches).toMatchObject([{ to: 1, term: -1 }]);
-    const second = takeDueRequests(first.asked, settings, context({ now: 1000, contacts, cluster: 0 }));
+    const second = takeDueRequests(first.forwarding, settings, context({ now: 1000, contacts, cluster: 0 }));
     expect(second.dispatches).toMatchObject([{ to: 2, term: -1 }]);
     const hinted = onRedirect(
-      second.asked,
-      { ask: askOf(second.asked), leader: 4, term: 9, cluster: 7 },
+      second.forwarding,
+      { ask: askOf(second.forwarding), leader: 4, term: 9, cluster: 7 },
       1500,
     );
     const third = takeDueRequests(hinted, settings, context({ now: 1500, contacts, cluster: 0 }));
@@ -77,10 +77,10 @@ describe('a node that forwards requests to the leader', () => {
     // Both leaders are the same node, which was re-elected and redirects requests addressed to its earlier
     // term.
     const own = { leader: 3, term: 5 };
-    let asked = takeDueRequests(asking(), settings, context(own)).asked;
+    let asked = takeDueRequests(asking(), settings, context(own)).forwarding;
     for (const term of [8, 8, 8]) {
       asked = onRedirect(asked, { ask: askOf(asked), leader: 3, term, cluster: 7 }, 10);
-      asked = takeDueRequests(asked, settings, context({ ...own, now: 10 })).asked;
+      asked = takeDueRequests(asked, settings, context({ ...own, now: 10 })).forwarding;
       expect(asked.pending[0]).toMatchObject({ askedTerm: 8, retryAt: 1010 });
     }
   });
@@ -90,7 +90,7 @@ describe('a node that forwards requests to the leader', () => {
     for (let at = 0; at < MAX_PENDING; at += 1) {
       if (asked !== null) asked = withRequest(asked, at, at, 'q', settings, context({}));
     }
-    expect(new Set(asked?.pending.map(({ ask }) => ask)).size).toBe(MAX_PENDING);
+    expect(new Set(asked?.pending.map(({ forwardId }) => forwardId)).size).toBe(MAX_PENDING);
     expect(asked === null ? 0 : withRequest(asked, 99, 99, 'q', settings, context({}))).toBeNull();
   });
 });

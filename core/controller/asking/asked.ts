@@ -33,13 +33,13 @@ interface PendingForward<Payload> {
   readonly request: number;
   readonly tag: number;
   /** The unique id under which the request is forwarded. It is the same in every retry. */
-  readonly ask: number;
-  readonly question: Payload;
+  readonly forwardId: number;
+  readonly payload: Payload;
   /** The local time at which the request times out. */
   readonly deadline: Micros;
   readonly retryAt: Micros;
   /** The number of times the request was sent to a contact. It selects the next contact, round-robin. */
-  readonly turn: number;
+  readonly contactAttempts: number;
   /**
    * The leader named by the last redirect, or -1 if there is none. `hintedTerm` and `hintedCluster` are its
    * term and cluster id.
@@ -53,7 +53,7 @@ interface PendingForward<Payload> {
    */
   readonly cluster: number;
   /** The highest term whose leader was sent the request; -1 for none. Refusals from earlier terms are ignored. */
-  readonly askedTerm: number;
+  readonly sentTerm: number;
   /** The first leader that was sent the request; -1 for none. */
   readonly firstLeader: NodeId;
   /** The term of the first leader that was sent the request, or -1 if none was. */
@@ -80,13 +80,13 @@ export interface ForwardingState<Payload> {
  */
 interface OutgoingRequest<Payload> {
   readonly to: NodeId;
-  readonly ask: number;
+  readonly forwardId: number;
   readonly term: number;
   /** The leader's cluster id, or 0 if the request goes to a contact. */
   readonly cluster: number;
   /** The first leader that was sent the request, possibly `to`; -1 for none. */
   readonly firstLeader: NodeId;
-  readonly question: Payload;
+  readonly payload: Payload;
 }
 
 /** The maximum number of forwarded requests that may be pending on one node. */
@@ -107,7 +107,7 @@ export function withRequest<Payload>(
   asked: ForwardingState<Payload>,
   request: number,
   tag: number,
-  question: Payload,
+  payload: Payload,
   settings: ForwardingSettings,
   context: ForwardingContext,
 ): ForwardingState<Payload> | null {
@@ -115,16 +115,16 @@ export function withRequest<Payload>(
   const pending: PendingForward<Payload> = {
     request,
     tag,
-    ask: context.startIncarnation + (asked.count % STRIDES) * STRIDE,
-    question,
+    forwardId: context.startIncarnation + (asked.count % STRIDES) * STRIDE,
+    payload,
     deadline: context.now + settings.timeout,
     retryAt: context.now,
-    turn: 0,
+    contactAttempts: 0,
     hintedLeader: -1,
     hintedTerm: -1,
     hintedCluster: 0,
     cluster: 0,
-    askedTerm: -1,
+    sentTerm: -1,
     firstLeader: -1,
     firstTerm: -1,
     succeededAt: -1,
@@ -135,19 +135,22 @@ export function withRequest<Payload>(
 
 /** Returns the requests to send now, with their destinations, and schedules each for a retry one interval later. */
 export function takeDueRequests<Payload>(
-  asked: ForwardingState<Payload>,
+  forwarding: ForwardingState<Payload>,
   settings: ForwardingSettings,
   context: ForwardingContext,
-): { readonly asked: ForwardingState<Payload>; readonly dispatches: readonly OutgoingRequest<Payload>[] } {
-  if (!asked.pending.some((each) => isDue(each, context.now))) return { asked, dispatches: [] };
+): {
+  readonly forwarding: ForwardingState<Payload>;
+  readonly dispatches: readonly OutgoingRequest<Payload>[];
+} {
+  if (!forwarding.pending.some((each) => isDue(each, context.now))) return { forwarding, dispatches: [] };
   const dispatches: OutgoingRequest<Payload>[] = [];
-  const pending = asked.pending.map((each) => {
+  const pending = forwarding.pending.map((each) => {
     if (!isDue(each, context.now)) return each;
     const dispatch = chooseDestination(each, context);
     if (dispatch !== null) dispatches.push(dispatch);
     return recordSend(each, dispatch, context.now + settings.retryInterval);
   });
-  return { asked: { count: asked.count, pending }, dispatches };
+  return { forwarding: { count: forwarding.count, pending }, dispatches };
 }
 
 function isDue<Payload>(pending: PendingForward<Payload>, now: Micros): boolean {
@@ -158,7 +161,7 @@ function chooseDestination<Payload>(
   pending: PendingForward<Payload>,
   context: ForwardingContext,
 ): OutgoingRequest<Payload> | null {
-  const { ask, question, turn, hintedLeader, hintedTerm, hintedCluster } = pending;
+  const { forwardId, payload, contactAttempts, hintedLeader, hintedTerm, hintedCluster } = pending;
   const isHinted = hintedLeader >= 0 && mayReceive(pending, hintedCluster, hintedTerm);
   // A redirect to a later term wins over the known leader, which would return the same redirect forever.
   const isLater = isHinted && hintedCluster === context.cluster && hintedTerm > context.term;
@@ -168,17 +171,26 @@ function chooseDestination<Payload>(
   // A redirect is used once: the next attempt looks up the leader again, so that a lost leader is not retried
   // forever.
   if (isHinted) return toLeader(pending, hintedLeader, hintedTerm, hintedCluster);
-  const contact = context.contacts[turn % Math.max(1, context.contacts.length)];
-  return contact === undefined ? null : { to: contact, ask, term: -1, cluster: 0, firstLeader: -1, question };
+  const contact = context.contacts[contactAttempts % Math.max(1, context.contacts.length)];
+  return contact === undefined
+    ? null
+    : { to: contact, forwardId, term: -1, cluster: 0, firstLeader: -1, payload };
 }
 
 function toLeader<Payload>(
-  { ask, question, firstLeader }: PendingForward<Payload>,
+  { forwardId, payload, firstLeader }: PendingForward<Payload>,
   leader: NodeId,
   term: number,
   cluster: number,
 ): OutgoingRequest<Payload> {
-  return { to: leader, ask, term, cluster, firstLeader: firstLeader < 0 ? leader : firstLeader, question };
+  return {
+    to: leader,
+    forwardId,
+    term,
+    cluster,
+    firstLeader: firstLeader < 0 ? leader : firstLeader,
+    payload,
+  };
 }
 
 /**
@@ -186,7 +198,7 @@ function toLeader<Payload>(
  * cluster as the first leader tried, and its term must not be earlier than any already tried.
  */
 function mayReceive<Payload>(pending: PendingForward<Payload>, cluster: number, term: number): boolean {
-  return (pending.cluster === 0 || pending.cluster === cluster) && term >= pending.askedTerm;
+  return (pending.cluster === 0 || pending.cluster === cluster) && term >= pending.sentTerm;
 }
 
 /** Records a send attempt: schedules the retry, clears the redirect and notes the leader that was tried. */
@@ -199,12 +211,12 @@ function recordSend<Payload>(
   return {
     ...pending,
     retryAt,
-    turn: toContact ? pending.turn + 1 : pending.turn,
+    contactAttempts: toContact ? pending.contactAttempts + 1 : pending.contactAttempts,
     hintedLeader: -1,
     hintedTerm: -1,
     hintedCluster: 0,
     cluster: dispatch === null || toContact ? pending.cluster : dispatch.cluster,
-    askedTerm: dispatch === null ? pending.askedTerm : Math.max(pending.askedTerm, dispatch.term),
+    sentTerm: dispatch === null ? pending.sentTerm : Math.max(pending.sentTerm, dispatch.term),
     firstLeader: dispatch === null || toContact ? pending.firstLeader : dispatch.firstLeader,
     firstTerm: pending.firstTerm < 0 && dispatch !== null ? dispatch.term : pending.firstTerm,
   };
@@ -239,7 +251,7 @@ export function onRedirect<Payload>(
       ...each,
       // A leader that was already tried waits for the retry interval, or two nodes that redirect to each other would
       // cause a busy loop.
-      retryAt: term > each.askedTerm ? now : each.retryAt,
+      retryAt: term > each.sentTerm ? now : each.retryAt,
       hintedLeader: leader,
       hintedTerm: term,
       hintedCluster: cluster,
@@ -268,8 +280,8 @@ function updatePending<Payload>(
   ask: number,
   alter: (pending: PendingForward<Payload>) => PendingForward<Payload>,
 ): ForwardingState<Payload> {
-  if (!asked.pending.some((each) => each.ask === ask)) return asked;
-  const pending = asked.pending.map((each) => (each.ask === ask ? alter(each) : each));
+  if (!asked.pending.some((each) => each.forwardId === ask)) return asked;
+  const pending = asked.pending.map((each) => (each.forwardId === ask ? alter(each) : each));
   return { count: asked.count, pending };
 }
 
@@ -282,7 +294,9 @@ export function findRefusedRequest<Payload>(
   ask: number,
   term: number,
 ): PendingForward<Payload> | undefined {
-  return asked.pending.find((each) => each.ask === ask && each.askedTerm === term && each.succeededAt < 0);
+  return asked.pending.find(
+    (each) => each.forwardId === ask && each.sentTerm === term && each.succeededAt < 0,
+  );
 }
 
 /** Removes a completed request. */
@@ -290,7 +304,7 @@ export function withoutRequest<Payload>(
   asked: ForwardingState<Payload>,
   ask: number,
 ): ForwardingState<Payload> {
-  return { count: asked.count, pending: asked.pending.filter((each) => each.ask !== ask) };
+  return { count: asked.count, pending: asked.pending.filter((each) => each.forwardId !== ask) };
 }
 
 /** Whether success may be reported: this node's own configuration must already show the change (OpenZiti #2221). */
@@ -315,16 +329,16 @@ export function completeRequests<Payload>(
     const isDone = isVisible(each, context);
     if (!isDone && context.now < each.deadline) continue;
     respond(each, isDone);
-    remaining = withoutRequest(remaining, each.ask);
+    remaining = withoutRequest(remaining, each.forwardId);
   }
   return remaining;
 }
 
 /** Returns the error code and detail for a forwarded request that timed out. */
 export function timeoutError<Payload>({
-  askedTerm,
+  sentTerm,
 }: PendingForward<Payload>): readonly [code: 'NO_LEADER' | 'TIMEOUT', found: string] {
-  return askedTerm < 0
+  return sentTerm < 0
     ? ['NO_LEADER', 'no leader was found in time']
     : ['TIMEOUT', 'the leader has not answered in time'];
 }
@@ -343,12 +357,12 @@ export function nextForwardingDeadline<Payload>(asked: ForwardingState<Payload>)
 /** The node that forwarded a request, and its id for that request. */
 export interface Requester {
   readonly from: NodeId;
-  readonly ask: number;
+  readonly forwardId: number;
 }
 
 /** A response that a leader has sent. */
 interface CachedResponse<Response> extends Requester {
-  readonly answer: Response;
+  readonly response: Response;
 }
 
 /**
@@ -358,13 +372,13 @@ interface CachedResponse<Response> extends Requester {
  */
 export interface ResponseCache<Response> {
   readonly term: number;
-  readonly given: readonly CachedResponse<Response>[];
+  readonly entries: readonly CachedResponse<Response>[];
 }
 
 const MAX_CACHED_RESPONSES = 64;
 
 /** The empty response cache. */
-export const EMPTY_RESPONSE_CACHE = { term: -1, given: [] } as const;
+export const EMPTY_RESPONSE_CACHE = { term: -1, entries: [] } as const;
 
 /** Adds a response sent in `term` to the cache. */
 export function withCachedResponse<Response>(
@@ -372,8 +386,8 @@ export function withCachedResponse<Response>(
   term: number,
   entry: CachedResponse<Response>,
 ): ResponseCache<Response> {
-  const before = cache.term === term ? cache.given : [];
-  return { term, given: [...before.slice(before.length < MAX_CACHED_RESPONSES ? 0 : 1), entry] };
+  const before = cache.term === term ? cache.entries : [];
+  return { term, entries: [...before.slice(before.length < MAX_CACHED_RESPONSES ? 0 : 1), entry] };
 }
 
 /** Returns the response that was cached for this request in `term`, if there is one. */
@@ -384,5 +398,5 @@ export function cachedResponse<Response>(
   ask: number,
 ): Response | undefined {
   if (cache.term !== term) return undefined;
-  return cache.given.find((each) => each.from === from && each.ask === ask)?.answer;
+  return cache.entries.find((each) => each.from === from && each.forwardId === ask)?.response;
 }

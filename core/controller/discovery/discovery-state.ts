@@ -19,9 +19,9 @@ export interface DiscoveryState {
   /** The table of discovered nodes, sorted by node id. It always includes the seeds. */
   readonly known: readonly DiscoveredNode[];
   /** Rounds of hellos since the search began. */
-  readonly sweeps: number;
+  readonly rounds: number;
   /** The next backoff delay. */
-  readonly wait: Micros;
+  readonly backoff: Micros;
   /** Whether a member is searching because it has no leader. An uninitialized node always searches. */
   readonly repairing: boolean;
 }

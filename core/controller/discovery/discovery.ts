@@ -28,7 +28,7 @@ export function startDiscovery(context: DiscoveryContext, out: DiscoveryOutbox):
     .sort((a, b) => a - b)
     .map((node): DiscoveredNode => ({ node, contact: null, missed: 0, refused: null }));
   const repairing = context.self.cluster !== 0;
-  return search({ known, sweeps: 0, wait: context.settings.retry.min, repairing }, context, out);
+  return search({ known, rounds: 0, backoff: context.settings.retry.min, repairing }, context, out);
 }
 
 /**
@@ -59,7 +59,7 @@ export function restartSearch(
   context: DiscoveryContext,
   out: DiscoveryOutbox,
 ): DiscoveryState {
-  let fresh: DiscoveryState = { ...state, sweeps: 0, wait: context.settings.retry.min, repairing: true };
+  let fresh: DiscoveryState = { ...state, rounds: 0, backoff: context.settings.retry.min, repairing: true };
   for (const member of members) fresh = withMember(fresh, member, context);
   return search(fresh, context, out);
 }
@@ -160,7 +160,7 @@ function resetBackoff(
 ): DiscoveryState {
   const { min, max } = context.settings.retry;
   out.discoverAfter(min, Math.max(min, Math.min(2 * min, max)));
-  return { ...state, wait: min };
+  return { ...state, backoff: min };
 }
 
 /** Handles hints: sends a hello to each new node at once. */
@@ -177,7 +177,7 @@ function onHints(
   let first = '';
   for (let i = 0; i < hints.length; i += 1) {
     // The start rotates, so that each hint gets its turn when there are more than the table holds.
-    const hint = hints[(state.sweeps * HINTS_MAX + i) % hints.length];
+    const hint = hints[(state.rounds * HINTS_MAX + i) % hints.length];
     if (hint === undefined) continue;
     const error = hintError(hint, context);
     if (error === null) {
@@ -200,13 +200,13 @@ function search(state: DiscoveryState, context: DiscoveryContext, out: Discovery
   for (const { node } of known) out.send(node, helloOf(context));
   for (const service of settings.services) {
     out.send(service, registration(context));
-    if (state.sweeps > 0 || settings.seeds.length === 0) {
+    if (state.rounds > 0 || settings.seeds.length === 0) {
       out.send(service, { kind: 'lookup', deployment: settings.deployment });
     }
   }
-  const { wait, repairing } = state;
-  out.discoverAfter(wait, Math.max(wait, Math.min(2 * wait, settings.retry.max)));
-  return { known, sweeps: state.sweeps + 1, wait: Math.min(2 * wait, longestWait(context)), repairing };
+  const { backoff, repairing } = state;
+  out.discoverAfter(backoff, Math.max(backoff, Math.min(2 * backoff, settings.retry.max)));
+  return { known, rounds: state.rounds + 1, backoff: Math.min(2 * backoff, longestWait(context)), repairing };
 }
 
 /** Whether this node is currently searching for peers. */

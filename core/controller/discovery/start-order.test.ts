@@ -72,12 +72,12 @@ describe('nodes that start in any order (S0.5, forms)', () => {
         // From now on, every lookup result includes all real nodes, besides any false hints.
         truthful = true;
         const done = (): boolean => {
-          const charter = deployment.witness.chosenConfigurations()[0];
+          const charter = deployment.checker.chosenConfigurations()[0];
           if (charter === undefined) return false;
           return deployment.members.every(
             ({ cluster, joined, running }) =>
               running !== null &&
-              !isUndecided(running.founding) &&
+              !isUndecided(running.bootstrap) &&
               (cluster === charter.cluster || joined.some((contact) => contact.cluster === charter.cluster)),
           );
         };
@@ -103,7 +103,7 @@ describe('nodes that start in any order (S0.5, forms)', () => {
       .start(0)
       .start(1)
       .advance(3600 * SECOND);
-    expect(deployment.witness.chosenConfigurations()).toEqual([]);
+    expect(deployment.checker.chosenConfigurations()).toEqual([]);
     deployment.start(2).advance(30 * SECOND);
     expect(deployment.members.map(({ cluster }) => cluster !== 0)).toEqual([true, true, true]);
   });
@@ -123,7 +123,7 @@ describe('nodes that start in any order (S0.5, forms)', () => {
       const others = deployment.members.filter(({ id }) => id !== knew);
       if (others.every(({ joined, cluster }) => joined.length > 0 && cluster === 0)) waited += 1;
       deployment.stop(knew).loses = () => false;
-      const charter = deployment.witness.chosenConfigurations()[0];
+      const charter = deployment.checker.chosenConfigurations()[0];
       const founder = others.find(({ id }) => charter?.founders.some(({ node }) => node === id));
       expect(deployment.advance(300 * SECOND, () => founder?.cluster === charter?.cluster)).toBe(true);
     }

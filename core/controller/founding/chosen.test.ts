@@ -23,7 +23,7 @@ describe('the chosen initial configuration', () => {
     network.fire(0);
     expect(network.inFlight.map(({ to }) => to)).toEqual([2]);
     network.deliverAll();
-    expect(network.node(0).disk.founding?.untold).toEqual([]);
+    expect(network.node(0).disk.bootstrap?.untold).toEqual([]);
     network.fire(0);
     expect(network.inFlight).toEqual([]);
     expect(network.node(0).timerDue).toBe(Infinity);
@@ -35,11 +35,11 @@ describe('the chosen initial configuration', () => {
     network.deliver(network.inFlight.findIndex(({ to }) => to === 1));
     expect(network.inFlight.filter(({ from }) => from === 1)).toEqual([]);
     network.crash(1).start(1);
-    expect(network.node(1).disk.founding?.decided).toBe(null);
+    expect(network.node(1).disk.bootstrap?.decided).toBe(null);
     network.fire(0).deliver(network.inFlight.findIndex(({ to }) => to === 1));
     network.syncAll();
     expect(network.inFlight.filter(({ from }) => from === 1).length).toBe(1);
-    expect(network.node(1).disk.founding?.decided).not.toBe(null);
+    expect(network.node(1).disk.bootstrap?.decided).not.toBe(null);
   });
 
   it('is announced again from disk after a crash', () => {
@@ -53,18 +53,18 @@ describe('the chosen initial configuration', () => {
 
   it('is applied after a crash that happened before the Raft state was initialized', () => {
     const network = new BootstrapNetwork(1, 1).start(0).fire(0);
-    while ((network.node(0).disk.founding?.decided ?? null) === null) network.sync(0);
+    while ((network.node(0).disk.bootstrap?.decided ?? null) === null) network.sync(0);
     network.crash(0);
     expect(network.node(0).disk.cluster).toBe(0);
     network.start(0).syncAll();
     expect(network.node(0).disk.cluster).toBe(network.node(0).incarnation);
-    expect(network.witness.founders.size).toBe(1);
+    expect(network.checker.initialized.size).toBe(1);
   });
 
   it('is not resent forever to an initial member whose disk was lost', () => {
     const network = untold();
     network.wipe(1).start(1).fire(0).deliverAll();
-    expect(network.node(0).disk.founding?.untold).toEqual([]);
+    expect(network.node(0).disk.bootstrap?.untold).toEqual([]);
     expect(network.node(1).cluster).toBe(0);
   });
 
@@ -76,7 +76,7 @@ describe('the chosen initial configuration', () => {
 
   it('is sent to an uninitialized node that has promised, which may then join and pass it on', () => {
     const network = untold(3, 2);
-    const charter = network.node(0).disk.founding?.decided;
+    const charter = network.node(0).disk.bootstrap?.decided;
     const promised = network.node(2);
     expect(promised.state !== null && isUndecided(promised.state)).toBe(true);
     network.introduce(2, 0).introduce(0, 2).deliverAll();
@@ -92,7 +92,7 @@ describe('the chosen initial configuration', () => {
     network.fire(2).syncAll();
     network.inFlight = network.inFlight.filter(({ to }) => to === 0);
     network.deliverAll();
-    const charter = network.node(0).disk.founding?.decided;
+    const charter = network.node(0).disk.bootstrap?.decided;
     expect(charter?.founders.map(({ node }) => node)).toEqual([0, 1]);
     expect(network.node(2).joined).toEqual([charter]);
     expect(network.node(2).cluster).toBe(0);

@@ -105,5 +105,5 @@ export function decided(
   out.saveBootstrap(durable);
   out.note({ kind: 'founding-chosen', charter });
   applyDecision(charter, context, out);
-  return { ...state, durable, attempt: null, wait: context.settings.retry.min };
+  return { ...state, durable, attempt: null, backoff: context.settings.retry.min };
 }

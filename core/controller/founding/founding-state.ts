@@ -36,13 +36,13 @@ export interface PaxosAttempt {
   /** The acceptors that have promised, including this node, without duplicates. */
   readonly promised: readonly InitialMember[];
   /** The accepted proposal with the highest ballot among the promises. */
-  readonly reported: Acceptance | null;
+  readonly highestAccepted: Acceptance | null;
   /** The proposed value, once a quorum has promised; null before. */
-  readonly charter: InitialConfiguration | null;
+  readonly proposal: InitialConfiguration | null;
   /** The acceptors that have accepted the proposed value. */
   readonly accepted: readonly NodeId[];
   /** Whether an acceptor has promised a higher ballot, so that the next attempt needs a new one. */
-  readonly outbid: boolean;
+  readonly rejected: boolean;
 }
 
 /** A node's bootstrap state. */
@@ -52,7 +52,7 @@ export interface BootstrapState {
   /** The highest ballot round that this node has seen. */
   readonly highestRound: number;
   /** The next backoff delay; grows while there is no progress. */
-  readonly wait: Micros;
+  readonly backoff: Micros;
   /** Whether the bootstrap timer is set. */
   readonly armed: boolean;
   /** Whether there were enough contacts to bootstrap at the last check. */
@@ -64,8 +64,8 @@ const SPREAD = 3;
 
 /** Sets the timer to a random delay in the current backoff range, which is capped by the settings. */
 export function armBootstrapTimer(state: BootstrapState, out: BootstrapOutbox): BootstrapState {
-  out.bootstrapAfter(state.wait, SPREAD * state.wait);
-  return state.armed ? state : withWait(state, state.wait, true);
+  out.bootstrapAfter(state.backoff, SPREAD * state.backoff);
+  return state.armed ? state : withWait(state, state.backoff, true);
 }
 
 /** Sets the timer and doubles the next delay, up to the cap in the settings. */
@@ -76,16 +76,20 @@ export function backOff(
 ): BootstrapState {
   const armedState = armBootstrapTimer(state, out);
   const { min, max } = context.settings.retry;
-  return withWait(armedState, Math.min(2 * armedState.wait, Math.max(min, Math.floor(max / SPREAD))), true);
+  return withWait(
+    armedState,
+    Math.min(2 * armedState.backoff, Math.max(min, Math.floor(max / SPREAD))),
+    true,
+  );
 }
 
 /** Resets the backoff after progress. */
 export function resetBackoff(state: BootstrapState, context: BootstrapContext): BootstrapState {
   const shortest = context.settings.retry.min;
-  return state.wait === shortest ? state : withWait(state, shortest, state.armed);
+  return state.backoff === shortest ? state : withWait(state, shortest, state.armed);
 }
 
 /** Returns a copy of the bootstrap state with a new backoff delay and timer flag. */
-export function withWait(state: BootstrapState, wait: Micros, armed: boolean): BootstrapState {
-  return { ...state, wait, armed };
+export function withWait(state: BootstrapState, backoff: Micros, armed: boolean): BootstrapState {
+  return { ...state, backoff, armed };
 }

@@ -24,7 +24,7 @@ describe('cluster bootstrap (S0.5, one-cluster-id)', () => {
       fc.property(deployment, fc.integer(), ({ founders, nodes, wipes }, seed) => {
         const network = new BootstrapNetwork(nodes, founders, seed);
         runRandomSchedule(network, new SeededRandom(seed), 800, wipes);
-        chosen += network.witness.chosenConfigurations().length;
+        chosen += network.checker.chosenConfigurations().length;
       }),
       { numRuns: 4000, seed: 1 },
     );
@@ -42,7 +42,7 @@ describe('cluster bootstrap (S0.5, one-cluster-id)', () => {
           network.start(node.id);
         }
         const healed = network.now;
-        const formed = network.advance(120 * SECOND, 5, () => network.witness.founders.size === founders);
+        const formed = network.advance(120 * SECOND, 5, () => network.checker.initialized.size === founders);
         worst = Math.max(worst, network.now - healed);
         expect(formed).toBe(true);
       }),

@@ -33,7 +33,7 @@ export function startBootstrap(
     durable: persisted,
     attempt: null,
     highestRound: persisted.promised.round,
-    wait: min,
+    backoff: min,
     armed: false,
     ready: isReady(context),
   };
@@ -89,7 +89,7 @@ export function onBootstrapTimer(
   if (!ready) return backOff(checked, context, out);
   const { attempt } = checked;
   const next =
-    attempt === null || attempt.outbid
+    attempt === null || attempt.rejected
       ? startAttempt(checked, context, out)
       : resendRequests(checked, context, out);
   // An attempt that needs no other node has already been decided.

@@ -68,7 +68,7 @@ describe('an acceptor', () => {
     network.deliver(0);
     expect(network.inFlight).toEqual([]);
     network.sync(1);
-    expect(network.node(1).disk.founding?.promised).toEqual(ballotOf(network, 1, 0));
+    expect(network.node(1).disk.bootstrap?.promised).toEqual(ballotOf(network, 1, 0));
     expect(network.inFlight.map(({ message }) => message.kind)).toEqual(['founding-promise']);
   });
 
@@ -117,7 +117,7 @@ describe('an acceptor', () => {
     bar(network);
     expect(told(network, 0, prepare(network, 1, 0))).toEqual([]);
     expect(told(network, 0, accept(network, 1, 0))).toEqual([]);
-    expect(network.node(1).disk.founding).toBe(null);
+    expect(network.node(1).disk.bootstrap).toBe(null);
   });
 
   it.each([{ deployment: 'other' }, { expect: 2 }])(
@@ -151,7 +151,7 @@ describe('a proposer', () => {
     network.fire(0).sync(0);
     network.inFlight = network.inFlight.filter(({ to }) => to === 2);
     network.deliverAll();
-    expect(network.witness.chosenConfigurations()).toEqual([charterOf(network, 0, [0, 2])]);
+    expect(network.checker.chosenConfigurations()).toEqual([charterOf(network, 0, [0, 2])]);
   });
 
   it('counts a node only once, even if it promises again with a new disk', () => {
@@ -174,7 +174,7 @@ describe('a proposer', () => {
   it('counts no acceptance of an earlier ballot', () => {
     const network = three();
     network.fire(0).sync(0);
-    while (network.node(0).state?.attempt?.charter === null) network.syncAll().deliver(0);
+    while (network.node(0).state?.attempt?.proposal === null) network.syncAll().deliver(0);
     network.syncAll();
     const stale = network.inFlight.filter(({ message }) => message.kind === 'founding-accept');
     const earlier = ballotOf(network, 1, 0);
@@ -183,7 +183,7 @@ describe('a proposer', () => {
     const outbid = { kind: 'founding-outbid', ballot: earlier, promised: ballotOf(network, 4, 2) } as const;
     network.inFlight = [{ from: 2, to: 0, message: outbid, due: 0 }];
     network.deliver(0).fire(0);
-    while (network.node(0).state?.attempt?.charter === null) network.syncAll().deliver(0);
+    while (network.node(0).state?.attempt?.proposal === null) network.syncAll().deliver(0);
     network.syncAll();
     for (const from of [1, 2]) {
       const { incarnation } = network.node(from);
@@ -210,12 +210,12 @@ describe('a proposer', () => {
     const waits = [];
     for (let i = 0; i < 8; i += 1) {
       network.inFlight = [];
-      waits.push(network.fire(0).syncAll().node(0).state?.wait);
+      waits.push(network.fire(0).syncAll().node(0).state?.backoff);
     }
     // Jitter may triple a delay, which then equals the maximum that the settings allow.
     const third = Math.floor(8_000_000 / 3);
     expect(waits).toEqual([1_000_000, 2_000_000, third, third, third, third, third, third]);
-    expect(network.deliverAll().witness.chosenConfigurations().length).toBe(1);
+    expect(network.deliverAll().checker.chosenConfigurations().length).toBe(1);
   });
 
   it('never bootstraps with fewer than bootstrapExpect nodes, however long it waits', () => {

@@ -30,10 +30,10 @@ export function startAttempt(
   const attempt: PaxosAttempt = {
     ballot,
     promised: [self],
-    reported: promised.durable.accepted,
-    charter: null,
+    highestAccepted: promised.durable.accepted,
+    proposal: null,
     accepted: [],
-    outbid: false,
+    rejected: false,
   };
   const next = withAttempt(promised, attempt);
   const proposed = proposeIfPromised(next, attempt, context, out);
@@ -49,11 +49,11 @@ export function resendRequests(
   const { attempt } = state;
   if (attempt === null) return state;
   const { deployment, bootstrapExpect: expect } = context.settings;
-  const { ballot, charter } = attempt;
+  const { ballot, proposal } = attempt;
   for (const { node, incarnation: to } of context.contacts) {
-    if (charter !== null) {
+    if (proposal !== null) {
       if (attempt.accepted.includes(node)) continue;
-      out.send(node, { kind: 'founding-accept', to, deployment, expect, ballot, charter });
+      out.send(node, { kind: 'founding-accept', to, deployment, expect, ballot, charter: proposal });
     } else if (!attempt.promised.some((each) => each.node === node && each.incarnation === to)) {
       out.send(node, { kind: 'founding-prepare', to, deployment, expect, ballot });
     }
@@ -70,12 +70,12 @@ export function onPromise(
   out: BootstrapOutbox,
 ): BootstrapState {
   const { attempt } = state;
-  if (attempt === null || attempt.charter !== null || !mayParticipate(context)) return state;
+  if (attempt === null || attempt.proposal !== null || !mayParticipate(context)) return state;
   if (compareBallots(attempt.ballot, message.ballot) !== 0) return state;
   const { incarnation, address } = message;
   const others = attempt.promised.filter(({ node }) => node !== from);
   const promised: readonly InitialMember[] = [...others, { node: from, incarnation, address }];
-  const reported = higher(attempt.reported, message.accepted);
+  const reported = higher(attempt.highestAccepted, message.accepted);
   const next = { ...attempt, promised, reported, accepted: [] };
   return proposeIfPromised(resetBackoff(withAttempt(state, next), context), next, context, out);
 }
@@ -89,9 +89,9 @@ export function onAccepted(
   out: BootstrapOutbox,
 ): BootstrapState {
   const { attempt } = state;
-  if (attempt === null || attempt.charter === null || attempt.accepted.includes(from)) return state;
+  if (attempt === null || attempt.proposal === null || attempt.accepted.includes(from)) return state;
   if (compareBallots(attempt.ballot, message.ballot) !== 0) return state;
-  return countAcceptance(state, attempt, attempt.charter, from, context, out);
+  return countAcceptance(state, attempt, attempt.proposal, from, context, out);
 }
 
 /** Handles an acceptor's rejection by recording its higher ballot, which the next attempt must exceed. */
@@ -100,7 +100,7 @@ export function onBallotRejected(state: BootstrapState, message: BootstrapReject
   if (attempt === null || compareBallots(attempt.ballot, message.ballot) !== 0) return state;
 
   const highestRound = Math.max(state.highestRound, message.promised.round);
-  return { ...state, attempt: { ...attempt, outbid: true }, highestRound };
+  return { ...state, attempt: { ...attempt, rejected: true }, highestRound };
 }
 
 /**
@@ -113,10 +113,12 @@ function proposeIfPromised(
   context: BootstrapContext,
   out: BootstrapOutbox,
 ): BootstrapState {
-  const { ballot, promised, reported } = attempt;
+  const { ballot, promised, highestAccepted } = attempt;
   if (promised.length < context.settings.bootstrapExpect) return state;
   const charter =
-    reported === null ? initialConfigurationOf(promised, context.self.incarnation) : reported.charter;
+    highestAccepted === null
+      ? initialConfigurationOf(promised, context.self.incarnation)
+      : highestAccepted.charter;
   const durable: BootstrapDurable = {
     promised: state.durable.promised,
     accepted: { ballot, charter },
@@ -139,16 +141,16 @@ function proposeIfPromised(
 function countAcceptance(
   state: BootstrapState,
   attempt: PaxosAttempt,
-  charter: InitialConfiguration,
+  proposal: InitialConfiguration,
   node: NodeId,
   context: BootstrapContext,
   out: BootstrapOutbox,
 ): BootstrapState {
   const accepted = [...attempt.accepted, node];
-  const next = resetBackoff(withAttempt(state, { ...attempt, charter, accepted }), context);
+  const next = resetBackoff(withAttempt(state, { ...attempt, proposal, accepted }), context);
   return accepted.length < context.settings.bootstrapExpect
     ? next
-    : onQuorumAccepted(next, charter, context, out);
+    : onQuorumAccepted(next, proposal, context, out);
 }
 
 function initialConfigurationOf(promised: readonly InitialMember[], cluster: number): InitialConfiguration {

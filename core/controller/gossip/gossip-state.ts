@@ -118,11 +118,11 @@ export const GOSSIP_DEFAULTS: GossipSettings = {
 
 /** The gossip table's entry for one node. */
 export interface GossipEntry {
-  readonly rumour: GossipUpdate;
+  readonly update: GossipUpdate;
   /** The local time at which the node's SWIM state last changed. */
   readonly since: Micros;
   /** Number of messages that have carried this update. */
-  readonly told: number;
+  readonly transmissions: number;
 }
 
 /** A probe in progress. */
@@ -130,10 +130,10 @@ interface GossipProbe {
   readonly target: NodeId;
   readonly sequence: number;
   /** The local time at which the probe started. */
-  readonly begunAt: Micros;
+  readonly startedAt: Micros;
   /** Whether indirect probes have been requested. */
   readonly indirect: boolean;
-  readonly answered: boolean;
+  readonly acked: boolean;
 }
 
 /** A node's gossip state. Advisory only (requirement S0.7): no quorum, configuration or status depends on it. */
@@ -149,12 +149,12 @@ export interface GossipState {
    * The round-robin cursor for probes: the last probed node that is alive or suspect. `lastProbedLost` is the
    * same for dead or unknown nodes.
    */
-  readonly probed: NodeId;
-  readonly reached: NodeId;
+  readonly lastProbed: NodeId;
+  readonly lastProbedLost: NodeId;
   /**
    * The round-robin cursor for old updates: the last node whose update was piggybacked regardless of its age.
    */
-  readonly recited: NodeId;
+  readonly lastRotated: NodeId;
 }
 
 /** The controller state that gossip reads. */
@@ -190,19 +190,19 @@ export function withEntries(
   entries: readonly GossipEntry[],
 ): GossipState {
   if (own === state.own && entries === state.entries) return state;
-  const { probe, sequence, probed, reached, recited } = state;
-  return { own, entries, probe, sequence, probed, reached, recited };
+  const { probe, sequence, lastProbed, lastProbedLost, lastRotated } = state;
+  return { own, entries, probe, sequence, lastProbed, lastProbedLost, lastRotated };
 }
 
 /** Returns a copy of the gossip state with the current probe replaced. */
 export function withProbe(state: GossipState, probe: GossipProbe | null): GossipState {
-  const { own, entries, sequence, probed, reached, recited } = state;
-  return { own, entries, probe, sequence, probed, reached, recited };
+  const { own, entries, sequence, lastProbed, lastProbedLost, lastRotated } = state;
+  return { own, entries, probe, sequence, lastProbed, lastProbedLost, lastRotated };
 }
 
 /** Returns the gossip table's entry for a node, if there is one. */
 export function entryOf(state: GossipState, node: NodeId): GossipEntry | undefined {
-  for (const entry of state.entries) if (entry.rumour.node === node) return entry;
+  for (const entry of state.entries) if (entry.update.node === node) return entry;
   return undefined;
 }
 
@@ -222,8 +222,8 @@ export interface GossipContact extends Contact {
 
 /** The other known nodes with their addresses, sorted by node. These are contacts, not the membership. */
 export function gossipContacts(state: GossipState, now: Micros): readonly GossipContact[] {
-  return state.entries.map(({ rumour, since }) => {
-    const { node, address, incarnation, cluster, standing } = rumour;
+  return state.entries.map(({ update, since }) => {
+    const { node, address, incarnation, cluster, standing } = update;
     return { node, address, incarnation, cluster, standing, age: now - since };
   });
 }

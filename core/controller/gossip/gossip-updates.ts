@@ -56,18 +56,18 @@ export function setSwimState(
   context: GossipContext,
   out: GossipOutbox,
 ): GossipState {
-  const rumour = makeUpdate(entry.rumour, standing, entry.rumour.refutation);
-  out.note({ kind: 'gossip', node: rumour.node, standing });
-  return replaceEntry(state, { rumour, since: context.now, told: 0 });
+  const update = makeUpdate(entry.update, standing, entry.update.refutation);
+  out.note({ kind: 'gossip', node: update.node, standing });
+  return replaceEntry(state, { update, since: context.now, transmissions: 0 });
 }
 
 /** Removes nodes that have been dead for `forgetAfter` from the gossip table, except seeds. */
 export function forgetDead(state: GossipState, context: GossipContext, out: GossipOutbox): GossipState {
   const { settings, discovery, now } = context;
-  const entries = state.entries.filter(({ rumour, since }) => {
-    if (rumour.standing !== 'dead' || now - since < settings.forgetAfter) return true;
-    if (discovery.seeds.includes(rumour.node)) return true;
-    out.note({ kind: 'gossip', node: rumour.node, standing: 'forgotten' });
+  const entries = state.entries.filter(({ update, since }) => {
+    if (update.standing !== 'dead' || now - since < settings.forgetAfter) return true;
+    if (discovery.seeds.includes(update.node)) return true;
+    out.note({ kind: 'gossip', node: update.node, standing: 'forgotten' });
     return false;
   });
   return entries.length === state.entries.length ? state : withEntries(state, state.own, entries);
@@ -80,7 +80,7 @@ export function onIntroduction(
   context: GossipContext,
   out: GossipOutbox,
 ): GossipState {
-  if (state.entries.some(({ rumour }) => rumour.node === contact.node)) return state;
+  if (state.entries.some(({ update }) => update.node === contact.node)) return state;
   return onUpdates(state, [aliveUpdateOf(contact, 0)], context, out);
 }
 
@@ -98,17 +98,17 @@ function publish(state: GossipState, refutation: number, context: GossipContext)
 
 function applyUpdate(
   state: GossipState,
-  rumour: GossipUpdate,
+  update: GossipUpdate,
   context: GossipContext,
   out: GossipOutbox,
 ): GossipState {
-  const held = entryOf(state, rumour.node);
-  if (held === undefined ? rumour.standing === 'dead' : !overrides(rumour, held.rumour)) return state;
-  if (!isValidUpdate(rumour)) return state;
-  if (held === undefined) return addEntry(state, rumour, context, out);
-  const same = rumour.standing === held.rumour.standing;
-  if (!same) out.note({ kind: 'gossip', node: rumour.node, standing: rumour.standing });
-  return replaceEntry(state, { rumour, since: same ? held.since : context.now, told: 0 });
+  const held = entryOf(state, update.node);
+  if (held === undefined ? update.standing === 'dead' : !overrides(update, held.update)) return state;
+  if (!isValidUpdate(update)) return state;
+  if (held === undefined) return addEntry(state, update, context, out);
+  const same = update.standing === held.update.standing;
+  if (!same) out.note({ kind: 'gossip', node: update.node, standing: update.standing });
+  return replaceEntry(state, { update, since: same ? held.since : context.now, transmissions: 0 });
 }
 
 function addEntry(
@@ -120,7 +120,7 @@ function addEntry(
   let kept = state.entries;
   if (kept.length >= ENTRIES_MAX) {
     const seeds = context.discovery.seeds;
-    const dead = kept.find((each) => each.rumour.standing === 'dead' && !seeds.includes(each.rumour.node));
+    const dead = kept.find((each) => each.update.standing === 'dead' && !seeds.includes(each.update.node));
     if (dead === undefined) return state;
     kept = kept.filter((each) => each !== dead);
   }
@@ -129,12 +129,12 @@ function addEntry(
   return withEntries(
     state,
     state.own,
-    entries.sort((a, b) => a.rumour.node - b.rumour.node),
+    entries.sort((a, b) => a.update.node - b.update.node),
   );
 }
 
 function replaceEntry(state: GossipState, entry: GossipEntry): GossipState {
-  const index = state.entries.findIndex(({ rumour }) => rumour.node === entry.rumour.node);
+  const index = state.entries.findIndex(({ update }) => update.node === entry.update.node);
   return withEntries(state, state.own, state.entries.with(index, entry));
 }
 
@@ -171,44 +171,44 @@ const RETRANSMIT_MULTIPLIER = 4;
 export function selectUpdates(
   state: GossipState,
   to: NodeId,
-): { readonly state: GossipState; readonly rumours: readonly GossipUpdate[] } {
-  const rumours: GossipUpdate[] = [state.own];
+): { readonly state: GossipState; readonly updates: readonly GossipUpdate[] } {
+  const updates: GossipUpdate[] = [state.own];
   const held = entryOf(state, to);
-  if (held !== undefined) rumours.push(held.rumour);
+  if (held !== undefined) updates.push(held.update);
   const recent = recentEntries(state, held);
-  for (const { rumour } of recent) rumours.push(rumour);
-  let recited = state.recited;
+  for (const { update } of recent) updates.push(update);
+  let lastRotated = state.lastRotated;
   for (let i = 0; i < OLD_UPDATES_MAX; i += 1) {
-    const next = nextInRotation(state.entries, recited);
+    const next = nextInRotation(state.entries, lastRotated);
     if (next === null) break;
-    recited = next.rumour.node;
-    if (!rumours.includes(next.rumour)) rumours.push(next.rumour);
+    lastRotated = next.update.node;
+    if (!updates.includes(next.update)) updates.push(next.update);
   }
   const entries =
     recent.length === 0 ? state.entries : state.entries.map((each) => countTransmission(each, recent));
-  const { own, probe, sequence, probed, reached } = state;
-  return { state: { own, entries, probe, sequence, probed, reached, recited }, rumours };
+  const { own, probe, sequence, lastProbed, lastProbedLost } = state;
+  return { state: { own, entries, probe, sequence, lastProbed, lastProbedLost, lastRotated }, updates };
 }
 
 /** Returns the entries with recent updates that have been sent least often. */
 function recentEntries(state: GossipState, held: GossipEntry | undefined): readonly GossipEntry[] {
   const limit = RETRANSMIT_MULTIPLIER * clusterSizeDigits(state);
   const recent: GossipEntry[] = [];
-  for (const entry of state.entries) if (entry.told < limit && entry !== held) recent.push(entry);
+  for (const entry of state.entries) if (entry.transmissions < limit && entry !== held) recent.push(entry);
   return recent.length <= RECENT_UPDATES_MAX
     ? recent
-    : recent.sort((a, b) => a.told - b.told).slice(0, RECENT_UPDATES_MAX);
+    : recent.sort((a, b) => a.transmissions - b.transmissions).slice(0, RECENT_UPDATES_MAX);
 }
 
 /**
  * Returns the gossip entry that follows that of `node` in round-robin order, or null if there are no entries.
  */
 export function nextInRotation(entries: readonly GossipEntry[], node: NodeId): GossipEntry | null {
-  for (const entry of entries) if (entry.rumour.node > node) return entry;
+  for (const entry of entries) if (entry.update.node > node) return entry;
   return entries[0] ?? null;
 }
 
 function countTransmission(entry: GossipEntry, recent: readonly GossipEntry[]): GossipEntry {
   if (!recent.includes(entry)) return entry;
-  return { rumour: entry.rumour, since: entry.since, told: entry.told + 1 };
+  return { update: entry.update, since: entry.since, transmissions: entry.transmissions + 1 };
 }

@@ -106,10 +106,10 @@ describe('gossip (S0.2): nodes and their addresses', () => {
       const rumour = { ...network.node(2).self, standing: 'alive', refutation: 3 } as const;
       const ping = { kind: 'gossip-ping', deployment: 'test', sequence: 1, relay: null } as const;
       network.receive(0, 1, { ...ping, rumours: [rumour] });
-      const before = network.node(0).state?.entries[1]?.rumour;
+      const before = network.node(0).state?.entries[1]?.update;
       expect(before).toEqual(rumour);
       network.receive(0, 1, { ...ping, rumours: [{ ...rumour, ...part }] });
-      expect(network.node(0).state?.entries[1]?.rumour).toEqual(isBelieved ? { ...rumour, ...part } : rumour);
+      expect(network.node(0).state?.entries[1]?.update).toEqual(isBelieved ? { ...rumour, ...part } : rumour);
     },
   );
 

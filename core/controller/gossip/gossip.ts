@@ -33,9 +33,9 @@ export function startGossip(context: GossipContext, out: GossipOutbox): GossipSt
     entries: [],
     probe: null,
     sequence: 0,
-    probed: self.node,
-    reached: self.node,
-    recited: self.node,
+    lastProbed: self.node,
+    lastProbedLost: self.node,
+    lastRotated: self.node,
   };
 }
 
@@ -43,11 +43,11 @@ export function startGossip(context: GossipContext, out: GossipOutbox): GossipSt
 export function onGossipTimer(state: GossipState, context: GossipContext, out: GossipOutbox): GossipState {
   const { settings } = context;
   const { probe } = state;
-  if (probe !== null && !probe.indirect && !probe.answered) {
-    const { target, sequence, begunAt } = probe;
+  if (probe !== null && !probe.indirect && !probe.acked) {
+    const { target, sequence, startedAt } = probe;
     // An indirect probe takes twice as long: four delays of 200 ms do not fit into the rest of the interval.
     out.gossipAfter(settings.probeInterval, settings.probeInterval);
-    const next = withProbe(state, { target, sequence, begunAt, indirect: true, answered: false });
+    const next = withProbe(state, { target, sequence, startedAt, indirect: true, acked: false });
     return requestIndirectProbes(next, target, sequence, context, out);
   }
   const current = expireSuspects(describeSelf(endProbe(state, context, out), context), context, out);
@@ -82,14 +82,14 @@ function onAck(
 ): GossipState {
   if (relay !== null) return send('gossip-ack', state, relay.node, relay.sequence, null, context, out);
   const { probe } = state;
-  if (probe?.sequence !== sequence || probe.answered) return state;
-  const { target, begunAt, indirect } = probe;
+  if (probe?.sequence !== sequence || probe.acked) return state;
+  const { target, startedAt, indirect } = probe;
   if (!indirect) {
     // No indirect probe is needed: the timer for it fires when the next probe is due.
-    const rest = Math.max(0, begunAt + context.settings.probeInterval - context.now);
+    const rest = Math.max(0, startedAt + context.settings.probeInterval - context.now);
     out.gossipAfter(rest, rest);
   }
-  return withProbe(state, { target, sequence, begunAt, indirect, answered: true });
+  return withProbe(state, { target, sequence, startedAt, indirect, acked: true });
 }
 
 function onPingRequest(
@@ -109,7 +109,7 @@ function endProbe(state: GossipState, context: GossipContext, out: GossipOutbox)
   if (probe === null) return state;
   const entry = entryOf(state, probe.target);
   const next = withProbe(state, null);
-  return !probe.answered && entry?.rumour.standing === 'alive'
+  return !probe.acked && entry?.update.standing === 'alive'
     ? setSwimState(next, entry, 'suspect', context, out)
     : next;
 }
@@ -120,7 +120,7 @@ function expireSuspects(state: GossipState, context: GossipContext, out: GossipO
   const timeout = settings.suspicionIntervals * clusterSizeDigits(state) * settings.probeInterval;
   let next = state;
   for (const entry of state.entries) {
-    if (entry.rumour.standing !== 'suspect' || now - entry.since < timeout) continue;
+    if (entry.update.standing !== 'suspect' || now - entry.since < timeout) continue;
     next = setSwimState(next, entry, 'dead', context, out);
   }
   return next;
@@ -130,28 +130,28 @@ function expireSuspects(state: GossipState, context: GossipContext, out: GossipO
 function startProbe(state: GossipState, context: GossipContext, out: GossipOutbox): GossipState {
   const { settings } = context;
   const sequence = state.sequence + 1;
-  const present = state.entries.filter(({ rumour }) => rumour.standing !== 'dead');
+  const present = state.entries.filter(({ update }) => update.standing !== 'dead');
   const lost = lostNode(state, context);
-  const other = nextInRotation(present, state.probed);
+  const other = nextInRotation(present, state.lastProbed);
   const probesLost = lost !== null && (other === null || sequence % LOST_EVERY === 0);
-  const target = probesLost ? lost : (other?.rumour.node ?? null);
+  const target = probesLost ? lost : (other?.update.node ?? null);
   if (target === null) {
     out.gossipAfter(settings.probeInterval, settings.probeInterval);
     return state;
   }
   out.gossipAfter(settings.probeTimeout, settings.probeTimeout);
-  const { own, entries, probed, reached, recited } = state;
+  const { own, entries, lastProbed, lastProbedLost, lastRotated } = state;
   const probe = { target, sequence, begunAt: context.now, indirect: false, answered: false };
   const next = probesLost
-    ? { own, entries, probe, sequence, probed, reached: target, recited }
-    : { own, entries, probe, sequence, probed: target, reached, recited };
+    ? { own, entries, probe, sequence, probed: lastProbed, reached: target, recited: lastRotated }
+    : { own, entries, probe, sequence, probed: target, reached: lastProbedLost, recited: lastRotated };
   return send('gossip-ping', next, target, sequence, null, context, out);
 }
 
 /** The next node, round-robin, among the dead ones and the seeds and members without an entry. */
 function lostNode(state: GossipState, context: GossipContext): NodeId | null {
   const lost: NodeId[] = [];
-  for (const { rumour } of state.entries) if (rumour.standing === 'dead') lost.push(rumour.node);
+  for (const { update } of state.entries) if (update.standing === 'dead') lost.push(update.node);
   for (const seed of context.discovery.seeds) {
     if (seed !== context.self.node && entryOf(state, seed) === undefined) lost.push(seed);
   }
@@ -159,7 +159,7 @@ function lostNode(state: GossipState, context: GossipContext): NodeId | null {
     if (id !== context.self.node && !lost.includes(id) && entryOf(state, id) === undefined) lost.push(id);
   }
   lost.sort((a, b) => a - b);
-  return lost.find((node) => node > state.reached) ?? lost[0] ?? null;
+  return lost.find((node) => node > state.lastProbedLost) ?? lost[0] ?? null;
 }
 
 /** Sends a ping-req to the next few alive nodes after the target. */
@@ -170,20 +170,20 @@ function requestIndirectProbes(
   context: GossipContext,
   out: GossipOutbox,
 ): GossipState {
-  const helpers = state.entries.filter(({ rumour }) => rumour.standing === 'alive' && rumour.node !== target);
-  const first = helpers.findIndex(({ rumour }) => rumour.node > target);
+  const helpers = state.entries.filter(({ update }) => update.standing === 'alive' && update.node !== target);
+  const first = helpers.findIndex(({ update }) => update.node > target);
   const ring = first < 0 ? helpers : [...helpers.slice(first), ...helpers.slice(0, first)];
   let next = state;
-  for (const { rumour } of ring.slice(0, context.settings.indirectProbes)) {
+  for (const { update } of ring.slice(0, context.settings.indirectProbes)) {
     const { deployment } = context.discovery;
-    const selected = selectUpdates(next, rumour.node);
+    const selected = selectUpdates(next, update.node);
     next = selected.state;
-    out.send(rumour.node, {
+    out.send(update.node, {
       kind: 'gossip-ping-request',
       deployment,
       sequence,
       target,
-      rumours: selected.rumours,
+      rumours: selected.updates,
     });
   }
   return next;
@@ -198,8 +198,8 @@ function send(
   context: GossipContext,
   out: GossipOutbox,
 ): GossipState {
-  const { state: next, rumours } = selectUpdates(state, to);
+  const { state: next, updates } = selectUpdates(state, to);
   const { deployment } = context.discovery;
-  out.send(to, { kind, deployment, sequence, relay, rumours });
+  out.send(to, { kind, deployment, sequence, relay, rumours: updates });
   return next;
 }

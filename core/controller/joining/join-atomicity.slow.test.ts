@@ -38,7 +38,7 @@ describe('S2.5: joins under loss, duplication, reordering, leader changes and cr
         for (const each of actions) act(net, each);
         recover(net);
         expect(unfinished(net)).toBeNull();
-        const seen = net.watch.exercised;
+        const seen = net.checker.exercised;
         exercised.adds += seen.adds;
         exercised.joined += seen.joined;
         exercised.refused += seen.refused;

@@ -39,7 +39,7 @@ describe('S2.5: interrupted joins', () => {
       net.advance(100_000);
       for (let count = net.flights.length; count > 0; count -= 1) net.deliver(0);
     }
-    expect(net.watch.questions.get(request)?.outcome).toBeNull();
+    expect(net.checker.requests.get(request)?.outcome).toBeNull();
     net.crash(1);
     net.elect(cluster, 0);
     expect(net.leaderOf(cluster)?.id).toBe(2);
@@ -47,7 +47,7 @@ describe('S2.5: interrupted joins', () => {
     net.restart(0);
     runWithoutFaults(net, 3);
     expect(suffrageOf(net, 3)).toBe('voter');
-    expect(net.watch.questions.get(request)?.outcome?.kind).not.toBe('refused');
+    expect(net.checker.requests.get(request)?.outcome?.kind).not.toBe('refused');
   });
 
   it('a new leader finishes the join whose entry it finds committed', () => {
@@ -94,11 +94,11 @@ describe('S2.5: interrupted joins', () => {
       for (const kind of ['join-ask', 'join-redirect', 'join-check', 'join-finding']) deliverOnly(net, kind);
     }
     deliverOnly(net, 'join-reserve');
-    const held = net.node(3).slice?.reservation;
+    const held = net.node(3).durable?.reservation;
     expect(held).not.toBeNull();
     if (late !== undefined) net.flights.push(late);
     deliverOnly(net, 'join-reserve');
-    expect(net.node(3).slice?.reservation).toEqual(held);
+    expect(net.node(3).durable?.reservation).toEqual(held);
   });
 
   it('a response from an earlier join is ignored by the current join', () => {
@@ -136,7 +136,7 @@ describe('S2.5: interrupted joins', () => {
       for (let count = net.flights.length; count > 0; count -= 1) net.deliver(0);
     }
     expect(audit(net)).toHaveLength(5);
-    expect(net.watch.questions.get(request)?.outcome).toBeNull();
+    expect(net.checker.requests.get(request)?.outcome).toBeNull();
     expect(labelOf(outcomeOf(net, other))).toBe('JOIN_IN_PROGRESS');
     runWithoutFaults(net, 5);
     expect(labelOf(outcomeOf(net, request))).toBe('repeated');
@@ -155,10 +155,10 @@ describe('S2.5: interrupted joins', () => {
     net.isolated.clear();
     if (late !== undefined) net.flights.push(late);
     deliverOnly(net, 'join-reserve');
-    expect(net.node(3).slice?.reservation).not.toBeNull();
+    expect(net.node(3).durable?.reservation).not.toBeNull();
     deliverOnly(net, 'join-reserved');
     deliverOnly(net, 'join-release');
-    expect(net.node(3).slice?.reservation).toBeNull();
+    expect(net.node(3).durable?.reservation).toBeNull();
   });
 
   it('an expired reservation does not bind its node, even before the node has noticed', () => {
@@ -167,7 +167,7 @@ describe('S2.5: interrupted joins', () => {
       net.requestJoin(1, 3, 'learner');
       untilReserved(net);
       replicateAll(net);
-      const expiresAt = net.node(3).slice?.reservation?.expiresAt ?? NaN;
+      const expiresAt = net.node(3).durable?.reservation?.expiresAt ?? NaN;
       // The node is paused in the meantime, so none of its timers fire.
       net.now = expiresAt + late;
       deliverOnly(net, 'join-bind');
@@ -185,7 +185,7 @@ describe('S2.5: interrupted joins', () => {
     const net = oneCluster();
     net.requestJoin(1, 3, 'learner');
     untilReserved(net);
-    const held = net.node(3).slice?.reservation;
+    const held = net.node(3).durable?.reservation;
     const ticket = held?.ticket ?? NaN;
     const release = (cluster: number, which: number): void => {
       net.flights.push({ from: 0, to: 3, message: { kind: 'join-release', cluster, ticket: which } });
@@ -194,9 +194,9 @@ describe('S2.5: interrupted joins', () => {
     release(7001, ticket + 1);
     release(7002, ticket);
     expect(held).not.toBeNull();
-    expect(net.node(3).slice?.reservation).toEqual(held);
+    expect(net.node(3).durable?.reservation).toEqual(held);
     release(7001, ticket);
-    expect(net.node(3).slice?.reservation).toBeNull();
+    expect(net.node(3).durable?.reservation).toBeNull();
   });
 
   it('a lost response is sent again', () => {
@@ -208,7 +208,7 @@ describe('S2.5: interrupted joins', () => {
     net.flights.length = 0;
     runWithoutFaults(net, 3);
     expect(labelOf(outcomeOf(net, request))).toBe('joined');
-    expect(net.watch.exercised.givenUp).toBe(0);
+    expect(net.checker.exercised.givenUp).toBe(0);
   });
 
   it('the outcome is unknown for an unresponsive member, because the same request may have added it', () => {
@@ -252,7 +252,7 @@ describe('S2.5: interrupted joins', () => {
   it('a removed node that has voted stays initialized until its disk is wiped', () => {
     const net = oneCluster();
     join(net, 1, 3);
-    expect(net.node(3).slice?.voted).toBe(true);
+    expect(net.node(3).durable?.voted).toBe(true);
     net.remove(net.cluster(0), 3);
     runWithoutFaults(net, 3);
     expect(net.node(3).raft?.removed).toBe(true);
@@ -270,7 +270,7 @@ describe('S2.5: interrupted joins', () => {
       net.advance(100_000);
     }
     expect(net.node(3).raft).not.toBeNull();
-    expect(net.watch.questions.get(request)?.outcome).toBeNull();
+    expect(net.checker.requests.get(request)?.outcome).toBeNull();
     net.replicate(net.cluster(0), 1);
     expect(labelOf(outcomeOf(net, request))).toBe('joined');
   });

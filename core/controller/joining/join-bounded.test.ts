@@ -7,7 +7,7 @@ describe('S2.7: a join request gets a response in bounded time', () => {
     const net = new JoinNetwork([[0, 1, 2]], 4);
     const request = net.requestJoin(1, 3, 'voter');
     net.advance(5_999_999);
-    expect(net.watch.questions.get(request)?.outcome).toBeNull();
+    expect(net.checker.requests.get(request)?.outcome).toBeNull();
     net.advance(1);
     expect(labelOf(outcomeOf(net, request))).toBe('NO_LEADER');
   });
@@ -57,6 +57,6 @@ describe('S2.7: a join request gets a response in bounded time', () => {
     }
     expect(labelOf(outcomeOf(net, request))).toBe('CHANGE_IN_PROGRESS');
     for (let count = net.flights.length; count > 0; count -= 1) net.deliver(0);
-    expect(net.node(3).slice?.reservation).toBeNull();
+    expect(net.node(3).durable?.reservation).toBeNull();
   });
 });

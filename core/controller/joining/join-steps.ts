@@ -22,7 +22,7 @@ import type { JoinJob, LeaderJoinState } from './leading.ts';
 
 /** Sends or resends the request for the current step of a join. */
 export function runStep(job: JoinJob, context: JoinContext, out: JoinOutbox): void {
-  const { node, suffrage } = job.question;
+  const { node, suffrage } = job.params;
   if (node === context.self) return;
   const cluster = context.cluster;
   switch (job.step) {
@@ -67,10 +67,10 @@ export function onCheckResponse(
   out: JoinOutbox,
 ): LeaderJoinState {
   const job = leading.job;
-  if (job === null || job.join !== join || job.question.node !== from || job.step !== finding.layer) {
+  if (job === null || job.join !== join || job.params.node !== from || job.step !== finding.layer) {
     return leading;
   }
-  const verdict = validateLayer(finding, job.question, context);
+  const verdict = validateLayer(finding, job.params, context);
   switch (verdict.kind) {
     case 'refused':
       return refuseJob(leading, job, verdict.refusal, context, tell, out);
@@ -100,7 +100,7 @@ export function onReserved(
   const { join, ticket, cluster } = message;
   if (cluster !== context.cluster) return leading;
   const job = leading.job;
-  const current = job !== null && job.join === join && job.question.node === from;
+  const current = job !== null && job.join === join && job.params.node === from;
   if (current && job.step === 'reservation') {
     return startStep(leading, job, 'entry', ticket, `reserved, ticket ${ticket}`, context, out);
   }
@@ -121,7 +121,7 @@ export function onNotReserved(
   out: JoinOutbox,
 ): LeaderJoinState {
   const job = leading.job;
-  if (job === null || job.join !== message.join || job.question.node !== from || job.step !== 'reservation') {
+  if (job === null || job.join !== message.join || job.params.node !== from || job.step !== 'reservation') {
     return leading;
   }
   return refuseJob(leading, job, reservationRefusalOf(message.why), context, tell, out);
@@ -249,7 +249,7 @@ export function advanceJob(
 ): LeaderJoinState {
   const job = leading.job;
   if (job === null || job.ticket < 0) return leading;
-  const { node } = job.question;
+  const { node } = job.params;
   const member = memberOf(context.committed, node);
   const present = member !== undefined && member.incarnation === job.ticket;
   if (job.step === 'entry' && present) {
@@ -297,11 +297,11 @@ function refuseJob(
   tell: SendOutcome,
   out: JoinOutbox,
 ): LeaderJoinState {
-  const why = isMemberAlready(job.question, context) ? unknownIfSilent(reason) : reason;
+  const why = isMemberAlready(job.params, context) ? unknownIfSilent(reason) : reason;
   const outcome = why.code === 'TIMEOUT' ? 'unknown' : 'refused';
   out.note(auditNote(context, job, outcome, why.found, why.remedy));
   if (job.ticket >= 0 && outcome === 'refused') {
-    out.send(job.question.node, { kind: 'join-release', cluster: context.cluster, ticket: job.ticket });
+    out.send(job.params.node, { kind: 'join-release', cluster: context.cluster, ticket: job.ticket });
   }
   return endJob(leading, job, { kind: 'refused', refusal: why }, context, tell, out);
 }
@@ -330,8 +330,8 @@ export function endJob(
   tell: SendOutcome,
   out: JoinOutbox,
 ): LeaderJoinState {
-  out.note(endNote(context, job.join, job.question.node, outcome));
-  return respondToRequesters(withJob(leading, null), job.askers, outcome, context, tell);
+  out.note(endNote(context, job.join, job.params.node, outcome));
+  return respondToRequesters(withJob(leading, null), job.requesters, outcome, context, tell);
 }
 
 /** Sends the outcome to the requesters, and caches it for duplicate requests. */
@@ -342,16 +342,16 @@ export function respondToRequesters(
   context: JoinContext,
   tell: SendOutcome,
 ): LeaderJoinState {
-  let answers = leading.answers;
+  let responses = leading.responses;
   for (const asker of askers) {
-    answers = withCachedResponse(answers, context.term, {
+    responses = withCachedResponse(responses, context.term, {
       from: asker.from,
-      ask: asker.ask,
-      answer: outcome,
+      forwardId: asker.forwardId,
+      response: outcome,
     });
     tell(asker, outcome);
   }
-  return { ...leading, answers };
+  return { ...leading, responses };
 }
 
 /** The audit record of the job's current step (requirement S2.6). */
@@ -366,7 +366,7 @@ function auditNote(
     kind: 'join-audit',
     cluster: context.cluster,
     join: job.join,
-    node: job.question.node,
+    node: job.params.node,
     layer: job.step,
     outcome,
     found,

@@ -70,7 +70,7 @@ describe('S2.1 to S2.4: the layers of validation, in their order', () => {
       net.node(3).traits = traits;
       expect(labelOf(join(net, 1, 3))).toBe('TOPOLOGY_CONFLICT');
       expect(audit(net).at(-1)).toContain(`consistency refused: ${found}`);
-      expect(net.node(3).slice?.reservation ?? null).toBeNull();
+      expect(net.node(3).durable?.reservation ?? null).toBeNull();
     });
   }
 

@@ -56,12 +56,12 @@ import { onJoinRequestAtLeader } from './start-join.ts';
  * node again.
  */
 export function startJoining(disk: JoinDurable | null, context: JoinContext, out: JoinOutbox): JoiningState {
-  const slice = disk ?? blankJoinDurable(context.startIncarnation);
-  if (slice.cluster !== 0 && context.incarnation !== slice.ticket)
-    out.bind(slice.cluster, slice.ticket, slice);
-  const standingAt = context.now + context.settings.standingInterval;
+  const durable = disk ?? blankJoinDurable(context.startIncarnation);
+  if (durable.cluster !== 0 && context.incarnation !== durable.ticket)
+    out.bind(durable.cluster, durable.ticket, durable);
+  const nextQueryAt = context.now + context.settings.standingInterval;
   return armTimer(
-    makeState(NO_FORWARDED_REQUESTS, NOT_LEADING, { slice, standingAt }, Infinity),
+    makeState(NO_FORWARDED_REQUESTS, NOT_LEADING, { durable, nextQueryAt }, Infinity),
     context,
     out,
   );
@@ -83,14 +83,14 @@ export function onJoinRequest(
   const address = context.settings.parseAddress(request.address);
   if (address === null) return refuse(refusal('INVALID_ADDRESS', `'${request.address}' is no address`));
   const question: JoinParams = { node: request.node, address, suffrage: request.suffrage };
-  const asked = withRequest(state.asked, id, request.tag, question, context.settings, context);
+  const asked = withRequest(state.forwarding, id, request.tag, question, context.settings, context);
   if (asked === null) return refuse(refusal('JOIN_IN_PROGRESS', 'too many requests wait here'));
   return runDueWork(withForwarding(state, asked), context, out);
 }
 
 /** Handles the join timer by running the retries and timeouts that are due. */
 export function onJoinTimer(state: JoiningState, context: JoinContext, out: JoinOutbox): JoiningState {
-  return runDueWork(makeState(state.asked, state.leading, state.target, Infinity), context, out);
+  return runDueWork(makeState(state.forwarding, state.leading, state.target, Infinity), context, out);
 }
 
 /**
@@ -136,32 +136,35 @@ function dispatchMessage(
   context: JoinContext,
   out: JoinOutbox,
 ): JoiningState {
-  const { asked, leading, target, wakeAt } = state;
+  const { forwarding, leading, target, wakeAt } = state;
   switch (message.kind) {
     case 'join-ask':
       return onForwardedRequest(state, from, message, context, out);
     case 'join-redirect':
-      return makeState(onRedirect(asked, message, context.now), leading, target, wakeAt);
+      return makeState(onRedirect(forwarding, message, context.now), leading, target, wakeAt);
     case 'join-done':
-      return withForwarding(state, onDone(asked, message.ask, message.index, message.repeated, context, out));
+      return withForwarding(
+        state,
+        onDone(forwarding, message.ask, message.index, message.repeated, context, out),
+      );
     case 'join-refused':
-      return withForwarding(state, onRefused(asked, message.ask, message.term, message.refusal, out));
+      return withForwarding(state, onRefused(forwarding, message.ask, message.term, message.refusal, out));
     case 'join-check': {
-      const finding = checkDataOf(message.layer, target.slice, context);
-      out.send(from, { kind: 'join-finding', join: message.join, finding, disk: target.slice.incarnation });
+      const finding = checkDataOf(message.layer, target.durable, context);
+      out.send(from, { kind: 'join-finding', join: message.join, finding, disk: target.durable.incarnation });
       return state;
     }
     case 'join-reserve':
-      return makeState(asked, leading, onReserve(target, from, message, context, out), wakeAt);
+      return makeState(forwarding, leading, onReserve(target, from, message, context, out), wakeAt);
     case 'join-release':
-      return makeState(asked, leading, onRelease(target, message, out), wakeAt);
+      return makeState(forwarding, leading, onRelease(target, message, out), wakeAt);
     case 'join-bind':
-      return makeState(asked, leading, onBind(target, from, message, context, out), wakeAt);
+      return makeState(forwarding, leading, onBind(target, from, message, context, out), wakeAt);
     case 'join-standing':
       onMembershipQuery(from, message, context, out);
       return state;
     case 'join-removed':
-      return makeState(asked, leading, onRemoved(target, message.cluster, message.ticket, out), wakeAt);
+      return makeState(forwarding, leading, onRemoved(target, message.cluster, message.ticket, out), wakeAt);
     case 'join-finding':
     case 'join-reserved':
     case 'join-not-reserved':
@@ -181,13 +184,13 @@ function onForwardedRequest(
   context: JoinContext,
   out: JoinOutbox,
 ): JoiningState {
-  const { ask, question } = message;
+  const { ask: forwardId, question } = message;
   if (!context.leads || message.term !== context.term) {
-    out.send(from, redirect('join-redirect', ask, context));
+    out.send(from, redirect('join-redirect', forwardId, context));
     return state;
   }
   return asLeader(state, context, out, (tell) =>
-    onJoinRequestAtLeader(state.leading, { from, ask }, question, context, tell, out),
+    onJoinRequestAtLeader(state.leading, { from, forwardId }, question, context, tell, out),
   );
 }
 
@@ -227,15 +230,15 @@ function asLeader(
   work: (tell: SendOutcome) => LeaderJoinState,
 ): JoiningState {
   const local: { readonly ask: number; readonly outcome: JoinOutcome }[] = [];
-  const leading = work(({ from, ask }, outcome) => {
-    if (from === context.self) local.push({ ask, outcome });
+  const leading = work(({ from, forwardId }, outcome) => {
+    if (from === context.self) local.push({ ask: forwardId, outcome });
     else if (outcome.kind === 'joined') {
-      out.send(from, { kind: 'join-done', ask, index: outcome.index, repeated: outcome.repeated });
+      out.send(from, { kind: 'join-done', ask: forwardId, index: outcome.index, repeated: outcome.repeated });
     } else {
-      out.send(from, { kind: 'join-refused', ask, term: context.term, refusal: outcome.refusal });
+      out.send(from, { kind: 'join-refused', ask: forwardId, term: context.term, refusal: outcome.refusal });
     }
   });
-  let asked = state.asked;
+  let asked = state.forwarding;
   for (const { ask, outcome } of local) {
     asked =
       outcome.kind === 'joined'
@@ -246,16 +249,21 @@ function asLeader(
 }
 
 function withForwarding(state: JoiningState, asked: ForwardingState<JoinParams>): JoiningState {
-  return asked === state.asked ? state : makeState(asked, state.leading, state.target, state.wakeAt);
+  return asked === state.forwarding ? state : makeState(asked, state.leading, state.target, state.wakeAt);
 }
 
 /** Runs everything that is due or has become possible, then sets the timer for the next deadline. */
 function runDueWork(state: JoiningState, context: JoinContext, out: JoinOutbox): JoiningState {
-  const { cluster, ticket } = state.target.slice;
+  const { cluster, ticket } = state.target.durable;
   const own = context.removed ? onRemoved(state.target, cluster, ticket, out) : state.target;
-  const elapsed = makeState(state.asked, state.leading, checkTargetTimeouts(own, context, out), state.wakeAt);
+  const elapsed = makeState(
+    state.forwarding,
+    state.leading,
+    checkTargetTimeouts(own, context, out),
+    state.wakeAt,
+  );
   const next = asLeader(elapsed, context, out, (tell) => runLeaderWork(state.leading, context, tell, out));
-  const responded = withForwarding(next, respondToDueRequests(next.asked, context, out));
+  const responded = withForwarding(next, respondToDueRequests(next.forwarding, context, out));
   return armTimer(forwardDueRequests(responded, context, out), context, out);
 }
 
@@ -274,11 +282,11 @@ function runLeaderWork(
 }
 
 function forwardDueRequests(state: JoiningState, context: JoinContext, out: JoinOutbox): JoiningState {
-  const { asked, dispatches } = takeDueRequests(state.asked, context.settings, context);
-  const disk = state.target.slice.incarnation;
-  let next = withForwarding(state, asked);
-  for (const { to, ask, term, question } of dispatches) {
-    const message = { kind: 'join-ask', ask, term, question, disk } as const;
+  const { forwarding, dispatches } = takeDueRequests(state.forwarding, context.settings, context);
+  const disk = state.target.durable.incarnation;
+  let next = withForwarding(state, forwarding);
+  for (const { to, forwardId, term, payload } of dispatches) {
+    const message = { kind: 'join-ask', ask: forwardId, term, question: payload, disk } as const;
     if (to !== context.self) out.send(to, message);
     else if (context.leads) next = onForwardedRequest(next, to, message, context, out);
   }
@@ -287,13 +295,13 @@ function forwardDueRequests(state: JoiningState, context: JoinContext, out: Join
 
 function armTimer(state: JoiningState, context: JoinContext, out: JoinOutbox): JoiningState {
   const due = Math.min(
-    nextForwardingDeadline(state.asked),
+    nextForwardingDeadline(state.forwarding),
     nextLeaderDeadline(state.leading),
     nextTargetDeadline(state.target),
   );
   if (due === state.wakeAt || due === Infinity) return state;
   out.joinAfter(Math.max(0, due - context.now));
-  return makeState(state.asked, state.leading, state.target, due);
+  return makeState(state.forwarding, state.leading, state.target, due);
 }
 
 /** The join requests that this node is forwarding to the leader. */
@@ -344,14 +352,14 @@ function respondToDueRequests(asked: ForwardedJoins, context: JoinContext, out: 
       return;
     }
     const why = refusal(...timeoutError(each));
-    noteRefused(each.question.node, why, context, out);
+    noteRefused(each.payload.node, why, context, out);
     respondRefused(each.request, each.tag, why, out);
   });
 }
 
 /** A node's join state in its three roles: forwarder of requests, leader, and target. */
 export interface JoiningState {
-  readonly asked: ForwardedJoins;
+  readonly forwarding: ForwardedJoins;
   readonly leading: LeaderJoinState;
   readonly target: JoinTarget;
   /** Local time for which the timer is set; `Infinity` if it is not set. */
@@ -360,17 +368,17 @@ export interface JoiningState {
 
 /** Builds the join component's state, with its fields in a fixed order. */
 function makeState(
-  asked: ForwardedJoins,
+  forwarding: ForwardedJoins,
   leading: LeaderJoinState,
   target: JoinTarget,
   wakeAt: Micros,
 ): JoiningState {
-  return { asked, leading, target, wakeAt };
+  return { forwarding, leading, target, wakeAt };
 }
 
 /** Whether a cluster has reserved this node, which takes no part in a bootstrap meanwhile. */
 export function isReserved(state: JoiningState, now: Micros): boolean {
-  return liveReservation(state.target.slice, now) !== null;
+  return liveReservation(state.target.durable, now) !== null;
 }
 
 /**
@@ -378,8 +386,8 @@ export function isReserved(state: JoiningState, now: Micros): boolean {
  * be persisted together with the vote.
  */
 export function markVoted(state: JoiningState): JoiningState {
-  const { slice, standingAt } = state.target;
-  if (slice.cluster === 0 || slice.voted) return state;
-  const voted: JoinDurable = { ...slice, voted: true };
-  return makeState(state.asked, state.leading, { slice: voted, standingAt }, state.wakeAt);
+  const { durable, nextQueryAt } = state.target;
+  if (durable.cluster === 0 || durable.voted) return state;
+  const voted: JoinDurable = { ...durable, voted: true };
+  return makeState(state.forwarding, state.leading, { durable: voted, nextQueryAt }, state.wakeAt);
 }

@@ -6,8 +6,8 @@ import type { JoinOutcome, JoinParams, JoinStep, BindingRefusal } from './join-c
 /** The join in progress at a leader. */
 export interface JoinJob {
   readonly join: number;
-  readonly question: JoinParams;
-  readonly askers: readonly Requester[];
+  readonly params: JoinParams;
+  readonly requesters: readonly Requester[];
   readonly step: JoinStep;
   /**
    * The local time at which the current step times out. The `binding` step has its deadline in
@@ -42,7 +42,7 @@ export interface LeaderJoinState {
   readonly count: number;
   readonly job: JoinJob | null;
   readonly unbound: readonly UnboundMember[];
-  readonly answers: ResponseCache<JoinOutcome>;
+  readonly responses: ResponseCache<JoinOutcome>;
 }
 
 /** The leader-side join state of a node that is not the leader. */
@@ -51,7 +51,7 @@ export const NOT_LEADING: LeaderJoinState = {
   count: 0,
   job: null,
   unbound: [],
-  answers: EMPTY_RESPONSE_CACHE,
+  responses: EMPTY_RESPONSE_CACHE,
 };
 
 /** Returns a copy of the leader's join state with the join in progress replaced, or cleared with null. */

@@ -25,21 +25,22 @@ export function onJoinRequestAtLeader(
   out: JoinOutbox,
 ): LeaderJoinState {
   if (!context.ready) return leading;
-  const cached = cachedResponse(leading.answers, context.term, asker.from, asker.ask);
+  const cached = cachedResponse(leading.responses, context.term, asker.from, asker.forwardId);
   if (cached !== undefined) {
     tell(asker, cached);
     return leading;
   }
   const job = leading.job;
-  if (job !== null && isSame(job.question, question)) {
-    if (job.askers.some((each) => each.from === asker.from && each.ask === asker.ask)) return leading;
-    return job.askers.length >= MAX_REQUESTERS
+  if (job !== null && isSame(job.params, question)) {
+    if (job.requesters.some((each) => each.from === asker.from && each.forwardId === asker.forwardId))
+      return leading;
+    return job.requesters.length >= MAX_REQUESTERS
       ? leading
-      : withJob(leading, { ...job, askers: [...job.askers, asker] });
+      : withJob(leading, { ...job, requesters: [...job.requesters, asker] });
   }
   const member = memberOf(context.active, question.node);
   if (member !== undefined && (job !== null || !member.recorded)) return leading;
-  const other = job?.question.node ?? otherInProgress(context, question.node);
+  const other = job?.params.node ?? otherInProgress(context, question.node);
   if (job === null && other < 0) return startJob(leading, asker, question, context, tell, out);
   const why = refusal('JOIN_IN_PROGRESS', `the join of node ${other} is under way`);
   const outcome = { kind: 'refused', refusal: why } as const;
@@ -54,7 +55,7 @@ function isSame(one: JoinParams, other: JoinParams): boolean {
 function startJob(
   leading: LeaderJoinState,
   asker: Requester,
-  question: JoinParams,
+  params: JoinParams,
   context: JoinContext,
   tell: SendOutcome,
   out: JoinOutbox,
@@ -62,8 +63,8 @@ function startJob(
   const { now, settings } = context;
   const job: JoinJob = {
     join: joinNumber(context.term, leading.count),
-    question,
-    askers: [asker],
+    params,
+    requesters: [asker],
     step: FIRST_STEP,
     deadline: now + settings.stepTimeout,
     retryAt: now + settings.retryInterval,
@@ -71,11 +72,11 @@ function startJob(
     proposed: false,
   };
   const started: LeaderJoinState = { ...leading, count: leading.count + 1, job };
-  if (settings.parseAddress(question.address) !== question.address) {
-    const why = refusal('INVALID_ADDRESS', `'${question.address}' is no address`);
+  if (settings.parseAddress(params.address) !== params.address) {
+    const why = refusal('INVALID_ADDRESS', `'${params.address}' is no address`);
     return endJob(started, job, { kind: 'refused', refusal: why }, context, tell, out);
   }
-  if (question.node === context.self) return validateSelf(started, job, context, tell, out);
+  if (params.node === context.self) return validateSelf(started, job, context, tell, out);
   runStep(job, context, out);
   return started;
 }

@@ -7,11 +7,17 @@ import { contextOf } from './testing/test-context.ts';
 const BLANK = makeJoinDurable(7, 0, null);
 
 /** Returns the messages that a validated node sends when it receives the reservation request. */
-function responsesOf(slice: JoinDurable, cluster: number): readonly unknown[] {
+function responsesOf(durable: JoinDurable, cluster: number): readonly unknown[] {
   const sent: unknown[] = [];
   const out = { send: (_to: number, message: unknown) => sent.push(message), saveJoining() {}, note() {} };
   const context = { ...contextOf(3, null, 7, 0, []), cluster };
-  onReserve({ slice, standingAt: Infinity }, 0, { kind: 'join-reserve', cluster: 1, join: 5 }, context, out);
+  onReserve(
+    { durable, nextQueryAt: Infinity },
+    0,
+    { kind: 'join-reserve', cluster: 1, join: 5 },
+    context,
+    out,
+  );
   return sent;
 }
 

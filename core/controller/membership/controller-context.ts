@@ -40,7 +40,7 @@ function clusterOf(slice: JoinDurable, charter: InitialConfiguration | null, sel
 
 /** This node's cluster id; 0 if it is uninitialized. */
 export function ownCluster(state: MembershipState, self: NodeId): number {
-  return clusterOf(state.joining.target.slice, state.founding.durable.decided, self);
+  return clusterOf(state.joining.target.durable, state.bootstrap.durable.decided, self);
 }
 
 /** This node's identity, as sent to other nodes. */
@@ -49,7 +49,7 @@ function ownContact(state: MembershipState, controller: ControllerContext): Cont
   return {
     node: self,
     address: controller.settings.address,
-    incarnation: state.joining.target.slice.incarnation,
+    incarnation: state.joining.target.durable.incarnation,
     cluster: ownCluster(state, self),
   };
 }
@@ -134,7 +134,7 @@ export function evictionContext(state: MembershipState, controller: ControllerCo
     leaseSince: state.leaseSince,
     changeInFlight: raft.configuration.index > raft.commit,
     members: raft.configuration.members.map(({ id, incarnation, suffrage }) => {
-      const heard = lastContactTime(state.sightings[id], incarnation);
+      const heard = lastContactTime(state.lastContacts[id], incarnation);
       return {
         id,
         incarnation,
@@ -163,7 +163,7 @@ export function preferredContext(controller: ControllerContext): PreferredContex
     const match = role.kind === 'leader' ? (role.progress[id]?.match ?? -1) : -1;
     // Under load only the fastest follower ever holds all entries; Raft sends the rest before it transfers leadership.
     const isCaughtUp = match + Math.max(MAX_CAUGHT_UP_LAG, settings.raft.maxAppendEntries) >= raft.commit;
-    voters.push({ id, isPreferred: peer.prefers, isOnline: peer.online, isCaughtUp });
+    voters.push({ id, isPreferred: peer.isPreferred, isOnline: peer.online, isCaughtUp });
   }
   return {
     now,
@@ -271,8 +271,8 @@ export class ControllerJoinContext extends RequestContext implements JoinContext
     return this.raft.durable.incarnation;
   }
 
-  get founding(): boolean {
-    return isUndecided(this.state.founding);
+  get bootstrap(): boolean {
+    return isUndecided(this.state.bootstrap);
   }
 
   get clusterInView(): number {
@@ -292,7 +292,7 @@ export class ControllerJoinContext extends RequestContext implements JoinContext
   }
 
   private viewOf(members: readonly Member[]): readonly MemberView[] {
-    const charter = this.state.founding.durable.decided;
+    const charter = this.state.bootstrap.durable.decided;
     return members.map((member) => viewOf(member, this.raft, charter));
   }
 }

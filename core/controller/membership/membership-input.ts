@@ -85,8 +85,8 @@ export function recordMemberContact(
 ): MembershipState {
   const member = memberWithId(raft.configuration, from);
   if (member === undefined) return state;
-  const sightings = recordContact(state.sightings, from, message, member.incarnation, now);
-  return sightings === state.sightings ? state : withParts(state, { sightings });
+  const lastContacts = recordContact(state.lastContacts, from, message, member.incarnation, now);
+  return lastContacts === state.lastContacts ? state : withParts(state, { lastContacts });
 }
 
 /** Dispatches a membership message to its component. */
@@ -116,7 +116,9 @@ export function onMembershipMessage(
     case 'founding-chosen':
     case 'founding-chosen-ack': {
       const context = bootstrapContext(state, controller);
-      return withParts(state, { founding: onBootstrapMessage(state.founding, from, message, context, port) });
+      return withParts(state, {
+        bootstrap: onBootstrapMessage(state.bootstrap, from, message, context, port),
+      });
     }
     case 'gossip-ping':
     case 'gossip-ack':
@@ -168,7 +170,7 @@ export function onMembershipTimer(
       });
     case 'founding':
       return withParts(state, {
-        founding: onBootstrapTimer(state.founding, bootstrapContext(state, controller), port),
+        bootstrap: onBootstrapTimer(state.bootstrap, bootstrapContext(state, controller), port),
       });
     case 'gossip':
       return withGossip(state, onGossipTimer(state.gossip, gossipContext(state, controller), port));
@@ -198,7 +200,7 @@ export function onMembershipRequest(
   switch (body.kind) {
     case 'init':
       return withParts(state, {
-        founding: onInit(state.founding, id, body, bootstrapContext(state, controller), port),
+        bootstrap: onInit(state.bootstrap, id, body, bootstrapContext(state, controller), port),
       });
     case 'join': {
       const context = new ControllerJoinContext(state, controller);
@@ -303,8 +305,8 @@ function trackNewMembers(
 ): MembershipState {
   const { members } = raft.configuration;
   if (settings.eviction.after === null || before.configuration.members === members) return state;
-  const sightings = recordNewMembers(state.sightings, before.configuration.members, members, now);
-  return sightings === state.sightings ? state : withParts(state, { sightings });
+  const lastContacts = recordNewMembers(state.lastContacts, before.configuration.members, members, now);
+  return lastContacts === state.lastContacts ? state : withParts(state, { lastContacts });
 }
 
 function affectsRequests(before: RaftState<Replicated>, after: RaftState<Replicated>): boolean {
@@ -386,13 +388,13 @@ export function handleMembershipEvents(
 ): MembershipState {
   const { events } = port;
   if (events.isEmpty()) return state;
-  let next = events.consume('own-join-completed') ? withParts(state, { joins: false }) : state;
+  let next = events.consume('own-join-completed') ? withParts(state, { isOwnJoinPending: false }) : state;
   // The node is uninitialized again, and no other node may ever contact it.
   if (events.consume('unbound')) next = restartDiscovery(next, controller, port);
   for (const { contact } of events.take('contacted')) {
-    const founding = onContactSeen(next.founding, contact, bootstrapContext(next, controller), port);
+    const bootstrap = onContactSeen(next.bootstrap, contact, bootstrapContext(next, controller), port);
     const gossip = onIntroduction(next.gossip, contact, gossipContext(next, controller), port);
-    next = withParts(next, { founding, gossip });
+    next = withParts(next, { bootstrap, gossip });
   }
   return events.consume('cluster-found') ? requestJoin(next, controller, port) : next;
 }
@@ -400,7 +402,7 @@ export function handleMembershipEvents(
 /** An uninitialized node has found a cluster: submits its own join request, unless one is pending. */
 function requestJoin(state: MembershipState, controller: ControllerContext, port: Port): MembershipState {
   const self = controller.raft.fixed.self;
-  if (state.joins || ownCluster(state, self) !== 0) return state;
+  if (state.isOwnJoinPending || ownCluster(state, self) !== 0) return state;
   const { address, joinAs } = controller.settings;
   const request: JoinRequest = { kind: 'join', tag: 0, node: self, address, suffrage: joinAs };
   const joining = onJoinRequest(
@@ -410,7 +412,7 @@ function requestJoin(state: MembershipState, controller: ControllerContext, port
     new ControllerJoinContext(state, controller),
     port,
   );
-  return withParts(state, { joining, joins: !port.events.consume('own-join-completed') });
+  return withParts(state, { joining, isOwnJoinPending: !port.events.consume('own-join-completed') });
 }
 
 /** Starts the membership components from the persisted state: joining, bootstrap, gossip and discovery. */
@@ -421,11 +423,11 @@ export function startMembership(
 ): MembershipState {
   // Each component's context reads the state of the others, so all first get a provisional state from the disk.
   const provisional = provisionalState(disk, controller);
-  const { slice } = provisional.joining.target;
-  const joining = startJoining(slice, new ControllerJoinContext(provisional, controller), port);
+  const { durable } = provisional.joining.target;
+  const joining = startJoining(durable, new ControllerJoinContext(provisional, controller), port);
   const joined = withParts(provisional, { joining });
-  const founding = startBootstrap(disk.founding, bootstrapContext(joined, controller), port);
-  const bootstrapped = withParts(joined, { founding });
+  const bootstrap = startBootstrap(disk.founding, bootstrapContext(joined, controller), port);
+  const bootstrapped = withParts(joined, { bootstrap });
   const gossip = startGossip(gossipContext(bootstrapped, controller), port);
   const discovery = startDiscovery(discoveryContext(bootstrapped, controller), port);
   return handleMembershipEvents(withParts(bootstrapped, { gossip, discovery }), controller, port);
@@ -446,28 +448,28 @@ function provisionalState(disk: MembershipDurable, controller: ControllerContext
     now: controller.now,
   };
   return {
-    discovery: { known: [], sweeps: 0, wait: discovery.retry.min, repairing: false },
-    founding: {
+    discovery: { known: [], rounds: 0, backoff: discovery.retry.min, repairing: false },
+    bootstrap: {
       durable,
       attempt: null,
       highestRound: durable.promised.round,
-      wait: discovery.retry.min,
+      backoff: discovery.retry.min,
       armed: false,
       ready: false,
     },
     gossip: startGossip(context, discard),
     joining: {
-      asked: NO_FORWARDED_REQUESTS,
+      forwarding: NO_FORWARDED_REQUESTS,
       leading: NOT_LEADING,
-      target: { slice, standingAt: controller.now },
+      target: { durable: slice, nextQueryAt: controller.now },
       wakeAt: Infinity,
     },
     operating: NO_OPERATIONS,
     eviction: NO_EVICTIONS,
     preference: NO_PREFERENCE,
-    sightings: [],
+    lastContacts: [],
     leaseSince: -1,
-    joins: false,
+    isOwnJoinPending: false,
     apiDownUntil: 0,
   };
 }

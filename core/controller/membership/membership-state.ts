@@ -14,18 +14,18 @@ import type { StatusMessage } from '../status/status-state.ts';
 /** The states of the membership components, which do not depend on each other. */
 export interface MembershipState {
   readonly discovery: DiscoveryState;
-  readonly founding: BootstrapState;
+  readonly bootstrap: BootstrapState;
   readonly gossip: GossipState;
   readonly joining: JoiningState;
   readonly operating: OperatingState;
   readonly eviction: EvictionState;
   readonly preference: PreferredState;
   /** The leader's last-contact records by node id, for eviction. */
-  readonly sightings: readonly (LastContact | undefined)[];
+  readonly lastContacts: readonly (LastContact | undefined)[];
   /** Local time since which this leader has held its lease continuously, as of the last check; -1 without a lease. */
   readonly leaseSince: Micros;
   /** Whether this node's own join request is pending. */
-  readonly joins: boolean;
+  readonly isOwnJoinPending: boolean;
   /** Local time until which this node's API does not respond, although its Raft port does; 0 after a start. */
   readonly apiDownUntil: Micros;
 }
@@ -37,15 +37,15 @@ export interface MembershipState {
 export function withParts(state: MembershipState, parts: Partial<MembershipState>): MembershipState {
   return {
     discovery: parts.discovery ?? state.discovery,
-    founding: parts.founding ?? state.founding,
+    bootstrap: parts.bootstrap ?? state.bootstrap,
     gossip: parts.gossip ?? state.gossip,
     joining: parts.joining ?? state.joining,
     operating: parts.operating ?? state.operating,
     eviction: parts.eviction ?? state.eviction,
     preference: parts.preference ?? state.preference,
-    sightings: parts.sightings ?? state.sightings,
+    lastContacts: parts.lastContacts ?? state.lastContacts,
     leaseSince: parts.leaseSince ?? state.leaseSince,
-    joins: parts.joins ?? state.joins,
+    isOwnJoinPending: parts.isOwnJoinPending ?? state.isOwnJoinPending,
     apiDownUntil: parts.apiDownUntil ?? state.apiDownUntil,
   };
 }

@@ -124,7 +124,7 @@ function settled(): OperatingNetwork {
 }
 
 function outcomeOf(net: OperatingNetwork, request: number): OperatorOutcome {
-  const outcome = net.questions[request]?.outcome;
+  const outcome = net.requests[request]?.outcome;
   if (outcome === undefined || outcome === null) throw new Error(`request ${request} is not answered`);
   return outcome;
 }
@@ -149,7 +149,7 @@ describe('operator requests under loss, duplication, reordering, crashes and lea
         for (const act of schedule) act(net);
         for (const { id } of net.nodes) net.restart(id);
         net.runWithoutFaults(8);
-        for (const { outcome, lost } of net.questions) {
+        for (const { outcome, lost } of net.requests) {
           expect(outcome !== null || lost).toBe(true);
           if (outcome?.kind === 'done') done += 1;
           if (outcome?.kind === 'refused') refused += 1;
@@ -168,7 +168,7 @@ describe('operator requests under loss, duplication, reordering, crashes and lea
         const net = settled();
         for (const act of schedule) act(net);
         const removed = new Set(
-          net.questions.flatMap(({ operation: what }) => (what.verb === 'remove' ? [what.node] : [])),
+          net.requests.flatMap(({ operation: what }) => (what.verb === 'remove' ? [what.node] : [])),
         );
         for (const change of net.changes) {
           if (change.kind === 'remove') expect(removed.has(change.id)).toBe(true);
@@ -244,7 +244,7 @@ describe('operator requests', () => {
     const net = new OperatingNetwork();
     const request = net.request(1, { verb: 'remove', node: 2 });
     net.advance(5_999_999);
-    expect(net.questions[request]?.outcome).toBeNull();
+    expect(net.requests[request]?.outcome).toBeNull();
     net.advance(1);
     expect(outcomeOf(net, request)).toMatchObject({ refusal: { code: 'NO_LEADER' } });
   });
@@ -279,7 +279,7 @@ describe('operator requests', () => {
     net.elect(0);
     const leader = net.leader()?.id ?? -1;
     const request = net.request(leader, { verb: 'remove', node: 9 });
-    expect(net.questions[request]?.outcome).toBeNull();
+    expect(net.requests[request]?.outcome).toBeNull();
     net.runWithoutFaults(1);
     expect(outcomeOf(net, request)).toMatchObject({ kind: 'done', unchanged: true });
   });
@@ -293,6 +293,6 @@ describe('operator requests', () => {
       net.request(deposed, { verb: 'remove', node: 9 }),
       net.request(deposed, { verb: 'transfer-leadership', to: deposed }),
     ];
-    for (const request of requests) expect(net.questions[request]?.outcome).toBeNull();
+    for (const request of requests) expect(net.requests[request]?.outcome).toBeNull();
   });
 });

@@ -35,7 +35,7 @@ import type { RaftChangeResponse, LeaderOperations, SendOutcome } from './serve-
 
 /** A node's state for operator requests in its two roles: forwarder and leader. */
 export interface OperatingState {
-  readonly asked: ForwardingState<OperatorVerb>;
+  readonly forwarding: ForwardingState<OperatorVerb>;
   readonly serving: LeaderOperations;
   /** Local time for which the timer is set; `Infinity` if it is not set. */
   readonly wakeAt: Micros;
@@ -46,17 +46,17 @@ export interface OperatingState {
  * requests.
  */
 export const NO_OPERATIONS: OperatingState = {
-  asked: NO_FORWARDED_REQUESTS,
+  forwarding: NO_FORWARDED_REQUESTS,
   serving: NOT_SERVING,
   wakeAt: Infinity,
 };
 
 function makeState(
-  asked: ForwardingState<OperatorVerb>,
+  forwarding: ForwardingState<OperatorVerb>,
   serving: LeaderOperations,
   wakeAt: Micros,
 ): OperatingState {
-  return { asked, serving, wakeAt };
+  return { forwarding, serving, wakeAt };
 }
 
 /** Handles an operator's request. */
@@ -67,7 +67,7 @@ export function onOperateRequest(
   context: OperateContext,
   out: OperateOutbox,
 ): OperatingState {
-  const asked = withRequest(state.asked, id, request.tag, request.wish, context.settings, context);
+  const asked = withRequest(state.forwarding, id, request.tag, request.wish, context.settings, context);
   if (asked === null) {
     respondRefused(id, request.tag, operatorRefusal('BUSY', 'too many requests wait here'), out);
     return state;
@@ -85,7 +85,7 @@ export function onOperateTimer(
   context: OperateContext,
   out: OperateOutbox,
 ): OperatingState {
-  return runDueWork(makeState(state.asked, state.serving, Infinity), context, out);
+  return runDueWork(makeState(state.forwarding, state.serving, Infinity), context, out);
 }
 
 /** Called when the leader, role, term or configuration changes, or the leader first commits in its term. */
@@ -133,7 +133,7 @@ function dispatchMessage(
     case 'operate-ask':
       return onForwardedRequest(state, from, message, context, out);
     case 'operate-redirect':
-      return makeState(onRedirect(state.asked, message, context.now), state.serving, state.wakeAt);
+      return makeState(onRedirect(state.forwarding, message, context.now), state.serving, state.wakeAt);
     case 'operate-done':
       return onDone(state, message.ask, message.index, message.unchanged, context, out);
     case 'operate-refused':
@@ -148,14 +148,14 @@ function onForwardedRequest(
   context: OperateContext,
   out: OperateOutbox,
 ): OperatingState {
-  const { ask, wish: operation, firstLeader } = message;
+  const { ask: forwardId, wish: operation, firstLeader } = message;
   if (!context.leads || message.term !== context.term) {
-    out.send(from, redirect('operate-redirect', ask, context));
+    out.send(from, redirect('operate-redirect', forwardId, context));
     return state;
   }
   const current = operationsForTerm(context.term, state.serving);
   return asLeader(state, context, out, (tell) =>
-    onOperatorRequest(current, { from, ask }, firstLeader, operation, context, tell, out),
+    onOperatorRequest(current, { from, forwardId }, firstLeader, operation, context, tell, out),
   );
 }
 
@@ -167,13 +167,18 @@ function asLeader(
   work: (tell: SendOutcome) => LeaderOperations,
 ): OperatingState {
   const local: { readonly ask: number; readonly term: number; readonly outcome: OperatorOutcome }[] = [];
-  const serving = work(({ from, ask }, term, outcome) => {
-    if (from === context.self) local.push({ ask, term, outcome });
+  const serving = work(({ from, forwardId }, term, outcome) => {
+    if (from === context.self) local.push({ ask: forwardId, term, outcome });
     else if (outcome.kind === 'done') {
-      out.send(from, { kind: 'operate-done', ask, index: outcome.index, unchanged: outcome.unchanged });
-    } else out.send(from, { kind: 'operate-refused', ask, term, refusal: outcome.refusal });
+      out.send(from, {
+        kind: 'operate-done',
+        ask: forwardId,
+        index: outcome.index,
+        unchanged: outcome.unchanged,
+      });
+    } else out.send(from, { kind: 'operate-refused', ask: forwardId, term, refusal: outcome.refusal });
   });
-  let next = makeState(state.asked, serving, state.wakeAt);
+  let next = makeState(state.forwarding, serving, state.wakeAt);
   for (const { ask, term, outcome } of local) {
     next =
       outcome.kind === 'done'
@@ -191,7 +196,7 @@ function onDone(
   context: OperateContext,
   out: OperateOutbox,
 ): OperatingState {
-  const asked = recordSuccess(state.asked, ask, index, unchanged);
+  const asked = recordSuccess(state.forwarding, ask, index, unchanged);
   return respondToDueRequests(makeState(asked, state.serving, state.wakeAt), context, out);
 }
 
@@ -202,12 +207,12 @@ function onRefused(
   refusal: OperatorRefusal,
   out: OperateOutbox,
 ): OperatingState {
-  const pending = findRefusedRequest(state.asked, ask, term);
+  const pending = findRefusedRequest(state.forwarding, ask, term);
   if (pending === undefined) return state;
   // An earlier leader also received the request and may have executed it: the outcome is unknown.
   const known = pending.firstTerm === term ? refusal : operatorRefusal('TIMEOUT', refusal.found);
   respondRefused(pending.request, pending.tag, known, out);
-  return makeState(withoutRequest(state.asked, ask), state.serving, state.wakeAt);
+  return makeState(withoutRequest(state.forwarding, ask), state.serving, state.wakeAt);
 }
 
 /** Runs everything that is due or has become possible, then sets the timer for the next deadline. */
@@ -223,14 +228,14 @@ function respondToDueRequests(
   context: OperateContext,
   out: OperateOutbox,
 ): OperatingState {
-  const asked = completeRequests(state.asked, context, (each, isDone) => {
+  const asked = completeRequests(state.forwarding, context, (each, isDone) => {
     if (!isDone) respondRefused(each.request, each.tag, operatorRefusal(...timeoutError(each)), out);
     else {
       const outcome = { kind: 'done', index: each.succeededAt, unchanged: each.unchanged } as const;
       out.respond(each.request, { kind: 'operated', tag: each.tag, outcome });
     }
   });
-  return asked === state.asked ? state : makeState(asked, state.serving, state.wakeAt);
+  return asked === state.forwarding ? state : makeState(asked, state.serving, state.wakeAt);
 }
 
 function sendOperatorRequests(
@@ -238,10 +243,10 @@ function sendOperatorRequests(
   context: OperateContext,
   out: OperateOutbox,
 ): OperatingState {
-  const { asked, dispatches } = takeDueRequests(state.asked, context.settings, context);
-  let next = asked === state.asked ? state : makeState(asked, state.serving, state.wakeAt);
-  for (const { to, ask, term, firstLeader, question } of dispatches) {
-    const message = { kind: 'operate-ask', ask, term, firstLeader, wish: question } as const;
+  const { forwarding, dispatches } = takeDueRequests(state.forwarding, context.settings, context);
+  let next = forwarding === state.forwarding ? state : makeState(forwarding, state.serving, state.wakeAt);
+  for (const { to, forwardId, term, firstLeader, payload } of dispatches) {
+    const message = { kind: 'operate-ask', ask: forwardId, term, firstLeader, wish: payload } as const;
     if (to !== context.self) out.send(to, message);
     else if (context.leads) next = onForwardedRequest(next, to, message, context, out);
   }
@@ -249,8 +254,8 @@ function sendOperatorRequests(
 }
 
 function armTimer(state: OperatingState, context: OperateContext, out: OperateOutbox): OperatingState {
-  const due = Math.min(nextForwardingDeadline(state.asked), nextOperationDeadline(state.serving));
+  const due = Math.min(nextForwardingDeadline(state.forwarding), nextOperationDeadline(state.serving));
   if (due === state.wakeAt || due === Infinity) return state;
   out.operateAfter(Math.max(0, due - context.now));
-  return makeState(state.asked, state.serving, due);
+  return makeState(state.forwarding, state.serving, due);
 }

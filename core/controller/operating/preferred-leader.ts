@@ -38,7 +38,7 @@ export interface PreferredState {
   /** The local time since which the candidate has been eligible without interruption. */
   readonly since: Micros;
   /** Backoff multiplier of the delay, doubled by each consecutive attempt. */
-  readonly patience: number;
+  readonly backoff: number;
   /** Local time of the last attempt; -1 before the first. */
   readonly attemptedAt: Micros;
 }
@@ -55,7 +55,7 @@ export interface PreferredOutbox {
 export const DEFAULT_PREFERENCE: PreferredSettings = { preferredLeaderDelay: 10_000_000 };
 
 /** The initial state of the preferred-leader check, with no candidate and no earlier attempt. */
-export const NO_PREFERENCE: PreferredState = { candidate: -1, since: 0, patience: 1, attemptedAt: -1 };
+export const NO_PREFERENCE: PreferredState = { candidate: -1, since: 0, backoff: 1, attemptedAt: -1 };
 
 const MAX_BACKOFF = 64;
 
@@ -74,10 +74,10 @@ export function preferredDue(
 ): PreferredState {
   const { now } = context;
   const candidate = context.holdsLease && !context.isPreferred ? chooseCandidate(state, context) : -1;
-  if (candidate < 0) return state.candidate < 0 ? state : makeState(-1, 0, state.patience, state.attemptedAt);
+  if (candidate < 0) return state.candidate < 0 ? state : makeState(-1, 0, state.backoff, state.attemptedAt);
   if (candidate !== state.candidate) {
     out.preferredAfter(delayOf(state, settings, now));
-    return makeState(candidate, now, state.patience, state.attemptedAt);
+    return makeState(candidate, now, state.backoff, state.attemptedAt);
   }
   const delay = delayOf(state, settings, now);
   if (now - state.since < delay) {
@@ -85,7 +85,7 @@ export function preferredDue(
     return state;
   }
   out.handOver(candidate);
-  const patience = isBackoffExpired(state, settings, now) ? 1 : state.patience;
+  const patience = isBackoffExpired(state, settings, now) ? 1 : state.backoff;
   return makeState(-1, 0, Math.min(MAX_BACKOFF, 2 * patience), now);
 }
 
@@ -104,13 +104,13 @@ function chooseCandidate(state: PreferredState, context: PreferredContext): Node
 }
 
 function delayOf(state: PreferredState, settings: PreferredSettings, now: Micros): Micros {
-  return settings.preferredLeaderDelay * (isBackoffExpired(state, settings, now) ? 1 : state.patience);
+  return settings.preferredLeaderDelay * (isBackoffExpired(state, settings, now) ? 1 : state.backoff);
 }
 
 function isBackoffExpired(state: PreferredState, settings: PreferredSettings, now: Micros): boolean {
   return state.attemptedAt < 0 || now - state.attemptedAt > 2 * MAX_BACKOFF * settings.preferredLeaderDelay;
 }
 
-function makeState(candidate: NodeId, since: Micros, patience: number, attemptedAt: Micros): PreferredState {
-  return { candidate, since, patience, attemptedAt };
+function makeState(candidate: NodeId, since: Micros, backoff: number, attemptedAt: Micros): PreferredState {
+  return { candidate, since, backoff, attemptedAt };
 }

@@ -15,7 +15,7 @@ import type {
 interface ActiveOperation {
   /** Correlates Raft's response with this request. */
   readonly token: number;
-  readonly asker: Requester;
+  readonly requester: Requester;
   readonly operation: OperatorVerb;
   /** The local time at which the leader gives up on the request. */
   readonly deadline: Micros;
@@ -23,7 +23,7 @@ interface ActiveOperation {
   /** Whether the request was submitted to Raft, which has not responded yet. */
   readonly waiting: boolean;
   /** Whether the request has already changed the configuration, for example by making a learner staging. */
-  readonly begun: boolean;
+  readonly hasChangedConfiguration: boolean;
   /** Whether Raft last refused the request because a required voter lags or does not respond. */
   readonly lacksVoters: boolean;
 }
@@ -32,12 +32,17 @@ interface ActiveOperation {
 export interface LeaderOperations {
   readonly term: number;
   readonly count: number;
-  readonly works: readonly ActiveOperation[];
-  readonly answers: ResponseCache<OperatorOutcome>;
+  readonly operations: readonly ActiveOperation[];
+  readonly responses: ResponseCache<OperatorOutcome>;
 }
 
 /** The leader-side state for operator requests on a node that is not the leader. */
-export const NOT_SERVING: LeaderOperations = { term: -1, count: 0, works: [], answers: EMPTY_RESPONSE_CACHE };
+export const NOT_SERVING: LeaderOperations = {
+  term: -1,
+  count: 0,
+  operations: [],
+  responses: EMPTY_RESPONSE_CACHE,
+};
 
 /** Sends the outcome to a requester, which may be this node. `term` is that of the leader that received the request. */
 export type SendOutcome = (asker: Requester, term: number, outcome: OperatorOutcome) => void;
@@ -53,7 +58,7 @@ const MAX_ACTIVE_OPERATIONS = 16;
 /** Handles a request at the leader. If no response is sent, the requester retries. */
 export function onOperatorRequest(
   serving: LeaderOperations,
-  asker: Requester,
+  requester: Requester,
   firstLeader: NodeId,
   operation: OperatorVerb,
   context: OperateContext,
@@ -61,26 +66,31 @@ export function onOperatorRequest(
   out: OperateOutbox,
 ): LeaderOperations {
   if (!context.ready) return serving;
-  const cached = cachedResponse(serving.answers, context.term, asker.from, asker.ask);
+  const cached = cachedResponse(serving.responses, context.term, requester.from, requester.forwardId);
   if (cached !== undefined) {
-    tell(asker, context.term, cached);
+    tell(requester, context.term, cached);
     return serving;
   }
-  if (serving.works.some((active) => active.asker.from === asker.from && active.asker.ask === asker.ask)) {
+  if (
+    serving.operations.some(
+      (active) =>
+        active.requester.from === requester.from && active.requester.forwardId === requester.forwardId,
+    )
+  ) {
     return serving;
   }
-  if (serving.works.length >= MAX_ACTIVE_OPERATIONS) return serving;
+  if (serving.operations.length >= MAX_ACTIVE_OPERATIONS) return serving;
   const active: ActiveOperation = {
     token: serving.count,
-    asker,
+    requester,
     operation,
     deadline: context.now + context.settings.leaderTimeout,
     retryAt: context.now,
     waiting: false,
-    begun: false,
+    hasChangedConfiguration: false,
     lacksVoters: false,
   };
-  const taken = { ...serving, count: serving.count + 1, works: [...serving.works, active] };
+  const taken = { ...serving, count: serving.count + 1, operations: [...serving.operations, active] };
   const outcome = alreadyDone(operation, firstLeader, context);
   if (outcome !== null) {
     // A leader that was deposed without noticing it may hold outdated state.
@@ -110,17 +120,27 @@ function submitToRaft(
       out.requestTransfer('operating', token, operation.to);
       break;
   }
-  return replaceOperation(serving, active, scheduleRetry(active, context, true, active.begun));
+  return replaceOperation(
+    serving,
+    active,
+    scheduleRetry(active, context, true, active.hasChangedConfiguration),
+  );
 }
 
 function scheduleRetry(
   active: ActiveOperation,
   context: OperateContext,
   waiting: boolean,
-  begun: boolean,
+  hasChangedConfiguration: boolean,
   lacksVoters = false,
 ): ActiveOperation {
-  return { ...active, retryAt: context.now + context.settings.retryInterval, waiting, begun, lacksVoters };
+  return {
+    ...active,
+    retryAt: context.now + context.settings.retryInterval,
+    waiting,
+    hasChangedConfiguration,
+    lacksVoters,
+  };
 }
 
 function replaceOperation(
@@ -128,11 +148,11 @@ function replaceOperation(
   active: ActiveOperation,
   next: ActiveOperation | null,
 ): LeaderOperations {
-  const works =
+  const operations =
     next === null
-      ? serving.works.filter((each) => each.token !== active.token)
-      : serving.works.map((each) => (each.token === active.token ? next : each));
-  return { ...serving, works };
+      ? serving.operations.filter((each) => each.token !== active.token)
+      : serving.operations.map((each) => (each.token === active.token ? next : each));
+  return { ...serving, operations };
 }
 
 function finishOperation(
@@ -144,12 +164,13 @@ function finishOperation(
   out: OperateOutbox,
 ): LeaderOperations {
   out.note({ kind: 'operator-wish', wish: active.operation, outcome });
-  tell(active.asker, serving.term, outcome);
-  const { term, count, works } = replaceOperation(serving, active, null);
-  const cached = { from: active.asker.from, ask: active.asker.ask, answer: outcome };
+  tell(active.requester, serving.term, outcome);
+  const { term, count, operations } = replaceOperation(serving, active, null);
+  const cached = { from: active.requester.from, ask: active.requester.forwardId, answer: outcome };
   // A request from an earlier term gets a response but is not cached: requests for that term are no longer accepted.
-  const answers = term === context.term ? withCachedResponse(serving.answers, term, cached) : serving.answers;
-  return { term, count, works, answers };
+  const responses =
+    term === context.term ? withCachedResponse(serving.responses, term, cached) : serving.responses;
+  return { term, count, operations, responses };
 }
 
 /** Handles Raft's response to the membership change or transfer of an operator's request. */
@@ -161,7 +182,7 @@ export function onOperationResponse(
   tell: SendOutcome,
   out: OperateOutbox,
 ): LeaderOperations {
-  const active = serving.works.find((each) => each.token === token);
+  const active = serving.operations.find((each) => each.token === token);
   if (active === undefined) return serving;
   switch (answer.kind) {
     case 'transferred': {
@@ -192,7 +213,7 @@ function onRefusal(
       return replaceOperation(
         serving,
         active,
-        scheduleRetry(active, context, false, active.begun, lacksVoters),
+        scheduleRetry(active, context, false, active.hasChangedConfiguration, lacksVoters),
       );
     }
     case 'NOT_LEADER':
@@ -204,7 +225,7 @@ function onRefusal(
     case 'SESSION_EXPIRED':
     case 'STALE_SEQUENCE': {
       // A request that was begun has changed something, even if that was undone since.
-      const code = active.begun ? 'TIMEOUT' : 'INVALID_CHANGE';
+      const code = active.hasChangedConfiguration ? 'TIMEOUT' : 'INVALID_CHANGE';
       const refusal = operatorRefusal(code, `the configuration does not take it: ${reason}`);
       return finishOperation(serving, active, { kind: 'refused', refusal }, context, tell, out);
     }
@@ -223,7 +244,7 @@ export function checkOperations(
   out: OperateOutbox,
 ): LeaderOperations {
   let next = serving;
-  for (const active of serving.works) next = checkOperation(next, active, context, tell, out);
+  for (const active of serving.operations) next = checkOperation(next, active, context, tell, out);
   return next;
 }
 
@@ -254,7 +275,7 @@ function checkOperation(
 }
 
 function codeAtDeadline(active: ActiveOperation): OperatorRefusalCode {
-  if (active.waiting || active.begun) return 'TIMEOUT';
+  if (active.waiting || active.hasChangedConfiguration) return 'TIMEOUT';
   if (active.lacksVoters) return 'NOT_CAUGHT_UP';
   return active.operation.verb === 'transfer-leadership' ? 'TRANSFER_FAILED' : 'CHANGE_IN_PROGRESS';
 }
@@ -262,7 +283,7 @@ function codeAtDeadline(active: ActiveOperation): OperatorRefusalCode {
 /** Local time of the next retry or timeout; `Infinity` for none. */
 export function nextOperationDeadline(serving: LeaderOperations): Micros {
   let due = Infinity;
-  for (const active of serving.works)
+  for (const active of serving.operations)
     due = Math.min(due, active.deadline, active.waiting ? Infinity : active.retryAt);
   return due;
 }
@@ -270,7 +291,7 @@ export function nextOperationDeadline(serving: LeaderOperations): Micros {
 /** The state for the leader of `term`: requests of an earlier term are dropped, as the requesters retry them. */
 export function operationsForTerm(term: number, before: LeaderOperations): LeaderOperations {
   if (before.term === term) return before;
-  return { term, count: before.count, works: [], answers: before.answers };
+  return { term, count: before.count, operations: [], responses: before.responses };
 }
 
 /** Returns the outcome of an operator's request that needs no change, or null if a change is needed. */

@@ -31,20 +31,21 @@ export function onHeartbeat(
   const seen = updatePeer(peer, message, mayHaveQueued(status, context), context.now);
   const online = context.now < deadlineOf(seen, context.settings.heartbeat) && seen.provenAt >= 0;
   const current = online === seen.online ? seen : withOnline(seen, online);
-  const newer = message.sentAt >= peer.saidAt;
+  const newer = message.sentAt >= peer.viewSentAt;
   // A reordered heartbeat carries a stale view, but its delay can show that the sender is unreachable.
-  const told = newer || !online ? selectLeaderReport(status, from, message.view, online) : status.told;
+  const leaderReport =
+    newer || !online ? selectLeaderReport(status, from, message.view, online) : status.leaderReport;
   const peers = status.peers.slice();
   while (peers.length <= from) peers.push(undefined);
   peers[from] = current;
   const next = makeStatus({
     peers,
-    told,
+    leaderReport,
     view: status.view,
     pace: status.pace,
     expiresAt: status.expiresAt,
     proposed: status.proposed,
-    asked: status.asked,
+    syncRequested: status.syncRequested,
   });
   if (current.online !== peer.online) return onPeersChanged(next, [from], context, out);
   // The first proof was already too old, so the peer changes from not yet seen to known to be offline.
@@ -70,17 +71,17 @@ function statusOfUnknownSender(
 /** Handles the leader's response to a sync request. */
 export function onSyncResponse(status: StatusState, from: NodeId, message: SyncResponse): StatusState {
   const peer = status.peers[from];
-  if (peer === undefined || message.sentAt < peer.saidAt) return status;
-  const told = selectLeaderReport(status, from, message.view, peer.online);
+  if (peer === undefined || message.sentAt < peer.viewSentAt) return status;
+  const leaderReport = selectLeaderReport(status, from, message.view, peer.online);
   const peers = status.peers.with(from, withLeaderUpdate(peer, message.sentAt));
   return makeStatus({
     peers,
-    told,
+    leaderReport,
     view: status.view,
     pace: status.pace,
     expiresAt: status.expiresAt,
     proposed: status.proposed,
-    asked: status.asked,
+    syncRequested: status.syncRequested,
   });
 }
 
@@ -93,15 +94,16 @@ export function onExpiry(status: StatusState, context: StatusContext, out: Statu
     lost.push(id);
     return withOnline(peer, false);
   });
-  const told = status.told !== null && lost.includes(status.told.from) ? null : status.told;
+  const leaderReport =
+    status.leaderReport !== null && lost.includes(status.leaderReport.from) ? null : status.leaderReport;
   const next = makeStatus({
     peers,
-    told,
+    leaderReport,
     view: status.view,
     pace: status.pace,
     expiresAt: -1,
     proposed: status.proposed,
-    asked: status.asked,
+    syncRequested: status.syncRequested,
   });
   return lost.length === 0 ? armExpiryTimer(next, context, out) : onPeersChanged(next, lost, context, out);
 }
@@ -138,8 +140,8 @@ function updatePeer(peer: PeerStatus, message: StatusHeartbeat, wasQueued: boole
     heardSentAt: Math.max(peer.heardSentAt, message.sentAt),
     lastSentAt: message.sentAt,
     lastAt: wasQueued ? -1 : now,
-    saidAt: Math.max(peer.saidAt, message.sentAt),
-    prefers: message.preferred,
+    viewSentAt: Math.max(peer.viewSentAt, message.sentAt),
+    isPreferred: message.preferred,
   });
 }
 
@@ -153,12 +155,12 @@ function withOnline(peer: PeerStatus, online: boolean): PeerStatus {
     heardSentAt: peer.heardSentAt,
     lastSentAt: peer.lastSentAt,
     lastAt: peer.lastAt,
-    saidAt: peer.saidAt,
-    prefers: peer.prefers,
+    viewSentAt: peer.viewSentAt,
+    isPreferred: peer.isPreferred,
   });
 }
 
-function withLeaderUpdate(peer: PeerStatus, saidAt: Micros): PeerStatus {
+function withLeaderUpdate(peer: PeerStatus, viewSentAt: Micros): PeerStatus {
   return makePeer({
     incarnation: peer.incarnation,
     online: peer.online,
@@ -168,8 +170,8 @@ function withLeaderUpdate(peer: PeerStatus, saidAt: Micros): PeerStatus {
     heardSentAt: peer.heardSentAt,
     lastSentAt: peer.lastSentAt,
     lastAt: peer.lastAt,
-    saidAt,
-    prefers: peer.prefers,
+    viewSentAt,
+    isPreferred: peer.isPreferred,
   });
 }
 
@@ -180,7 +182,7 @@ function selectLeaderReport(
   view: LeaderView | null,
   isReachable: boolean,
 ): LeaderReport | null {
-  const told = status.told;
+  const told = status.leaderReport;
   if (view === null || !isReachable) return told?.from === from ? null : told;
   if (told === null) return { from, view };
   if (told.from === from) return told.view === view ? told : { from, view };

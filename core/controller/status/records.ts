@@ -36,12 +36,12 @@ export function causeOf(before: StatusState, after: StatusState): StatusCause {
 export function onLeaderChanged(status: StatusState, context: StatusContext, out: StatusOutbox): StatusState {
   const cleared = makeStatus({
     peers: status.peers,
-    told: status.told,
+    leaderReport: status.leaderReport,
     view: status.view,
     pace: status.pace,
     expiresAt: status.expiresAt,
     proposed: [],
-    asked: [],
+    syncRequested: [],
   });
   return reconcile(cleared, context, 'elected', out);
 }
@@ -89,12 +89,12 @@ function proposeDifferences(
   if (proposed === status.proposed) return status;
   return makeStatus({
     peers: status.peers,
-    told: status.told,
+    leaderReport: status.leaderReport,
     view,
     pace: status.pace,
     expiresAt: status.expiresAt,
     proposed,
-    asked: status.asked,
+    syncRequested: status.syncRequested,
   });
 }
 
@@ -109,33 +109,33 @@ function requestSync(
   const records = raft.replica.machine.status;
   const nodes: NodeId[] = [];
   const ages: Micros[] = [];
-  let asked = status.asked;
+  let syncRequested = status.syncRequested;
   for (let id = 0; id < status.peers.length; id += 1) {
     const peer = status.peers[id];
     if (peer === undefined || !isDecided(peer, context)) continue;
     const record = records[id];
     const agreed = record?.incarnation === peer.incarnation && record.online;
     if (agreed === peer.online) {
-      if (asked[id] === true) asked = setAt(asked, id, false);
+      if (syncRequested[id] === true) syncRequested = setAt(syncRequested, id, false);
       continue;
     }
-    if (leader < 0 || (asked[id] === true && cause !== 'repair')) continue;
-    asked = setAt(asked, id, true);
+    if (leader < 0 || (syncRequested[id] === true && cause !== 'repair')) continue;
+    syncRequested = setAt(syncRequested, id, true);
     nodes.push(id);
     ages.push(ageOf(peer, now));
   }
   if (nodes.length > 0 && leader !== raft.fixed.self) {
     out.send(leader, { kind: 'sync-request', nodes, periodic: cause === 'repair', ages });
   }
-  if (asked === status.asked) return status;
+  if (syncRequested === status.syncRequested) return status;
   return makeStatus({
     peers: status.peers,
-    told: status.told,
+    leaderReport: status.leaderReport,
     view: status.view,
     pace: status.pace,
     expiresAt: status.expiresAt,
     proposed: status.proposed,
-    asked,
+    syncRequested,
   });
 }
 

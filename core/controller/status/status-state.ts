@@ -64,7 +64,7 @@ export interface StatusState {
   /** `LocalState`, by node id; undefined for this node and for non-members. */
   readonly peers: readonly (PeerStatus | undefined)[];
   /** The newest view received from a leader with a lease; null for none. */
-  readonly told: LeaderReport | null;
+  readonly leaderReport: LeaderReport | null;
   /** The view that this controller sends while it holds a lease; null otherwise. */
   readonly view: LeaderView | null;
   /** Whether this controller has stalled recently, which invalidates delay samples. */
@@ -76,7 +76,7 @@ export interface StatusState {
   /**
    * For each node id, whether a sync request has been sent because its local and replicated status differ.
    */
-  readonly asked: readonly (boolean | undefined)[];
+  readonly syncRequested: readonly (boolean | undefined)[];
 }
 
 /** When the heartbeat timer last fired, and whether it was far too late, after a pause or a slow disk. */
@@ -105,12 +105,12 @@ interface ProposedStatus {
 /** The initial state of the status component, which knows no peers. */
 export const NO_PEERS: StatusState = {
   peers: [],
-  told: null,
+  leaderReport: null,
   view: null,
   pace: { beatAt: 0, catchingUp: false },
   expiresAt: -1,
   proposed: [],
-  asked: [],
+  syncRequested: [],
 };
 
 /**
@@ -118,14 +118,14 @@ export const NO_PEERS: StatusState = {
  */
 export function makeStatus({
   peers,
-  told,
+  leaderReport,
   view,
   pace,
   expiresAt,
   proposed,
-  asked,
+  syncRequested,
 }: StatusState): StatusState {
-  return { peers, told, view, pace, expiresAt, proposed, asked };
+  return { peers, leaderReport, view, pace, expiresAt, proposed, syncRequested };
 }
 
 /**
@@ -151,9 +151,9 @@ export interface PeerStatus {
   readonly lastSentAt: Micros;
   readonly lastAt: Micros;
   /** The peer's timestamp in its newest received heartbeat or sync response; -1 for none. */
-  readonly saidAt: Micros;
+  readonly viewSentAt: Micros;
   /** Whether the peer reports that it is a preferred leader. */
-  readonly prefers: boolean;
+  readonly isPreferred: boolean;
 }
 
 /** Initial moving average, in microseconds: the mean of the documented profile's 50 to 200 ms. */
@@ -170,8 +170,8 @@ export function unseenPeer(incarnation: number, now: Micros): PeerStatus {
     heardSentAt: -1,
     lastSentAt: -1,
     lastAt: -1,
-    saidAt: -1,
-    prefers: false,
+    viewSentAt: -1,
+    isPreferred: false,
   });
 }
 
@@ -185,8 +185,8 @@ export function makePeer({
   heardSentAt,
   lastSentAt,
   lastAt,
-  saidAt,
-  prefers,
+  viewSentAt,
+  isPreferred,
 }: PeerStatus): PeerStatus {
   return {
     incarnation,
@@ -197,8 +197,8 @@ export function makePeer({
     heardSentAt,
     lastSentAt,
     lastAt,
-    saidAt,
-    prefers,
+    viewSentAt,
+    isPreferred,
   };
 }
 

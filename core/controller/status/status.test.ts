@@ -37,7 +37,7 @@ describe('LocalState: what a controller sees itself (S1.1)', () => {
     const { out, effects } = recordingOutbox();
     expect(onExpiry(status, at(deadline - 1, follower()), out).peers[1]?.online).toBe(true);
     expect(onExpiry(status, at(deadline, follower()), out).peers[1]?.online).toBe(false);
-    expect(effects.turned).toEqual([{ node: 1, online: false, age: deadline - 100 * MS }]);
+    expect(effects.statusChanges).toEqual([{ node: 1, online: false, age: deadline - 100 * MS }]);
   });
 
   it('sets its expiry timer to the earliest deadline, in whatever order proofs arrive', () => {
@@ -257,7 +257,7 @@ describe('the status that a controller lists for a member', () => {
     const told = heartbeat(1, { sentAt: 2, echo: 150 * MS, view });
     const status = onHeartbeat(seen, 1, told, at(400 * MS, follower()), out);
     const later = onExpiry(status, at(3 * SECOND, follower()), out);
-    expect(later.told).toBeNull();
+    expect(later.leaderReport).toBeNull();
     expect(isOnline(later, 0, 1)).toBe(false);
   });
 
@@ -268,7 +268,7 @@ describe('the status that a controller lists for a member', () => {
       const deaf: LeaderView = { term: 4, online: [heard, true, false] };
       const told = heartbeat(1, { sentAt: 2, echo: 150 * MS, view: deaf });
       const status = onHeartbeat(seen, 1, told, at(400 * MS, follower()), out);
-      expect(status.told).toEqual({ from: 1, view: deaf });
+      expect(status.leaderReport).toEqual({ from: 1, view: deaf });
       expect([0, 1, 2].map((node) => isOnline(status, 0, node))).toEqual([true, true, true]);
     }
   });
@@ -279,7 +279,7 @@ describe('the status that a controller lists for a member', () => {
     const context = at(400 * MS, follower());
     const told = onHeartbeat(seen, 1, heartbeat(1, { sentAt: 2, echo: 150 * MS, view }), context, out);
     const silent = onHeartbeat(told, 1, heartbeat(1, { sentAt: 3, echo: 160 * MS }), context, out);
-    expect(silent.told).toBeNull();
+    expect(silent.leaderReport).toBeNull();
   });
 
   it('follows the leader of the highest term, in the order in which its views were sent rather than received', () => {
@@ -295,10 +295,10 @@ describe('the status that a controller lists for a member', () => {
       out,
     );
     const older = onHeartbeat(first, 1, heartbeat(1, { sentAt: 5, echo: 150 * MS, view }), context, out);
-    expect(older.told).toEqual({ from: 2, view: newer });
+    expect(older.leaderReport).toEqual({ from: 2, view: newer });
     const stale = { ...newer, online: [true, true, true] };
     const overtaken = heartbeat(2, { sentAt: 4, echo: 150 * MS, view: stale });
-    expect(onHeartbeat(older, 2, overtaken, context, out).told).toEqual({ from: 2, view: newer });
+    expect(onHeartbeat(older, 2, overtaken, context, out).leaderReport).toEqual({ from: 2, view: newer });
     expect(onSyncResponse(older, 2, { kind: 'sync-response', sentAt: 4, view: stale })).toBe(older);
   });
 
@@ -315,7 +315,7 @@ describe('the status that a controller lists for a member', () => {
       context,
       out,
     );
-    expect(overtaken.told).toEqual({ from: 1, view: newer });
+    expect(overtaken.leaderReport).toEqual({ from: 1, view: newer });
     expect(overtaken.peers[1]).toMatchObject({ heardSentAt: 6, provenAt: 150 * MS });
   });
 });

@@ -37,8 +37,8 @@ export interface StatusContext {
  * that a broken link between two followers makes neither offline; otherwise `LocalState` applies.
  */
 export function isOnline(status: StatusState, self: NodeId, node: NodeId): boolean {
-  if (status.view === null && status.told !== null) {
-    const { online } = status.told.view;
+  if (status.view === null && status.leaderReport !== null) {
+    const { online } = status.leaderReport.view;
     const reported = online[node];
     // A leader that receives nothing from this controller is not reachable, although its heartbeats arrive.
     if (online[self] === true && reported !== undefined) return reported;
@@ -82,22 +82,30 @@ export function withMembers(status: StatusState, context: StatusContext): Status
       known?.incarnation === member.incarnation ? known : unseenPeer(member.incarnation, now);
   }
   // A leader's view is dropped with its incarnation: the member may return under the same id with a new disk.
-  const from = status.told?.from;
-  const told = from !== undefined && peers[from] === status.peers[from] ? status.told : null;
+  const from = status.leaderReport?.from;
+  const leaderReport = from !== undefined && peers[from] === status.peers[from] ? status.leaderReport : null;
   return makeStatus({
     peers,
-    told,
+    leaderReport,
     view: status.view,
     pace: status.pace,
     expiresAt: status.expiresAt,
     proposed: [],
-    asked: [],
+    syncRequested: [],
   });
 }
 
 /** Forgets all peers, when a node is uninitialized again. */
 export function withoutPeers({ pace }: StatusState): StatusState {
-  return makeStatus({ peers: [], told: null, view: null, pace, expiresAt: -1, proposed: [], asked: [] });
+  return makeStatus({
+    peers: [],
+    leaderReport: null,
+    view: null,
+    pace,
+    expiresAt: -1,
+    proposed: [],
+    syncRequested: [],
+  });
 }
 
 /** Heartbeat timer: sends a heartbeat to every peer; a leader includes its view. */
@@ -112,12 +120,12 @@ export function onBeat(status: StatusState, context: StatusContext, out: StatusO
 function withPace(status: StatusState, pace: Pace): StatusState {
   return makeStatus({
     peers: status.peers,
-    told: status.told,
+    leaderReport: status.leaderReport,
     view: status.view,
     pace,
     expiresAt: status.expiresAt,
     proposed: status.proposed,
-    asked: status.asked,
+    syncRequested: status.syncRequested,
   });
 }
 
@@ -167,12 +175,12 @@ export function withView(status: StatusState, context: StatusContext): StatusSta
     if (status.view === null) return status;
     return makeStatus({
       peers: status.peers,
-      told: status.told,
+      leaderReport: status.leaderReport,
       view: null,
       pace: status.pace,
       expiresAt: status.expiresAt,
       proposed: status.proposed,
-      asked: status.asked,
+      syncRequested: status.syncRequested,
     });
   }
   const online = viewOf(status, context);
@@ -181,12 +189,12 @@ export function withView(status: StatusState, context: StatusContext): StatusSta
     return status;
   return makeStatus({
     peers: status.peers,
-    told: null,
+    leaderReport: null,
     view: { term, online },
     pace: status.pace,
     expiresAt: status.expiresAt,
     proposed: status.proposed,
-    asked: status.asked,
+    syncRequested: status.syncRequested,
   });
 }
 
@@ -228,11 +236,11 @@ export function armExpiryTimer(status: StatusState, context: StatusContext, out:
   out.expireAfter(Math.max(0, earliest - context.now));
   return makeStatus({
     peers: status.peers,
-    told: status.told,
+    leaderReport: status.leaderReport,
     view: status.view,
     pace: status.pace,
     expiresAt: earliest,
     proposed: status.proposed,
-    asked: status.asked,
+    syncRequested: status.syncRequested,
   });
 }

@@ -21,7 +21,7 @@ const blank: ClusterView = {
   members: [],
   connected: [],
   isReadOnly: false,
-  strangers: [],
+  nonMembers: [],
 };
 const members = [peer(0), peer(1)];
 const following: ClusterView = {
@@ -33,7 +33,7 @@ const following: ClusterView = {
   members,
   connected: [peer(1)],
   isReadOnly: false,
-  strangers: [],
+  nonMembers: [],
 };
 
 const types = (events: readonly ClusterEvent[]): readonly string[] => events.map((event) => event.eventType);

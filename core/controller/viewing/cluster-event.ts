@@ -65,7 +65,7 @@ export interface ClusterView {
   /** Whether writes are refused because versions are mixed. */
   readonly isReadOnly: boolean;
   /** Connected non-members that will be reported with `peer.not_member`. */
-  readonly strangers: readonly NonMember[];
+  readonly nonMembers: readonly NonMember[];
 }
 
 /**

@@ -25,13 +25,13 @@ function clusterView(state: ControllerState): ClusterView {
     connected: connectedNodes(state).map((id) => connectedPeer(id, state)),
     // Mixed-version clusters are not implemented: a join refuses a node of another major version.
     isReadOnly: false,
-    strangers: [],
+    nonMembers: [],
   };
 }
 
 /** Whether a `peer.not_member` event is due, which needs no change of the view. */
 export function isReportDue({ view }: ControllerState, now: Micros): boolean {
-  return view !== null && view.strangers.length > 0 && nextReport(view) <= now;
+  return view !== null && view.nonMembers.length > 0 && nextReport(view) <= now;
 }
 
 /**
@@ -56,7 +56,7 @@ export function updateView(
   const strangers = nonMembersIn(before, view, at);
   if (strangers.length === 0) return { view, events };
   const watched = { ...view, strangers };
-  return { view: { ...watched, strangers: reportNonMembers(watched, at, events) }, events };
+  return { view: { ...watched, nonMembers: reportNonMembers(watched, at, events) }, events };
 }
 
 /** The configurations in the log at indices above `from` and below `to`. */
@@ -87,8 +87,8 @@ export function connectedNodes(state: ControllerState): readonly NodeId[] {
     if (peer.online || (isAwaited(peer, state, status.pace.beatAt) && hasPeer(view?.connected ?? [], id)))
       nodes.push(id);
   });
-  for (const { rumour } of membership.gossip.entries) {
-    const { node, standing } = rumour;
+  for (const { update } of membership.gossip.entries) {
+    const { node, standing } = update;
     if (node !== self && standing === 'alive' && status.peers[node] === undefined) nodes.push(node);
   }
   return nodes.sort((a, b) => a - b);
@@ -114,9 +114,9 @@ export function hasNewPeerTimedOut(state: ControllerState, beatAt: Micros): bool
 export function addressOfNode(state: ControllerState, node: NodeId): string {
   const { fixed, raft, membership } = state;
   if (node === raft.fixed.self) return fixed.settings.address;
-  const heard = entryOf(membership.gossip, node)?.rumour;
+  const heard = entryOf(membership.gossip, node)?.update;
   const bound = raft.replica.machine.bound[node];
-  const founders = membership.founding.durable.decided?.founders ?? [];
+  const founders = membership.bootstrap.durable.decided?.founders ?? [];
   return bound?.address ?? founders.find((founder) => founder.node === node)?.address ?? heard?.address ?? '';
 }
 
@@ -143,7 +143,7 @@ function connectedPeer(id: NodeId, state: ControllerState): ClusterPeer {
 
 /** Whether a controller is a preferred leader, as last reported by it. */
 export function isPreferred(id: NodeId, { raft, fixed, status }: ControllerState): boolean {
-  return id === raft.fixed.self ? fixed.settings.preferredLeader : status.peers[id]?.prefers === true;
+  return id === raft.fixed.self ? fixed.settings.preferredLeader : status.peers[id]?.isPreferred === true;
 }
 
 /**
@@ -156,7 +156,7 @@ const NONE: readonly NonMember[] = [];
 
 /** Returns the connected non-members in `after` that will be reported unless they join in time. */
 export function nonMembersIn(before: ClusterView, after: ClusterView, at: Micros): readonly NonMember[] {
-  const strangers = before.strangers.filter(({ id }) => isNonMember(after, id));
+  const strangers = before.nonMembers.filter(({ id }) => isNonMember(after, id));
   if (after.isLeader) {
     for (const { id } of after.connected) {
       if (isNonMember(after, id) && !hasPeer(before.connected, id)) strangers.push({ id, since: at });
@@ -166,9 +166,9 @@ export function nonMembersIn(before: ClusterView, after: ClusterView, at: Micros
 }
 
 /** Local time of the next `peer.not_member` event; `Infinity` for none. */
-export function nextReport({ strangers }: ClusterView): Micros {
+export function nextReport({ nonMembers }: ClusterView): Micros {
   let next = Infinity;
-  for (const { since } of strangers) next = Math.min(next, since + NON_MEMBER_GRACE);
+  for (const { since } of nonMembers) next = Math.min(next, since + NON_MEMBER_GRACE);
   return next;
 }
 
@@ -178,8 +178,8 @@ export function reportNonMembers(
   at: Micros,
   events: ClusterEvent[],
 ): readonly NonMember[] {
-  if (nextReport(view) > at) return view.strangers;
-  return view.strangers.filter(({ id, since }) => {
+  if (nextReport(view) > at) return view.nonMembers;
+  return view.nonMembers.filter(({ id, since }) => {
     if (at < since + NON_MEMBER_GRACE) return true;
     const peers = view.connected.filter((peer) => peer.id === id);
     events.push({ eventType: 'peer.not_member', source: view.id, at, peers });

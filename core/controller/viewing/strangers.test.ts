@@ -7,20 +7,20 @@ const peer = (id: number): ClusterPeer => {
 };
 const alone: ClusterView = {
   ...{ id: 0, term: 1, isLeader: true, leader: 0, index: 1, isReadOnly: false },
-  ...{ members: [peer(0), peer(1)], connected: [], strangers: [] },
+  ...{ members: [peer(0), peer(1)], connected: [], nonMembers: [] },
 };
 const visited: ClusterView = { ...alone, connected: [peer(1), peer(8)] };
 
 /** Returns a view in which node 8 has connected at the given time. */
-const waiting = (at: number): ClusterView => ({ ...visited, strangers: nonMembersIn(alone, visited, at) });
+const waiting = (at: number): ClusterView => ({ ...visited, nonMembers: nonMembersIn(alone, visited, at) });
 
 describe('a non-member that connects to the leader', () => {
   it('is reported once, after a minute', () => {
     const view = waiting(7);
-    expect(view.strangers).toEqual([{ id: 8, since: 7 }]);
+    expect(view.nonMembers).toEqual([{ id: 8, since: 7 }]);
     expect(nextReport(view)).toBe(NON_MEMBER_GRACE + 7);
     const events: ClusterEvent[] = [];
-    expect(reportNonMembers(view, NON_MEMBER_GRACE + 6, events)).toEqual(view.strangers);
+    expect(reportNonMembers(view, NON_MEMBER_GRACE + 6, events)).toEqual(view.nonMembers);
     expect(events).toEqual([]);
     const at = NON_MEMBER_GRACE + 7;
     const after = { ...view, strangers: reportNonMembers(view, at, events) };
@@ -38,6 +38,6 @@ describe('a non-member that connects to the leader', () => {
 
   it('is reported although the leader has changed since', () => {
     const view = waiting(7);
-    expect(nonMembersIn(view, { ...view, isLeader: false, leader: 1 }, 8)).toEqual(view.strangers);
+    expect(nonMembersIn(view, { ...view, isLeader: false, leader: 1 }, 8)).toEqual(view.nonMembers);
   });
 });

@@ -9,29 +9,30 @@ export function joinState(
   names: NodeNames,
   time: ClockFormat,
 ): StateFields {
-  const { leading, target, asked } = membership.joining;
+  const { leading, target, forwarding } = membership.joining;
   const { job, unbound } = leading;
-  const { reservation, ticket, voted } = target.slice;
+  const { reservation, ticket, voted } = target.durable;
   const awaited = unbound.map(({ node, address, failure }) => {
     const progress = failure === null ? (address === null ? '' : ' (bound)') : ` (failed: ${failure})`;
     return `${names.of(node)}${progress}`;
   });
   return {
     cluster: formatCluster(cluster),
-    'join stage': job === null ? NONE : `${job.step} of ${names.of(job.question.node)}`,
+    'join stage': job === null ? NONE : `${job.step} of ${names.of(job.params.node)}`,
     reservation:
       reservation === null
         ? NONE
         : `ticket ${formatId(reservation.ticket)} for join ${formatId(reservation.join)} of cluster ${formatId(reservation.cluster)}`,
-    'bound by': target.slice.cluster === 0 ? NONE : `ticket ${formatId(ticket)}${voted ? ', has voted' : ''}`,
+    'bound by':
+      target.durable.cluster === 0 ? NONE : `ticket ${formatId(ticket)}${voted ? ', has voted' : ''}`,
     members: names.members(raft.configuration),
     'awaiting binding': formatList(awaited),
-    'pending joins': names.list(asked.pending.map(({ question }) => question.node)),
+    'pending joins': names.list(forwarding.pending.map(({ payload }) => payload.node)),
     'recorded as bound': names.list(
       raft.replica.machine.bound.flatMap((record, id) => (record === undefined ? [] : [id])),
     ),
     ...(membership.apiDownUntil > 0 && { 'API down until': time(membership.apiDownUntil) }),
-    ...(job !== null && { join: `${formatId(job.join)}, as ${job.question.suffrage}` }),
+    ...(job !== null && { join: `${formatId(job.join)}, as ${job.params.suffrage}` }),
     ...(job !== null &&
       job.ticket >= 0 && { ticket: `${formatId(job.ticket)}${job.proposed ? ', proposed' : ''}` }),
   };
@@ -43,8 +44,8 @@ export function joinDetails(
   names: NodeNames,
   time: ClockFormat,
 ): StateFields {
-  const { leading, target, asked, wakeAt } = membership.joining;
-  const { reservation, serial, incarnation } = target.slice;
+  const { leading, target, forwarding, wakeAt } = membership.joining;
+  const { reservation, serial, incarnation } = target.durable;
   const deadlines = (name: string, waiting: readonly { readonly deadline: number }[]): StateFields =>
     waiting.length === 0
       ? {}
@@ -58,7 +59,7 @@ export function joinDetails(
     ...(reservation !== null && { 'reservation expires': time(reservation.expiresAt) }),
     ...deadlines('stage deadline', leading.job === null ? [] : [leading.job]),
     ...deadlines('binding deadline', leading.unbound),
-    ...deadlines('request deadline', asked.pending),
+    ...deadlines('request deadline', forwarding.pending),
     'joining timer due': formatTime(wakeAt, time),
   };
 }

@@ -10,12 +10,12 @@ export function leaderlessState(
   names: NodeNames,
   time: ClockFormat,
 ): StateFields {
-  const { since, sightedAt, level, history } = leaderless;
+  const { since, leaderSeenAt, level, history } = leaderless;
   const last = history.at(-1);
   return {
     leader: names.of(raft.leader),
     'leaderless since': formatTime(since, time),
-    'leader sighted at': formatTime(sightedAt, time),
+    'leader sighted at': formatTime(leaderSeenAt, time),
     'level reported': level,
     'episodes recorded': String(history.length),
     'last episode':

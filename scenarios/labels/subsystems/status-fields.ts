@@ -9,7 +9,7 @@ import type { NodeNames } from '../field-format.ts';
 /** A controller's status list, and its three sources: its own evidence, the leader's view, and the agreed records. */
 export function statusState(controller: ControllerState, names: NodeNames): StateFields {
   const { status, raft } = controller;
-  const { peers, told, view, proposed, asked } = status;
+  const { peers, leaderReport, view, proposed, syncRequested } = status;
   const listed: boolean[] = [];
   for (const { id, online } of listControllers(controller)) listed[id] = online;
   return {
@@ -17,14 +17,14 @@ export function statusState(controller: ControllerState, names: NodeNames): Stat
     'status list': names.statuses(listed),
     'seen offline': names.list(peers.flatMap((peer, id) => (peer?.online === false ? [id] : []))),
     "leader's view":
-      told === null
+      leaderReport === null
         ? NONE
-        : `${names.statuses(told.view.online)} (from ${names.of(told.from)}, term ${told.view.term})`,
+        : `${names.statuses(leaderReport.view.online)} (from ${names.of(leaderReport.from)}, term ${leaderReport.view.term})`,
     'agreed records': names.statuses(raft.replica.machine.status.map((record) => record?.online)),
     peers: names.list(peers.flatMap((peer, id) => (peer === undefined ? [] : [id]))),
     'view as leader': view === null ? NONE : names.statuses(view.online),
     proposed: names.statuses(proposed.map((proposal) => proposal?.online)),
-    'sync requested for': names.list(asked.flatMap((isAsked, id) => (isAsked === true ? [id] : []))),
+    'sync requested for': names.list(syncRequested.flatMap((isAsked, id) => (isAsked === true ? [id] : []))),
   };
 }
 

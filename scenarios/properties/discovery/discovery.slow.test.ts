@@ -15,8 +15,8 @@ const DISCOVERY = timerNamed('discovery');
 function decides(b: ControllerBench, node: number): ControllerBench {
   const { raft, membership, settled } = b.controller(node);
   const charter = { cluster: 5, founders: [{ node: 0, incarnation: 5, address: 'tls:a:1' }] };
-  const founding = { ...membership.founding.durable, decided: charter };
-  const joining = membership.joining.target.slice;
+  const founding = { ...membership.bootstrap.durable, decided: charter };
+  const joining = membership.joining.target.durable;
   return b.saveDisk(node, { raft: raft.durable, membership: { founding, joining }, settled });
 }
 
@@ -278,7 +278,7 @@ describe('gossip-decides-nothing (S0.7)', () => {
     const charter = { cluster: 5, founders: [self] };
     const ballot = { round: 1, node: 0, incarnation: 5 };
     const attempt = { ballot, promised: [self], reported: null, charter, accepted: [], outbid: false };
-    const founding = { ...state.membership.founding, attempt };
+    const founding = { ...state.membership.bootstrap, attempt };
     const membership = { ...state.membership, founding };
     b.release(0, { ...state, fixed: { ...state.fixed, settings }, membership });
     expect(b.violated).toEqual(['gossip-decides-nothing']);

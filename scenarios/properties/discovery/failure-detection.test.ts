@@ -4,7 +4,7 @@ import { DEFAULTS } from '../../file/defaults.ts';
 import { ControllerBench, documented } from '../testing/controllers.ts';
 import { buriesWithin, failureDetection } from './failure-detection.ts';
 
-type Rumour = ControllerState['membership']['gossip']['entries'][number]['rumour'];
+type Rumour = ControllerState['membership']['gossip']['entries'][number]['update'];
 
 const BOUND = buriesWithin(3, DEFAULTS.controller.gossip);
 

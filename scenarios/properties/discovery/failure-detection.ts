@@ -129,8 +129,8 @@ class Burying implements ClusterMonitor {
   private refutationOf(knower: number, node: number): number {
     const state = asController(this.view.state(knower));
     if (knower === node || state === undefined) return -1;
-    for (const { rumour } of state.membership.gossip.entries) {
-      if (rumour.node === node) return rumour.standing === 'dead' ? -1 : rumour.refutation;
+    for (const { update } of state.membership.gossip.entries) {
+      if (update.node === node) return update.standing === 'dead' ? -1 : update.refutation;
     }
     return -1;
   }

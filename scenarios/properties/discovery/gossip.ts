@@ -80,7 +80,7 @@ class Spreading implements ClusterMonitor {
         if (node === knower || other === undefined || !belongs(other) || other.cluster !== state.cluster)
           continue;
         this.report.exercise('gossip-spreads');
-        const held = state.membership.gossip.entries.find(({ rumour }) => rumour.node === node)?.rumour;
+        const held = state.membership.gossip.entries.find(({ update }) => update.node === node)?.update;
         const { address } = other.fixed.settings;
         // Where messages are lost a suspicion may be under way at any time; it is refuted before it becomes a death.
         const there = held !== undefined && held.standing !== 'dead';

@@ -99,19 +99,19 @@ class Deciding implements ClusterMonitor {
 
   private founding(
     node: number,
-    { membership: { founding: before } }: ControllerState,
+    { membership: { bootstrap: before } }: ControllerState,
     after: ControllerState,
     input: Input<ClusterTypes> | null,
   ): void {
-    const { founding } = after.membership;
-    if (founding === before) return;
+    const { bootstrap } = after.membership;
+    if (bootstrap === before) return;
     const expect = after.fixed.settings.discovery.bootstrapExpect;
-    const { attempt } = founding;
-    if (attempt !== null && attempt.charter !== null && attempt.charter !== before.attempt?.charter) {
+    const { attempt } = bootstrap;
+    if (attempt !== null && attempt.proposal !== null && attempt.proposal !== before.attempt?.proposal) {
       if (known(after) !== expect) this.report.exercise('gossip-decides-nothing');
       this.took(node, 'proposes a charter', expect, attempt.promised.length);
     }
-    if (founding.durable.decided === null || before.durable.decided !== null || before.attempt === null)
+    if (bootstrap.durable.decided === null || before.durable.decided !== null || before.attempt === null)
       return;
     // Of its own counting, and not because it was told.
     if (input?.kind !== 'receive' || input.message.kind !== 'founding-accepted') return;
@@ -143,6 +143,6 @@ function majority({ members }: Configuration, holds: (id: number) => boolean): b
 /** How many nodes the gossip believes to be there, this one included. */
 function known({ membership }: ControllerState): number {
   let count = 1;
-  for (const { rumour } of membership.gossip.entries) if (rumour.standing === 'alive') count += 1;
+  for (const { update } of membership.gossip.entries) if (update.standing === 'alive') count += 1;
   return count;
 }

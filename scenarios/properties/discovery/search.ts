@@ -116,7 +116,7 @@ class Searching implements ClusterMonitor {
     const after = asController(later);
     if (after === undefined) return;
     const before = asController(earlier);
-    const { sweeps, repairing } = after.membership.discovery;
+    const { rounds, repairing } = after.membership.discovery;
     if (before !== undefined && repairing && !before.membership.discovery.repairing) {
       // It begins anew, in the midst of something else: an order of its own, from now on.
       this.report.exercise('searches-in-order');
@@ -124,7 +124,7 @@ class Searching implements ClusterMonitor {
       this.isAsking(node, after);
       return;
     }
-    if (before?.membership.discovery.sweeps === sweeps) {
+    if (before?.membership.discovery.rounds === rounds) {
       // A new contact starts the wait again, with the shortest time.
       if (hasNewContact(before, after)) this.isAsking(node, after);
       return;
@@ -132,7 +132,7 @@ class Searching implements ClusterMonitor {
     this.report.exercise('searches-in-order');
     // A step's messages leave after it, except those from before a save: the nodes that it asked are known the next time.
     this.checkWhom(node, after, this.sweep[node] ?? 0);
-    const timed = input?.kind === 'timer' && sweeps > 1 && before !== undefined;
+    const timed = input?.kind === 'timer' && rounds > 1 && before !== undefined;
     const last = this.last[node] ?? -1;
     if (timed && last >= 0) {
       const waited = this.view.localClock(node) - last;
@@ -144,7 +144,7 @@ class Searching implements ClusterMonitor {
       }
     }
     this.isAsking(node, after);
-    this.sweep[node] = timed || before === undefined ? sweeps : 0;
+    this.sweep[node] = timed || before === undefined ? rounds : 0;
     this.since[node] = this.early[node] ?? emptyRound();
     this.early[node] = emptyRound();
   }

@@ -57,8 +57,8 @@ export class ConsistencyCheck {
     const state = asController(this.view.state(leader));
     if (finding.layer !== 'consistency' || state === undefined) return;
     const { job } = state.membership.joining.leading;
-    if (job?.join !== join || job.question.node !== target || job.step !== 'consistency') return;
-    const conflict = this.findConflict(state, target, job.question.address, join, finding);
+    if (job?.join !== join || job.params.node !== target || job.step !== 'consistency') return;
+    const conflict = this.findConflict(state, target, job.params.address, join, finding);
     this.expectedResults[leader] = { join, target, conflict };
   }
 

@@ -70,7 +70,7 @@ export class JoinChecks {
     if (progress?.join !== message.join || progress.target !== target) return;
     const job = asController(this.view.state(leader))?.membership.joining.leading.job;
     if (job?.join === message.join) {
-      const { suffrage, address } = job.question;
+      const { suffrage, address } = job.params;
       const own = asController(this.view.state(target))?.fixed.settings.address ?? address;
       progress.requestedSuffrage = suffrage;
       if (own !== address) progress.wrongAddress = address;

@@ -49,7 +49,7 @@ function accepts(b: ControllerBench, disk: number, cluster: number, round: numbe
   b.world.node(0).disk = undefined;
   for (const accepted of [null, { ballot, charter }]) {
     const founding = { promised: ballot, accepted, decided: null, untold: [] };
-    const joining = { ...membership.joining.target.slice, incarnation: disk };
+    const joining = { ...membership.joining.target.durable, incarnation: disk };
     b.saveDisk(0, { raft: raft.durable, membership: { founding, joining }, settled });
   }
 }
@@ -78,8 +78,8 @@ describe('one-cluster-id, of a second cluster', () => {
     const disk = {
       raft: raft.durable,
       membership: {
-        founding: { ...membership.founding.durable, decided },
-        joining: membership.joining.target.slice,
+        founding: { ...membership.bootstrap.durable, decided },
+        joining: membership.joining.target.durable,
       },
       settled,
     };

@@ -80,9 +80,9 @@ export class TrueFields {
 /** Whether anything has told a controller where another is: the log, the charter of the founding, or the gossip. */
 function isLocated({ raft, membership }: ControllerState, id: number): boolean {
   if (raft.replica.machine.bound[id] !== undefined) return true;
-  const founders = membership.founding.durable.decided?.founders ?? [];
+  const founders = membership.bootstrap.durable.decided?.founders ?? [];
   if (founders.some(({ node }) => node === id)) return true;
-  return membership.gossip.entries.some(({ rumour }) => rumour.node === id);
+  return membership.gossip.entries.some(({ update }) => update.node === id);
 }
 
 /** Whether a controller has watched a member for too short a time to miss its heartbeats. `at` is of its own clock. */
@@ -102,8 +102,8 @@ export function isConnected(state: ControllerState, id: number): boolean {
   if (peer?.online === false && isNewMember(state, id, status.pace.beatAt))
     return view?.connected.some((each) => each.id === id) === true;
   if (peer !== undefined) return peer.online;
-  for (const { rumour } of membership.gossip.entries) {
-    if (rumour.node === id) return rumour.standing === 'alive';
+  for (const { update } of membership.gossip.entries) {
+    if (update.node === id) return update.standing === 'alive';
   }
   return false;
 }
@@ -125,7 +125,7 @@ function hasNews(before: ControllerState, after: ControllerState): boolean {
   if (was === now) return false;
   if (was.length !== now.length) return true;
   for (let at = 0; at < now.length; at += 1) {
-    if (was[at]?.rumour !== now[at]?.rumour) return true;
+    if (was[at]?.update !== now[at]?.update) return true;
   }
   return false;
 }

@@ -4,7 +4,7 @@ import { ControllerBench } from '../testing/controllers.ts';
 import { TrueFields } from './fields.ts';
 import { operatorsView } from './operators-view.ts';
 
-type Rumour = ControllerState['membership']['gossip']['entries'][number]['rumour'];
+type Rumour = ControllerState['membership']['gossip']['entries'][number]['update'];
 
 /** Three controllers and a node that is none of theirs; the first one is looked at. */
 class ViewBench extends ControllerBench {

@@ -72,7 +72,7 @@ describe('converges-in-3s', () => {
     const bench = connectedControllers().leads(2).ignoring('record-converges');
     bench.world.setLink(0, 1, { cut: true, latency: [50_000, 200_000] });
     bench.conditions();
-    for (const node of [0, 1]) bench.status(node, { told: { from: 2, view } });
+    for (const node of [0, 1]) bench.status(node, { leaderReport: { from: 2, view } });
     bench
       .sees(0, 1, false)
       .sees(1, 0, false)

@@ -227,7 +227,7 @@ export class Convergence {
     if (this.isSlow(observer, subject)) return true;
     if (reference !== observer && (this.isSlow(reference, subject) || this.isSlow(observer, reference)))
       return true;
-    const update = asController(this.view.state(observer))?.status.told ?? null;
+    const update = asController(this.view.state(observer))?.status.leaderReport ?? null;
     return update !== null && this.isSlow(observer, update.from);
   }
 
@@ -251,9 +251,9 @@ export class Convergence {
         ? 'by its own evidence'
         : `with ${view.name(truth.reference)} as leader in reach`;
     const source =
-      state.status.told === null
+      state.status.leaderReport === null
         ? 'without a status'
-        : `by the status from ${view.name(state.status.told.from)}`;
+        : `by the status from ${view.name(state.status.leaderReport.from)}`;
     const peer = state.status.peers[subject];
     this.report.violate('converges-in-3s', {
       node: observer,

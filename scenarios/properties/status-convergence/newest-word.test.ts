@@ -21,7 +21,7 @@ describe('newest-word', () => {
       from: 1,
       message: heartbeat(1, 0, { sentAt, view }),
     };
-    return bench.status(0, { told: by === null ? null : { from: 1, view: by } }, input);
+    return bench.status(0, { leaderReport: by === null ? null : { from: 1, view: by } }, input);
   };
 
   it('passes if the update sent last is used regardless of arrival order, and counts the overtaken ones', () => {
@@ -36,7 +36,7 @@ describe('newest-word', () => {
     expect(told(told(bare(), 20, newer, newer), 10, older, older).violated).toEqual(['newest-word']);
     const bench = told(bare(), 20, newer, newer);
     const message = { kind: 'sync-response', sentAt: 10, view: older } as const;
-    bench.status(0, { told: { from: 1, view: older } }, { kind: 'receive', from: 1, message });
+    bench.status(0, { leaderReport: { from: 1, view: older } }, { kind: 'receive', from: 1, message });
     expect(bench.violated).toEqual(['newest-word']);
   });
 

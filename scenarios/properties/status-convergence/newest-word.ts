@@ -52,15 +52,15 @@ export class NewestUpdate {
     } else {
       this.updates[at] = { incarnation, sentAt, view: received };
     }
-    const { told } = status;
-    if (told?.from !== from || told.view === newest) return;
+    const { leaderReport } = status;
+    if (leaderReport?.from !== from || leaderReport.view === newest) return;
     const { view } = this;
     this.report.violate('newest-word', {
       node,
       others: [from],
       message: `${view.name(node)} uses an older update of ${view.name(from)}, although a newer one has arrived.`,
       expected: formatView(newest, view),
-      seen: formatView(told.view, view),
+      seen: formatView(leaderReport.view, view),
     });
   }
 

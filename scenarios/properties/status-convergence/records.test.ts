@@ -13,7 +13,7 @@ describe('record-converges', () => {
     bench.leads(2);
     const view: LeaderView = { term: 1, online: [true, true, true] };
     bench.status(2, { view });
-    for (const node of [0, 1]) bench.status(node, { told: { from: 2, view } });
+    for (const node of [0, 1]) bench.status(node, { leaderReport: { from: 2, view } });
     return bench;
   };
   const audits = (...online: readonly (boolean | undefined)[]): StatusAudit[] =>
@@ -68,7 +68,8 @@ describe('record-converges', () => {
     const alone = led();
     for (const node of [0, 1]) alone.world.setLink(2, node, { cut: true, latency: [50_000, 200_000] });
     alone.conditions();
-    for (const node of [0, 1]) alone.sees(2, node, false).sees(node, 2, false).status(node, { told: null });
+    for (const node of [0, 1])
+      alone.sees(2, node, false).sees(node, 2, false).status(node, { leaderReport: null });
     alone.reign(2, 3 * bound);
     expect([leaderless.violated, alone.violated]).toEqual([[], []]);
   });
@@ -93,12 +94,17 @@ describe('record-converges', () => {
     const noticed = (after: number, delay: number): ControllerBench => {
       const bench = everywhere(led(), true, true, true).peer(2, 0, { delay });
       bench.world.setLinks(0, { cut: true });
-      bench.conditions().sees(0, 1, false).sees(0, 2, false).status(0, { told: null }).reign(2, after);
+      bench
+        .conditions()
+        .sees(0, 1, false)
+        .sees(0, 2, false)
+        .status(0, { leaderReport: null })
+        .reign(2, after);
       const view: LeaderView = { term: 1, online: [false, true, true] };
       return bench
         .sees(2, 0, false)
         .status(2, { view })
-        .status(1, { told: { from: 2, view } });
+        .status(1, { leaderReport: { from: 2, view } });
     };
 
     it.each([

@@ -42,7 +42,7 @@ describe('nobody-offline-when-slow', () => {
     const view: LeaderView = { term: 1, online: [true, false, true] };
     const turns: readonly ((bench: ControllerBench) => ControllerBench)[] = [
       (bench) => bench.sees(0, 1, false),
-      (bench) => bench.status(0, { told: { from: 2, view } }),
+      (bench) => bench.status(0, { leaderReport: { from: 2, view } }),
       (bench) => bench.applies(0, records(true, false)),
     ];
     for (const turn of turns) {
@@ -107,8 +107,8 @@ describe('nobody-offline-when-calm', () => {
     const sees = calm().pass(1).sees(0, 1, false).sees(0, 1, true);
     const lists_ = calm()
       .pass(1)
-      .status(0, { told: { from: 2, view } })
-      .status(0, { told: null });
+      .status(0, { leaderReport: { from: 2, view } })
+      .status(0, { leaderReport: null });
     expect(sees.violated).toContain('nobody-offline-when-calm');
     expect(lists_.violated).toContain('nobody-offline-when-calm');
   });

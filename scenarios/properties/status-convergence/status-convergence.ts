@@ -363,14 +363,23 @@ class StatusConvergenceMonitor implements ClusterMonitor {
     const before = was.status;
     const after = now.status;
     // The statuses that a controller sees and lists depend only on these three fields.
-    if (before.peers === after.peers && before.told === after.told && before.view === after.view) return;
+    if (
+      before.peers === after.peers &&
+      before.leaderReport === after.leaderReport &&
+      before.view === after.view
+    )
+      return;
     if (input?.kind === 'receive') {
       const { from, message } = input;
       if (message.kind === 'heartbeat') {
         this.threshold.checkAverage(node, from, after);
         this.updates.onUpdate(node, from, message.sentAt, message.view, after);
         // A heartbeat without a leader's status update can change only the status of its sender.
-        if (before.told === after.told && before.view === after.view && isPeerUnchanged(before, after, from))
+        if (
+          before.leaderReport === after.leaderReport &&
+          before.view === after.view &&
+          isPeerUnchanged(before, after, from)
+        )
           return;
       } else if (message.kind === 'sync-response') {
         this.updates.onUpdate(node, from, message.sentAt, message.view, after);
@@ -429,8 +438,8 @@ export class OneWayLeader {
 
   /** Checks a controller's list after a change of its status state. */
   check(node: number, status: StatusState): void {
-    const { told, peers } = status;
-    if (status.view !== null || told === null || told.view.online[node] === true) return;
+    const { leaderReport, peers } = status;
+    if (status.view !== null || leaderReport === null || leaderReport.view.online[node] === true) return;
     this.report.exercise('heard-leader-counts');
     for (let id = 0; id < this.view.nodeCount; id += 1) {
       const peer = peers[id];
@@ -441,8 +450,8 @@ export class OneWayLeader {
       const { view } = this;
       this.report.violate('heard-leader-counts', {
         node,
-        others: id === node || id === told.from ? [told.from] : [told.from, id],
-        message: `${view.name(node)} uses the view of ${view.name(told.from)}, which does not hear it.`,
+        others: id === node || id === leaderReport.from ? [leaderReport.from] : [leaderReport.from, id],
+        message: `${view.name(node)} uses the view of ${view.name(leaderReport.from)}, which does not hear it.`,
         expected: `${view.name(id)} ${formatStatus(sees)}, as it sees it`,
         seen: formatStatus(lists),
       });

@@ -5,16 +5,16 @@ import { connectedControllers } from './testing/status-bench.ts';
 import { OneWayLeader } from './status-convergence.ts';
 
 describe('heard-leader-counts', () => {
-  const says = (...online: LeaderView['online']): StatusState['told'] => ({
+  const says = (...online: LeaderView['online']): StatusState['leaderReport'] => ({
     from: 2,
     view: { term: 1, online },
   });
   /** Returns the result for controller 0, which sees all others, with this status update from node 2. */
   const judged = (
-    told: StatusState['told'],
+    leaderReport: StatusState['leaderReport'],
     listed?: (told: boolean | undefined, id: number) => boolean,
   ): { readonly violated: string[]; readonly counted: number } => {
-    const bench = connectedControllers().status(0, { told });
+    const bench = connectedControllers().status(0, { leaderReport });
     const violated: string[] = [];
     let counted = 0;
     const report: Reporter = {
@@ -25,7 +25,8 @@ describe('heard-leader-counts', () => {
       wakeAt: () => undefined,
     };
     const lies =
-      listed && ((_status: StatusState, _self: number, id: number) => listed(told?.view.online[id], id));
+      listed &&
+      ((_status: StatusState, _self: number, id: number) => listed(leaderReport?.view.online[id], id));
     const reach = new OneWayLeader(bench.world, report, lies);
     reach.check(0, bench.controller(0).status);
     return { violated, counted };

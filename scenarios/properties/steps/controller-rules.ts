@@ -95,12 +95,12 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
     sentence: "A controller drops a leader's view in the step in which that leader goes offline for it.",
     requirements: ['S1.6'],
     on: ['expiry timer'],
-    when: ({ was }) => was.status.told !== null,
+    when: ({ was }) => was.status.leaderReport !== null,
     wrong(step) {
-      const { told, peers } = step.is.status;
-      return told === null || peers[told.from]?.online === true
+      const { leaderReport, peers } = step.is.status;
+      return leaderReport === null || peers[leaderReport.from]?.online === true
         ? null
-        : `keeps the view of ${step.name(told.from)}, which is offline`;
+        : `keeps the view of ${step.name(leaderReport.from)}, which is offline`;
     },
     expected: 'its own view',
   }),
@@ -138,7 +138,7 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
       if (message.kind === 'sync-request') return was.status.view !== null;
       if (message.kind !== 'join-reserve') return from !== node;
       // The request of an earlier join is late.
-      const { reservation } = was.membership.joining.target.slice;
+      const { reservation } = was.membership.joining.target.durable;
       return reservation?.cluster !== message.cluster || reservation.join <= message.join;
     },
     wrong: (step) =>
@@ -194,7 +194,9 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
           ? `tells ${step.name(from)} that it was removed, and has not committed its join`
           : null;
       }
-      const waiting = was.membership.operating.asked.pending.find(({ ask }) => ask === message.ask);
+      const waiting = was.membership.operating.forwarding.pending.find(
+        ({ forwardId }) => forwardId === message.ask,
+      );
       if (waiting === undefined || waiting.firstTerm === message.term) return null;
       const isPassedOn = sent.some(({ message: answer }) => {
         return (
@@ -219,11 +221,11 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
       const { from, message, now, was } = step;
       if ((sentTo(step, from, 'founding-promise') ?? sentTo(step, from, 'founding-accepted')) === undefined)
         return null;
-      const { joining, founding } = was.membership;
-      const { incarnation, reservation } = joining.target.slice;
+      const { joining, bootstrap } = was.membership;
+      const { incarnation, reservation } = joining.target.durable;
       if (message.to !== incarnation) return 'takes part in a bootstrap in place of an earlier disk';
       const isTaken =
-        was.cluster !== 0 || founding.durable.decided !== null || now < (reservation?.expiresAt ?? 0);
+        was.cluster !== 0 || bootstrap.durable.decided !== null || now < (reservation?.expiresAt ?? 0);
       return isTaken ? 'takes part in a bootstrap, and already has a cluster' : null;
     },
     expected: 'neither a promise nor an acceptance',
@@ -235,11 +237,11 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
     requirements: ['S0.5'],
     on: ['founding timer'],
     when: ({ was, is }) =>
-      was.membership.founding.durable.accepted !== null &&
-      is.membership.founding.attempt !== null &&
-      is.membership.founding.attempt.ballot !== was.membership.founding.attempt?.ballot,
+      was.membership.bootstrap.durable.accepted !== null &&
+      is.membership.bootstrap.attempt !== null &&
+      is.membership.bootstrap.attempt.ballot !== was.membership.bootstrap.attempt?.ballot,
     wrong: ({ was, is }) =>
-      is.membership.founding.attempt?.reported === was.membership.founding.durable.accepted
+      is.membership.bootstrap.attempt?.highestAccepted === was.membership.bootstrap.durable.accepted
         ? null
         : 'starts an attempt without the charter that it has accepted',
     expected: 'its own acceptance among the reports',
@@ -248,9 +250,9 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
     id: 'tickets-are-new',
     sentence: 'The count of the tickets that a disk has given never falls, so that no ticket is given twice.',
     requirements: ['S2.8'],
-    when: ({ was, is }) => was.membership.joining.target.slice !== is.membership.joining.target.slice,
+    when: ({ was, is }) => was.membership.joining.target.durable !== is.membership.joining.target.durable,
     wrong: ({ was, is }) =>
-      is.membership.joining.target.slice.serial < was.membership.joining.target.slice.serial
+      is.membership.joining.target.durable.serial < was.membership.joining.target.durable.serial
         ? 'forgets tickets that it has given'
         : null,
     expected: 'a count that only grows',
@@ -282,7 +284,7 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
       is.membership.joining.leading.job.join !== was.membership.joining.leading.job?.join,
     wrong(step) {
       const { configuration, replica } = step.after;
-      const node = step.is.membership.joining.leading.job?.question.node;
+      const node = step.is.membership.joining.leading.job?.params.node;
       const member = configuration.members.find(({ id }) => id === node);
       if (member === undefined || isInitialIncarnation(member.incarnation)) return null;
       return replica.machine.bound[member.id]?.incarnation === member.incarnation
@@ -298,11 +300,16 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
     requirements: ['S0.3'],
     when: ({ was, is }) =>
       was.membership.operating !== is.membership.operating &&
-      was.membership.operating.serving.works.some(({ begun }) => begun),
+      was.membership.operating.serving.operations.some(
+        ({ hasChangedConfiguration }) => hasChangedConfiguration,
+      ),
     wrong: ({ was, is }) =>
-      was.membership.operating.serving.works.some(
-        ({ token, begun }) =>
-          begun && is.membership.operating.serving.works.some((work) => work.token === token && !work.begun),
+      was.membership.operating.serving.operations.some(
+        ({ token, hasChangedConfiguration }) =>
+          hasChangedConfiguration &&
+          is.membership.operating.serving.operations.some(
+            (work) => work.token === token && !work.hasChangedConfiguration,
+          ),
       )
         ? 'forgets that a request has changed the configuration'
         : null,
@@ -329,7 +336,7 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
       'A controller that searches for the others greets each of its seeds, however long that has been silent.',
     requirements: ['S0.2'],
     on: ['discovery timer'],
-    when: ({ was, is }) => is.membership.discovery.sweeps > was.membership.discovery.sweeps,
+    when: ({ was, is }) => is.membership.discovery.rounds > was.membership.discovery.rounds,
     wrong(step) {
       const forgotten = step.is.fixed.settings.discovery.seeds.find(
         (seed) => seed !== step.node && sentTo(step, seed, 'hello') === undefined,
@@ -366,9 +373,10 @@ type Answer =
 
 function actsOnLateAnswer({ from, message, now, was, is }: ControllerStep<Answer>): boolean {
   if ('ballot' in message) {
-    const { founding } = was.membership;
-    const isLate = founding.attempt === null || compareBallots(founding.attempt.ballot, message.ballot) !== 0;
-    return isLate && is.membership.founding !== founding;
+    const { bootstrap } = was.membership;
+    const isLate =
+      bootstrap.attempt === null || compareBallots(bootstrap.attempt.ballot, message.ballot) !== 0;
+    return isLate && is.membership.bootstrap !== bootstrap;
   }
   if ('join' in message) {
     const { job } = was.membership.joining.leading;
@@ -376,14 +384,14 @@ function actsOnLateAnswer({ from, message, now, was, is }: ControllerStep<Answer
     // From the entry on, the log advances the join.
     if (job === null || job.ticket >= 0 || next?.join !== job.join || next.step === job.step) return false;
     const answered = message.kind === 'join-finding' ? message.finding.layer : 'reservation';
-    return message.join !== job.join || from !== job.question.node || answered !== job.step;
+    return message.join !== job.join || from !== job.params.node || answered !== job.step;
   }
   const part = message.kind === 'join-refused' ? 'joining' : 'operating';
   const isAsked = ({ ask }: { readonly ask: number }): boolean => ask === message.ask;
-  const waiting = was.membership[part].asked.pending.find(isAsked);
-  if (waiting === undefined || waiting.askedTerm <= message.term || waiting.succeededAt >= 0) return false;
+  const waiting = was.membership[part].forwarding.pending.find(isAsked);
+  if (waiting === undefined || waiting.sentTerm <= message.term || waiting.succeededAt >= 0) return false;
   // Whatever is due is done in the same step.
   return (
-    now < Math.min(waiting.deadline, waiting.retryAt) && !is.membership[part].asked.pending.some(isAsked)
+    now < Math.min(waiting.deadline, waiting.retryAt) && !is.membership[part].forwarding.pending.some(isAsked)
   );
 }

@@ -3,7 +3,7 @@ import { allSent, controllerRule, sentTo } from './step.ts';
 import type { ControllerStep, Rule } from './step.ts';
 
 type Entry = ControllerState['membership']['gossip']['entries'][number];
-type Rumour = Entry['rumour'];
+type Rumour = Entry['update'];
 
 const MESSAGES = ['gossip-ping', 'gossip-ack', 'gossip-ping-request'] as const;
 const requirements = ['S0.1', 'S0.2'];
@@ -19,20 +19,20 @@ export const GOSSIP_RULES: readonly Rule<ControllerStep>[] = [
     when: ({ was, is }) => was.membership.gossip.entries !== is.membership.gossip.entries,
     wrong(step) {
       const { cause, now, was, is } = step;
-      for (const { rumour, since } of is.membership.gossip.entries) {
-        const held = entryIn(was, rumour.node);
-        if (since !== (held?.rumour.standing === rumour.standing ? held.since : now))
-          return `misdates since when ${step.name(rumour.node)} is ${rumour.standing}`;
+      for (const { update, since } of is.membership.gossip.entries) {
+        const held = entryIn(was, update.node);
+        if (since !== (held?.update.standing === update.standing ? held.since : now))
+          return `misdates since when ${step.name(update.node)} is ${update.standing}`;
       }
       if (cause !== 'gossip timer') return null;
       const { gossip, discovery } = was.fixed.settings;
       const { entries } = was.membership.gossip;
       const timeout = gossip.suspicionIntervals * String(entries.length + 1).length * gossip.probeInterval;
       for (const {
-        rumour: { node, standing },
+        update: { node, standing },
         since,
       } of entries) {
-        const next = entryIn(is, node)?.rumour.standing;
+        const next = entryIn(is, node)?.update.standing;
         if (next === 'dead' && standing !== 'dead' && (standing === 'alive' || now - since < timeout))
           return `declares ${step.name(node)} dead after ${now - since} µs as ${standing}`;
         if (
@@ -57,25 +57,25 @@ export const GOSSIP_RULES: readonly Rule<ControllerStep>[] = [
       const { probe, entries } = was.membership.gossip;
       if (probe === null) return null;
       if (message !== undefined) {
-        const isAnswered = probe.answered || (message.relay === null && message.sequence === probe.sequence);
-        if (is.membership.gossip.probe?.answered === isAnswered) return null;
+        const isAnswered = probe.acked || (message.relay === null && message.sequence === probe.sequence);
+        if (is.membership.gossip.probe?.acked === isAnswered) return null;
         return isAnswered
           ? 'overlooks the response to its probe'
           : 'mistakes another response for that to its probe';
       }
       let others = 0;
       for (const {
-        rumour: { node, standing },
+        update: { node, standing },
       } of entries) {
         if (standing !== 'alive') continue;
         if (node !== probe.target) others += 1;
-        const isSilent = node === probe.target && probe.indirect && !probe.answered;
-        if (isSilent === (entryIn(is, node)?.rumour.standing === 'suspect')) continue;
+        const isSilent = node === probe.target && probe.indirect && !probe.acked;
+        if (isSilent === (entryIn(is, node)?.update.standing === 'suspect')) continue;
         return isSilent
           ? `does not suspect ${step.name(node)} after a failed probe`
           : `suspects ${step.name(node)} without a failed probe`;
       }
-      if (probe.answered || probe.indirect) return null;
+      if (probe.acked || probe.indirect) return null;
       const due = Math.min(others, was.fixed.settings.gossip.indirectProbes);
       const asked = allSent(step, 'gossip-ping-request').filter(
         ({ to, message: { target } }) => target === probe.target && to !== target,
@@ -97,11 +97,11 @@ export const GOSSIP_RULES: readonly Rule<ControllerStep>[] = [
       return (
         sequence !== was.membership.gossip.sequence &&
         sequence % 5 === 0 &&
-        entries.some(({ rumour }) => rumour.standing === 'dead')
+        entries.some(({ update }) => update.standing === 'dead')
       );
     },
     wrong({ is }) {
-      const standing = entryIn(is, is.membership.gossip.probe?.target ?? -1)?.rumour.standing ?? 'dead';
+      const standing = entryIn(is, is.membership.gossip.probe?.target ?? -1)?.update.standing ?? 'dead';
       return standing === 'dead' ? null : 'leaves the dead out of its probes';
     },
     expected: 'a probe that can find a lost node again',
@@ -123,9 +123,9 @@ export const GOSSIP_RULES: readonly Rule<ControllerStep>[] = [
             return 'does not refute a rumour about itself';
           continue;
         }
-        const held = entryIn(was, rumour.node)?.rumour;
+        const held = entryIn(was, rumour.node)?.update;
         const isTaken = held === undefined ? rumour.standing !== 'dead' : isNewer(rumour, held);
-        if (entryIn(is, rumour.node)?.rumour !== (isTaken ? rumour : held))
+        if (entryIn(is, rumour.node)?.update !== (isTaken ? rumour : held))
           return `${isTaken ? 'ignores a newer' : 'believes an outdated'} rumour about ${step.name(rumour.node)}`;
       }
       return null;
@@ -164,7 +164,7 @@ export const GOSSIP_RULES: readonly Rule<ControllerStep>[] = [
 ];
 
 function entryIn({ membership }: ControllerState, node: number): Entry | undefined {
-  for (const entry of membership.gossip.entries) if (entry.rumour.node === node) return entry;
+  for (const entry of membership.gossip.entries) if (entry.update.node === node) return entry;
   return undefined;
 }
 

@@ -78,9 +78,9 @@ export const CONTROLLER_TIMER_RULES: readonly Rule<ControllerStep>[] = [
       const { join, operate } = is.fixed.settings;
       const { joining, operating } = is.membership;
       const earlier = was.membership;
-      const { reservation } = joining.target.slice;
+      const { reservation } = joining.target.durable;
       if (reservation !== null) {
-        const held = earlier.joining.target.slice.reservation;
+        const held = earlier.joining.target.durable.reservation;
         if (
           reservation.expiresAt !==
           (held?.ticket === reservation.ticket ? held.expiresAt : now + join.reservationTime)
@@ -101,11 +101,21 @@ export const CONTROLLER_TIMER_RULES: readonly Rule<ControllerStep>[] = [
       const running = unbound.filter(({ deadline }) => now < deadline);
       if (!endInTime(waiting, running, 'ticket', now + join.bindTimeout))
         return 'gives the wait for a binding another deadline';
-      return endInTime(earlier.joining.asked.pending, joining.asked.pending, 'ask', now + join.timeout) &&
-        endInTime(earlier.operating.asked.pending, operating.asked.pending, 'ask', now + operate.timeout) &&
+      return endInTime(
+        earlier.joining.forwarding.pending,
+        joining.forwarding.pending,
+        'ask',
+        now + join.timeout,
+      ) &&
         endInTime(
-          earlier.operating.serving.works,
-          operating.serving.works,
+          earlier.operating.forwarding.pending,
+          operating.forwarding.pending,
+          'ask',
+          now + operate.timeout,
+        ) &&
+        endInTime(
+          earlier.operating.serving.operations,
+          operating.serving.operations,
           'token',
           now + operate.leaderTimeout,
         )
@@ -147,11 +157,13 @@ function neededByController(
   const { discovery, joining, operating } = membership;
   let needed = BIT.beat | BIT.repair | BIT.gossip;
   if ((armed & BIT.expiry) === 0 && status.peers.some((peer) => peer?.online === true)) needed |= BIT.expiry;
-  if (leaderless.since >= 0 && (leaderless.sightedAt >= 0 || leaderless.level !== 'critical'))
+  if (leaderless.since >= 0 && (leaderless.leaderSeenAt >= 0 || leaderless.level !== 'critical'))
     needed |= BIT.leaderless;
   if (cluster === 0 || discovery.repairing) needed |= BIT.discovery;
-  if (joining.asked.pending.length > 0 || joining.target.slice.reservation !== null) needed |= BIT.joining;
-  if (operating.asked.pending.length > 0 || operating.serving.works.length > 0) needed |= BIT.operating;
+  if (joining.forwarding.pending.length > 0 || joining.target.durable.reservation !== null)
+    needed |= BIT.joining;
+  if (operating.forwarding.pending.length > 0 || operating.serving.operations.length > 0)
+    needed |= BIT.operating;
   return needed;
 }
 

@@ -42,11 +42,11 @@ interface DeploymentNode {
   readonly settings: DiscoverySettings;
   readonly address: string;
   incarnation: number;
-  founding: BootstrapDurable | null;
+  bootstrap: BootstrapDurable | null;
   cluster: number;
-  running: { discovery: DiscoveryState; founding: BootstrapState } | null;
+  running: { discovery: DiscoveryState; bootstrap: BootstrapState } | null;
   discoverDue: number;
-  foundDue: number;
+  bootstrapDue: number;
   joined: Contact[];
   seen: Contact[];
 }
@@ -81,7 +81,7 @@ export class Deployment {
   readonly members: DeploymentNode[];
   readonly notes: (DiscoveryNote & { readonly by: number })[] = [];
   readonly sent: InFlight[] = [];
-  readonly witness: BootstrapChecker;
+  readonly checker: BootstrapChecker;
   now = 0;
   /** The probability that a message is lost, in percent. */
   loss = 0;
@@ -90,21 +90,21 @@ export class Deployment {
   /** Returns the hints with which a lookup service responds to a requester. */
   lookup: (service: number, asker: number) => readonly Hint[] = () => [];
   private readonly inFlight: InFlight[] = [];
-  private readonly chance: SeededRandom;
+  private readonly random: SeededRandom;
 
   constructor(all: readonly DiscoverySettings[], seed = 1) {
-    this.chance = new SeededRandom(seed);
-    this.witness = new BootstrapChecker(Math.max(...all.map(({ bootstrapExpect }) => bootstrapExpect)));
+    this.random = new SeededRandom(seed);
+    this.checker = new BootstrapChecker(Math.max(...all.map(({ bootstrapExpect }) => bootstrapExpect)));
     this.members = all.map((each, id) => ({
       id,
       settings: each,
       address: addressOf(id),
       incarnation: 1000 + id,
-      founding: null,
+      bootstrap: null,
       cluster: 0,
       running: null,
       discoverDue: Infinity,
-      foundDue: Infinity,
+      bootstrapDue: Infinity,
       joined: [],
       seen: [],
     }));
@@ -121,8 +121,8 @@ export class Deployment {
     const discovery = startDiscovery(this.contextOf(member), this.outboxOf(member));
     member.running = {
       discovery,
-      founding: startBootstrap(
-        member.founding,
+      bootstrap: startBootstrap(
+        member.bootstrap,
         this.bootstrapContextOf(member, discovery),
         this.bootstrapOutboxOf(member),
       ),
@@ -133,7 +133,7 @@ export class Deployment {
   stop(id: number): this {
     const member = this.member(id);
     member.running = null;
-    member.discoverDue = member.foundDue = Infinity;
+    member.discoverDue = member.bootstrapDue = Infinity;
     return this;
   }
 
@@ -175,7 +175,8 @@ export class Deployment {
       for (const member of this.members) {
         if (member.discoverDue < due)
           [due, act] = [member.discoverDue, () => this.fireDiscoveryTimer(member)];
-        if (member.foundDue < due) [due, act] = [member.foundDue, () => this.fireBootstrapTimer(member)];
+        if (member.bootstrapDue < due)
+          [due, act] = [member.bootstrapDue, () => this.fireBootstrapTimer(member)];
       }
       for (const [index, message] of this.inFlight.entries()) {
         if (message.due < due) [due, act] = [message.due, () => this.deliver(index)];
@@ -196,13 +197,13 @@ export class Deployment {
   }
 
   private fireBootstrapTimer(member: DeploymentNode): void {
-    member.foundDue = Infinity;
+    member.bootstrapDue = Infinity;
     this.stepBootstrap(member, onBootstrapTimer);
   }
 
   private deliver(index: number): void {
     const [message] = this.inFlight.splice(index, 1);
-    if (message === undefined || this.chance.below(100) < this.loss) return;
+    if (message === undefined || this.random.below(100) < this.loss) return;
     if (this.loses(message.from, message.message)) return;
     if (message.to < this.members.length) this.receive(message.to, message.from, message.message);
     else if (message.message.kind === 'lookup') {
@@ -232,12 +233,12 @@ export class Deployment {
     const { running } = member;
     if (running === null) return this;
     const context = this.bootstrapContextOf(member, running.discovery);
-    running.founding = change(running.founding, context, this.bootstrapOutboxOf(member));
+    running.bootstrap = change(running.bootstrap, context, this.bootstrapOutboxOf(member));
     return this;
   }
 
   private send(from: number, to: number, message: Message): void {
-    const sent = { from, to, message, due: this.now + this.chance.between(50 * MS, 200 * MS) };
+    const sent = { from, to, message, due: this.now + this.random.between(50 * MS, 200 * MS) };
     this.sent.push(sent);
     this.inFlight.push(sent);
   }
@@ -264,7 +265,7 @@ export class Deployment {
         this.send(member.id, to, message);
       },
       discoverAfter: (min, max) => {
-        member.discoverDue = this.now + this.chance.between(min, max);
+        member.discoverDue = this.now + this.random.between(min, max);
       },
       contacted: (contact) => member.seen.push(contact),
       joinThrough: (contact) => member.joined.push(contact),
@@ -278,15 +279,15 @@ export class Deployment {
         this.send(member.id, to, message);
       },
       saveBootstrap: (durable) => {
-        this.witness.onSave(member.id, member.incarnation, durable);
-        member.founding = durable;
+        this.checker.onSave(member.id, member.incarnation, durable);
+        member.bootstrap = durable;
       },
       bootstrapAfter: (min, max) => {
-        member.foundDue = this.now + this.chance.between(min, max);
+        member.bootstrapDue = this.now + this.random.between(min, max);
       },
       initializeCluster: (charter: InitialConfiguration) => {
         member.cluster = charter.cluster;
-        this.witness.onInitialized(member.id, member.incarnation, charter);
+        this.checker.onInitialized(member.id, member.incarnation, charter);
       },
       joinBootstrappedCluster: () => undefined,
       respond: () => undefined,

@@ -26,19 +26,19 @@ export function settingsOf(bootstrapExpect: number): DiscoverySettings {
  */
 export class BootstrapNetwork {
   readonly nodes: TestNode[] = [];
-  readonly witness: BootstrapChecker;
+  readonly checker: BootstrapChecker;
   readonly responses: BootstrapResponse[] = [];
   readonly notes: BootstrapNote[] = [];
   inFlight: InFlight[] = [];
   now = 0;
   readonly settings: DiscoverySettings;
-  private readonly chance: SeededRandom;
+  private readonly random: SeededRandom;
   private nextIncarnation = 1000;
 
   constructor(count: number, bootstrapExpect: number, seed = 1) {
     this.settings = settingsOf(bootstrapExpect);
-    this.chance = new SeededRandom(seed);
-    this.witness = new BootstrapChecker(bootstrapExpect);
+    this.random = new SeededRandom(seed);
+    this.checker = new BootstrapChecker(bootstrapExpect);
     for (let id = 0; id < count; id += 1) this.nodes.push(newNode(id));
   }
 
@@ -56,7 +56,7 @@ export class BootstrapNetwork {
     node.incarnation = node.disk.incarnation === 0 ? this.nextIncarnation : node.disk.incarnation;
     node.cluster = node.disk.cluster;
     node.contacts = [];
-    node.state = startBootstrap(node.disk.founding, this.contextOf(node), this.outboxOf(node));
+    node.state = startBootstrap(node.disk.bootstrap, this.contextOf(node), this.outboxOf(node));
     this.release(node);
     return this;
   }
@@ -75,7 +75,7 @@ export class BootstrapNetwork {
   /** Crashes a node and erases its disk, so that it starts as a new incarnation. */
   wipe(id: number): this {
     this.crash(id);
-    this.node(id).disk = { incarnation: 0, founding: null, cluster: 0 };
+    this.node(id).disk = { incarnation: 0, bootstrap: null, cluster: 0 };
     return this;
   }
 
@@ -105,7 +105,7 @@ export class BootstrapNetwork {
   }
 
   init(id: number): this {
-    this.witness.disableChecks();
+    this.checker.disableChecks();
     this.step(this.node(id), (state, context, out) => onInit(state, 0, { kind: 'init' }, context, out));
     return this;
   }
@@ -116,11 +116,11 @@ export class BootstrapNetwork {
     const first = node.unsaved.shift();
     if (first === undefined) return this;
     if (first.kind === 'save') {
-      this.witness.onSave(id, node.incarnation, first.founding);
-      node.disk = { ...node.disk, incarnation: node.incarnation, founding: first.founding };
+      this.checker.onSave(id, node.incarnation, first.bootstrap);
+      node.disk = { ...node.disk, incarnation: node.incarnation, bootstrap: first.bootstrap };
     } else if (first.kind === 'format') {
-      this.witness.onInitialized(id, node.incarnation, first.charter);
-      node.disk = { ...node.disk, incarnation: node.incarnation, cluster: first.charter.cluster };
+      this.checker.onInitialized(id, node.incarnation, first.initialConfig);
+      node.disk = { ...node.disk, incarnation: node.incarnation, cluster: first.initialConfig.cluster };
     }
     this.release(node);
     return this;
@@ -217,7 +217,7 @@ export class BootstrapNetwork {
   }
 
   private arrive(index: number, loss: number): void {
-    if (this.chance.below(100) < loss) this.inFlight.splice(index, 1);
+    if (this.random.below(100) < loss) this.inFlight.splice(index, 1);
     else this.deliver(index);
   }
 
@@ -237,14 +237,14 @@ export class BootstrapNetwork {
       switch (effect.kind) {
         case 'save':
         case 'format':
-          node.saveDue = this.now + this.chance.between(0, 10 * MS);
+          node.saveDue = this.now + this.random.between(0, 10 * MS);
           return;
         case 'send':
           this.inFlight.push({
             from: node.id,
             to: effect.to,
             message: effect.message,
-            due: this.now + this.chance.between(50 * MS, 200 * MS),
+            due: this.now + this.random.between(50 * MS, 200 * MS),
           });
           break;
         case 'respond':
@@ -261,13 +261,13 @@ export class BootstrapNetwork {
   private outboxOf(node: TestNode): BootstrapOutbox {
     return {
       send: (to, message) => node.unsaved.push({ kind: 'send', to, message }),
-      saveBootstrap: (founding) => node.unsaved.push({ kind: 'save', founding }),
+      saveBootstrap: (bootstrap) => node.unsaved.push({ kind: 'save', bootstrap }),
       bootstrapAfter: (min, max) => {
-        node.timerDue = this.now + this.chance.between(min, max);
+        node.timerDue = this.now + this.random.between(min, max);
       },
-      initializeCluster: (charter) => {
-        node.cluster = charter.cluster;
-        node.unsaved.push({ kind: 'format', charter });
+      initializeCluster: (initialConfig) => {
+        node.cluster = initialConfig.cluster;
+        node.unsaved.push({ kind: 'format', initialConfig });
       },
       joinBootstrappedCluster: (charter) => node.joined.push(charter),
       respond: (request, body) => node.unsaved.push({ kind: 'respond', request, body }),

@@ -12,11 +12,11 @@ export class BootstrapChecker {
   private readonly last = new Map<string, BootstrapDurable>();
   private readonly votes = new Map<
     string,
-    { readonly charter: InitialConfiguration; readonly voters: Set<string> }
+    { readonly initialConfig: InitialConfiguration; readonly voters: Set<string> }
   >();
   private readonly chosen = new Map<string, InitialConfiguration>();
   /** The nodes that have initialized their Raft state, each with the initial configuration that it used. */
-  readonly founders = new Map<string, InitialConfiguration>();
+  readonly initialized = new Map<string, InitialConfiguration>();
 
   constructor(expect: number) {
     this.expect = expect;
@@ -50,9 +50,12 @@ export class BootstrapChecker {
       const { round, node: proposer, incarnation: disk } = accepted.ballot;
       const ballot = [round, proposer, disk].join('/');
       const text = JSON.stringify(accepted.charter);
-      const votes = this.votes.get(ballot) ?? { charter: accepted.charter, voters: new Set() };
+      const votes = this.votes.get(ballot) ?? { initialConfig: accepted.charter, voters: new Set() };
       this.votes.set(ballot, votes);
-      this.check(text === JSON.stringify(votes.charter), `two charters were proposed in ballot ${ballot}`);
+      this.check(
+        text === JSON.stringify(votes.initialConfig),
+        `two charters were proposed in ballot ${ballot}`,
+      );
       votes.voters.add(acceptor);
       if (votes.voters.size >= this.expect) this.choose(accepted.charter);
     }
@@ -72,7 +75,7 @@ export class BootstrapChecker {
       charter.founders.some((each) => each.node === node && each.incarnation === incarnation),
       `${acceptor} is no founder`,
     );
-    this.founders.set(acceptor, charter);
+    this.initialized.set(acceptor, charter);
   }
 
   private choose(charter: InitialConfiguration): void {

@@ -12,15 +12,15 @@ import type {
 interface BootstrapDisk {
   /** The disk's incarnation, or 0 until the first save. */
   incarnation: number;
-  founding: BootstrapDurable | null;
+  bootstrap: BootstrapDurable | null;
   cluster: number;
 }
 
 /** An effect of a bootstrap step, as data. */
 export type Effect =
   | { readonly kind: 'send'; readonly to: number; readonly message: BootstrapMessage }
-  | { readonly kind: 'save'; readonly founding: BootstrapDurable }
-  | { readonly kind: 'format'; readonly charter: InitialConfiguration }
+  | { readonly kind: 'save'; readonly bootstrap: BootstrapDurable }
+  | { readonly kind: 'format'; readonly initialConfig: InitialConfiguration }
   | { readonly kind: 'respond'; readonly request: number; readonly body: BootstrapResponse }
   | { readonly kind: 'note'; readonly note: BootstrapNote };
 
@@ -54,7 +54,7 @@ export interface InFlight {
 export function newNode(id: number): TestNode {
   return {
     id,
-    disk: { incarnation: 0, founding: null, cluster: 0 },
+    disk: { incarnation: 0, bootstrap: null, cluster: 0 },
     state: null,
     incarnation: 0,
     cluster: 0,

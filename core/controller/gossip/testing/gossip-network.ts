@@ -51,11 +51,11 @@ export class GossipNetwork {
   isLinkUp: (from: number, to: number) => boolean = () => true;
   private readonly inFlight: InFlight[] = [];
   private readonly discovery: DiscoverySettings;
-  private readonly chance: SeededRandom;
+  private readonly random: SeededRandom;
   private nextIncarnation = 1000;
 
   constructor(count: number, seeds: readonly number[], seed = 1) {
-    this.chance = new SeededRandom(seed);
+    this.random = new SeededRandom(seed);
     this.discovery = {
       deployment: 'test',
       seeds,
@@ -182,7 +182,7 @@ export class GossipNetwork {
   private deliver(index: number): void {
     const [message] = this.inFlight.splice(index, 1);
     if (message === undefined || !this.isLinkUp(message.from, message.to)) return;
-    if (this.chance.below(100) >= this.loss) this.receive(message.to, message.from, message.message);
+    if (this.random.below(100) >= this.loss) this.receive(message.to, message.from, message.message);
   }
 
   private contextOf(node: GossipNode): GossipContext {
@@ -198,13 +198,13 @@ export class GossipNetwork {
   private outboxOf(node: GossipNode): GossipOutbox {
     return {
       send: (to, message) => {
-        const due = this.now + this.chance.between(50 * MS, 200 * MS);
+        const due = this.now + this.random.between(50 * MS, 200 * MS);
         const sent = { from: node.id, to, message, due };
         this.sent.push(sent);
         this.inFlight.push(sent);
       },
       gossipAfter: (min, max) => {
-        node.timerDue = this.now + this.chance.between(min, max);
+        node.timerDue = this.now + this.random.between(min, max);
       },
       note: ({ kind, node: about, standing }) =>
         this.notes.push({ kind, node: about, standing, by: node.id, at: this.now }),

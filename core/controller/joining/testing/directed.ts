@@ -36,7 +36,7 @@ export function join(
 }
 
 export function outcomeOf(net: JoinNetwork, request: number): JoinOutcome {
-  const outcome = net.watch.questions.get(request)?.outcome;
+  const outcome = net.checker.requests.get(request)?.outcome;
   if (outcome === undefined || outcome === null) throw new Error(`request ${request} is not answered`);
   return outcome;
 }
@@ -49,7 +49,7 @@ export function labelOf(outcome: JoinOutcome): string {
 
 /** Returns one audit line for each step of all joins so far. */
 export function audit(net: JoinNetwork): readonly string[] {
-  return net.watch.notes.flatMap(({ note }) => (note.kind === 'join-audit' ? [line(note)] : []));
+  return net.checker.notes.flatMap(({ note }) => (note.kind === 'join-audit' ? [line(note)] : []));
 }
 
 function line(note: Extract<JoinNote, { kind: 'join-audit' }>): string {

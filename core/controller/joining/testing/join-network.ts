@@ -32,7 +32,7 @@ export interface TestNode {
   readonly id: NodeId;
   alive: boolean;
   raft: FakeRaft | null;
-  slice: JoinDurable | null;
+  durable: JoinDurable | null;
   state: JoiningState | null;
   start: number;
   wakeAt: Micros;
@@ -43,7 +43,7 @@ export interface TestNode {
 /** The test harness's global view of a cluster: its current term and its committed log. */
 export interface TestCluster {
   readonly id: ClusterId;
-  readonly founders: readonly NodeId[];
+  readonly initialMembers: readonly NodeId[];
   term: number;
   committed: readonly FakeEntry[];
 }
@@ -58,7 +58,7 @@ export interface InFlightMessage {
 type Effect =
   | { readonly kind: 'send'; readonly to: NodeId; readonly message: JoinMessage }
   | { readonly kind: 'wake'; readonly at: Micros }
-  | { readonly kind: 'save'; readonly slice: JoinDurable; readonly raft: FakeRaft | null | undefined }
+  | { readonly kind: 'save'; readonly durable: JoinDurable; readonly raft: FakeRaft | null | undefined }
   | { readonly kind: 'respond'; readonly request: number; readonly body: JoinResponse }
   | { readonly kind: 'note'; readonly note: JoinNote }
   | { readonly kind: 'change'; readonly ticket: number; readonly change: MembershipChange }
@@ -73,7 +73,7 @@ export class JoinNetwork {
   readonly nodes: TestNode[] = [];
   readonly clusters: TestCluster[] = [];
   readonly flights: InFlightMessage[] = [];
-  readonly watch: JoinChecker = new JoinChecker(this);
+  readonly checker: JoinChecker = new JoinChecker(this);
   /**
    * The number of effects that may still be performed before the node performing them crashes, or `Infinity`
    * for no crash.
@@ -90,7 +90,7 @@ export class JoinNetwork {
         id,
         alive: false,
         raft: null,
-        slice: null,
+        durable: null,
         state: null,
         start: 0,
         wakeAt: Infinity,
@@ -103,7 +103,7 @@ export class JoinNetwork {
       const cluster = 7001 + at;
       for (const id of group) this.node(id).raft = initialMemberRaft(cluster, 10 + id, members, addressOf);
       const committed = initialMemberRaft(cluster, 0, members, addressOf).log;
-      this.clusters.push({ id: cluster, founders: group, term: 1, committed });
+      this.clusters.push({ id: cluster, initialMembers: group, term: 1, committed });
       // The members share the same entry objects, so that logs can be compared by identity.
       for (const id of group) {
         const raft = this.node(id).raft;
@@ -147,7 +147,7 @@ export class JoinNetwork {
     this.requests += 1;
     const request = this.requests;
     if (!this.node(at).alive) return request;
-    this.watch.onRequest(request, at, node);
+    this.checker.onRequest(request, at, node);
     const body = { kind: 'join', tag: request, node, address, suffrage } as const;
     this.run(at, (state, context, out) => onJoinRequest(state, request, body, context, out));
     return request;
@@ -169,7 +169,7 @@ export class JoinNetwork {
       node.wakeAt = Infinity;
       this.run(node.id, onJoinTimer);
     }
-    this.watch.checkTimeouts();
+    this.checker.checkTimeouts();
   }
 
   crash(id: NodeId): void {
@@ -182,7 +182,7 @@ export class JoinNetwork {
       node.raft.leads = false;
       node.raft.leader = -1;
     }
-    this.watch.onCrash(id);
+    this.checker.onCrash(id);
   }
 
   restart(id: NodeId): void {
@@ -191,7 +191,7 @@ export class JoinNetwork {
     node.alive = true;
     this.starts += 1;
     node.start = this.starts;
-    this.perform(node, (out) => startJoining(node.slice, this.contextOf(node), out));
+    this.perform(node, (out) => startJoining(node.durable, this.contextOf(node), out));
   }
 
   /** Erases a node's disk and restarts the node. */
@@ -199,8 +199,8 @@ export class JoinNetwork {
     const node = this.node(id);
     this.crash(id);
     node.raft = null;
-    node.slice = null;
-    this.watch.wiped.add(id);
+    node.durable = null;
+    this.checker.wiped.add(id);
     this.restart(id);
   }
 
@@ -304,7 +304,7 @@ export class JoinNetwork {
     this.propose(leader, -1, { kind: 'promote', id: staging.id });
     const promoted = this.node(staging.id);
     if (promoted.state !== null) promoted.state = markVoted(promoted.state);
-    if (promoted.state !== null) promoted.slice = promoted.state.target.slice;
+    if (promoted.state !== null) promoted.durable = promoted.state.target.durable;
   }
 
   /** Removes a member, as an operator would. */
@@ -356,7 +356,7 @@ export class JoinNetwork {
 
   private notifyContextChanged(node: TestNode): void {
     this.run(node.id, onJoinContextChanged);
-    this.watch.afterStep();
+    this.checker.afterStep();
   }
 
   // Running the steps of the join component.
@@ -391,28 +391,28 @@ export class JoinNetwork {
     }
     for (const proposal of proposals) this.applyProposal(node, proposal);
     if (node.raft !== before) this.notifyContextChanged(node);
-    this.watch.afterStep();
+    this.checker.afterStep();
   }
 
   private effect(node: TestNode, effect: Effect, proposals: Effect[]): void {
     switch (effect.kind) {
       case 'send':
-        this.watch.onSend(node, effect.to, effect.message);
+        this.checker.onSend(node, effect.to, effect.message);
         this.flights.push({ from: node.id, to: effect.to, message: effect.message });
         return;
       case 'wake':
         node.wakeAt = effect.at;
         return;
       case 'save':
-        this.watch.onSave(node, effect.slice);
-        node.slice = effect.slice;
+        this.checker.onSave(node, effect.durable);
+        node.durable = effect.durable;
         if (effect.raft !== undefined) node.raft = effect.raft;
         return;
       case 'respond':
-        this.watch.onResponse(node, effect.request, effect.body.outcome);
+        this.checker.onResponse(node, effect.request, effect.body.outcome);
         return;
       case 'note':
-        this.watch.onNote(node, effect.note);
+        this.checker.onNote(node, effect.note);
         return;
       case 'change':
       case 'record':
@@ -424,7 +424,7 @@ export class JoinNetwork {
   private applyProposal(node: TestNode, effect: Effect): void {
     if (!node.alive) return;
     if (effect.kind === 'change') {
-      this.watch.changeProposed(node, effect.ticket, effect.change);
+      this.checker.changeProposed(node, effect.ticket, effect.change);
       this.propose(node, effect.ticket, effect.change);
     }
     if (effect.kind === 'record' && node.raft?.leads === true) {
@@ -436,12 +436,12 @@ export class JoinNetwork {
     return {
       send: (to, message) => effects.push({ kind: 'send', to, message }),
       joinAfter: (delay) => effects.push({ kind: 'wake', at: this.now + delay }),
-      saveJoining: (slice) => effects.push({ kind: 'save', slice, raft: undefined }),
-      bind: (cluster, ticket, slice) => {
-        effects.push({ kind: 'save', slice, raft: blankRaft(cluster, ticket) });
-        this.watch.onBind(node, cluster);
+      saveJoining: (durable) => effects.push({ kind: 'save', durable, raft: undefined }),
+      bind: (cluster, ticket, durable) => {
+        effects.push({ kind: 'save', durable, raft: blankRaft(cluster, ticket) });
+        this.checker.onBind(node, cluster);
       },
-      unbind: (slice) => effects.push({ kind: 'save', slice, raft: null }),
+      unbind: (durable) => effects.push({ kind: 'save', durable, raft: null }),
       respond: (request, body) => effects.push({ kind: 'respond', request, body }),
       note: (note) => effects.push({ kind: 'note', note }),
       requestChange: (_asker, ticket, change) => effects.push({ kind: 'change', ticket, change }),

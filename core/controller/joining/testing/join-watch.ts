@@ -15,7 +15,7 @@ interface TrackedRequest {
 /** The observed progress of one join, across the whole network. */
 interface JoinProgress {
   readonly steps: string[];
-  answeredNetwork: boolean;
+  passedNetworkCheck: boolean;
   /** Whether the target really was uninitialized when it responded to the state check. */
   wasBlank: boolean;
 }
@@ -25,7 +25,7 @@ interface JoinProgress {
  * `join-validation`).
  */
 export class JoinChecker {
-  readonly questions = new Map<number, TrackedRequest>();
+  readonly requests = new Map<number, TrackedRequest>();
   readonly notes: { readonly node: NodeId; readonly note: JoinNote }[] = [];
   readonly exercised = { adds: 0, joined: 0, refused: 0, unknown: 0, unbound: 0, givenUp: 0, superseded: 0 };
   /** The nodes that lost their disks. Their members no longer exist, but are still in the configuration. */
@@ -39,15 +39,15 @@ export class JoinChecker {
   }
 
   onRequest(request: number, at: NodeId, node: NodeId): void {
-    this.questions.set(request, { at, node, since: this.net.now, outcome: null, lost: false });
+    this.requests.set(request, { at, node, since: this.net.now, outcome: null, lost: false });
   }
 
   onCrash(at: NodeId): void {
-    for (const question of this.questions.values()) if (question.at === at) question.lost = true;
+    for (const question of this.requests.values()) if (question.at === at) question.lost = true;
   }
 
   checkTimeouts(): void {
-    for (const [request, question] of this.questions) {
+    for (const [request, question] of this.requests) {
       if (question.outcome !== null || question.lost) continue;
       const waited = this.net.now - question.since;
       this.expect(waited <= TEST_SETTINGS.timeout, `request ${request} is not answered after ${waited}`);
@@ -60,13 +60,13 @@ export class JoinChecker {
       // The message does not name the requesting cluster, but the two clusters use different join numbers in
       // these tests.
       const seen = this.seen(message.join, node.id);
-      if (finding.layer === 'network') seen.answeredNetwork = true;
+      if (finding.layer === 'network') seen.passedNetworkCheck = true;
       if (finding.layer === 'state' && node.raft === null) seen.wasBlank = true;
     }
     if (message.kind === 'join-reserved') {
       const { cluster, ticket } = message;
       this.expect(
-        node.slice?.reservation?.ticket === ticket,
+        node.durable?.reservation?.ticket === ticket,
         'a reservation is durable before it is answered',
       );
       const key = `${node.id}/${ticket}`;
@@ -107,7 +107,7 @@ export class JoinChecker {
 
   /** Checks a save: a node must not replace an unexpired reservation with one for another cluster. */
   onSave(node: TestNode, slice: JoinDurable): void {
-    const before = node.slice?.reservation ?? null;
+    const before = node.durable?.reservation ?? null;
     const after = slice.reservation;
     if (before === null || after === null || before.cluster === after.cluster) return;
     this.expect(before.expiresAt <= this.net.now, `node ${node.id} is reserved for one cluster at a time`);
@@ -125,12 +125,12 @@ export class JoinChecker {
       passed === 'network state consistency reservation',
       `proposed only after all layers: ${passed}`,
     );
-    this.expect(seen.answeredNetwork, 'proposed only if the target answered in this join');
+    this.expect(seen.passedNetworkCheck, 'proposed only if the target answered in this join');
     this.expect(seen.wasBlank, 'proposed only if the target was not initialised');
   }
 
   onResponse(node: TestNode, request: number, outcome: JoinOutcome): void {
-    const question = this.questions.get(request);
+    const question = this.requests.get(request);
     this.expect(question?.outcome === null, `request ${request} is answered once`);
     if (question === undefined) return;
     question.outcome = outcome;
@@ -174,7 +174,7 @@ export class JoinChecker {
     const key = `${join}/${node}`;
     let seen = this.joins.get(key);
     if (seen === undefined) {
-      seen = { steps: [], answeredNetwork: false, wasBlank: false };
+      seen = { steps: [], passedNetworkCheck: false, wasBlank: false };
       this.joins.set(key, seen);
     }
     return seen;

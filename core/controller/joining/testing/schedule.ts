@@ -144,8 +144,8 @@ export function unfinished(net: JoinNetwork): string | null {
       }
     }
   }
-  for (const { id, raft, slice } of net.nodes) {
-    if (slice !== null && slice.reservation !== null) return `node ${id} is still reserved`;
+  for (const { id, raft, durable } of net.nodes) {
+    if (durable !== null && durable.reservation !== null) return `node ${id} is still reserved`;
     if (raft === null || raft.removed) continue;
     const cluster = net.clusters.find((each) => each.id === raft.cluster);
     if (cluster === undefined) return `node ${id} is bound to no cluster that there is`;
@@ -153,7 +153,7 @@ export function unfinished(net: JoinNetwork): string | null {
       return `node ${id} is bound to ${cluster.id}, but no member`;
     }
   }
-  for (const [request, { outcome, lost }] of net.watch.questions) {
+  for (const [request, { outcome, lost }] of net.checker.requests) {
     if (outcome === null && !lost) return `request ${request} is not answered`;
   }
   return refusedButJoined(net);
@@ -166,7 +166,7 @@ export function unfinished(net: JoinNetwork): string | null {
 function refusedButJoined(net: JoinNetwork): string | null {
   for (const { id, raft } of net.nodes) {
     if (raft === null || raft.incarnation < 100) continue;
-    const questions = [...net.watch.questions.values()].filter((question) => question.node === id);
+    const questions = [...net.checker.requests.values()].filter((question) => question.node === id);
     const refused = questions.every(
       ({ lost, outcome }) =>
         !lost &&

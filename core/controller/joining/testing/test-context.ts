@@ -26,7 +26,7 @@ export interface NodeSetup {
   readonly version?: string;
   readonly deployment?: string;
   readonly apiReady?: boolean;
-  readonly founding?: boolean;
+  readonly bootstrap?: boolean;
   readonly clusterInView?: number;
 }
 
@@ -59,7 +59,7 @@ export function contextOf(
     apiReady: traits.apiReady ?? true,
     cluster: raft?.cluster ?? 0,
     incarnation: raft?.incarnation ?? 0,
-    founding: traits.founding ?? false,
+    bootstrap: traits.bootstrap ?? false,
     clusterInView: traits.clusterInView ?? 0,
     leader: raft?.leader ?? -1,
     term: raft?.term ?? 0,

@@ -68,7 +68,7 @@ export class OperatingNetwork {
   term = 1;
   readonly nodes: Node[] = [];
   readonly flights: { readonly from: NodeId; readonly to: NodeId; readonly message: OperateMessage }[] = [];
-  readonly questions: TrackedRequest[] = [];
+  readonly requests: TrackedRequest[] = [];
   /** Every membership change that was submitted to the fake Raft, in order. */
   readonly changes: MembershipChange[] = [];
   /** The number of leadership transfers that have been started. */
@@ -118,9 +118,9 @@ export class OperatingNetwork {
 
   request(at: NodeId, operation: OperatorVerb): number {
     const node = this.node(at);
-    const request = this.questions.length;
+    const request = this.requests.length;
     const length = this.committed.length;
-    this.questions.push({ at, operation, since: this.now, length, lost: !node.alive, outcome: null });
+    this.requests.push({ at, operation, since: this.now, length, lost: !node.alive, outcome: null });
     const body = { kind: 'operate', tag: request, wish: operation } as const;
     this.run(node, (state, context, out) => onOperateRequest(state, request, body, context, out));
     return request;
@@ -140,7 +140,7 @@ export class OperatingNetwork {
       node.wakeAt = Infinity;
       this.run(node, onOperateTimer);
     }
-    for (const [request, { outcome, lost, since }] of this.questions.entries()) {
+    for (const [request, { outcome, lost, since }] of this.requests.entries()) {
       const late = outcome === null && !lost && this.now - since > TEST_TIMES.timeout;
       this.expect(!late, `request ${request} is answered in time`);
     }
@@ -155,7 +155,7 @@ export class OperatingNetwork {
     node.transfer = -1;
     node.state = NO_OPERATIONS;
     node.wakeAt = Infinity;
-    for (const question of this.questions) if (question.at === id) question.lost = true;
+    for (const question of this.requests) if (question.at === id) question.lost = true;
   }
 
   restart(id: NodeId): void {
@@ -355,7 +355,7 @@ export class OperatingNetwork {
   }
 
   private responded(node: Node, request: number, outcome: OperatorOutcome): void {
-    const question = this.questions[request];
+    const question = this.requests[request];
     this.expect(question?.outcome === null, `request ${request} is answered once`);
     if (question === undefined) return;
     question.outcome = outcome;

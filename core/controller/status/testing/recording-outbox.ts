@@ -16,7 +16,7 @@ export const MEMBERS: Configuration['members'] = [0, 1, 2].map((id) => {
 export interface RecordedEffects {
   readonly sent: { readonly to: number; readonly message: StatusMessage }[];
   readonly proposed: StatusCommand[];
-  readonly turned: { readonly node: number; readonly online: boolean; readonly age: number }[];
+  readonly statusChanges: { readonly node: number; readonly online: boolean; readonly age: number }[];
   beat: number;
   expire: number;
   repair: number;
@@ -24,14 +24,21 @@ export interface RecordedEffects {
 
 /** Returns an outbox that records the status component's effects. */
 export function recordingOutbox(): { readonly out: StatusOutbox; readonly effects: RecordedEffects } {
-  const effects: RecordedEffects = { sent: [], proposed: [], turned: [], beat: -1, expire: -1, repair: -1 };
+  const effects: RecordedEffects = {
+    sent: [],
+    proposed: [],
+    statusChanges: [],
+    beat: -1,
+    expire: -1,
+    repair: -1,
+  };
   const out: StatusOutbox = {
     send: (to, message) => effects.sent.push({ to, message }),
     beatAfter: (delay) => (effects.beat = delay),
     expireAfter: (delay) => (effects.expire = delay),
     repairAfter: (delay) => (effects.repair = delay),
     propose: (command) => effects.proposed.push(command),
-    localStatus: (node, online, age) => effects.turned.push({ node, online, age }),
+    localStatus: (node, online, age) => effects.statusChanges.push({ node, online, age }),
   };
   return { out, effects };
 }

@@ -106,8 +106,8 @@ export class JoinFixture extends ControllerBench {
     const { joining } = membership;
     const job: Job = {
       join: JOIN,
-      question: { node, address, suffrage: 'voter' },
-      askers: [],
+      params: { node, address, suffrage: 'voter' },
+      requesters: [],
       step: 'consistency',
       deadline: Infinity,
       retryAt: Infinity,
