@@ -34,16 +34,16 @@ function soleLeader(): ControllerState {
 }
 
 /** Sends one request to a controller, and returns its response and its next state. */
-function asked(
+function forwarding(
   state: ControllerState,
   body: Parameters<typeof process.step>[1] & { kind: 'request' },
 ): { readonly next: ControllerState; readonly answers: readonly unknown[] } {
-  const answers: unknown[] = [];
+  const responses: unknown[] = [];
   const out: Outbox<unknown, unknown, unknown, unknown> = {
     ...discardingOutbox,
-    respond: (_, answer) => void answers.push(answer),
+    respond: (_, response) => void responses.push(response),
   };
-  return { next: process.step(state, body, raftOptions.heartbeatTimeout + 1, out), answers };
+  return { next: process.step(state, body, raftOptions.heartbeatTimeout + 1, out), answers: responses };
 }
 
 /** A disk with two members in its snapshot, and the second one's removal in its log. */
@@ -68,9 +68,9 @@ describe('a controller', () => {
       { kind: 'change', tag: 3, change } as const,
       { kind: 'transfer', tag: 3, target: null } as const,
     ]) {
-      const { next, answers } = asked(leader, { kind: 'request', id: 7, body });
+      const { next, answers: responses } = forwarding(leader, { kind: 'request', id: 7, body });
       expect(next).toBe(leader);
-      expect(answers).toEqual([{ kind: 'refused', tag: 3, reason: 'INVALID_CHANGE', leader: 0 }]);
+      expect(responses).toEqual([{ kind: 'refused', tag: 3, reason: 'INVALID_CHANGE', leader: 0 }]);
     }
   });
 
@@ -122,10 +122,10 @@ describe('a controller', () => {
       state = process.step(state, { kind: 'receive', from: 0, message }, now, out);
     };
     const alive = { node: 0, address: 'tls:ctrl1.example:1280', incarnation: 1, cluster: 1 };
-    const rumours = [{ ...alive, standing: 'alive', refutation: 0 } as const];
+    const updates = [{ ...alive, standing: 'alive', refutation: 0 } as const];
     receive({ kind: 'join-reserve', cluster: 1, join: 7 });
     receive({ kind: 'join-bind', cluster: 1, ticket, index: 2, members: [0] });
-    receive({ kind: 'gossip-ping', deployment: 'test', sequence: 1, rumours, relay: null });
+    receive({ kind: 'gossip-ping', deployment: 'test', sequence: 1, rumours: updates, relay: null });
     expect(events).toEqual(['peer.connected']);
     const unheard = { echo: -1, latest: -1, held: -1, preferred: false, view: null };
     receive({ kind: 'heartbeat', incarnation: 1, to: ticket, sentAt: 0, ...unheard });

@@ -133,11 +133,11 @@ export class Port
       this.hold();
     }
     this.disk = durable;
-    const { joining, founding } = this.saved;
+    const { joining, founding: bootstrap } = this.saved;
     if (joining.cluster !== 0 && !joining.voted && this.hasVotedOrIsVoter(durable)) {
       const { incarnation, serial, reservation, cluster, ticket, index, contacts } = joining;
-      const slice = { incarnation, serial, reservation, cluster, ticket, index, contacts, voted: true };
-      this.saved = { founding, joining: slice };
+      const joinDurable = { incarnation, serial, reservation, cluster, ticket, index, contacts, voted: true };
+      this.saved = { founding: bootstrap, joining: joinDurable };
       this.events.emit({ kind: 'voted' });
     }
     this.write();
@@ -170,8 +170,8 @@ export class Port
     this.write();
   }
 
-  saveBootstrap(founding: BootstrapDurable): void {
-    this.saved = { founding, joining: this.saved.joining };
+  saveBootstrap(bootstrap: BootstrapDurable): void {
+    this.saved = { founding: bootstrap, joining: this.saved.joining };
     this.write();
   }
 
@@ -180,10 +180,10 @@ export class Port
     this.write();
   }
 
-  initializeCluster({ founders }: InitialConfiguration): void {
+  initializeCluster({ founders: initialMembers }: InitialConfiguration): void {
     // Called again after every start: the disk shows whether it is already initialized.
     if (this.disk.snapshot.index > 0 || this.disk.removed) return;
-    const members = founders.map(({ node, incarnation }) => {
+    const members = initialMembers.map(({ node, incarnation }) => {
       return { id: node, incarnation, suffrage: 'voter' as const };
     });
     this.disk = initialDurable(members, this.disk.incarnation, replicatedMachine);
@@ -193,8 +193,8 @@ export class Port
     this.events.emit({ kind: 'raft-restarted', raft });
   }
 
-  joinBootstrappedCluster({ founders }: InitialConfiguration): void {
-    if (founders.length > 0) this.events.emit({ kind: 'cluster-found' });
+  joinBootstrappedCluster({ founders: initialMembers }: InitialConfiguration): void {
+    if (initialMembers.length > 0) this.events.emit({ kind: 'cluster-found' });
   }
 
   joinThrough(): void {
@@ -205,18 +205,18 @@ export class Port
     this.events.emit({ kind: 'contacted', contact });
   }
 
-  bind(_cluster: number, ticket: number, slice: JoinDurable): void {
-    this.restartRaft(ticket, slice);
+  bind(_cluster: number, ticket: number, joinDurable: JoinDurable): void {
+    this.restartRaft(ticket, joinDurable);
   }
 
-  unbind(slice: JoinDurable): void {
+  unbind(joinDurable: JoinDurable): void {
     this.events.emit({ kind: 'unbound' });
-    this.restartRaft(slice.incarnation, slice);
+    this.restartRaft(joinDurable.incarnation, joinDurable);
   }
 
   /** Restarts Raft on an empty state of this incarnation, persisted atomically with the join state. */
-  private restartRaft(incarnation: number, slice: JoinDurable): void {
-    this.saved = { founding: this.saved.founding, joining: slice };
+  private restartRaft(incarnation: number, joinDurable: JoinDurable): void {
+    this.saved = { founding: this.saved.founding, joining: joinDurable };
     // The committed index belonged to the discarded Raft state.
     this.settled = 0;
     const raft = this.fixed.process.start(this.self, { kind: 'blank' }, incarnation, this.now, this);

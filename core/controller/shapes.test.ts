@@ -99,12 +99,12 @@ describe("a controller's output matches OpenZiti's format byte for byte", () => 
     'state.ro': [{}, ''],
     'state.rw': [{}, ''],
   };
-  it.each(Object.entries(details).sort())('the cluster event %s (S0.6)', (type, [told, json]) => {
+  it.each(Object.entries(details).sort())('the cluster event %s (S0.6)', (type, [leaderReport, json]) => {
     const event: ClusterEvent = {
       eventType: type as ClusterEventType,
       source: 0,
       at: 3.0625 * SECOND,
-      ...told,
+      ...leaderReport,
     };
     expect(clusterEventJson(event, EPOCH, nameOf)).toBe(
       `{"namespace":"cluster","eventType":"${type}","event_src_id":"ctrl1","timestamp":"2025-01-14T19:42:13.0625Z"${json}}`,

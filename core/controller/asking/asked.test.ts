@@ -26,24 +26,24 @@ function context(changes: Partial<ForwardingContext>): ForwardingContext {
 }
 
 function asking(question = 'q'): ForwardingState<string> {
-  const asked = withRequest<string>(NO_FORWARDED_REQUESTS, 1, 1, question, settings, context({}));
-  if (asked === null) throw new Error('there is room');
-  return asked;
+  const forwarding = withRequest<string>(NO_FORWARDED_REQUESTS, 1, 1, question, settings, context({}));
+  if (forwarding === null) throw new Error('there is room');
+  return forwarding;
 }
 
-const askOf = (asked: ForwardingState<string>): number => asked.pending[0]?.forwardId ?? -1;
+const askOf = (forwarding: ForwardingState<string>): number => forwarding.pending[0]?.forwardId ?? -1;
 
 describe('a node that forwards requests to the leader', () => {
   it('follows a change of leader, and then ignores refusals from the earlier leader', () => {
     const first = takeDueRequests(asking(), settings, context({ leader: 3, term: 5 }));
     expect(first.dispatches).toMatchObject([{ to: 3, term: 5, firstLeader: 3 }]);
-    const ask = askOf(first.forwarding);
-    expect(findRefusedRequest(first.forwarding, ask, 5)).toBeDefined();
+    const forwardId = askOf(first.forwarding);
+    expect(findRefusedRequest(first.forwarding, forwardId, 5)).toBeDefined();
     const second = takeDueRequests(first.forwarding, settings, context({ now: 1000, leader: 4, term: 6 }));
     expect(second.dispatches).toMatchObject([{ to: 4, term: 6, firstLeader: 3 }]);
-    expect(findRefusedRequest(second.forwarding, ask, 5)).toBeUndefined();
+    expect(findRefusedRequest(second.forwarding, forwardId, 5)).toBeUndefined();
     // The second leader does not know what the first did with the request, so its refusal is not definitive.
-    expect(findRefusedRequest(second.forwarding, ask, 6)).toMatchObject({ firstTerm: 5 });
+    expect(findRefusedRequest(second.forwarding, forwardId, 6)).toMatchObject({ firstTerm: 5 });
   });
 
   it('never forwards to a leader of an earlier term or of another cluster', () => {
@@ -77,20 +77,20 @@ describe('a node that forwards requests to the leader', () => {
     // Both leaders are the same node, which was re-elected and redirects requests addressed to its earlier
     // term.
     const own = { leader: 3, term: 5 };
-    let asked = takeDueRequests(asking(), settings, context(own)).forwarding;
+    let forwarding = takeDueRequests(asking(), settings, context(own)).forwarding;
     for (const term of [8, 8, 8]) {
-      asked = onRedirect(asked, { ask: askOf(asked), leader: 3, term, cluster: 7 }, 10);
-      asked = takeDueRequests(asked, settings, context({ ...own, now: 10 })).forwarding;
-      expect(asked.pending[0]).toMatchObject({ askedTerm: 8, retryAt: 1010 });
+      forwarding = onRedirect(forwarding, { ask: askOf(forwarding), leader: 3, term, cluster: 7 }, 10);
+      forwarding = takeDueRequests(forwarding, settings, context({ ...own, now: 10 })).forwarding;
+      expect(forwarding.pending[0]).toMatchObject({ askedTerm: 8, retryAt: 1010 });
     }
   });
 
   it('limits the number of pending requests, and gives each a unique id', () => {
-    let asked: ForwardingState<string> | null = NO_FORWARDED_REQUESTS;
+    let forwarding: ForwardingState<string> | null = NO_FORWARDED_REQUESTS;
     for (let at = 0; at < MAX_PENDING; at += 1) {
-      if (asked !== null) asked = withRequest(asked, at, at, 'q', settings, context({}));
+      if (forwarding !== null) forwarding = withRequest(forwarding, at, at, 'q', settings, context({}));
     }
-    expect(new Set(asked?.pending.map(({ forwardId }) => forwardId)).size).toBe(MAX_PENDING);
-    expect(asked === null ? 0 : withRequest(asked, 99, 99, 'q', settings, context({}))).toBeNull();
+    expect(new Set(forwarding?.pending.map(({ forwardId }) => forwardId)).size).toBe(MAX_PENDING);
+    expect(forwarding === null ? 0 : withRequest(forwarding, 99, 99, 'q', settings, context({}))).toBeNull();
   });
 });

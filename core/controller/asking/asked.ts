@@ -104,18 +104,18 @@ const STRIDES = 2 ** 13;
 
 /** Adds a pending request; null if too many are pending. */
 export function withRequest<Payload>(
-  asked: ForwardingState<Payload>,
+  forwarding: ForwardingState<Payload>,
   request: number,
   tag: number,
   payload: Payload,
   settings: ForwardingSettings,
   context: ForwardingContext,
 ): ForwardingState<Payload> | null {
-  if (asked.pending.length >= MAX_PENDING) return null;
+  if (forwarding.pending.length >= MAX_PENDING) return null;
   const pending: PendingForward<Payload> = {
     request,
     tag,
-    forwardId: context.startIncarnation + (asked.count % STRIDES) * STRIDE,
+    forwardId: context.startIncarnation + (forwarding.count % STRIDES) * STRIDE,
     payload,
     deadline: context.now + settings.timeout,
     retryAt: context.now,
@@ -130,7 +130,7 @@ export function withRequest<Payload>(
     succeededAt: -1,
     unchanged: false,
   };
-  return { count: asked.count + 1, pending: [...asked.pending, pending] };
+  return { count: forwarding.count + 1, pending: [...forwarding.pending, pending] };
 }
 
 /** Returns the requests to send now, with their destinations, and schedules each for a retry one interval later. */
@@ -233,19 +233,19 @@ export interface Redirect {
 /** Builds the redirect for a request addressed to another leader. */
 export function redirect<Kind extends string>(
   kind: Kind,
-  ask: number,
+  forwardId: number,
   { leader, term, cluster }: ForwardingContext,
 ): Redirect & { readonly kind: Kind } {
-  return { kind, ask, leader, term, cluster };
+  return { kind, ask: forwardId, leader, term, cluster };
 }
 
 /** Handles a redirect: the request is resent at once if the leader's term is later than any tried. */
 export function onRedirect<Payload>(
-  asked: ForwardingState<Payload>,
-  { ask, leader, term, cluster }: Redirect,
+  forwarding: ForwardingState<Payload>,
+  { ask: forwardId, leader, term, cluster }: Redirect,
   now: Micros,
 ): ForwardingState<Payload> {
-  return updatePending(asked, ask, (each) => {
+  return updatePending(forwarding, forwardId, (each) => {
     if (leader < 0 || !mayReceive(each, cluster, term) || each.succeededAt >= 0) return each;
     return {
       ...each,
@@ -263,12 +263,12 @@ export function onRedirect<Payload>(
  * Records that a leader has reported the success of a forwarded request, as of the configuration at `index`.
  */
 export function recordSuccess<Payload>(
-  asked: ForwardingState<Payload>,
-  ask: number,
+  forwarding: ForwardingState<Payload>,
+  forwardId: number,
   index: number,
   unchanged: boolean,
 ): ForwardingState<Payload> {
-  return updatePending(asked, ask, (each) => ({
+  return updatePending(forwarding, forwardId, (each) => ({
     ...each,
     succeededAt: Math.max(index, each.succeededAt),
     unchanged,
@@ -276,13 +276,13 @@ export function recordSuccess<Payload>(
 }
 
 function updatePending<Payload>(
-  asked: ForwardingState<Payload>,
-  ask: number,
+  forwarding: ForwardingState<Payload>,
+  forwardId: number,
   alter: (pending: PendingForward<Payload>) => PendingForward<Payload>,
 ): ForwardingState<Payload> {
-  if (!asked.pending.some((each) => each.forwardId === ask)) return asked;
-  const pending = asked.pending.map((each) => (each.forwardId === ask ? alter(each) : each));
-  return { count: asked.count, pending };
+  if (!forwarding.pending.some((each) => each.forwardId === forwardId)) return forwarding;
+  const pending = forwarding.pending.map((each) => (each.forwardId === forwardId ? alter(each) : each));
+  return { count: forwarding.count, pending };
 }
 
 /**
@@ -290,21 +290,24 @@ function updatePending<Payload>(
  * request has completed or was since sent to a later leader.
  */
 export function findRefusedRequest<Payload>(
-  asked: ForwardingState<Payload>,
-  ask: number,
+  forwarding: ForwardingState<Payload>,
+  forwardId: number,
   term: number,
 ): PendingForward<Payload> | undefined {
-  return asked.pending.find(
-    (each) => each.forwardId === ask && each.sentTerm === term && each.succeededAt < 0,
+  return forwarding.pending.find(
+    (each) => each.forwardId === forwardId && each.sentTerm === term && each.succeededAt < 0,
   );
 }
 
 /** Removes a completed request. */
 export function withoutRequest<Payload>(
-  asked: ForwardingState<Payload>,
-  ask: number,
+  forwarding: ForwardingState<Payload>,
+  forwardId: number,
 ): ForwardingState<Payload> {
-  return { count: asked.count, pending: asked.pending.filter((each) => each.forwardId !== ask) };
+  return {
+    count: forwarding.count,
+    pending: forwarding.pending.filter((each) => each.forwardId !== forwardId),
+  };
 }
 
 /** Whether success may be reported: this node's own configuration must already show the change (OpenZiti #2221). */
@@ -320,12 +323,12 @@ function isVisible<Payload>(pending: PendingForward<Payload>, context: Forwardin
  * `respond` for it.
  */
 export function completeRequests<Payload>(
-  asked: ForwardingState<Payload>,
+  forwarding: ForwardingState<Payload>,
   context: ForwardingContext,
   respond: (pending: PendingForward<Payload>, isDone: boolean) => void,
 ): ForwardingState<Payload> {
-  let remaining = asked;
-  for (const each of asked.pending) {
+  let remaining = forwarding;
+  for (const each of forwarding.pending) {
     const isDone = isVisible(each, context);
     if (!isDone && context.now < each.deadline) continue;
     respond(each, isDone);
@@ -346,9 +349,9 @@ export function timeoutError<Payload>({
 /**
  * Returns the local time of the next retry or timeout of a forwarded request, or `Infinity` if there is none.
  */
-export function nextForwardingDeadline<Payload>(asked: ForwardingState<Payload>): Micros {
+export function nextForwardingDeadline<Payload>(forwarding: ForwardingState<Payload>): Micros {
   let due = Infinity;
-  for (const each of asked.pending) {
+  for (const each of forwarding.pending) {
     due = Math.min(due, each.deadline, each.succeededAt < 0 ? each.retryAt : Infinity);
   }
   return due;
@@ -395,8 +398,8 @@ export function cachedResponse<Response>(
   cache: ResponseCache<Response>,
   term: number,
   from: NodeId,
-  ask: number,
+  forwardId: number,
 ): Response | undefined {
   if (cache.term !== term) return undefined;
-  return cache.entries.find((each) => each.from === from && each.forwardId === ask)?.response;
+  return cache.entries.find((each) => each.from === from && each.forwardId === forwardId)?.response;
 }

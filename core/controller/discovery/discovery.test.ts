@@ -30,12 +30,12 @@ describe('discovery', () => {
   it('retries a seed forever, with a delay no longer than the configured maximum (#1523)', () => {
     const deployment = new Deployment([settings({ seeds: [7] })]).start(0);
     deployment.advance(24 * 3600 * SECOND);
-    const asked = deployment.sent.filter(({ to }) => to === 7).map(({ due }) => due);
-    const gaps = asked.slice(1).map((at, i) => at - (asked[i] ?? 0));
+    const forwarding = deployment.sent.filter(({ to }) => to === 7).map(({ due }) => due);
+    const gaps = forwarding.slice(1).map((at, i) => at - (forwarding[i] ?? 0));
     expect(Math.max(...gaps)).toBeLessThanOrEqual(16 * SECOND + 0.2 * SECOND);
     expect(gaps.slice(0, 4).every((gap, i) => gap <= 2 * 0.5 * 2 ** i * SECOND + 0.2 * SECOND)).toBe(true);
-    expect(asked.length).toBeGreaterThan((24 * 3600) / 17);
-    expect(asked.length).toBeLessThan((24 * 3600) / 8 + 10);
+    expect(forwarding.length).toBeGreaterThan((24 * 3600) / 17);
+    expect(forwarding.length).toBeLessThan((24 * 3600) / 8 + 10);
   });
 
   it('finds a seed that starts an hour late, within one maximum retry delay (#1523)', () => {

@@ -241,10 +241,10 @@ function helloOf({ self, settings }: DiscoveryContext): Hello {
   return { kind: 'hello', deployment: settings.deployment, address, incarnation, cluster };
 }
 
-function hintsFor(state: DiscoveryState, asker: NodeId, deployment: string): readonly Hint[] {
+function hintsFor(state: DiscoveryState, requester: NodeId, deployment: string): readonly Hint[] {
   const hints: Hint[] = [];
   for (const { node, contact } of state.known) {
-    if (contact === null || node === asker) continue;
+    if (contact === null || node === requester) continue;
     if (hints.length < HINTS_MAX) hints.push({ node, address: contact.address, deployment });
   }
   return hints;

@@ -17,16 +17,16 @@ function hint(node: number): Hint {
  * Returns a misleading lookup result, with missing, foreign or departed nodes, wrong addresses, or the
  * requester itself.
  */
-function misleading(chance: SeededRandom, nodes: number, asker: number): readonly Hint[] {
+function misleading(random: SeededRandom, nodes: number, requester: number): readonly Hint[] {
   const hints: Hint[] = [];
   for (let node = 0; node < nodes; node += 1) {
-    const dice = chance.below(8);
+    const dice = random.below(8);
     if (dice === 0) continue;
     else if (dice === 1) hints.push({ node, address: 'nonsense', deployment: 'test' });
     else if (dice === 2) hints.push({ node, address: addressOf(node), deployment: 'prod' });
     else if (dice === 3)
-      hints.push({ node: 60 + chance.below(5), address: addressOf(9), deployment: 'test' });
-    else if (dice === 4) hints.push({ node: asker, address: addressOf(asker), deployment: 'test' });
+      hints.push({ node: 60 + random.below(5), address: addressOf(9), deployment: 'test' });
+    else if (dice === 4) hints.push({ node: requester, address: addressOf(requester), deployment: 'test' });
     else hints.push(hint(node));
   }
   return hints;
@@ -42,43 +42,44 @@ describe('nodes that start in any order (S0.5, forms)', () => {
       gaps: fc.array(fc.nat(90), { minLength: 7, maxLength: 7 }),
     });
     fc.assert(
-      fc.property(shape, ({ founders, spare, seed, seeded, gaps }) => {
-        const nodes = Math.min(founders + spare, 2 * founders - 1);
-        const chance = new SeededRandom(seed);
+      fc.property(shape, ({ founders: initialMembers, spare, seed, seeded, gaps }) => {
+        const nodes = Math.min(initialMembers + spare, 2 * initialMembers - 1);
+        const random = new SeededRandom(seed);
         // Either all nodes have the same seed, which may start last, or they rely on the lookup services
         // alone.
-        const hub = chance.below(nodes);
+        const hub = random.below(nodes);
         const all = Array.from({ length: nodes }, () =>
-          settings({ seeds: seeded ? [hub] : [], services: [SERVICE], bootstrapExpect: founders }),
+          settings({ seeds: seeded ? [hub] : [], services: [SERVICE], bootstrapExpect: initialMembers }),
         );
         const deployment = new Deployment(all, seed);
         deployment.loss = 5;
         let truthful = false;
-        deployment.lookup = (_, asker) => [
-          ...misleading(chance, nodes, asker),
+        deployment.lookup = (_, requester) => [
+          ...misleading(random, nodes, requester),
           ...(truthful ? deployment.members.map(({ id }) => hint(id)) : []),
         ];
-        const order = deployment.members.map(({ id }) => ({ id, rank: chance.below(1000) }));
+        const order = deployment.members.map(({ id }) => ({ id, rank: random.below(1000) }));
         order.sort((a, b) => a.rank - b.rank);
         for (const [index, { id }] of order.entries()) {
           deployment.advance((gaps[index] ?? 0) * SECOND);
           deployment.start(id);
-          if (index > 0 && chance.below(3) === 0) {
-            const other = order[chance.below(index)]?.id ?? id;
-            deployment.stop(other).advance(chance.below(5) * SECOND);
+          if (index > 0 && random.below(3) === 0) {
+            const other = order[random.below(index)]?.id ?? id;
+            deployment.stop(other).advance(random.below(5) * SECOND);
             deployment.start(other);
           }
         }
         // From now on, every lookup result includes all real nodes, besides any false hints.
         truthful = true;
         const done = (): boolean => {
-          const charter = deployment.checker.chosenConfigurations()[0];
-          if (charter === undefined) return false;
+          const initialConfig = deployment.checker.chosenConfigurations()[0];
+          if (initialConfig === undefined) return false;
           return deployment.members.every(
             ({ cluster, joined, running }) =>
               running !== null &&
               !isUndecided(running.bootstrap) &&
-              (cluster === charter.cluster || joined.some((contact) => contact.cluster === charter.cluster)),
+              (cluster === initialConfig.cluster ||
+                joined.some((contact) => contact.cluster === initialConfig.cluster)),
           );
         };
         expect(deployment.advance(120 * SECOND, done)).toBe(true);
@@ -123,9 +124,11 @@ describe('nodes that start in any order (S0.5, forms)', () => {
       const others = deployment.members.filter(({ id }) => id !== knew);
       if (others.every(({ joined, cluster }) => joined.length > 0 && cluster === 0)) waited += 1;
       deployment.stop(knew).loses = () => false;
-      const charter = deployment.checker.chosenConfigurations()[0];
-      const founder = others.find(({ id }) => charter?.founders.some(({ node }) => node === id));
-      expect(deployment.advance(300 * SECOND, () => founder?.cluster === charter?.cluster)).toBe(true);
+      const initialConfig = deployment.checker.chosenConfigurations()[0];
+      const initialMember = others.find(({ id }) => initialConfig?.founders.some(({ node }) => node === id));
+      expect(deployment.advance(300 * SECOND, () => initialMember?.cluster === initialConfig?.cluster)).toBe(
+        true,
+      );
     }
     expect(waited).toBeGreaterThan(10);
   });

@@ -56,11 +56,11 @@ describe("a leader's last-contact record of a node (S0.4)", () => {
   });
 
   it('keeps the last contact with the member’s disk through any number of other disks', () => {
-    let sightings = recordContact([], 0, vote(MEMBER), MEMBER, 7);
+    let lastContacts = recordContact([], 0, vote(MEMBER), MEMBER, 7);
     for (const next of [12, 99, 3, 12]) {
-      sightings = recordContact(sightings, 0, hello(next), MEMBER, 2_000_000 + next);
-      expect(lastContactTime(sightings[0], MEMBER)).toBe(7);
-      expect(lastContactTime(sightings[0], next)).toBe(2_000_000 + next);
+      lastContacts = recordContact(lastContacts, 0, hello(next), MEMBER, 2_000_000 + next);
+      expect(lastContactTime(lastContacts[0], MEMBER)).toBe(7);
+      expect(lastContactTime(lastContacts[0], next)).toBe(2_000_000 + next);
     }
   });
 
@@ -76,8 +76,8 @@ describe("a leader's last-contact record of a node (S0.4)", () => {
   it('starts when a member is added, and stays unchanged for existing members', () => {
     const old = { id: 0, incarnation: 5 };
     const fresh = { id: 1, incarnation: MEMBER };
-    const sightings = recordContact([], 0, nameless, 5, 1);
-    const seen = recordNewMembers(sightings, [old], [old, fresh], 9);
+    const lastContacts = recordContact([], 0, nameless, 5, 1);
+    const seen = recordNewMembers(lastContacts, [old], [old, fresh], 9);
     expect(seen).toEqual([
       { disk: 5, at: 1, formerDisk: -1, formerAt: -1 },
       { disk: DISK, at: 9, formerDisk: -1, formerAt: -1 },

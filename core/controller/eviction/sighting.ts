@@ -16,22 +16,22 @@ interface MemberIdentity {
  * or else for the disk identified last, initially the member's.
  */
 export function recordContact(
-  sightings: readonly (LastContact | undefined)[],
+  lastContacts: readonly (LastContact | undefined)[],
   from: NodeId,
   message: ControllerMessage,
   member: number,
   now: Micros,
 ): readonly (LastContact | undefined)[] {
   const senderDisk = senderDiskOf(message, from);
-  const known = sightings[from];
+  const known = lastContacts[from];
   if (
     known !== undefined &&
     (senderDisk < 0 || senderDisk === known.disk) &&
     now - known.at < CONTACT_RESOLUTION
   ) {
-    return sightings;
+    return lastContacts;
   }
-  const next = sightings.slice();
+  const next = lastContacts.slice();
   while (next.length <= from) next.push(undefined);
   next[from] = updateLastContact(known, senderDisk, diskOf(member), now);
   return next;
@@ -59,7 +59,7 @@ function makeLastContact(disk: number, at: Micros, formerDisk: number, formerAt:
 
 /** Records a contact now for each new member, which could not have sent anything as a member before. */
 export function recordNewMembers(
-  sightings: readonly (LastContact | undefined)[],
+  lastContacts: readonly (LastContact | undefined)[],
   before: readonly MemberIdentity[],
   after: readonly MemberIdentity[],
   now: Micros,
@@ -67,19 +67,19 @@ export function recordNewMembers(
   let next: (LastContact | undefined)[] | null = null;
   for (const { id, incarnation } of after) {
     if (before.some((each) => each.id === id && each.incarnation === incarnation)) continue;
-    next ??= sightings.slice();
+    next ??= lastContacts.slice();
     while (next.length <= id) next.push(undefined);
     next[id] = makeLastContact(diskOf(incarnation), now, -1, -1);
   }
-  return next ?? sightings;
+  return next ?? lastContacts;
 }
 
 /** Local time of the last message from that member; -1 for none. */
-export function lastContactTime(sighting: LastContact | undefined, incarnation: number): Micros {
-  if (sighting === undefined) return -1;
+export function lastContactTime(lastContact: LastContact | undefined, incarnation: number): Micros {
+  if (lastContact === undefined) return -1;
   const disk = diskOf(incarnation);
-  if (sighting.disk === disk) return sighting.at;
-  return sighting.formerDisk === disk ? sighting.formerAt : -1;
+  if (lastContact.disk === disk) return lastContact.at;
+  return lastContact.formerDisk === disk ? lastContact.formerAt : -1;
 }
 
 /**

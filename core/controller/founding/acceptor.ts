@@ -42,12 +42,12 @@ export function onAccept(
   context: BootstrapContext,
   out: BootstrapOutbox,
 ): BootstrapState {
-  const { ballot, charter } = message;
+  const { ballot, charter: initialConfig } = message;
   if (!shouldRespond(state, from, message, context, out)) return state;
   if (compareBallots(ballot, state.durable.promised) < 0) return rejectBallot(state, from, ballot, out);
   const durable: BootstrapDurable = {
     promised: ballot,
-    accepted: { ballot, charter },
+    accepted: { ballot, charter: initialConfig },
     decided: null,
     untold: [],
   };

@@ -76,15 +76,15 @@ describe('the chosen initial configuration', () => {
 
   it('is sent to an uninitialized node that has promised, which may then join and pass it on', () => {
     const network = untold(3, 2);
-    const charter = network.node(0).disk.bootstrap?.decided;
+    const initialConfig = network.node(0).disk.bootstrap?.decided;
     const promised = network.node(2);
     expect(promised.state !== null && isUndecided(promised.state)).toBe(true);
     network.introduce(2, 0).introduce(0, 2).deliverAll();
     expect(promised.state !== null && isUndecided(promised.state)).toBe(false);
-    expect(promised.joined).toEqual([charter]);
+    expect(promised.joined).toEqual([initialConfig]);
     promised.cluster = network.node(0).cluster;
     network.wipe(1).start(1).introduce(2, 1).deliverAll();
-    expect(network.node(1).joined).toEqual([charter]);
+    expect(network.node(1).joined).toEqual([initialConfig]);
   });
 
   it('is the response to a node that still proposes, which then joins if it is not an initial member', () => {
@@ -92,13 +92,13 @@ describe('the chosen initial configuration', () => {
     network.fire(2).syncAll();
     network.inFlight = network.inFlight.filter(({ to }) => to === 0);
     network.deliverAll();
-    const charter = network.node(0).disk.bootstrap?.decided;
-    expect(charter?.founders.map(({ node }) => node)).toEqual([0, 1]);
-    expect(network.node(2).joined).toEqual([charter]);
+    const initialConfig = network.node(0).disk.bootstrap?.decided;
+    expect(initialConfig?.founders.map(({ node }) => node)).toEqual([0, 1]);
+    expect(network.node(2).joined).toEqual([initialConfig]);
     expect(network.node(2).cluster).toBe(0);
     network.node(2).joined = [];
     network.crash(2).start(2);
-    expect(network.node(2).joined).toEqual([charter]);
+    expect(network.node(2).joined).toEqual([initialConfig]);
   });
 
   it('does not affect a member of another cluster, which logs the conflict', () => {

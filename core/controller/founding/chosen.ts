@@ -16,13 +16,13 @@ import type { BootstrapState } from './founding-state.ts';
  */
 export function onQuorumAccepted(
   state: BootstrapState,
-  charter: InitialConfiguration,
+  initialConfig: InitialConfiguration,
   context: BootstrapContext,
   out: BootstrapOutbox,
 ): BootstrapState {
   const unacknowledged: NodeId[] = [];
-  for (const { node } of charter.founders) if (node !== context.self.node) unacknowledged.push(node);
-  const next = decided(state, charter, unacknowledged, context, out);
+  for (const { node } of initialConfig.founders) if (node !== context.self.node) unacknowledged.push(node);
+  const next = persistDecision(state, initialConfig, unacknowledged, context, out);
   announceDecision(next, out);
   return unacknowledged.length === 0 ? next : armBootstrapTimer(next, out);
 }
@@ -35,20 +35,20 @@ export function onChosen(
   context: BootstrapContext,
   out: BootstrapOutbox,
 ): BootstrapState {
-  const { charter, to } = message;
+  const { charter: initialConfig, to } = message;
   const known = state.durable.decided?.cluster ?? context.cluster;
   let next = state;
   if (to === context.self.incarnation) {
-    if (known !== 0 && known !== charter.cluster) {
-      out.note({ kind: 'founding-conflict', known, told: charter.cluster });
+    if (known !== 0 && known !== initialConfig.cluster) {
+      out.note({ kind: 'founding-conflict', known, told: initialConfig.cluster });
     } else if (state.durable.decided === null) {
-      next = decided(state, charter, [], context, out);
+      next = persistDecision(state, initialConfig, [], context, out);
     }
   }
   // Another incarnation acknowledges too: the addressed one has lost its disk and never will.
   out.send(from, {
     kind: 'founding-chosen-ack',
-    cluster: charter.cluster,
+    cluster: initialConfig.cluster,
     incarnation: context.self.incarnation,
   });
   return next;
@@ -72,10 +72,11 @@ export function onChosenAck(
 
 /** Sends the chosen initial configuration to the initial members that have not acknowledged it. */
 export function announceDecision(state: BootstrapState, out: BootstrapOutbox): void {
-  const { decided: charter, untold: unacknowledged } = state.durable;
-  if (charter === null) return;
-  for (const { node, incarnation: to } of charter.founders) {
-    if (unacknowledged.includes(node)) out.send(node, { kind: 'founding-chosen', to, charter });
+  const { decided: initialConfig, untold: unacknowledged } = state.durable;
+  if (initialConfig === null) return;
+  for (const { node, incarnation: to } of initialConfig.founders) {
+    if (unacknowledged.includes(node))
+      out.send(node, { kind: 'founding-chosen', to, charter: initialConfig });
   }
 }
 
@@ -84,26 +85,27 @@ export function announceDecision(state: BootstrapState, out: BootstrapOutbox): v
  * state, and any other node joins the cluster.
  */
 export function applyDecision(
-  charter: InitialConfiguration,
+  initialConfig: InitialConfiguration,
   context: BootstrapContext,
   out: BootstrapOutbox,
 ): void {
   if (context.cluster !== 0) return;
-  if (isInitialMember(charter, context.self.node, context.self.incarnation)) out.initializeCluster(charter);
-  else out.joinBootstrappedCluster(charter);
+  if (isInitialMember(initialConfig, context.self.node, context.self.incarnation))
+    out.initializeCluster(initialConfig);
+  else out.joinBootstrappedCluster(initialConfig);
 }
 
 /** Persists the chosen initial configuration, then applies it. */
-export function decided(
+export function persistDecision(
   state: BootstrapState,
-  charter: InitialConfiguration,
+  initialConfig: InitialConfiguration,
   unacknowledged: readonly NodeId[],
   context: BootstrapContext,
   out: BootstrapOutbox,
 ): BootstrapState {
-  const durable = { ...state.durable, decided: charter, untold: unacknowledged };
+  const durable = { ...state.durable, decided: initialConfig, untold: unacknowledged };
   out.saveBootstrap(durable);
-  out.note({ kind: 'founding-chosen', charter });
-  applyDecision(charter, context, out);
+  out.note({ kind: 'founding-chosen', charter: initialConfig });
+  applyDecision(initialConfig, context, out);
   return { ...state, durable, attempt: null, backoff: context.settings.retry.min };
 }

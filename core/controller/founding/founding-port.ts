@@ -31,9 +31,13 @@ export interface Acceptance {
 }
 
 /** Whether this incarnation of the node is in the initial configuration. */
-export function isInitialMember(charter: InitialConfiguration, node: NodeId, incarnation: number): boolean {
-  for (const founder of charter.founders) {
-    if (founder.node === node && founder.incarnation === incarnation) return true;
+export function isInitialMember(
+  initialConfig: InitialConfiguration,
+  node: NodeId,
+  incarnation: number,
+): boolean {
+  for (const initialMember of initialConfig.founders) {
+    if (initialMember.node === node && initialMember.incarnation === incarnation) return true;
   }
   return false;
 }
@@ -159,9 +163,9 @@ export interface BootstrapOutbox {
   /**
    * Writes the initial Raft state of the cluster on an initial member. It may be called again after a crash.
    */
-  initializeCluster(charter: InitialConfiguration): void;
+  initializeCluster(initialConfig: InitialConfiguration): void;
   /** Joins a cluster that was bootstrapped without this node, through any of its initial members. */
-  joinBootstrappedCluster(charter: InitialConfiguration): void;
+  joinBootstrappedCluster(initialConfig: InitialConfiguration): void;
   respond(request: number, body: BootstrapResponse): void;
   note(observation: BootstrapNote): void;
 }

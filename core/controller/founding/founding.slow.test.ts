@@ -12,17 +12,17 @@ const SECOND = 1_000_000;
  */
 const deployment = fc
   .record({ expect: fc.integer({ min: 1, max: 4 }), spare: fc.nat(3), wipes: fc.nat(3) })
-  .map(({ expect: founders, spare, wipes }) => {
-    const nodes = Math.min(founders + spare, 2 * founders - 1);
-    return { founders, nodes, wipes: Math.min(wipes, 2 * founders - 1 - nodes) };
+  .map(({ expect: initialMembers, spare, wipes }) => {
+    const nodes = Math.min(initialMembers + spare, 2 * initialMembers - 1);
+    return { founders: initialMembers, nodes, wipes: Math.min(wipes, 2 * initialMembers - 1 - nodes) };
   });
 
 describe('cluster bootstrap (S0.5, one-cluster-id)', () => {
   it('chooses at most one initial configuration, under any start order, network faults and disk losses', () => {
     let chosen = 0;
     fc.assert(
-      fc.property(deployment, fc.integer(), ({ founders, nodes, wipes }, seed) => {
-        const network = new BootstrapNetwork(nodes, founders, seed);
+      fc.property(deployment, fc.integer(), ({ founders: initialMembers, nodes, wipes }, seed) => {
+        const network = new BootstrapNetwork(nodes, initialMembers, seed);
         runRandomSchedule(network, new SeededRandom(seed), 800, wipes);
         chosen += network.checker.chosenConfigurations().length;
       }),
@@ -34,18 +34,27 @@ describe('cluster bootstrap (S0.5, one-cluster-id)', () => {
   it('forms a cluster once all participants run and can communicate, whatever faults came before (forms)', () => {
     let worst = 0;
     fc.assert(
-      fc.property(deployment, fc.integer(), fc.nat(300), ({ founders, nodes }, seed, steps) => {
-        const network = new BootstrapNetwork(nodes, founders, seed);
-        runRandomSchedule(network, new SeededRandom(seed), steps, 0);
-        for (const node of network.nodes) {
-          node.reserved = false;
-          network.start(node.id);
-        }
-        const healed = network.now;
-        const formed = network.advance(120 * SECOND, 5, () => network.checker.initialized.size === founders);
-        worst = Math.max(worst, network.now - healed);
-        expect(formed).toBe(true);
-      }),
+      fc.property(
+        deployment,
+        fc.integer(),
+        fc.nat(300),
+        ({ founders: initialMembers, nodes }, seed, steps) => {
+          const network = new BootstrapNetwork(nodes, initialMembers, seed);
+          runRandomSchedule(network, new SeededRandom(seed), steps, 0);
+          for (const node of network.nodes) {
+            node.reserved = false;
+            network.start(node.id);
+          }
+          const healed = network.now;
+          const formed = network.advance(
+            120 * SECOND,
+            5,
+            () => network.checker.initialized.size === initialMembers,
+          );
+          worst = Math.max(worst, network.now - healed);
+          expect(formed).toBe(true);
+        },
+      ),
       { numRuns: 300, seed: 1 },
     );
     expect(worst).toBeLessThan(30 * SECOND);

@@ -2,7 +2,7 @@ import type { NodeId } from '../../process/process.ts';
 import { KEEP_DATA, LEAVE_OR_RECOVER } from '../data-advice.ts';
 import type { Contact } from '../discovery/discovery-port.ts';
 import { onAccept, onPrepare, mayParticipate } from './acceptor.ts';
-import { applyDecision, decided, onChosen, onChosenAck, announceDecision } from './chosen.ts';
+import { applyDecision, persistDecision, onChosen, onChosenAck, announceDecision } from './chosen.ts';
 import type {
   InitialConfiguration,
   BootstrapContext,
@@ -109,10 +109,10 @@ export function onContactSeen(
   context: BootstrapContext,
   out: BootstrapOutbox,
 ): BootstrapState {
-  const { decided: charter } = state.durable;
-  if (charter !== null) {
+  const { decided: initialConfig } = state.durable;
+  if (initialConfig !== null) {
     if (contact.cluster === 0) {
-      out.send(contact.node, { kind: 'founding-chosen', to: contact.incarnation, charter });
+      out.send(contact.node, { kind: 'founding-chosen', to: contact.incarnation, charter: initialConfig });
     }
     return state;
   }
@@ -175,9 +175,9 @@ export function onInit(
     return state;
   }
   const { self } = context;
-  const charter: InitialConfiguration = { cluster: self.incarnation, founders: [self] };
-  const next = decided(state, charter, [], context, out);
-  out.respond(request, { kind: 'init-done', cluster: charter.cluster });
+  const initialConfig: InitialConfiguration = { cluster: self.incarnation, founders: [self] };
+  const next = persistDecision(state, initialConfig, [], context, out);
+  out.respond(request, { kind: 'init-done', cluster: initialConfig.cluster });
   return next;
 }
 

@@ -19,17 +19,21 @@ function charterOf(
   proposer: number,
   nodes: readonly number[],
 ): InitialConfiguration {
-  const founders = nodes.map((node) => {
+  const initialMembers = nodes.map((node) => {
     return { node, incarnation: network.node(node).incarnation, address: addressOf(node) };
   });
-  return { cluster: network.node(proposer).incarnation, founders };
+  return { cluster: network.node(proposer).incarnation, founders: initialMembers };
 }
 
 /** Delivers a handcrafted message from node `from` to node 1, and returns node 1's response. */
-function told(network: BootstrapNetwork, from: number, message: BootstrapMessage): BootstrapMessage[] {
+function leaderReport(
+  network: BootstrapNetwork,
+  from: number,
+  message: BootstrapMessage,
+): BootstrapMessage[] {
   network.inFlight = [{ from, to: 1, message, due: 0 }];
   network.deliver(0).syncAll();
-  return network.inFlight.map((answer) => answer.message);
+  return network.inFlight.map((response) => response.message);
 }
 
 function prepare(network: BootstrapNetwork, round: number, from: number): BootstrapMessage {
@@ -39,9 +43,9 @@ function prepare(network: BootstrapNetwork, round: number, from: number): Bootst
 
 function accept(network: BootstrapNetwork, round: number, from: number): BootstrapMessage {
   const ballot = ballotOf(network, round, from);
-  const charter = charterOf(network, from, [0, 1, 2]);
+  const initialConfig = charterOf(network, from, [0, 1, 2]);
   const to = network.node(1).incarnation;
-  return { kind: 'founding-accept', to, deployment: 'test', expect: 3, ballot, charter };
+  return { kind: 'founding-accept', to, deployment: 'test', expect: 3, ballot, charter: initialConfig };
 }
 
 describe('a Paxos ballot', () => {
@@ -74,32 +78,34 @@ describe('an acceptor', () => {
 
   it('replaces its promise only for a higher ballot', () => {
     const network = three();
-    expect(told(network, 2, prepare(network, 2, 2))).toMatchObject([{ kind: 'founding-promise' }]);
+    expect(leaderReport(network, 2, prepare(network, 2, 2))).toMatchObject([{ kind: 'founding-promise' }]);
     const refused = { kind: 'founding-outbid', promised: ballotOf(network, 2, 2) };
-    expect(told(network, 0, prepare(network, 2, 0))).toMatchObject([refused]);
-    expect(told(network, 0, accept(network, 1, 0))).toMatchObject([refused]);
-    expect(told(network, 0, prepare(network, 3, 0))).toMatchObject([{ kind: 'founding-promise' }]);
+    expect(leaderReport(network, 0, prepare(network, 2, 0))).toMatchObject([refused]);
+    expect(leaderReport(network, 0, accept(network, 1, 0))).toMatchObject([refused]);
+    expect(leaderReport(network, 0, prepare(network, 3, 0))).toMatchObject([{ kind: 'founding-promise' }]);
   });
 
   it('reports what it has accepted with every later promise', () => {
     const network = three();
-    expect(told(network, 0, accept(network, 1, 0))).toMatchObject([{ kind: 'founding-accepted' }]);
+    expect(leaderReport(network, 0, accept(network, 1, 0))).toMatchObject([{ kind: 'founding-accepted' }]);
     const accepted = { ballot: ballotOf(network, 1, 0), charter: charterOf(network, 0, [0, 1, 2]) };
-    expect(told(network, 2, prepare(network, 2, 2))).toMatchObject([{ kind: 'founding-promise', accepted }]);
+    expect(leaderReport(network, 2, prepare(network, 2, 2))).toMatchObject([
+      { kind: 'founding-promise', accepted },
+    ]);
   });
 
   it('keeps its promise over a crash', () => {
     const network = three();
-    told(network, 2, prepare(network, 2, 2));
+    leaderReport(network, 2, prepare(network, 2, 2));
     network.crash(1).start(1);
-    expect(told(network, 0, prepare(network, 1, 0))).toMatchObject([{ kind: 'founding-outbid' }]);
+    expect(leaderReport(network, 0, prepare(network, 1, 0))).toMatchObject([{ kind: 'founding-outbid' }]);
   });
 
   it('ignores messages addressed to another incarnation', () => {
     const network = three();
     const message = prepare(network, 1, 0);
     network.wipe(1).start(1);
-    expect(told(network, 0, message)).toEqual([]);
+    expect(leaderReport(network, 0, message)).toEqual([]);
   });
 
   it.each([
@@ -115,8 +121,8 @@ describe('an acceptor', () => {
   ])('takes no part while it is %s', (_, bar) => {
     const network = three();
     bar(network);
-    expect(told(network, 0, prepare(network, 1, 0))).toEqual([]);
-    expect(told(network, 0, accept(network, 1, 0))).toEqual([]);
+    expect(leaderReport(network, 0, prepare(network, 1, 0))).toEqual([]);
+    expect(leaderReport(network, 0, accept(network, 1, 0))).toEqual([]);
     expect(network.node(1).disk.bootstrap).toBe(null);
   });
 
@@ -125,7 +131,7 @@ describe('an acceptor', () => {
     (strange) => {
       const network = three();
       const message = { ...prepare(network, 1, 0), ...strange };
-      expect(told(network, 0, message as BootstrapMessage)).toEqual([]);
+      expect(leaderReport(network, 0, message as BootstrapMessage)).toEqual([]);
       expect(network.notes).toEqual([
         { kind: 'founding-mismatch', from: 0, deployment: 'test', expect: 3, ...strange },
       ]);

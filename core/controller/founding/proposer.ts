@@ -115,23 +115,23 @@ function proposeIfPromised(
 ): BootstrapState {
   const { ballot, promised, highestAccepted } = attempt;
   if (promised.length < context.settings.bootstrapExpect) return state;
-  const charter =
+  const initialConfig =
     highestAccepted === null
       ? initialConfigurationOf(promised, context.self.incarnation)
       : highestAccepted.charter;
   const durable: BootstrapDurable = {
     promised: state.durable.promised,
-    accepted: { ballot, charter },
+    accepted: { ballot, charter: initialConfig },
     decided: null,
     untold: [],
   };
   out.saveBootstrap(durable);
-  const proposal = { ...attempt, charter, accepted: [] };
+  const proposal = { ...attempt, charter: initialConfig, accepted: [] };
   const proposing = { ...state, durable, attempt: proposal };
   return countAcceptance(
     resendRequests(proposing, context, out),
     proposal,
-    charter,
+    initialConfig,
     context.self.node,
     context,
     out,

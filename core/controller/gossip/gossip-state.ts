@@ -41,12 +41,12 @@ export function makeUpdate(
 }
 
 /** Whether an update reports the node as alive with exactly this identity. */
-export function describes(rumour: GossipUpdate, contact: Contact): boolean {
+export function describes(update: GossipUpdate, contact: Contact): boolean {
   return (
-    rumour.standing === 'alive' &&
-    rumour.address === contact.address &&
-    rumour.incarnation === contact.incarnation &&
-    rumour.cluster === contact.cluster
+    update.standing === 'alive' &&
+    update.address === contact.address &&
+    update.incarnation === contact.incarnation &&
+    update.cluster === contact.cluster
   );
 }
 

@@ -30,14 +30,14 @@ const NODE_MAX = 65_535;
 /** Applies another node's updates, and refutes those about this node. */
 export function onUpdates(
   state: GossipState,
-  rumours: readonly GossipUpdate[],
+  updates: readonly GossipUpdate[],
   context: GossipContext,
   out: GossipOutbox,
 ): GossipState {
   let next = state;
-  for (const rumour of rumours) {
-    if (rumour.node === context.self.node) next = refute(next, rumour, context);
-    else next = applyUpdate(next, rumour, context, out);
+  for (const update of updates) {
+    if (update.node === context.self.node) next = refute(next, update, context);
+    else next = applyUpdate(next, update, context, out);
   }
   return next;
 }
@@ -85,11 +85,11 @@ export function onIntroduction(
 }
 
 /** Refutes a wrong update about this node with a higher number, unless the update is already outdated. */
-function refute(state: GossipState, rumour: GossipUpdate, context: GossipContext): GossipState {
+function refute(state: GossipState, update: GossipUpdate, context: GossipContext): GossipState {
   const { refutation } = state.own;
-  if (rumour.refutation < refutation || !isCount(rumour.refutation)) return state;
-  if (rumour.refutation === refutation && describes(rumour, context.self)) return state;
-  return publish(state, rumour.refutation + 1, context);
+  if (update.refutation < refutation || !isCount(update.refutation)) return state;
+  if (update.refutation === refutation && describes(update, context.self)) return state;
+  return publish(state, update.refutation + 1, context);
 }
 
 function publish(state: GossipState, refutation: number, context: GossipContext): GossipState {
@@ -113,7 +113,7 @@ function applyUpdate(
 
 function addEntry(
   state: GossipState,
-  rumour: GossipUpdate,
+  update: GossipUpdate,
   context: GossipContext,
   out: GossipOutbox,
 ): GossipState {
@@ -124,8 +124,8 @@ function addEntry(
     if (dead === undefined) return state;
     kept = kept.filter((each) => each !== dead);
   }
-  out.note({ kind: 'gossip', node: rumour.node, standing: rumour.standing });
-  const entries = [...kept, { rumour, since: context.now, told: 0 }];
+  out.note({ kind: 'gossip', node: update.node, standing: update.standing });
+  const entries = [...kept, { rumour: update, since: context.now, told: 0 }];
   return withEntries(
     state,
     state.own,

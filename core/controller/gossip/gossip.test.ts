@@ -28,23 +28,23 @@ describe('gossip (S0.2): nodes and their addresses', () => {
     fc.assert(
       fc.property(fc.integer({ min: 2, max: 7 }), fc.integer(), fc.nat(12), (count, seed, faults) => {
         const network = acquainted(count, seed);
-        const chance = new SeededRandom(seed);
+        const random = new SeededRandom(seed);
         for (let i = 0; i < faults; i += 1) {
-          const id = chance.below(count);
-          const side = (node: number): boolean => node < 1 + chance.below(count);
+          const id = random.below(count);
+          const side = (node: number): boolean => node < 1 + random.below(count);
           const sides = network.nodes.map((node) => side(node.id));
-          const dice = chance.below(6);
+          const dice = random.below(6);
           if (dice === 0) network.crash(id);
           else if (dice === 1) network.start(id);
           else if (dice === 2) network.wipe(id).start(id);
           else if (dice === 3) network.bind(id, 77);
           else if (dice === 4) network.isLinkUp = (from, to) => sides[from] === sides[to];
-          else network.loss = chance.below(60);
-          network.advance(chance.between(1, 20) * SECOND);
+          else network.loss = random.below(60);
+          network.advance(random.between(1, 20) * SECOND);
         }
         network.loss = 0;
         network.isLinkUp = () => true;
-        for (const { id } of network.nodes) if (id === 0 || chance.below(3) > 0) network.start(id);
+        for (const { id } of network.nodes) if (id === 0 || random.below(3) > 0) network.start(id);
         network.advance(2 * MINUTE);
         expect(network.wrongEntries()).toEqual([]);
       }),
@@ -79,13 +79,13 @@ describe('gossip (S0.2): nodes and their addresses', () => {
 
   it('lets a node refute a wrong update about itself', () => {
     const network = acquainted(3);
-    const rumour = { ...network.node(2).self, standing: 'dead', refutation: 5 } as const;
+    const update = { ...network.node(2).self, standing: 'dead', refutation: 5 } as const;
     const ping = {
       kind: 'gossip-ping',
       deployment: 'test',
       sequence: 1,
       relay: null,
-      rumours: [rumour],
+      rumours: [update],
     } as const;
     network.receive(0, 1, ping);
     expect(network.standing(0, 2)).toBe('dead');
@@ -103,13 +103,13 @@ describe('gossip (S0.2): nodes and their addresses', () => {
     'prefers the newer of two updates, and then the worse state: an update that is %s',
     (_, part, isBelieved) => {
       const network = acquainted(3);
-      const rumour = { ...network.node(2).self, standing: 'alive', refutation: 3 } as const;
+      const update = { ...network.node(2).self, standing: 'alive', refutation: 3 } as const;
       const ping = { kind: 'gossip-ping', deployment: 'test', sequence: 1, relay: null } as const;
-      network.receive(0, 1, { ...ping, rumours: [rumour] });
+      network.receive(0, 1, { ...ping, rumours: [update] });
       const before = network.node(0).state?.entries[1]?.update;
-      expect(before).toEqual(rumour);
-      network.receive(0, 1, { ...ping, rumours: [{ ...rumour, ...part }] });
-      expect(network.node(0).state?.entries[1]?.update).toEqual(isBelieved ? { ...rumour, ...part } : rumour);
+      expect(before).toEqual(update);
+      network.receive(0, 1, { ...ping, rumours: [{ ...update, ...part }] });
+      expect(network.node(0).state?.entries[1]?.update).toEqual(isBelieved ? { ...update, ...part } : update);
     },
   );
 
@@ -127,7 +127,7 @@ describe('gossip (S0.2): nodes and their addresses', () => {
     network.advance(1.5 * SECOND);
     const said = network.sent.filter(({ from }) => from === 1).map(({ message }) => message.rumours[0]);
     expect(said.length).toBeGreaterThan(0);
-    for (const rumour of said) expect(rumour).toMatchObject({ node: 1, cluster: 77 });
+    for (const update of said) expect(update).toMatchObject({ node: 1, cluster: 77 });
   });
 
   it('spreads old updates to a node that starts much later, indirectly if necessary', () => {
@@ -201,12 +201,12 @@ describe('gossip (S0.2): nodes and their addresses', () => {
 
   it('ignores updates from another deployment or with a malformed address', () => {
     const network = acquainted(2);
-    const rumour = { ...network.node(1).self, node: 5, standing: 'alive', refutation: 0 } as const;
+    const update = { ...network.node(1).self, node: 5, standing: 'alive', refutation: 0 } as const;
     const ping = { kind: 'gossip-ping', deployment: 'test', sequence: 1, relay: null } as const;
-    network.receive(0, 1, { ...ping, deployment: 'other', rumours: [rumour] });
-    network.receive(0, 1, { ...ping, rumours: [{ ...rumour, address: 'ctrl5' }] });
+    network.receive(0, 1, { ...ping, deployment: 'other', rumours: [update] });
+    network.receive(0, 1, { ...ping, rumours: [{ ...update, address: 'ctrl5' }] });
     expect(network.view(0).map(({ node }) => node)).toEqual([1]);
-    network.receive(0, 1, { ...ping, rumours: [rumour] });
+    network.receive(0, 1, { ...ping, rumours: [update] });
     expect(network.view(0).map(({ node }) => node)).toEqual([1, 5]);
   });
 
@@ -214,9 +214,9 @@ describe('gossip (S0.2): nodes and their addresses', () => {
     const network = acquainted(2);
     for (let node = 2; node < 1000; node += 1) {
       const address = `tls:ctrl${String(node)}.example:1280`;
-      const rumour = { node, address, incarnation: 1, cluster: 0, standing: 'alive', refutation: 0 } as const;
+      const update = { node, address, incarnation: 1, cluster: 0, standing: 'alive', refutation: 0 } as const;
       const ping = { kind: 'gossip-ping', deployment: 'test', sequence: 1, relay: null } as const;
-      network.receive(0, 1, { ...ping, rumours: [rumour] });
+      network.receive(0, 1, { ...ping, rumours: [update] });
     }
     expect(network.view(0).length).toBe(256);
   });

@@ -19,7 +19,7 @@ function soleVoter(lead: boolean): RaftState<Replicated> {
   return lead ? process.step(state, { kind: 'timer', timer: 0 }, later, discardingOutbox) : state;
 }
 
-function ask(
+function forwardId(
   state: RaftState<Replicated>,
   method: string,
   target: string,
@@ -38,11 +38,11 @@ const LEADER = '/health-checks/controller/raft';
 
 describe('the leader endpoint (S3.1)', () => {
   it('answers 200 on the leader and 429 on all other nodes, always with the body', () => {
-    expect(ask(soleVoter(true), 'GET', LEADER)).toMatchObject({
+    expect(forwardId(soleVoter(true), 'GET', LEADER)).toMatchObject({
       status: 200,
       body: { raft: { isLeader: true } },
     });
-    expect(ask(soleVoter(false), 'GET', LEADER)).toMatchObject({
+    expect(forwardId(soleVoter(false), 'GET', LEADER)).toMatchObject({
       status: 429,
       body: { data: { healthy: true }, raft: { isLeader: false } },
     });
@@ -51,7 +51,7 @@ describe('the leader endpoint (S3.1)', () => {
   it('answers 429 on a leader whose lease has run out (S3.5)', () => {
     const leader = soleVoter(true);
     const expired = 3 * raftOptions.heartbeatTimeout;
-    expect(ask(leader, 'GET', LEADER, expired).status).toBe(429);
+    expect(forwardId(leader, 'GET', LEADER, expired).status).toBe(429);
   });
 
   it('is served at every health check path that ends in /controller/raft (S3.2)', () => {
@@ -60,10 +60,10 @@ describe('the leader endpoint (S3.1)', () => {
       '/health-checksx/controller/raft',
       `${LEADER}?x=1`,
     ]) {
-      expect(ask(soleVoter(false), 'GET', path).status).toBe(429);
+      expect(forwardId(soleVoter(false), 'GET', path).status).toBe(429);
     }
     for (const path of ['/health-checks/controller/raft/', '/health-checks?/controller/raft']) {
-      expect(ask(soleVoter(false), 'GET', path)).toMatchObject({ status: 200, body: { raft: null } });
+      expect(forwardId(soleVoter(false), 'GET', path)).toMatchObject({ status: 200, body: { raft: null } });
     }
   });
 });
@@ -86,9 +86,9 @@ describe('the health checks (S3.2)', () => {
 }
 `;
     for (const lead of [true, false]) {
-      const answer = ask(soleVoter(lead), 'GET', '/health-checks', 0);
-      expect(answer.status).toBe(200);
-      expect(jsonOf(answer)).toBe(json);
+      const response = forwardId(soleVoter(lead), 'GET', '/health-checks', 0);
+      expect(response.status).toBe(200);
+      expect(jsonOf(response)).toBe(json);
     }
   });
 
@@ -110,28 +110,30 @@ describe('the health checks (S3.2)', () => {
     }
 }
 `;
-    expect(jsonOf(ask(soleVoter(true), 'GET', `${LEADER}?x=1&type=short`))).toBe(json);
-    const full = ask(soleVoter(true), 'GET', LEADER);
+    expect(jsonOf(forwardId(soleVoter(true), 'GET', `${LEADER}?x=1&type=short`))).toBe(json);
+    const full = forwardId(soleVoter(true), 'GET', LEADER);
     for (const query of ['type=long&type=short', 'x=type=short', 'type', 'atype=short', '']) {
-      expect(ask(soleVoter(true), 'GET', `${LEADER}?${query}`)).toEqual(full);
+      expect(forwardId(soleVoter(true), 'GET', `${LEADER}?${query}`)).toEqual(full);
     }
   });
 
   it.each(['POST', 'PUT', 'DELETE', 'OPTIONS', 'get'])('answer %s as GET', (method) => {
     for (const path of [LEADER, '/health-checks']) {
-      expect(ask(soleVoter(false), method, path)).toEqual(ask(soleVoter(false), 'GET', path));
+      expect(forwardId(soleVoter(false), method, path)).toEqual(forwardId(soleVoter(false), 'GET', path));
     }
   });
 
   it('answer HEAD as GET, without the body', () => {
-    expect(ask(soleVoter(true), 'HEAD', LEADER)).toMatchObject({ status: 200, body: null });
-    expect(ask(soleVoter(false), 'HEAD', LEADER)).toMatchObject({ status: 429, body: null });
+    expect(forwardId(soleVoter(true), 'HEAD', LEADER)).toMatchObject({ status: 200, body: null });
+    expect(forwardId(soleVoter(false), 'HEAD', LEADER)).toMatchObject({ status: 429, body: null });
   });
 
   it.each(['/health-checks/', '/health-checks/controller', '/health-checks-of-mine'])(
     'are served at every path that starts with %j',
     (target) => {
-      expect(ask(soleVoter(false), 'GET', target)).toEqual(ask(soleVoter(false), 'GET', '/health-checks'));
+      expect(forwardId(soleVoter(false), 'GET', target)).toEqual(
+        forwardId(soleVoter(false), 'GET', '/health-checks'),
+      );
     },
   );
 
@@ -139,19 +141,23 @@ describe('the health checks (S3.2)', () => {
     'return 404 at %j, for any method',
     (target) => {
       for (const method of ['GET', 'POST']) {
-        expect(ask(soleVoter(true), method, target)).toMatchObject({ status: 404, allow: null, body: null });
+        expect(forwardId(soleVoter(true), method, target)).toMatchObject({
+          status: 404,
+          allow: null,
+          body: null,
+        });
       }
     },
   );
 
   it("echo the request's tag in the response", () => {
-    expect(ask(soleVoter(true), 'GET', '/nowhere').tag).toBe(7);
+    expect(forwardId(soleVoter(true), 'GET', '/nowhere').tag).toBe(7);
   });
 });
 
 describe('the individual Raft checks (S3.5)', () => {
   it('answer 200 if all are healthy, and otherwise 503', () => {
-    const led = ask(soleVoter(true), 'GET', '/raft-checks?type=short');
+    const led = forwardId(soleVoter(true), 'GET', '/raft-checks?type=short');
     expect(led.status).toBe(200);
     expect(led.body?.data).toEqual({
       checks: [
@@ -161,7 +167,7 @@ describe('the individual Raft checks (S3.5)', () => {
       ],
       healthy: true,
     });
-    const leaderless = ask(soleVoter(false), 'GET', '/raft-checks');
+    const leaderless = forwardId(soleVoter(false), 'GET', '/raft-checks');
     expect(leaderless.status).toBe(503);
     expect(leaderless.body).toMatchObject({ data: { healthy: false }, raft: { isLeader: false } });
     expect(leaderless.body?.data.checks.filter(({ healthy }) => !healthy).map(({ id }) => id)).toEqual([
@@ -170,6 +176,9 @@ describe('the individual Raft checks (S3.5)', () => {
   });
 
   it.each(['POST', 'PUT', 'get'])('do not allow %s: 405 with Allow', (method) => {
-    expect(ask(soleVoter(true), method, '/raft-checks')).toMatchObject({ status: 405, allow: 'GET, HEAD' });
+    expect(forwardId(soleVoter(true), method, '/raft-checks')).toMatchObject({
+      status: 405,
+      allow: 'GET, HEAD',
+    });
   });
 });

@@ -122,12 +122,12 @@ function healthResponse(
   checks: readonly HealthCheck[],
   leads: boolean | null,
 ): HttpResponse {
-  const answer = emptyResponse(request, status, null);
+  const response = emptyResponse(request, status, null);
   // A response to HEAD has no body.
-  if (request.method === 'HEAD') return answer;
+  if (request.method === 'HEAD') return response;
   const data = { checks, healthy: checks.every(({ healthy }) => healthy) };
   return {
-    ...answer,
+    ...response,
     body: { data, raft: leads === null ? null : { isLeader: leads, isRaftEnabled: true } },
   };
 }

@@ -14,53 +14,53 @@ type CheckResult =
  * layer's data.
  */
 export function validateLayer(
-  finding: JoinCheckData,
-  question: JoinParams,
+  checkData: JoinCheckData,
+  params: JoinParams,
   context: JoinContext,
 ): CheckResult {
-  switch (finding.layer) {
+  switch (checkData.layer) {
     case 'network':
-      if (finding.api) return pass('the connection and the API endpoint answer');
+      if (checkData.api) return pass('the connection and the API endpoint answer');
       return refuse('UNREACHABLE', 'the connection answers, but the API endpoint does not');
     case 'state':
-      return validateState(finding.cluster, finding.incarnation, question, context);
+      return validateState(checkData.cluster, checkData.incarnation, params, context);
     case 'consistency':
-      return validateConsistency(finding, question, context);
+      return validateConsistency(checkData, params, context);
   }
 }
 
 function validateState(
   cluster: number,
   incarnation: number,
-  question: JoinParams,
+  params: JoinParams,
   context: JoinContext,
 ): CheckResult {
   if (cluster === 0) return pass('not initialised');
   if (cluster !== context.cluster) {
     return refuse('ALREADY_INITIALIZED', `initialised: a member of cluster ${cluster}`);
   }
-  const member = memberOf(context.committed, question.node);
+  const member = memberOf(context.committed, params.node);
   if (member === undefined || member.incarnation !== incarnation) {
-    const found = 'initialised: it was a member of this cluster, and was removed';
-    return refuse('ALREADY_INITIALIZED', found, `${KEEP_DATA} Then ask again.`);
+    const detail = 'initialised: it was a member of this cluster, and was removed';
+    return refuse('ALREADY_INITIALIZED', detail, `${KEEP_DATA} Then ask again.`);
   }
-  if (member.address !== question.address) {
-    const found = `initialised: a member of this cluster at ${member.address}`;
-    return refuse('ALREADY_INITIALIZED', found, 'Ask with the address that the member has.');
+  if (member.address !== params.address) {
+    const detail = `initialised: a member of this cluster at ${member.address}`;
+    return refuse('ALREADY_INITIALIZED', detail, 'Ask with the address that the member has.');
   }
-  if ((member.suffrage === 'learner') !== (question.suffrage === 'learner')) {
-    const found = `initialised: a member of this cluster as ${member.suffrage}`;
-    return refuse('ALREADY_INITIALIZED', found, 'Ask for another suffrage of the member instead.');
+  if ((member.suffrage === 'learner') !== (params.suffrage === 'learner')) {
+    const detail = `initialised: a member of this cluster as ${member.suffrage}`;
+    return refuse('ALREADY_INITIALIZED', detail, 'Ask for another suffrage of the member instead.');
   }
   return { kind: 'repeated', found: 'this very member already' };
 }
 
 function validateConsistency(
-  finding: Extract<JoinCheckData, { layer: 'consistency' }>,
-  question: JoinParams,
+  checkData: Extract<JoinCheckData, { layer: 'consistency' }>,
+  params: JoinParams,
   context: JoinContext,
 ): CheckResult {
-  const { node, address } = question;
+  const { node, address } = params;
   const member = memberOf(context.active, node);
   if (member !== undefined) {
     return refuse(
@@ -73,24 +73,24 @@ function validateConsistency(
   if (holder !== undefined) {
     return refuse('TOPOLOGY_CONFLICT', `address ${address} belongs to member ${holder.id}`);
   }
-  if (finding.address !== address) {
-    return refuse('TOPOLOGY_CONFLICT', `the node says that its address is ${finding.address}`);
+  if (checkData.address !== address) {
+    return refuse('TOPOLOGY_CONFLICT', `the node says that its address is ${checkData.address}`);
   }
-  if (majorVersion(finding.version) !== majorVersion(context.version)) {
-    return refuse('TOPOLOGY_CONFLICT', `version ${finding.version} does not fit ${context.version}`);
+  if (majorVersion(checkData.version) !== majorVersion(context.version)) {
+    return refuse('TOPOLOGY_CONFLICT', `version ${checkData.version} does not fit ${context.version}`);
   }
-  if (finding.deployment !== context.deployment) {
-    return refuse('TOPOLOGY_CONFLICT', `deployment ${finding.deployment}, not ${context.deployment}`);
+  if (checkData.deployment !== context.deployment) {
+    return refuse('TOPOLOGY_CONFLICT', `deployment ${checkData.deployment}, not ${context.deployment}`);
   }
-  if (finding.founding) {
+  if (checkData.founding) {
     return refuse(
       'TOPOLOGY_CONFLICT',
       'the node is about to found a cluster',
       'Wait for it, then ask again.',
     );
   }
-  if (finding.clusterInView !== 0 && finding.clusterInView !== context.cluster) {
-    return refuse('TOPOLOGY_CONFLICT', `the node knows of a cluster of its own, ${finding.clusterInView}`);
+  if (checkData.clusterInView !== 0 && checkData.clusterInView !== context.cluster) {
+    return refuse('TOPOLOGY_CONFLICT', `the node knows of a cluster of its own, ${checkData.clusterInView}`);
   }
   return pass('id, address, version and deployment fit');
 }
@@ -101,10 +101,10 @@ function majorVersion(version: string): string {
   return dot < 0 ? version : version.slice(0, dot);
 }
 
-function pass(found: string): CheckResult {
-  return { kind: 'passed', found };
+function pass(detail: string): CheckResult {
+  return { kind: 'passed', found: detail };
 }
 
-function refuse(code: JoinRefusal['code'], found: string, remedy?: string): CheckResult {
-  return { kind: 'refused', refusal: refusal(code, found, remedy) };
+function refuse(code: JoinRefusal['code'], detail: string, hint?: string): CheckResult {
+  return { kind: 'refused', refusal: refusal(code, detail, hint) };
 }

@@ -211,8 +211,8 @@ const HINTS: Readonly<Record<JoinRefusalCode, string>> = {
 };
 
 /** Builds a refusal, by default with the standard hint for its code. */
-export function refusal(code: JoinRefusalCode, found: string, remedy: string = HINTS[code]): JoinRefusal {
-  return { code, found, remedy };
+export function refusal(code: JoinRefusalCode, found: string, hint: string = HINTS[code]): JoinRefusal {
+  return { code, found, remedy: hint };
 }
 
 /** A join request, sent to any member or to the joining node itself. */
@@ -396,15 +396,15 @@ export interface JoinOutbox {
   /** Sets the timer for `onJoinTimer`, replacing the previous one. */
   joinAfter(delay: Micros): void;
   /** Persists the join state; later effects are released only once it is durable. */
-  saveJoining(slice: JoinDurable): void;
+  saveJoining(joinDurable: JoinDurable): void;
   /** Atomically persists the join state with an empty Raft state of incarnation `ticket`, and starts Raft on it. */
-  bind(cluster: ClusterId, ticket: number, slice: JoinDurable): void;
+  bind(cluster: ClusterId, ticket: number, joinDurable: JoinDurable): void;
   /** Atomically persists the join state and discards the Raft state: this node is uninitialized again. */
-  unbind(slice: JoinDurable): void;
+  unbind(joinDurable: JoinDurable): void;
   respond(request: number, body: JoinResponse): void;
   note(observation: JoinNote): void;
   /** Submits a membership change to Raft. `onChangeResponse` receives the result with the ticket. */
-  requestChange(asker: 'joining', ticket: number, change: MembershipChange): void;
+  requestChange(requester: 'joining', ticket: number, change: MembershipChange): void;
   /** Proposes the record, so that later leaders know that the member is bound; retried until it is applied. */
   recordBound(record: BoundRecord): void;
 }

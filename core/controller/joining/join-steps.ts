@@ -61,19 +61,19 @@ export function onCheckResponse(
   leading: LeaderJoinState,
   from: NodeId,
   join: number,
-  finding: JoinCheckData,
+  checkData: JoinCheckData,
   context: JoinContext,
-  tell: SendOutcome,
+  sendOutcome: SendOutcome,
   out: JoinOutbox,
 ): LeaderJoinState {
   const job = leading.job;
-  if (job === null || job.join !== join || job.params.node !== from || job.step !== finding.layer) {
+  if (job === null || job.join !== join || job.params.node !== from || job.step !== checkData.layer) {
     return leading;
   }
-  const verdict = validateLayer(finding, job.params, context);
+  const verdict = validateLayer(checkData, job.params, context);
   switch (verdict.kind) {
     case 'refused':
-      return refuseJob(leading, job, verdict.refusal, context, tell, out);
+      return refuseJob(leading, job, verdict.refusal, context, sendOutcome, out);
     case 'repeated':
       out.note(auditNote(context, job, 'passed', verdict.found, ''));
       return endJob(
@@ -81,11 +81,11 @@ export function onCheckResponse(
         job,
         { kind: 'joined', index: context.committedIndex, repeated: true },
         context,
-        tell,
+        sendOutcome,
         out,
       );
     case 'passed':
-      return startStep(leading, job, NEXT_STEP[finding.layer], job.ticket, verdict.found, context, out);
+      return startStep(leading, job, NEXT_STEP[checkData.layer], job.ticket, verdict.found, context, out);
   }
 }
 
@@ -117,14 +117,14 @@ export function onNotReserved(
   from: NodeId,
   message: Extract<JoinMessage, { kind: 'join-not-reserved' }>,
   context: JoinContext,
-  tell: SendOutcome,
+  sendOutcome: SendOutcome,
   out: JoinOutbox,
 ): LeaderJoinState {
   const job = leading.job;
   if (job === null || job.join !== message.join || job.params.node !== from || job.step !== 'reservation') {
     return leading;
   }
-  return refuseJob(leading, job, reservationRefusalOf(message.why), context, tell, out);
+  return refuseJob(leading, job, reservationRefusalOf(message.why), context, sendOutcome, out);
 }
 
 function reservationRefusalOf(why: ReservationRefusal): JoinRefusal {
@@ -149,12 +149,12 @@ function startStep(
   job: JoinJob,
   step: JoinStep,
   ticket: number,
-  found: string,
+  detail: string,
   context: JoinContext,
   out: JoinOutbox,
 ): LeaderJoinState {
   const { now, settings } = context;
-  out.note(auditNote(context, job, 'passed', found, ''));
+  out.note(auditNote(context, job, 'passed', detail, ''));
   const times = { deadline: now + settings.stepTimeout, retryAt: now + settings.retryInterval };
   const next = { ...job, step, ...times, ticket, proposed: false };
   runStep(next, context, out);
@@ -179,15 +179,15 @@ export type RaftRefusal =
 export function onEntryResponse(
   leading: LeaderJoinState,
   ticket: number,
-  answer: ChangeResponse,
+  response: ChangeResponse,
   context: JoinContext,
-  tell: SendOutcome,
+  sendOutcome: SendOutcome,
   out: JoinOutbox,
 ): LeaderJoinState {
   const job = leading.job;
-  if (job === null || job.ticket !== ticket || job.step !== 'entry' || answer.kind === 'changed')
+  if (job === null || job.ticket !== ticket || job.step !== 'entry' || response.kind === 'changed')
     return leading;
-  switch (answer.reason) {
+  switch (response.reason) {
     case 'CHANGE_IN_PROGRESS':
     case 'BUSY':
       // Nothing was appended: retry until the step times out.
@@ -200,9 +200,9 @@ export function onEntryResponse(
       return refuseJob(
         leading,
         job,
-        refusal('TOPOLOGY_CONFLICT', `the configuration does not take it: ${answer.reason}`),
+        refusal('TOPOLOGY_CONFLICT', `the configuration does not take it: ${response.reason}`),
         context,
-        tell,
+        sendOutcome,
         out,
       );
   }
@@ -212,7 +212,7 @@ export function onEntryResponse(
 export function checkJobTimeout(
   leading: LeaderJoinState,
   context: JoinContext,
-  tell: SendOutcome,
+  sendOutcome: SendOutcome,
   out: JoinOutbox,
 ): LeaderJoinState {
   const job = leading.job;
@@ -221,7 +221,7 @@ export function checkJobTimeout(
   if (now >= job.deadline) {
     return job.step === 'binding'
       ? leading
-      : refuseJob(leading, job, timeoutRefusalOf(job), context, tell, out);
+      : refuseJob(leading, job, timeoutRefusalOf(job), context, sendOutcome, out);
   }
   if (now < job.retryAt) return leading;
   runStep(job, context, out);
@@ -244,7 +244,7 @@ function timeoutRefusalOf({ step, proposed }: JoinJob): JoinRefusal {
 export function advanceJob(
   leading: LeaderJoinState,
   context: JoinContext,
-  tell: SendOutcome,
+  sendOutcome: SendOutcome,
   out: JoinOutbox,
 ): LeaderJoinState {
   const job = leading.job;
@@ -263,27 +263,27 @@ export function advanceJob(
       retryAt: Infinity,
       proposed: true,
     };
-    return advanceJob(withJob(leading, binding), context, tell, out);
+    return advanceJob(withJob(leading, binding), context, sendOutcome, out);
   }
   if (job.step !== 'binding') return leading;
   if (present) {
     if (!member.recorded) return leading;
     out.note(auditNote(context, job, 'passed', 'bound', ''));
     const index = context.committedIndex;
-    return endJob(leading, job, { kind: 'joined', index, repeated: false }, context, tell, out);
+    return endJob(leading, job, { kind: 'joined', index, repeated: false }, context, sendOutcome, out);
   }
   return refuseJob(
     leading,
     job,
     refusal('TIMEOUT', 'not bound in time, and removed again'),
     context,
-    tell,
+    sendOutcome,
     out,
   );
 }
 
 /** Sends a join's outcome to a requester, which may be this node. */
-export type SendOutcome = (asker: Requester, outcome: JoinOutcome) => void;
+export type SendOutcome = (requester: Requester, outcome: JoinOutcome) => void;
 
 /**
  * Ends the job with a refusal; with `TIMEOUT` the outcome is unknown. Releases a reservation whose entry was never
@@ -294,7 +294,7 @@ function refuseJob(
   job: JoinJob,
   reason: JoinRefusal,
   context: JoinContext,
-  tell: SendOutcome,
+  sendOutcome: SendOutcome,
   out: JoinOutbox,
 ): LeaderJoinState {
   const why = isMemberAlready(job.params, context) ? unknownIfSilent(reason) : reason;
@@ -303,7 +303,7 @@ function refuseJob(
   if (job.ticket >= 0 && outcome === 'refused') {
     out.send(job.params.node, { kind: 'join-release', cluster: context.cluster, ticket: job.ticket });
   }
-  return endJob(leading, job, { kind: 'refused', refusal: why }, context, tell, out);
+  return endJob(leading, job, { kind: 'refused', refusal: why }, context, sendOutcome, out);
 }
 
 function isMemberAlready({ node, address, suffrage }: JoinParams, context: JoinContext): boolean {
@@ -327,29 +327,29 @@ export function endJob(
   job: JoinJob,
   outcome: JoinOutcome,
   context: JoinContext,
-  tell: SendOutcome,
+  sendOutcome: SendOutcome,
   out: JoinOutbox,
 ): LeaderJoinState {
   out.note(endNote(context, job.join, job.params.node, outcome));
-  return respondToRequesters(withJob(leading, null), job.requesters, outcome, context, tell);
+  return respondToRequesters(withJob(leading, null), job.requesters, outcome, context, sendOutcome);
 }
 
 /** Sends the outcome to the requesters, and caches it for duplicate requests. */
 export function respondToRequesters(
   leading: LeaderJoinState,
-  askers: readonly Requester[],
+  requesters: readonly Requester[],
   outcome: JoinOutcome,
   context: JoinContext,
-  tell: SendOutcome,
+  sendOutcome: SendOutcome,
 ): LeaderJoinState {
   let responses = leading.responses;
-  for (const asker of askers) {
+  for (const requester of requesters) {
     responses = withCachedResponse(responses, context.term, {
-      from: asker.from,
-      forwardId: asker.forwardId,
+      from: requester.from,
+      forwardId: requester.forwardId,
       response: outcome,
     });
-    tell(asker, outcome);
+    sendOutcome(requester, outcome);
   }
   return { ...leading, responses };
 }
@@ -359,8 +359,8 @@ function auditNote(
   context: JoinContext,
   job: JoinJob,
   outcome: 'passed' | 'refused' | 'unknown',
-  found: string,
-  remedy: string,
+  detail: string,
+  hint: string,
 ): JoinNote {
   return {
     kind: 'join-audit',
@@ -369,8 +369,8 @@ function auditNote(
     node: job.params.node,
     layer: job.step,
     outcome,
-    found,
-    remedy,
+    found: detail,
+    remedy: hint,
   };
 }
 
@@ -384,6 +384,6 @@ export function endNote(
   const note = { kind: 'join-ended', cluster, join, node } as const;
   if (outcome.kind === 'joined')
     return { ...note, outcome: outcome.repeated ? 'repeated' : 'joined', found: '', remedy: '' };
-  const { code, found, remedy } = outcome.refusal;
-  return { ...note, outcome: code, found, remedy };
+  const { code, found: detail, remedy: hint } = outcome.refusal;
+  return { ...note, outcome: code, found: detail, remedy: hint };
 }

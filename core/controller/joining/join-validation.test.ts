@@ -49,8 +49,8 @@ describe('S2.1 to S2.4: the layers of validation, in their order', () => {
     replicateAll(net);
     const outcome = join(net, 0, 3);
     expect(labelOf(outcome)).toBe('ALREADY_INITIALIZED');
-    const remedy = outcome.kind === 'refused' && outcome.refusal.remedy;
-    expect(remedy).toMatch(/docs\/recovery\.md.* Keep its data directory.* rename/);
+    const hint = outcome.kind === 'refused' && outcome.refusal.remedy;
+    expect(hint).toMatch(/docs\/recovery\.md.* Keep its data directory.* rename/);
     expect(audit(net)).toEqual([
       'network passed: the connection and the API endpoint answer',
       'state refused: initialised: a member of cluster 7002',

@@ -82,10 +82,10 @@ export function onJoinRequest(
   };
   const address = context.settings.parseAddress(request.address);
   if (address === null) return refuse(refusal('INVALID_ADDRESS', `'${request.address}' is no address`));
-  const question: JoinParams = { node: request.node, address, suffrage: request.suffrage };
-  const asked = withRequest(state.forwarding, id, request.tag, question, context.settings, context);
-  if (asked === null) return refuse(refusal('JOIN_IN_PROGRESS', 'too many requests wait here'));
-  return runDueWork(withForwarding(state, asked), context, out);
+  const params: JoinParams = { node: request.node, address, suffrage: request.suffrage };
+  const forwarding = withRequest(state.forwarding, id, request.tag, params, context.settings, context);
+  if (forwarding === null) return refuse(refusal('JOIN_IN_PROGRESS', 'too many requests wait here'));
+  return runDueWork(withForwarding(state, forwarding), context, out);
 }
 
 /** Handles the join timer by running the retries and timeouts that are due. */
@@ -108,12 +108,12 @@ export function onJoinContextChanged(
 export function onChangeResponse(
   state: JoiningState,
   ticket: number,
-  answer: ChangeResponse,
+  response: ChangeResponse,
   context: JoinContext,
   out: JoinOutbox,
 ): JoiningState {
-  const next = asLeader(state, context, out, (tell) =>
-    onEntryResponse(state.leading, ticket, answer, context, tell, out),
+  const next = asLeader(state, context, out, (sendOutcome) =>
+    onEntryResponse(state.leading, ticket, response, context, sendOutcome, out),
   );
   return runDueWork(next, context, out);
 }
@@ -150,8 +150,13 @@ function dispatchMessage(
     case 'join-refused':
       return withForwarding(state, onRefused(forwarding, message.ask, message.term, message.refusal, out));
     case 'join-check': {
-      const finding = checkDataOf(message.layer, target.durable, context);
-      out.send(from, { kind: 'join-finding', join: message.join, finding, disk: target.durable.incarnation });
+      const checkData = checkDataOf(message.layer, target.durable, context);
+      out.send(from, {
+        kind: 'join-finding',
+        join: message.join,
+        finding: checkData,
+        disk: target.durable.incarnation,
+      });
       return state;
     }
     case 'join-reserve':
@@ -171,8 +176,8 @@ function dispatchMessage(
     case 'join-bound':
     case 'join-not-bound':
       if (!context.leads) return state;
-      return asLeader(state, context, out, (tell) =>
-        onTargetResponse(leading, from, message, context, tell, out),
+      return asLeader(state, context, out, (sendOutcome) =>
+        onTargetResponse(leading, from, message, context, sendOutcome, out),
       );
   }
 }
@@ -184,13 +189,13 @@ function onForwardedRequest(
   context: JoinContext,
   out: JoinOutbox,
 ): JoiningState {
-  const { ask: forwardId, question } = message;
+  const { ask: forwardId, question: params } = message;
   if (!context.leads || message.term !== context.term) {
     out.send(from, redirect('join-redirect', forwardId, context));
     return state;
   }
-  return asLeader(state, context, out, (tell) =>
-    onJoinRequestAtLeader(state.leading, { from, forwardId }, question, context, tell, out),
+  return asLeader(state, context, out, (sendOutcome) =>
+    onJoinRequestAtLeader(state.leading, { from, forwardId }, params, context, sendOutcome, out),
   );
 }
 
@@ -203,16 +208,16 @@ function onTargetResponse(
     { kind: 'join-finding' | 'join-reserved' | 'join-not-reserved' | 'join-bound' | 'join-not-bound' }
   >,
   context: JoinContext,
-  tell: SendOutcome,
+  sendOutcome: SendOutcome,
   out: JoinOutbox,
 ): LeaderJoinState {
   switch (message.kind) {
     case 'join-finding':
-      return onCheckResponse(leading, from, message.join, message.finding, context, tell, out);
+      return onCheckResponse(leading, from, message.join, message.finding, context, sendOutcome, out);
     case 'join-reserved':
       return onReserved(leading, from, message, context, out);
     case 'join-not-reserved':
-      return onNotReserved(leading, from, message, context, tell, out);
+      return onNotReserved(leading, from, message, context, sendOutcome, out);
     case 'join-bound':
       if (message.cluster !== context.cluster) return leading;
       return onBound(leading, from, message.ticket, message.address, context, out);
@@ -227,7 +232,7 @@ function asLeader(
   state: JoiningState,
   context: JoinContext,
   out: JoinOutbox,
-  work: (tell: SendOutcome) => LeaderJoinState,
+  work: (sendOutcome: SendOutcome) => LeaderJoinState,
 ): JoiningState {
   const local: { readonly ask: number; readonly outcome: JoinOutcome }[] = [];
   const leading = work(({ from, forwardId }, outcome) => {
@@ -238,18 +243,20 @@ function asLeader(
       out.send(from, { kind: 'join-refused', ask: forwardId, term: context.term, refusal: outcome.refusal });
     }
   });
-  let asked = state.forwarding;
-  for (const { ask, outcome } of local) {
-    asked =
+  let forwarding = state.forwarding;
+  for (const { ask: forwardId, outcome } of local) {
+    forwarding =
       outcome.kind === 'joined'
-        ? onDone(asked, ask, outcome.index, outcome.repeated, context, out)
-        : onRefused(asked, ask, context.term, outcome.refusal, out);
+        ? onDone(forwarding, forwardId, outcome.index, outcome.repeated, context, out)
+        : onRefused(forwarding, forwardId, context.term, outcome.refusal, out);
   }
-  return makeState(asked, leading, state.target, state.wakeAt);
+  return makeState(forwarding, leading, state.target, state.wakeAt);
 }
 
-function withForwarding(state: JoiningState, asked: ForwardingState<JoinParams>): JoiningState {
-  return asked === state.forwarding ? state : makeState(asked, state.leading, state.target, state.wakeAt);
+function withForwarding(state: JoiningState, forwarding: ForwardingState<JoinParams>): JoiningState {
+  return forwarding === state.forwarding
+    ? state
+    : makeState(forwarding, state.leading, state.target, state.wakeAt);
 }
 
 /** Runs everything that is due or has become possible, then sets the timer for the next deadline. */
@@ -262,7 +269,9 @@ function runDueWork(state: JoiningState, context: JoinContext, out: JoinOutbox):
     checkTargetTimeouts(own, context, out),
     state.wakeAt,
   );
-  const next = asLeader(elapsed, context, out, (tell) => runLeaderWork(state.leading, context, tell, out));
+  const next = asLeader(elapsed, context, out, (sendOutcome) =>
+    runLeaderWork(state.leading, context, sendOutcome, out),
+  );
   const responded = withForwarding(next, respondToDueRequests(next.forwarding, context, out));
   return armTimer(forwardDueRequests(responded, context, out), context, out);
 }
@@ -270,14 +279,14 @@ function runDueWork(state: JoiningState, context: JoinContext, out: JoinOutbox):
 function runLeaderWork(
   before: LeaderJoinState,
   context: JoinContext,
-  tell: SendOutcome,
+  sendOutcome: SendOutcome,
   out: JoinOutbox,
 ): LeaderJoinState {
   // A leader that steps down drops its joins: the next leader finds the unfinished ones in the configuration.
   if (!context.leads) return before.term < 0 ? before : NOT_LEADING;
   const leading: LeaderJoinState =
     before.term === context.term ? before : { ...NOT_LEADING, term: context.term };
-  const advanced = checkJobTimeout(advanceJob(leading, context, tell, out), context, tell, out);
+  const advanced = checkJobTimeout(advanceJob(leading, context, sendOutcome, out), context, sendOutcome, out);
   return checkBindingTimeouts(trackUnboundMembers(advanced, context, out), context, out);
 }
 
@@ -309,28 +318,28 @@ type ForwardedJoins = ForwardingState<JoinParams>;
 
 /** Handles the leader's success response. The client gets its response once the change is visible locally. */
 function onDone(
-  asked: ForwardedJoins,
-  ask: number,
+  forwarding: ForwardedJoins,
+  forwardId: number,
   index: number,
   repeated: boolean,
   context: JoinContext,
   out: JoinOutbox,
 ): ForwardedJoins {
-  return respondToDueRequests(recordSuccess(asked, ask, index, repeated), context, out);
+  return respondToDueRequests(recordSuccess(forwarding, forwardId, index, repeated), context, out);
 }
 
 /** Passes the leader's refusal on to the client. */
 function onRefused(
-  asked: ForwardedJoins,
-  ask: number,
+  forwarding: ForwardedJoins,
+  forwardId: number,
   term: number,
   why: JoinRefusal,
   out: JoinOutbox,
 ): ForwardedJoins {
-  const pending = findRefusedRequest(asked, ask, term);
-  if (pending === undefined) return asked;
+  const pending = findRefusedRequest(forwarding, forwardId, term);
+  if (pending === undefined) return forwarding;
   respondRefused(pending.request, pending.tag, why, out);
-  return withoutRequest(asked, ask);
+  return withoutRequest(forwarding, forwardId);
 }
 
 /** Logs a refusal that no leader has logged (requirement S2.6). */
@@ -344,8 +353,12 @@ function respondRefused(request: number, tag: number, why: JoinRefusal, out: Joi
 }
 
 /** Responds to the requests whose success is visible locally, and to those that have timed out. */
-function respondToDueRequests(asked: ForwardedJoins, context: JoinContext, out: JoinOutbox): ForwardedJoins {
-  return completeRequests(asked, context, (each, isDone) => {
+function respondToDueRequests(
+  forwarding: ForwardedJoins,
+  context: JoinContext,
+  out: JoinOutbox,
+): ForwardedJoins {
+  return completeRequests(forwarding, context, (each, isDone) => {
     if (isDone) {
       const outcome = { kind: 'joined', index: each.succeededAt, repeated: each.unchanged } as const;
       out.respond(each.request, { kind: 'joined', tag: each.tag, outcome });

@@ -18,34 +18,34 @@ const MAX_REQUESTERS = 16;
  */
 export function onJoinRequestAtLeader(
   leading: LeaderJoinState,
-  asker: Requester,
-  question: JoinParams,
+  requester: Requester,
+  params: JoinParams,
   context: JoinContext,
-  tell: SendOutcome,
+  sendOutcome: SendOutcome,
   out: JoinOutbox,
 ): LeaderJoinState {
   if (!context.ready) return leading;
-  const cached = cachedResponse(leading.responses, context.term, asker.from, asker.forwardId);
+  const cached = cachedResponse(leading.responses, context.term, requester.from, requester.forwardId);
   if (cached !== undefined) {
-    tell(asker, cached);
+    sendOutcome(requester, cached);
     return leading;
   }
   const job = leading.job;
-  if (job !== null && isSame(job.params, question)) {
-    if (job.requesters.some((each) => each.from === asker.from && each.forwardId === asker.forwardId))
+  if (job !== null && isSame(job.params, params)) {
+    if (job.requesters.some((each) => each.from === requester.from && each.forwardId === requester.forwardId))
       return leading;
     return job.requesters.length >= MAX_REQUESTERS
       ? leading
-      : withJob(leading, { ...job, requesters: [...job.requesters, asker] });
+      : withJob(leading, { ...job, requesters: [...job.requesters, requester] });
   }
-  const member = memberOf(context.active, question.node);
+  const member = memberOf(context.active, params.node);
   if (member !== undefined && (job !== null || !member.recorded)) return leading;
-  const other = job?.params.node ?? otherInProgress(context, question.node);
-  if (job === null && other < 0) return startJob(leading, asker, question, context, tell, out);
+  const other = job?.params.node ?? otherInProgress(context, params.node);
+  if (job === null && other < 0) return startJob(leading, requester, params, context, sendOutcome, out);
   const why = refusal('JOIN_IN_PROGRESS', `the join of node ${other} is under way`);
   const outcome = { kind: 'refused', refusal: why } as const;
-  out.note(endNote(context, -1, question.node, outcome));
-  return respondToRequesters(leading, [asker], outcome, context, tell);
+  out.note(endNote(context, -1, params.node, outcome));
+  return respondToRequesters(leading, [requester], outcome, context, sendOutcome);
 }
 
 function isSame(one: JoinParams, other: JoinParams): boolean {
@@ -54,17 +54,17 @@ function isSame(one: JoinParams, other: JoinParams): boolean {
 
 function startJob(
   leading: LeaderJoinState,
-  asker: Requester,
+  requester: Requester,
   params: JoinParams,
   context: JoinContext,
-  tell: SendOutcome,
+  sendOutcome: SendOutcome,
   out: JoinOutbox,
 ): LeaderJoinState {
   const { now, settings } = context;
   const job: JoinJob = {
     join: joinNumber(context.term, leading.count),
     params,
-    requesters: [asker],
+    requesters: [requester],
     step: FIRST_STEP,
     deadline: now + settings.stepTimeout,
     retryAt: now + settings.retryInterval,
@@ -74,9 +74,9 @@ function startJob(
   const started: LeaderJoinState = { ...leading, count: leading.count + 1, job };
   if (settings.parseAddress(params.address) !== params.address) {
     const why = refusal('INVALID_ADDRESS', `'${params.address}' is no address`);
-    return endJob(started, job, { kind: 'refused', refusal: why }, context, tell, out);
+    return endJob(started, job, { kind: 'refused', refusal: why }, context, sendOutcome, out);
   }
-  if (params.node === context.self) return validateSelf(started, job, context, tell, out);
+  if (params.node === context.self) return validateSelf(started, job, context, sendOutcome, out);
   runStep(job, context, out);
   return started;
 }
@@ -86,18 +86,26 @@ function validateSelf(
   leading: LeaderJoinState,
   job: JoinJob,
   context: JoinContext,
-  tell: SendOutcome,
+  sendOutcome: SendOutcome,
   out: JoinOutbox,
 ): LeaderJoinState {
   const { self, cluster, incarnation, apiReady: api } = context;
-  const checked = onCheckResponse(leading, self, job.join, { layer: 'network', api }, context, tell, out);
+  const checked = onCheckResponse(
+    leading,
+    self,
+    job.join,
+    { layer: 'network', api },
+    context,
+    sendOutcome,
+    out,
+  );
   return onCheckResponse(
     checked,
     self,
     job.join,
     { layer: 'state', cluster, incarnation },
     context,
-    tell,
+    sendOutcome,
     out,
   );
 }

@@ -28,6 +28,8 @@ it('reserves a node that is still blank', () => {
 it.each([
   ['founded a cluster', BLANK, 2],
   ['been bound to another cluster, and has not started Raft yet', { ...BLANK, cluster: 2 }, 0],
-])('refuses to reserve a node that has %s since its validation', (_, slice, cluster) => {
-  expect(responsesOf(slice, cluster)).toMatchObject([{ kind: 'join-not-reserved', why: 'initialised' }]);
+])('refuses to reserve a node that has %s since its validation', (_, joinDurable, cluster) => {
+  expect(responsesOf(joinDurable, cluster)).toMatchObject([
+    { kind: 'join-not-reserved', why: 'initialised' },
+  ]);
 });

@@ -33,9 +33,15 @@ export interface ControllerContext {
 }
 
 /** The id of the cluster that a node bootstrapped or joined; 0 for none. */
-function clusterOf(slice: JoinDurable, charter: InitialConfiguration | null, self: NodeId): number {
-  if (slice.cluster !== 0) return slice.cluster;
-  return charter !== null && isInitialMember(charter, self, slice.incarnation) ? charter.cluster : 0;
+function clusterOf(
+  joinDurable: JoinDurable,
+  initialConfig: InitialConfiguration | null,
+  self: NodeId,
+): number {
+  if (joinDurable.cluster !== 0) return joinDurable.cluster;
+  return initialConfig !== null && isInitialMember(initialConfig, self, joinDurable.incarnation)
+    ? initialConfig.cluster
+    : 0;
 }
 
 /** This node's cluster id; 0 if it is uninitialized. */
@@ -292,8 +298,8 @@ export class ControllerJoinContext extends RequestContext implements JoinContext
   }
 
   private viewOf(members: readonly Member[]): readonly MemberView[] {
-    const charter = this.state.bootstrap.durable.decided;
-    return members.map((member) => viewOf(member, this.raft, charter));
+    const initialConfig = this.state.bootstrap.durable.decided;
+    return members.map((member) => viewOf(member, this.raft, initialConfig));
   }
 }
 
@@ -319,15 +325,23 @@ export class ControllerOperateContext extends RequestContext implements OperateC
 function viewOf(
   member: Member,
   raft: RaftState<Replicated>,
-  charter: InitialConfiguration | null,
+  initialConfig: InitialConfiguration | null,
 ): MemberView {
   const { id, incarnation, suffrage } = member;
   const bound = raft.replica.machine.bound[id];
   if (bound?.incarnation === incarnation) {
     return { id, incarnation, suffrage, address: bound.address, recorded: true };
   }
-  const founder = charter?.founders.find((each) => each.node === id && each.incarnation === incarnation);
-  return { id, incarnation, suffrage, address: founder?.address ?? '', recorded: founder !== undefined };
+  const initialMember = initialConfig?.founders.find(
+    (each) => each.node === id && each.incarnation === incarnation,
+  );
+  return {
+    id,
+    incarnation,
+    suffrage,
+    address: initialMember?.address ?? '',
+    recorded: initialMember !== undefined,
+  };
 }
 
 function canonical(text: string): string | null {

@@ -220,13 +220,13 @@ export function routeRaftResponse(
   state: MembershipState,
   component: RequestingComponent,
   token: number,
-  answer: RaftChangeResponse,
+  response: RaftChangeResponse,
   controller: ControllerContext,
   port: Port,
 ): MembershipState {
   switch (component) {
     case 'joining': {
-      const changeResponse = changeResponseOf(answer);
+      const changeResponse = changeResponseOf(response);
       if (changeResponse === null) return state;
       const context = new ControllerJoinContext(state, controller);
       const joining = onChangeResponse(state.joining, token, changeResponse, context, port);
@@ -234,7 +234,7 @@ export function routeRaftResponse(
     }
     case 'operating': {
       const context = new ControllerOperateContext(state, controller);
-      const operating = onRaftResponse(state.operating, token, answer, context, port);
+      const operating = onRaftResponse(state.operating, token, response, context, port);
       return withParts(state, { operating });
     }
     case 'eviction':
@@ -248,16 +248,16 @@ export function routeRaftResponse(
  * Maps Raft's response for joining, which only adds members: refusals that cannot occur for additions count as an
  * unknown outcome.
  */
-function changeResponseOf(answer: RaftChangeResponse): ChangeResponse | null {
-  if (answer.kind !== 'refused') return answer.kind === 'changed' ? answer : null;
-  switch (answer.reason) {
+function changeResponseOf(response: RaftChangeResponse): ChangeResponse | null {
+  if (response.kind !== 'refused') return response.kind === 'changed' ? response : null;
+  switch (response.reason) {
     case 'NOT_LEADER':
     case 'BUSY':
     case 'UNKNOWN_OUTCOME':
     case 'CHANGE_IN_PROGRESS':
     case 'INVALID_CHANGE':
     case 'INCARNATION_REMOVED':
-      return { kind: 'refused', reason: answer.reason };
+      return { kind: 'refused', reason: response.reason };
     case 'NOT_CAUGHT_UP':
     case 'TRANSFER_FAILED':
     case 'SESSION_EXPIRED':
@@ -436,9 +436,9 @@ export function startMembership(
 function provisionalState(disk: MembershipDurable, controller: ControllerContext): MembershipState {
   const { address, discovery } = controller.settings;
   const self = controller.raft.fixed.self;
-  const slice = disk.joining;
+  const joinDurable = disk.joining;
   const durable = disk.founding ?? EMPTY_BOOTSTRAP_DURABLE;
-  const contact: Contact = { node: self, address, incarnation: slice.incarnation, cluster: 0 };
+  const contact: Contact = { node: self, address, incarnation: joinDurable.incarnation, cluster: 0 };
   const discard = { gossipAfter: ignore, send: ignore, note: ignore };
   const context = {
     self: contact,
@@ -461,7 +461,7 @@ function provisionalState(disk: MembershipDurable, controller: ControllerContext
     joining: {
       forwarding: NO_FORWARDED_REQUESTS,
       leading: NOT_LEADING,
-      target: { durable: slice, nextQueryAt: controller.now },
+      target: { durable: joinDurable, nextQueryAt: controller.now },
       wakeAt: Infinity,
     },
     operating: NO_OPERATIONS,

@@ -95,8 +95,8 @@ const HINTS: Readonly<Record<OperatorRefusalCode, string>> = {
 };
 
 /** Builds a refusal with the hint for its code. */
-export function operatorRefusal(code: OperatorRefusalCode, found: string): OperatorRefusal {
-  return { code, found, remedy: HINTS[code] };
+export function operatorRefusal(code: OperatorRefusalCode, detail: string): OperatorRefusal {
+  return { code, found: detail, remedy: HINTS[code] };
 }
 
 /** Timeouts of operator requests, in microseconds of local time. */
@@ -148,7 +148,7 @@ export interface OperateOutbox {
   respond(request: number, body: OperateResponse): void;
   note(observation: OperateNote): void;
   /** Submits a membership change to Raft. `onRaftResponse` receives the result with the token. */
-  requestChange(asker: 'operating', token: number, change: MembershipChange): void;
+  requestChange(requester: 'operating', token: number, change: MembershipChange): void;
   /** Submits a leadership transfer to Raft. `onRaftResponse` receives the result with the token. */
-  requestTransfer(asker: 'operating', token: number, target: NodeId | null): void;
+  requestTransfer(requester: 'operating', token: number, target: NodeId | null): void;
 }

@@ -67,12 +67,12 @@ export function onOperateRequest(
   context: OperateContext,
   out: OperateOutbox,
 ): OperatingState {
-  const asked = withRequest(state.forwarding, id, request.tag, request.wish, context.settings, context);
-  if (asked === null) {
+  const forwarding = withRequest(state.forwarding, id, request.tag, request.wish, context.settings, context);
+  if (forwarding === null) {
     respondRefused(id, request.tag, operatorRefusal('BUSY', 'too many requests wait here'), out);
     return state;
   }
-  return runDueWork(makeState(asked, state.serving, state.wakeAt), context, out);
+  return runDueWork(makeState(forwarding, state.serving, state.wakeAt), context, out);
 }
 
 function respondRefused(request: number, tag: number, refusal: OperatorRefusal, out: OperateOutbox): void {
@@ -101,12 +101,12 @@ export function onOperateContextChanged(
 export function onRaftResponse(
   state: OperatingState,
   token: number,
-  answer: RaftChangeResponse,
+  response: RaftChangeResponse,
   context: OperateContext,
   out: OperateOutbox,
 ): OperatingState {
-  const next = asLeader(state, context, out, (tell) =>
-    onOperationResponse(state.serving, token, answer, context, tell, out),
+  const next = asLeader(state, context, out, (sendOutcome) =>
+    onOperationResponse(state.serving, token, response, context, sendOutcome, out),
   );
   return runDueWork(next, context, out);
 }
@@ -154,8 +154,8 @@ function onForwardedRequest(
     return state;
   }
   const current = operationsForTerm(context.term, state.serving);
-  return asLeader(state, context, out, (tell) =>
-    onOperatorRequest(current, { from, forwardId }, firstLeader, operation, context, tell, out),
+  return asLeader(state, context, out, (sendOutcome) =>
+    onOperatorRequest(current, { from, forwardId }, firstLeader, operation, context, sendOutcome, out),
   );
 }
 
@@ -164,7 +164,7 @@ function asLeader(
   state: OperatingState,
   context: OperateContext,
   out: OperateOutbox,
-  work: (tell: SendOutcome) => LeaderOperations,
+  work: (sendOutcome: SendOutcome) => LeaderOperations,
 ): OperatingState {
   const local: { readonly ask: number; readonly term: number; readonly outcome: OperatorOutcome }[] = [];
   const serving = work(({ from, forwardId }, term, outcome) => {
@@ -179,47 +179,49 @@ function asLeader(
     } else out.send(from, { kind: 'operate-refused', ask: forwardId, term, refusal: outcome.refusal });
   });
   let next = makeState(state.forwarding, serving, state.wakeAt);
-  for (const { ask, term, outcome } of local) {
+  for (const { ask: forwardId, term, outcome } of local) {
     next =
       outcome.kind === 'done'
-        ? onDone(next, ask, outcome.index, outcome.unchanged, context, out)
-        : onRefused(next, ask, term, outcome.refusal, out);
+        ? onDone(next, forwardId, outcome.index, outcome.unchanged, context, out)
+        : onRefused(next, forwardId, term, outcome.refusal, out);
   }
   return next;
 }
 
 function onDone(
   state: OperatingState,
-  ask: number,
+  forwardId: number,
   index: number,
   unchanged: boolean,
   context: OperateContext,
   out: OperateOutbox,
 ): OperatingState {
-  const asked = recordSuccess(state.forwarding, ask, index, unchanged);
-  return respondToDueRequests(makeState(asked, state.serving, state.wakeAt), context, out);
+  const forwarding = recordSuccess(state.forwarding, forwardId, index, unchanged);
+  return respondToDueRequests(makeState(forwarding, state.serving, state.wakeAt), context, out);
 }
 
 function onRefused(
   state: OperatingState,
-  ask: number,
+  forwardId: number,
   term: number,
   refusal: OperatorRefusal,
   out: OperateOutbox,
 ): OperatingState {
-  const pending = findRefusedRequest(state.forwarding, ask, term);
+  const pending = findRefusedRequest(state.forwarding, forwardId, term);
   if (pending === undefined) return state;
   // An earlier leader also received the request and may have executed it: the outcome is unknown.
   const known = pending.firstTerm === term ? refusal : operatorRefusal('TIMEOUT', refusal.found);
   respondRefused(pending.request, pending.tag, known, out);
-  return makeState(withoutRequest(state.forwarding, ask), state.serving, state.wakeAt);
+  return makeState(withoutRequest(state.forwarding, forwardId), state.serving, state.wakeAt);
 }
 
 /** Runs everything that is due or has become possible, then sets the timer for the next deadline. */
 function runDueWork(state: OperatingState, context: OperateContext, out: OperateOutbox): OperatingState {
   // Requests of an earlier term are checked first: a transfer may still need a response, and the rest are
   // dropped with the leadership.
-  const next = asLeader(state, context, out, (tell) => checkOperations(state.serving, context, tell, out));
+  const next = asLeader(state, context, out, (sendOutcome) =>
+    checkOperations(state.serving, context, sendOutcome, out),
+  );
   return armTimer(sendOperatorRequests(respondToDueRequests(next, context, out), context, out), context, out);
 }
 
@@ -228,14 +230,14 @@ function respondToDueRequests(
   context: OperateContext,
   out: OperateOutbox,
 ): OperatingState {
-  const asked = completeRequests(state.forwarding, context, (each, isDone) => {
+  const forwarding = completeRequests(state.forwarding, context, (each, isDone) => {
     if (!isDone) respondRefused(each.request, each.tag, operatorRefusal(...timeoutError(each)), out);
     else {
       const outcome = { kind: 'done', index: each.succeededAt, unchanged: each.unchanged } as const;
       out.respond(each.request, { kind: 'operated', tag: each.tag, outcome });
     }
   });
-  return asked === state.forwarding ? state : makeState(asked, state.serving, state.wakeAt);
+  return forwarding === state.forwarding ? state : makeState(forwarding, state.serving, state.wakeAt);
 }
 
 function sendOperatorRequests(

@@ -85,8 +85,8 @@ export function preferredDue(
     return state;
   }
   out.handOver(candidate);
-  const patience = isBackoffExpired(state, settings, now) ? 1 : state.backoff;
-  return makeState(-1, 0, Math.min(MAX_BACKOFF, 2 * patience), now);
+  const backoff = isBackoffExpired(state, settings, now) ? 1 : state.backoff;
+  return makeState(-1, 0, Math.min(MAX_BACKOFF, 2 * backoff), now);
 }
 
 /**

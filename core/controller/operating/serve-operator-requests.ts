@@ -45,7 +45,7 @@ export const NOT_SERVING: LeaderOperations = {
 };
 
 /** Sends the outcome to a requester, which may be this node. `term` is that of the leader that received the request. */
-export type SendOutcome = (asker: Requester, term: number, outcome: OperatorOutcome) => void;
+export type SendOutcome = (requester: Requester, term: number, outcome: OperatorOutcome) => void;
 
 /** Raft's response to a membership change or a transfer. */
 export type RaftChangeResponse =
@@ -62,13 +62,13 @@ export function onOperatorRequest(
   firstLeader: NodeId,
   operation: OperatorVerb,
   context: OperateContext,
-  tell: SendOutcome,
+  sendOutcome: SendOutcome,
   out: OperateOutbox,
 ): LeaderOperations {
   if (!context.ready) return serving;
   const cached = cachedResponse(serving.responses, context.term, requester.from, requester.forwardId);
   if (cached !== undefined) {
-    tell(requester, context.term, cached);
+    sendOutcome(requester, context.term, cached);
     return serving;
   }
   if (
@@ -94,7 +94,7 @@ export function onOperatorRequest(
   const outcome = alreadyDone(operation, firstLeader, context);
   if (outcome !== null) {
     // A leader that was deposed without noticing it may hold outdated state.
-    return context.holdsLease ? finishOperation(taken, active, outcome, context, tell, out) : serving;
+    return context.holdsLease ? finishOperation(taken, active, outcome, context, sendOutcome, out) : serving;
   }
   return submitToRaft(taken, active, context, out);
 }
@@ -160,11 +160,11 @@ function finishOperation(
   active: ActiveOperation,
   outcome: OperatorOutcome,
   context: OperateContext,
-  tell: SendOutcome,
+  sendOutcome: SendOutcome,
   out: OperateOutbox,
 ): LeaderOperations {
   out.note({ kind: 'operator-wish', wish: active.operation, outcome });
-  tell(active.requester, serving.term, outcome);
+  sendOutcome(active.requester, serving.term, outcome);
   const { term, count, operations } = replaceOperation(serving, active, null);
   const cached = { from: active.requester.from, ask: active.requester.forwardId, answer: outcome };
   // A request from an earlier term gets a response but is not cached: requests for that term are no longer accepted.
@@ -177,23 +177,23 @@ function finishOperation(
 export function onOperationResponse(
   serving: LeaderOperations,
   token: number,
-  answer: RaftChangeResponse,
+  response: RaftChangeResponse,
   context: OperateContext,
-  tell: SendOutcome,
+  sendOutcome: SendOutcome,
   out: OperateOutbox,
 ): LeaderOperations {
   const active = serving.operations.find((each) => each.token === token);
   if (active === undefined) return serving;
-  switch (answer.kind) {
+  switch (response.kind) {
     case 'transferred': {
       const done = { kind: 'done', index: context.committedIndex, unchanged: false } as const;
-      return finishOperation(serving, active, done, context, tell, out);
+      return finishOperation(serving, active, done, context, sendOutcome, out);
     }
     case 'changed':
       // Raft may have made a learner staging: it is a voter once it has caught up.
       return replaceOperation(serving, active, scheduleRetry(active, context, false, true));
     case 'refused':
-      return onRefusal(serving, active, answer.reason, context, tell, out);
+      return onRefusal(serving, active, response.reason, context, sendOutcome, out);
   }
 }
 
@@ -202,7 +202,7 @@ function onRefusal(
   active: ActiveOperation,
   reason: Refusal,
   context: OperateContext,
-  tell: SendOutcome,
+  sendOutcome: SendOutcome,
   out: OperateOutbox,
 ): LeaderOperations {
   switch (reason) {
@@ -227,11 +227,11 @@ function onRefusal(
       // A request that was begun has changed something, even if that was undone since.
       const code = active.hasChangedConfiguration ? 'TIMEOUT' : 'INVALID_CHANGE';
       const refusal = operatorRefusal(code, `the configuration does not take it: ${reason}`);
-      return finishOperation(serving, active, { kind: 'refused', refusal }, context, tell, out);
+      return finishOperation(serving, active, { kind: 'refused', refusal }, context, sendOutcome, out);
     }
     case 'TRANSFER_FAILED': {
       const refusal = operatorRefusal('TRANSFER_FAILED', 'leadership was not taken over in time');
-      return finishOperation(serving, active, { kind: 'refused', refusal }, context, tell, out);
+      return finishOperation(serving, active, { kind: 'refused', refusal }, context, sendOutcome, out);
     }
   }
 }
@@ -240,11 +240,11 @@ function onRefusal(
 export function checkOperations(
   serving: LeaderOperations,
   context: OperateContext,
-  tell: SendOutcome,
+  sendOutcome: SendOutcome,
   out: OperateOutbox,
 ): LeaderOperations {
   let next = serving;
-  for (const active of serving.operations) next = checkOperation(next, active, context, tell, out);
+  for (const active of serving.operations) next = checkOperation(next, active, context, sendOutcome, out);
   return next;
 }
 
@@ -252,17 +252,17 @@ function checkOperation(
   serving: LeaderOperations,
   active: ActiveOperation,
   context: OperateContext,
-  tell: SendOutcome,
+  sendOutcome: SendOutcome,
   out: OperateOutbox,
 ): LeaderOperations {
   const leads = context.leads && context.term === serving.term;
   if (leads && isFulfilled(active.operation, context)) {
     const done = { kind: 'done', index: context.committedIndex, unchanged: false } as const;
-    return finishOperation(serving, active, done, context, tell, out);
+    return finishOperation(serving, active, done, context, sendOutcome, out);
   }
   if (context.now >= active.deadline) {
     const refusal = operatorRefusal(codeAtDeadline(active), 'the leader has not done it in time');
-    return finishOperation(serving, active, { kind: 'refused', refusal }, context, tell, out);
+    return finishOperation(serving, active, { kind: 'refused', refusal }, context, sendOutcome, out);
   }
   // Raft reports a successful transfer only after it has stepped down.
   if (!leads)
@@ -301,8 +301,8 @@ function alreadyDone(
   context: OperateContext,
 ): OperatorOutcome | null {
   if (operation.verb === 'set-suffrage' && memberOf(context.active, operation.node) === undefined) {
-    const found = `node ${operation.node} is no member`;
-    return { kind: 'refused', refusal: operatorRefusal('NOT_A_MEMBER', found) };
+    const detail = `node ${operation.node} is no member`;
+    return { kind: 'refused', refusal: operatorRefusal('NOT_A_MEMBER', detail) };
   }
   const done = { kind: 'done', index: context.committedIndex, unchanged: true } as const;
   if (operation.verb !== 'transfer-leadership') return isFulfilled(operation, context) ? done : null;

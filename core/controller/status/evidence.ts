@@ -182,9 +182,9 @@ function selectLeaderReport(
   view: LeaderView | null,
   isReachable: boolean,
 ): LeaderReport | null {
-  const told = status.leaderReport;
-  if (view === null || !isReachable) return told?.from === from ? null : told;
-  if (told === null) return { from, view };
-  if (told.from === from) return told.view === view ? told : { from, view };
-  return view.term > told.view.term ? { from, view } : told;
+  const leaderReport = status.leaderReport;
+  if (view === null || !isReachable) return leaderReport?.from === from ? null : leaderReport;
+  if (leaderReport === null) return { from, view };
+  if (leaderReport.from === from) return leaderReport.view === view ? leaderReport : { from, view };
+  return view.term > leaderReport.view.term ? { from, view } : leaderReport;
 }

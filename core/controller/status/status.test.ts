@@ -214,11 +214,11 @@ describe('heartbeats', () => {
   it('include the last state of a removed member, because the others may not know of the removal yet', () => {
     const { out, effects } = recordingOutbox();
     const now = 10 * SECOND;
-    const told = onBeat(startStatus(at(0, follower()), out), at(now, leader(now)), out);
+    const leaderReport = onBeat(startStatus(at(0, follower()), out), at(now, leader(now)), out);
     const lacking = { index: 1, members: MEMBERS.slice(0, 2), removed: [] };
     const after = at(now + SECOND, { ...leader(now + SECOND), configuration: lacking });
     effects.sent.length = 0;
-    onBeat(withMembers(told, after), after, out);
+    onBeat(withMembers(leaderReport, after), after, out);
     const views = effects.sent.map(({ message }) => message.kind === 'heartbeat' && message.view?.online);
     expect(views).toEqual([[true, false, false]]);
   });
@@ -230,8 +230,8 @@ describe('the status that a controller lists for a member', () => {
   it("is the leader's view while the leader is reachable, whatever this controller observes itself", () => {
     const { out } = recordingOutbox();
     const seen = statusWithProofs([1, 2], 300 * MS, 100 * MS);
-    const told = heartbeat(1, { sentAt: 2, echo: 150 * MS, view });
-    const status = onHeartbeat(seen, 1, told, at(400 * MS, follower()), out);
+    const leaderReport = heartbeat(1, { sentAt: 2, echo: 150 * MS, view });
+    const status = onHeartbeat(seen, 1, leaderReport, at(400 * MS, follower()), out);
     expect(isOnline(status, 0, 2)).toBe(false);
     expect(isOnlineLocally(status, 0, 2)).toBe(true);
   });
@@ -239,8 +239,8 @@ describe('the status that a controller lists for a member', () => {
   it('is the local observation once the leader has rejoined with another disk', () => {
     const { out } = recordingOutbox();
     const seen = statusWithProofs([1, 2], 300 * MS, 100 * MS);
-    const told = heartbeat(1, { sentAt: 2, echo: 150 * MS, view });
-    const status = onHeartbeat(seen, 1, told, at(400 * MS, follower()), out);
+    const leaderReport = heartbeat(1, { sentAt: 2, echo: 150 * MS, view });
+    const status = onHeartbeat(seen, 1, leaderReport, at(400 * MS, follower()), out);
     const listedWith = (incarnation: number) => {
       const members = MEMBERS.map((member) => (member.id === 1 ? { ...member, incarnation } : member));
       const raft = { ...follower(), configuration: { ...follower().configuration, members } };
@@ -254,8 +254,8 @@ describe('the status that a controller lists for a member', () => {
   it('is the local observation once the leader is unreachable', () => {
     const { out } = recordingOutbox();
     const seen = statusWithProofs([1, 2], 300 * MS, 100 * MS);
-    const told = heartbeat(1, { sentAt: 2, echo: 150 * MS, view });
-    const status = onHeartbeat(seen, 1, told, at(400 * MS, follower()), out);
+    const leaderReport = heartbeat(1, { sentAt: 2, echo: 150 * MS, view });
+    const status = onHeartbeat(seen, 1, leaderReport, at(400 * MS, follower()), out);
     const later = onExpiry(status, at(3 * SECOND, follower()), out);
     expect(later.leaderReport).toBeNull();
     expect(isOnline(later, 0, 1)).toBe(false);
@@ -266,8 +266,8 @@ describe('the status that a controller lists for a member', () => {
     const seen = statusWithProofs([1, 2], 300 * MS, 100 * MS);
     for (const heard of [false, undefined]) {
       const deaf: LeaderView = { term: 4, online: [heard, true, false] };
-      const told = heartbeat(1, { sentAt: 2, echo: 150 * MS, view: deaf });
-      const status = onHeartbeat(seen, 1, told, at(400 * MS, follower()), out);
+      const leaderReport = heartbeat(1, { sentAt: 2, echo: 150 * MS, view: deaf });
+      const status = onHeartbeat(seen, 1, leaderReport, at(400 * MS, follower()), out);
       expect(status.leaderReport).toEqual({ from: 1, view: deaf });
       expect([0, 1, 2].map((node) => isOnline(status, 0, node))).toEqual([true, true, true]);
     }
@@ -277,8 +277,14 @@ describe('the status that a controller lists for a member', () => {
     const { out } = recordingOutbox();
     const seen = statusWithProofs([1], 300 * MS, 100 * MS);
     const context = at(400 * MS, follower());
-    const told = onHeartbeat(seen, 1, heartbeat(1, { sentAt: 2, echo: 150 * MS, view }), context, out);
-    const silent = onHeartbeat(told, 1, heartbeat(1, { sentAt: 3, echo: 160 * MS }), context, out);
+    const leaderReport = onHeartbeat(
+      seen,
+      1,
+      heartbeat(1, { sentAt: 2, echo: 150 * MS, view }),
+      context,
+      out,
+    );
+    const silent = onHeartbeat(leaderReport, 1, heartbeat(1, { sentAt: 3, echo: 160 * MS }), context, out);
     expect(silent.leaderReport).toBeNull();
   });
 

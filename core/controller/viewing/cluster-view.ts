@@ -53,9 +53,9 @@ export function updateView(
     last = passed;
   }
   events.push(...clusterEvents(last, view, at));
-  const strangers = nonMembersIn(before, view, at);
-  if (strangers.length === 0) return { view, events };
-  const watched = { ...view, strangers };
+  const nonMembers = nonMembersIn(before, view, at);
+  if (nonMembers.length === 0) return { view, events };
+  const watched = { ...view, strangers: nonMembers };
   return { view: { ...watched, nonMembers: reportNonMembers(watched, at, events) }, events };
 }
 
@@ -116,8 +116,13 @@ export function addressOfNode(state: ControllerState, node: NodeId): string {
   if (node === raft.fixed.self) return fixed.settings.address;
   const heard = entryOf(membership.gossip, node)?.update;
   const bound = raft.replica.machine.bound[node];
-  const founders = membership.bootstrap.durable.decided?.founders ?? [];
-  return bound?.address ?? founders.find((founder) => founder.node === node)?.address ?? heard?.address ?? '';
+  const initialMembers = membership.bootstrap.durable.decided?.founders ?? [];
+  return (
+    bound?.address ??
+    initialMembers.find((initialMember) => initialMember.node === node)?.address ??
+    heard?.address ??
+    ''
+  );
 }
 
 function peersOf(members: readonly Member[], state: ControllerState): readonly ClusterPeer[] {
@@ -156,13 +161,13 @@ const NONE: readonly NonMember[] = [];
 
 /** Returns the connected non-members in `after` that will be reported unless they join in time. */
 export function nonMembersIn(before: ClusterView, after: ClusterView, at: Micros): readonly NonMember[] {
-  const strangers = before.nonMembers.filter(({ id }) => isNonMember(after, id));
+  const nonMembers = before.nonMembers.filter(({ id }) => isNonMember(after, id));
   if (after.isLeader) {
     for (const { id } of after.connected) {
-      if (isNonMember(after, id) && !hasPeer(before.connected, id)) strangers.push({ id, since: at });
+      if (isNonMember(after, id) && !hasPeer(before.connected, id)) nonMembers.push({ id, since: at });
     }
   }
-  return strangers.length === 0 ? NONE : strangers;
+  return nonMembers.length === 0 ? NONE : nonMembers;
 }
 
 /** Local time of the next `peer.not_member` event; `Infinity` for none. */

@@ -88,7 +88,7 @@ export class Deployment {
   /** Selects further messages to drop, in addition to the random loss. */
   loses: (from: number, message: Message) => boolean = () => false;
   /** Returns the hints with which a lookup service responds to a requester. */
-  lookup: (service: number, asker: number) => readonly Hint[] = () => [];
+  lookup: (service: number, requester: number) => readonly Hint[] = () => [];
   private readonly inFlight: InFlight[] = [];
   private readonly random: SeededRandom;
 
@@ -285,9 +285,9 @@ export class Deployment {
       bootstrapAfter: (min, max) => {
         member.bootstrapDue = this.now + this.random.between(min, max);
       },
-      initializeCluster: (charter: InitialConfiguration) => {
-        member.cluster = charter.cluster;
-        this.checker.onInitialized(member.id, member.incarnation, charter);
+      initializeCluster: (initialConfig: InitialConfiguration) => {
+        member.cluster = initialConfig.cluster;
+        this.checker.onInitialized(member.id, member.incarnation, initialConfig);
       },
       joinBootstrappedCluster: () => undefined,
       respond: () => undefined,

@@ -21,22 +21,22 @@ const ACTIONS = [
 /** Applies `steps` random actions and faults to the network, wiping at most `wipesAllowed` disks. */
 export function runRandomSchedule(
   network: BootstrapNetwork,
-  chance: SeededRandom,
+  random: SeededRandom,
   steps: number,
   wipesAllowed: number,
 ): void {
   const weights = ACTIONS.map(([, min, max]) =>
-    min === 0 && chance.below(2) === 0 ? 0 : chance.between(min, max),
+    min === 0 && random.below(2) === 0 ? 0 : random.between(min, max),
   );
   const total = weights.reduce((sum, weight) => sum + weight, 0);
   let wipes = wipesAllowed;
   // Half of the runs start all nodes at once, to reach the first Paxos attempt sooner.
-  if (chance.below(2) === 0) for (const { id } of network.nodes) network.start(id);
-  if (chance.below(2) === 0) network.introduceAll();
+  if (random.below(2) === 0) for (const { id } of network.nodes) network.start(id);
+  if (random.below(2) === 0) network.introduceAll();
   for (let i = 0; i < steps; i += 1) {
-    const id = chance.below(network.nodes.length);
-    const message = chance.below(Math.max(1, network.inFlight.length));
-    let roll = chance.below(total);
+    const id = random.below(network.nodes.length);
+    const message = random.below(Math.max(1, network.inFlight.length));
+    let roll = random.below(total);
     const index = weights.findIndex((weight) => (roll -= weight) < 0);
     switch (ACTIONS[index]?.[0]) {
       case 'deliver':
@@ -49,7 +49,7 @@ export function runRandomSchedule(
         network.fire(id);
         break;
       case 'introduce':
-        network.introduce(id, chance.below(network.nodes.length));
+        network.introduce(id, random.below(network.nodes.length));
         break;
       case 'start':
         network.start(id);

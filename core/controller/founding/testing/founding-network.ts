@@ -269,7 +269,7 @@ export class BootstrapNetwork {
         node.cluster = initialConfig.cluster;
         node.unsaved.push({ kind: 'format', initialConfig });
       },
-      joinBootstrappedCluster: (charter) => node.joined.push(charter),
+      joinBootstrappedCluster: (initialConfig) => node.joined.push(initialConfig),
       respond: (request, body) => node.unsaved.push({ kind: 'respond', request, body }),
       note: (note) => node.unsaved.push({ kind: 'note', note }),
     };

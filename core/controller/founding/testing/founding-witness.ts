@@ -68,25 +68,25 @@ export class BootstrapChecker {
   }
 
   /** Checks that a node that initializes its Raft state is an initial member of the chosen configuration. */
-  onInitialized(node: number, incarnation: number, charter: InitialConfiguration): void {
+  onInitialized(node: number, incarnation: number, initialConfig: InitialConfiguration): void {
     const acceptor = `${String(node)}/${String(incarnation)}`;
-    this.check(this.chosen.has(JSON.stringify(charter)), `${acceptor} founds what was not chosen`);
+    this.check(this.chosen.has(JSON.stringify(initialConfig)), `${acceptor} founds what was not chosen`);
     this.check(
-      charter.founders.some((each) => each.node === node && each.incarnation === incarnation),
+      initialConfig.founders.some((each) => each.node === node && each.incarnation === incarnation),
       `${acceptor} is no founder`,
     );
-    this.initialized.set(acceptor, charter);
+    this.initialized.set(acceptor, initialConfig);
   }
 
-  private choose(charter: InitialConfiguration): void {
-    const text = JSON.stringify(charter);
+  private choose(initialConfig: InitialConfiguration): void {
+    const text = JSON.stringify(initialConfig);
     if (this.chosen.has(text)) return;
-    this.chosen.set(text, charter);
+    this.chosen.set(text, initialConfig);
     this.check(this.chosen.size === 1, `two charters chosen: ${[...this.chosen.keys()].join(' and ')}`);
-    const nodes = new Set(charter.founders.map((founder) => founder.node));
+    const nodes = new Set(initialConfig.founders.map((initialMember) => initialMember.node));
     this.check(nodes.size === this.expect, `${text} does not name ${String(this.expect)} distinct founders`);
-    for (const founder of charter.founders) {
-      const promised = this.last.get(`${String(founder.node)}/${String(founder.incarnation)}`);
+    for (const initialMember of initialConfig.founders) {
+      const promised = this.last.get(`${String(initialMember.node)}/${String(initialMember.incarnation)}`);
       this.check(promised !== undefined, `${text} names a founder that never promised`);
     }
   }

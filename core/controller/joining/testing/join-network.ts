@@ -84,7 +84,7 @@ export class JoinNetwork {
   private requests = 0;
   private starts = 1000;
 
-  constructor(founders: readonly (readonly NodeId[])[], count: number) {
+  constructor(initialMembers: readonly (readonly NodeId[])[], count: number) {
     for (let id = 0; id < count; id += 1) {
       this.nodes.push({
         id,
@@ -98,7 +98,7 @@ export class JoinNetwork {
         traits: {},
       });
     }
-    for (const [at, group] of founders.entries()) {
+    for (const [at, group] of initialMembers.entries()) {
       const members = group.map((id): Member => ({ id, incarnation: 10 + id, suffrage: 'voter' }));
       const cluster = 7001 + at;
       for (const id of group) this.node(id).raft = initialMemberRaft(cluster, 10 + id, members, addressOf);
@@ -350,8 +350,8 @@ export class JoinNetwork {
     }
   }
 
-  private respondToChange(node: TestNode, ticket: number, answer: ChangeResponse): void {
-    this.run(node.id, (state, context, out) => onChangeResponse(state, ticket, answer, context, out));
+  private respondToChange(node: TestNode, ticket: number, response: ChangeResponse): void {
+    this.run(node.id, (state, context, out) => onChangeResponse(state, ticket, response, context, out));
   }
 
   private notifyContextChanged(node: TestNode): void {

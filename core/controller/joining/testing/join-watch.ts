@@ -43,25 +43,25 @@ export class JoinChecker {
   }
 
   onCrash(at: NodeId): void {
-    for (const question of this.requests.values()) if (question.at === at) question.lost = true;
+    for (const tracked of this.requests.values()) if (tracked.at === at) tracked.lost = true;
   }
 
   checkTimeouts(): void {
-    for (const [request, question] of this.requests) {
-      if (question.outcome !== null || question.lost) continue;
-      const waited = this.net.now - question.since;
+    for (const [request, tracked] of this.requests) {
+      if (tracked.outcome !== null || tracked.lost) continue;
+      const waited = this.net.now - tracked.since;
       this.expect(waited <= TEST_SETTINGS.timeout, `request ${request} is not answered after ${waited}`);
     }
   }
 
   onSend(node: TestNode, _to: NodeId, message: JoinMessage): void {
     if (message.kind === 'join-finding') {
-      const { finding } = message;
+      const { finding: checkData } = message;
       // The message does not name the requesting cluster, but the two clusters use different join numbers in
       // these tests.
       const seen = this.seen(message.join, node.id);
-      if (finding.layer === 'network') seen.passedNetworkCheck = true;
-      if (finding.layer === 'state' && node.raft === null) seen.wasBlank = true;
+      if (checkData.layer === 'network') seen.passedNetworkCheck = true;
+      if (checkData.layer === 'state' && node.raft === null) seen.wasBlank = true;
     }
     if (message.kind === 'join-reserved') {
       const { cluster, ticket } = message;
@@ -106,9 +106,9 @@ export class JoinChecker {
   }
 
   /** Checks a save: a node must not replace an unexpired reservation with one for another cluster. */
-  onSave(node: TestNode, slice: JoinDurable): void {
+  onSave(node: TestNode, joinDurable: JoinDurable): void {
     const before = node.durable?.reservation ?? null;
-    const after = slice.reservation;
+    const after = joinDurable.reservation;
     if (before === null || after === null || before.cluster === after.cluster) return;
     this.expect(before.expiresAt <= this.net.now, `node ${node.id} is reserved for one cluster at a time`);
   }
@@ -130,10 +130,10 @@ export class JoinChecker {
   }
 
   onResponse(node: TestNode, request: number, outcome: JoinOutcome): void {
-    const question = this.requests.get(request);
-    this.expect(question?.outcome === null, `request ${request} is answered once`);
-    if (question === undefined) return;
-    question.outcome = outcome;
+    const tracked = this.requests.get(request);
+    this.expect(tracked?.outcome === null, `request ${request} is answered once`);
+    if (tracked === undefined) return;
+    tracked.outcome = outcome;
     if (outcome.kind === 'refused') {
       const unknown = outcome.refusal.code === 'TIMEOUT' || outcome.refusal.code === 'NO_LEADER';
       if (unknown) this.exercised.unknown += 1;
@@ -142,18 +142,18 @@ export class JoinChecker {
       return;
     }
     this.exercised.joined += 1;
-    const target = this.net.node(question.node);
+    const target = this.net.node(tracked.node);
     const cluster = this.net.clusters.find((each) => each.id === target.raft?.cluster);
     this.expect(cluster !== undefined, 'success only when the target is bound');
     if (cluster === undefined) return;
-    const member = this.net.committed(cluster).find((each) => each.id === question.node);
+    const member = this.net.committed(cluster).find((each) => each.id === tracked.node);
     this.expect(
       member?.incarnation === target.raft?.incarnation,
       'success only when the bound target is a member',
     );
     // A blank node may have sent its request to one cluster and have joined the other since.
     if (node.raft !== null && node.raft.cluster === cluster.id) {
-      const shown = this.net.contextOf(node).committed.some((each) => each.id === question.node);
+      const shown = this.net.contextOf(node).committed.some((each) => each.id === tracked.node);
       this.expect(shown, 'a node that reports a join lists the member');
     }
   }

@@ -166,15 +166,15 @@ export function unfinished(net: JoinNetwork): string | null {
 function refusedButJoined(net: JoinNetwork): string | null {
   for (const { id, raft } of net.nodes) {
     if (raft === null || raft.incarnation < 100) continue;
-    const questions = [...net.checker.requests.values()].filter((question) => question.node === id);
-    const refused = questions.every(
+    const requests = [...net.checker.requests.values()].filter((tracked) => tracked.node === id);
+    const refused = requests.every(
       ({ lost, outcome }) =>
         !lost &&
         outcome?.kind === 'refused' &&
         outcome.refusal.code !== 'TIMEOUT' &&
         outcome.refusal.code !== 'NO_LEADER',
     );
-    if (refused) return `node ${id} was refused ${questions.length} times, and has joined`;
+    if (refused) return `node ${id} was refused ${requests.length} times, and has joined`;
   }
   return null;
 }

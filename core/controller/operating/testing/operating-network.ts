@@ -155,7 +155,7 @@ export class OperatingNetwork {
     node.transfer = -1;
     node.state = NO_OPERATIONS;
     node.wakeAt = Infinity;
-    for (const question of this.requests) if (question.at === id) question.lost = true;
+    for (const tracked of this.requests) if (tracked.at === id) tracked.lost = true;
   }
 
   restart(id: NodeId): void {
@@ -350,21 +350,21 @@ export class OperatingNetwork {
     node.transferTo = target;
   }
 
-  private respondToChange(node: Node, token: number, answer: RaftChangeResponse): void {
-    this.run(node, (state, context, out) => onRaftResponse(state, token, answer, context, out));
+  private respondToChange(node: Node, token: number, response: RaftChangeResponse): void {
+    this.run(node, (state, context, out) => onRaftResponse(state, token, response, context, out));
   }
 
   private responded(node: Node, request: number, outcome: OperatorOutcome): void {
-    const question = this.requests[request];
-    this.expect(question?.outcome === null, `request ${request} is answered once`);
-    if (question === undefined) return;
-    question.outcome = outcome;
+    const tracked = this.requests[request];
+    this.expect(tracked?.outcome === null, `request ${request} is answered once`);
+    if (tracked === undefined) return;
+    tracked.outcome = outcome;
     if (outcome.kind !== 'done') {
       this.expect(outcome.refusal.remedy.endsWith('.'), 'a refusal says what to do');
       return;
     }
     // An acknowledged request was committed after it was made, and the acknowledging node has committed as far.
-    const { operation, length } = question;
+    const { operation, length } = tracked;
     const seen = this.committed.some((entry, at) => {
       const latest = configurationIn(this.committed, at + 1).members;
       return entry !== undefined && at + 1 >= length && isFulfilled(operation, latest);
