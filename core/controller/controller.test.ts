@@ -14,7 +14,7 @@ import { listMembers } from './viewing/index.ts';
 
 const process = controller(settings);
 const CHARTER = { cluster: 1, founders: [{ node: 0, incarnation: 1, address: settings.address }] };
-const UNTOLD = {
+const DECIDED = {
   promised: { round: 0, node: -1, incarnation: 0 },
   accepted: null,
   decided: CHARTER,
@@ -27,7 +27,7 @@ function soleLeader(): ControllerState {
   const { joining } = blankMembership(1);
   const disk = {
     kind: 'durable',
-    durable: { raft, membership: { founding: UNTOLD, joining }, settled: 0 },
+    durable: { raft, membership: { founding: DECIDED, joining }, settled: 0 },
   } as const;
   const started = process.start(0, disk, 9, 0, discardingOutbox);
   return process.step(started, { kind: 'timer', timer: 0 }, raftOptions.heartbeatTimeout, discardingOutbox);
@@ -55,7 +55,7 @@ function settledDisk(removed: boolean): { readonly disk: ControllerDurable } {
   const log = { ...raft.log, entries: [entry], length: 1 };
   const { joining } = blankMembership(1);
   return {
-    disk: { raft: { ...raft, log, removed }, membership: { founding: UNTOLD, joining }, settled: 0 },
+    disk: { raft: { ...raft, log, removed }, membership: { founding: DECIDED, joining }, settled: 0 },
   };
 }
 
@@ -149,7 +149,7 @@ describe('a controller', () => {
     const { joining } = blankMembership(1);
     const durable = {
       raft: initialDurable(members, 1, replicatedMachine),
-      membership: { founding: UNTOLD, joining },
+      membership: { founding: DECIDED, joining },
       settled: 0,
     };
     const sent: ControllerMessage[] = [];
@@ -187,7 +187,7 @@ describe('a controller', () => {
     const { joining } = blankMembership(1);
     const durable = {
       raft: initialDurable(members, 1, replicatedMachine),
-      membership: { founding: UNTOLD, joining },
+      membership: { founding: DECIDED, joining },
       settled: 0,
     };
     const done: string[] = [];

@@ -81,7 +81,7 @@ describe('a node that forwards requests to the leader', () => {
     for (const term of [8, 8, 8]) {
       forwarding = onRedirect(forwarding, { ask: askOf(forwarding), leader: 3, term, cluster: 7 }, 10);
       forwarding = takeDueRequests(forwarding, settings, context({ ...own, now: 10 })).forwarding;
-      expect(forwarding.pending[0]).toMatchObject({ askedTerm: 8, retryAt: 1010 });
+      expect(forwarding.pending[0]).toMatchObject({ sentTerm: 8, retryAt: 1010 });
     }
   });
 

@@ -75,8 +75,8 @@ export function onPromise(
   const { incarnation, address } = message;
   const others = attempt.promised.filter(({ node }) => node !== from);
   const promised: readonly InitialMember[] = [...others, { node: from, incarnation, address }];
-  const reported = higher(attempt.highestAccepted, message.accepted);
-  const next = { ...attempt, promised, reported, accepted: [] };
+  const highestAccepted = higher(attempt.highestAccepted, message.accepted);
+  const next = { ...attempt, promised, highestAccepted, accepted: [] };
   return proposeIfPromised(resetBackoff(withAttempt(state, next), context), next, context, out);
 }
 

@@ -125,7 +125,7 @@ function addEntry(
     kept = kept.filter((each) => each !== dead);
   }
   out.note({ kind: 'gossip', node: update.node, standing: update.standing });
-  const entries = [...kept, { rumour: update, since: context.now, told: 0 }];
+  const entries = [...kept, { update, since: context.now, transmissions: 0 }];
   return withEntries(
     state,
     state.own,

@@ -141,10 +141,10 @@ function startProbe(state: GossipState, context: GossipContext, out: GossipOutbo
   }
   out.gossipAfter(settings.probeTimeout, settings.probeTimeout);
   const { own, entries, lastProbed, lastProbedLost, lastRotated } = state;
-  const probe = { target, sequence, begunAt: context.now, indirect: false, answered: false };
+  const probe = { target, sequence, startedAt: context.now, indirect: false, acked: false };
   const next = probesLost
-    ? { own, entries, probe, sequence, probed: lastProbed, reached: target, recited: lastRotated }
-    : { own, entries, probe, sequence, probed: target, reached: lastProbedLost, recited: lastRotated };
+    ? { own, entries, probe, sequence, lastProbed, lastProbedLost: target, lastRotated }
+    : { own, entries, probe, sequence, lastProbed: target, lastProbedLost, lastRotated };
   return send('gossip-ping', next, target, sequence, null, context, out);
 }
 

@@ -166,7 +166,7 @@ function finishOperation(
   out.note({ kind: 'operator-wish', wish: active.operation, outcome });
   sendOutcome(active.requester, serving.term, outcome);
   const { term, count, operations } = replaceOperation(serving, active, null);
-  const cached = { from: active.requester.from, ask: active.requester.forwardId, answer: outcome };
+  const cached = { from: active.requester.from, forwardId: active.requester.forwardId, response: outcome };
   // A request from an earlier term gets a response but is not cached: requests for that term are no longer accepted.
   const responses =
     term === context.term ? withCachedResponse(serving.responses, term, cached) : serving.responses;

@@ -88,7 +88,7 @@ describe("cluster events in OpenZiti's format", () => {
     members: peers,
     connected: peers,
     isReadOnly: fc.boolean(),
-    strangers: fc.constant([]),
+    nonMembers: fc.constant([]),
   });
 
   it('OpenZiti #2684: leadership is gained once per node and term, and gained and lost events alternate', () => {

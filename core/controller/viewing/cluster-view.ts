@@ -55,7 +55,7 @@ export function updateView(
   events.push(...clusterEvents(last, view, at));
   const nonMembers = nonMembersIn(before, view, at);
   if (nonMembers.length === 0) return { view, events };
-  const watched = { ...view, strangers: nonMembers };
+  const watched = { ...view, nonMembers };
   return { view: { ...watched, nonMembers: reportNonMembers(watched, at, events) }, events };
 }
 

@@ -23,9 +23,9 @@ describe('a non-member that connects to the leader', () => {
     expect(reportNonMembers(view, NON_MEMBER_GRACE + 6, events)).toEqual(view.nonMembers);
     expect(events).toEqual([]);
     const at = NON_MEMBER_GRACE + 7;
-    const after = { ...view, strangers: reportNonMembers(view, at, events) };
+    const after = { ...view, nonMembers: reportNonMembers(view, at, events) };
     expect(events).toEqual([{ eventType: 'peer.not_member', source: 0, at, peers: [peer(8)] }]);
-    expect(after.strangers).toEqual([]);
+    expect(after.nonMembers).toEqual([]);
     expect(nonMembersIn(after, after, at + 1)).toEqual([]);
   });
 

@@ -279,7 +279,7 @@ describe('gossip-decides-nothing (S0.7)', () => {
     const ballot = { round: 1, node: 0, incarnation: 5 };
     const attempt = { ballot, promised: [self], reported: null, charter, accepted: [], outbid: false };
     const founding = { ...state.membership.bootstrap, attempt };
-    const membership = { ...state.membership, founding };
+    const membership = { ...state.membership, bootstrap: founding };
     b.release(0, { ...state, fixed: { ...state.fixed, settings }, membership });
     expect(b.violated).toEqual(['gossip-decides-nothing']);
   });

@@ -19,7 +19,7 @@ class BuryingBench extends ControllerBench {
   holds(standing: Rumour['standing'], refutation: number): this {
     const state = this.controller(0);
     const rumour = { node: 2, address: 'tls:x:1', incarnation: 3, cluster: 1, standing, refutation };
-    const gossip = { ...state.membership.gossip, entries: [{ rumour, since: 0, told: 0 }] };
+    const gossip = { ...state.membership.gossip, entries: [{ update: rumour, since: 0, transmissions: 0 }] };
     return this.release(0, { ...state, membership: { ...state.membership, gossip } });
   }
 }

@@ -29,7 +29,7 @@ class ViewBench extends ControllerBench {
     const state = this.controller(0);
     const { address } = this.controller(3).fixed.settings;
     const rumour = { node: 3, address, incarnation: 9, cluster: 0, standing, refutation: 0 };
-    const gossip = { ...state.membership.gossip, entries: [{ rumour, since: 0, told: 0 }] };
+    const gossip = { ...state.membership.gossip, entries: [{ update: rumour, since: 0, transmissions: 0 }] };
     return this.release(0, { ...state, membership: { ...state.membership, gossip } });
   }
 }
