@@ -33,7 +33,7 @@ export class RepeatedDraws {
     const own = streams(this.seed);
     const built = new Map<string, Stream>();
     const times = new Map<string, number>();
-    const replay = <V>(name: string, draw: () => V): V => {
+    const repeatDraw = <V>(name: string, draw: () => V): V => {
       const moment = `${name} ${now()}`;
       const time = times.get(moment) ?? 0;
       times.set(moment, time + 1);
@@ -46,7 +46,8 @@ export class RepeatedDraws {
     };
     return {
       stream(name) {
-        const known = built.get(name) ?? new RepeatedStream(own.stream(name), (draw) => replay(name, draw));
+        const known =
+          built.get(name) ?? new RepeatedStream(own.stream(name), (draw) => repeatDraw(name, draw));
         built.set(name, known);
         return known;
       },
@@ -55,19 +56,19 @@ export class RepeatedDraws {
   }
 }
 
-/** Returns the key of a draw. `index` counts the draws of the same stream at the same time, from 0. */
-export function drawKey(name: string, at: number, replay: number): string {
-  return `${name} ${at} ${replay}`;
+/** Returns the key of a draw. `replay` counts the draws of the same stream at the same time, from 0. */
+export function drawKey(name: string, at: number, repeatDraw: number): string {
+  return `${name} ${at} ${repeatDraw}`;
 }
 
 class RepeatedStream extends Stream {
   private readonly own: Stream;
   private readonly replay: <V>(draw: () => V) => V;
 
-  constructor(own: Stream, replay: <V>(draw: () => V) => V) {
+  constructor(own: Stream, repeatDraw: <V>(draw: () => V) => V) {
     super('');
     this.own = own;
-    this.replay = replay;
+    this.replay = repeatDraw;
   }
 
   override int(min: number, max: number): number {

@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { always, defineSystem } from '../index.ts';
 import type { StateView } from '../index.ts';
 import { selectSteps } from '../plan/event-order.ts';
-import { runInOrder, searchHere } from './testing/search-here.ts';
-import type { Small } from './testing/search-here.ts';
+import { runInOrder, searchInThread } from './testing/search-here.ts';
+import type { TestProcess } from './testing/search-here.ts';
 
 /*
  * A differential test. A naive search explores random table-driven protocols of three nodes, storing whole
@@ -55,7 +55,7 @@ const isForbidden = ({ forbidden }: Protocol, values: readonly (number | undefin
   values.toSorted().join() === forbidden?.toSorted().join();
 
 function systemOf(protocol: Protocol) {
-  const process: Small<{ self: number; value: number }, number, number> = {
+  const process: TestProcess<{ self: number; value: number }, number, number> = {
     timers: ['tick'],
     start(self, disk, _incarnation, _now, out) {
       out.setTimer(0, 1, 1);
@@ -184,8 +184,8 @@ it('finds the states and the shortest violations that a naive search finds, with
     fc.property(protocols, (protocol) => {
       const system = systemOf(protocol);
       const expected = naive(protocol);
-      const full = searchHere(system, protocol.bounds, { depth: DEPTH, reduces: false, bytes: 2 ** 20 });
-      const reduced = searchHere(system, protocol.bounds, { depth: DEPTH, bytes: 2 ** 20 });
+      const full = searchInThread(system, protocol.bounds, { depth: DEPTH, reduces: false, bytes: 2 ** 20 });
+      const reduced = searchInThread(system, protocol.bounds, { depth: DEPTH, bytes: 2 ** 20 });
       if (typeof expected === 'number') {
         met.violations += 1;
         expect([full.found?.order.length, reduced.found?.order.length]).toEqual([expected, expected]);

@@ -107,7 +107,7 @@ export class InvariantChecks {
     const { symmetry } = this;
     const found = before.images.map((memory, at) => {
       const states: unknown[] = locals.map(() => undefined);
-      for (const { node, images } of locals) states[symmetry.place(at, node)] = images[at]?.state;
+      for (const { node, images } of locals) states[symmetry.imageOf(at, node)] = images[at]?.state;
       return this.evaluate(this.viewOf(states, memory, moment), memory);
     });
     const [{ memory, isViolated } = { memory: before, isViolated: false }] = found;

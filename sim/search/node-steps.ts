@@ -64,7 +64,7 @@ export class NodeSteps {
     return this.withImages(node, (each) => {
       const { disk, process } = this.node(each);
       const timers = process.timers.map(() => NOT_SET);
-      return this.localOf({ node: each, state: undefined, disk, timers, starts: 0, asked: 0 });
+      return this.localOf({ node: each, state: undefined, disk, timers, starts: 0, requestCount: 0 });
     });
   }
 
@@ -89,7 +89,7 @@ export class NodeSteps {
   }
 
   private withImages<P extends LocalState | Stimulus>(node: NodeIndex, partOf: (node: NodeIndex) => P): P {
-    const images = this.symmetry.permutations.map((_, at) => partOf(this.symmetry.place(at, node)));
+    const images = this.symmetry.permutations.map((_, at) => partOf(this.symmetry.imageOf(at, node)));
     this.symmetry.relate(images as readonly LocalState[]);
     return partOf(node);
   }
@@ -118,7 +118,7 @@ export class NodeSteps {
       for (const [position, message] of outcome.sent.entries()) {
         const earlier = outcome.sent.slice(0, position).filter(({ node }) => node === message.node).length;
         const copies = images.map(
-          ({ sent }, at) => sent.filter(({ node }) => node === symmetry.place(at, message.node))[earlier],
+          ({ sent }, at) => sent.filter(({ node }) => node === symmetry.imageOf(at, message.node))[earlier],
         );
         symmetry.expectSame(copies, (copy) => copy !== undefined);
         symmetry.relate(copies as readonly Stimulus[]);
@@ -133,14 +133,14 @@ export class NodeSteps {
     const silent = (after: LocalState, hasThrown: boolean): readonly StepOutcome[] => [
       { local: after, moment, sent: NONE, exchanges: NONE, crashAtSave: 0, hasThrown, isCovered: false },
     ];
-    const { state, disk, timers, starts, asked } = local;
+    const { state, disk, timers, starts, requestCount } = local;
     const condition = {
       node,
       state,
       disk,
       timers: kind === 'timer' ? timers.with(which, NOT_SET) : timers,
       starts,
-      asked,
+      asked: requestCount,
     };
     this.bytes += 200;
     if (kind === 'crash') return silent(this.localOf(afterCrash(condition)), false);
@@ -173,7 +173,10 @@ export class NodeSteps {
     );
   }
 
-  private inputOf({ kind, node, from, payload, low }: Stimulus, { asked }: LocalState): Input<ProcessTypes> {
+  private inputOf(
+    { kind, node, from, payload, low }: Stimulus,
+    { requestCount }: LocalState,
+  ): Input<ProcessTypes> {
     const { nodes } = this.subject;
     if (kind === 'timer') return { kind, timer: from, name: this.node(node).process.timers[from] ?? '' };
     const isExternal = kind === 'request';
@@ -181,7 +184,9 @@ export class NodeSteps {
       return { kind: 'receive', from, message: payload };
     // The id of a client's request is derived from its content, so that a duplicate does not create a new
     // state by its id alone.
-    const id = isExternal ? (this.placeholders.id ?? 1 + asked * nodes.length + node) : 2 ** 32 + (low >>> 0);
+    const id = isExternal
+      ? (this.placeholders.id ?? 1 + requestCount * nodes.length + node)
+      : 2 ** 32 + (low >>> 0);
     this.origins.set(id, isExternal ? EXTERNAL : from);
     return { kind: 'request', id, body: payload };
   }
@@ -210,7 +215,7 @@ export class NodeSteps {
       this.placeholders.id === null &&
       (hasHistory || local !== before || sent.length > 0)
     )
-      local = this.localOf({ ...condition, asked: before.asked + 1 });
+      local = this.localOf({ ...condition, requestCount: before.requestCount + 1 });
     return {
       local,
       moment,
@@ -222,10 +227,10 @@ export class NodeSteps {
     };
   }
 
-  private localOf({ node, state, disk, timers, starts, asked }: NodeCondition): LocalState {
+  private localOf({ node, state, disk, timers, starts, requestCount }: NodeCondition): LocalState {
     const { digests } = this;
     const seen = combineDigests(node, digests.of(state));
-    const { low, high } = combineDigests(seen, digests.of(disk), digests.of(timers), starts, asked);
+    const { low, high } = combineDigests(seen, digests.of(disk), digests.of(timers), starts, requestCount);
     const known = this.locals.get(low, high);
     this.bytes += digests.commit(known === null);
     if (known !== null) return known;
@@ -247,7 +252,7 @@ export class NodeSteps {
       disk,
       timers,
       starts,
-      asked,
+      asked: requestCount,
       id,
       low,
       high,

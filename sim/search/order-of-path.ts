@@ -61,7 +61,7 @@ export function orderOfPath(
     return crashAtSave === 0 ? step : ({ ...step, crashAtSave } as OrderedStep);
   });
   // A node that no step starts would start by itself before all others, so start it at the end.
-  const waiting = space.late.filter((node) => state.locals[node]?.starts === 0);
+  const waiting = space.lateStarters.filter((node) => state.locals[node]?.starts === 0);
   return [...steps, ...waiting.map((node) => ({ kind: 'start', node: nodes[node]?.name ?? '' }) as const)];
 }
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { SECOND, SearchError, always, defineSystem } from '../index.ts';
 import type { DefinedSystem, SearchProgress, StateView, SystemParts } from '../index.ts';
-import { runInOrder, searchHere } from './testing/search-here.ts';
-import type { Small } from './testing/search-here.ts';
+import { runInOrder, searchInThread } from './testing/search-here.ts';
+import type { TestProcess } from './testing/search-here.ts';
 
 type Property = ReturnType<typeof always>;
 
@@ -16,7 +16,7 @@ interface Counter {
 
 /** Nodes in a ring. Each counts its timer expiries up to a limit, and sends the count to the next node. */
 function counters(most: number, properties = [fine], more: Partial<SystemParts> = {}): DefinedSystem {
-  const counter: Small<Counter, number> = {
+  const counter: TestProcess<Counter, number> = {
     timers: ['tick'],
     start(self, _disk, _incarnation, _now, out) {
       out.setTimer(0, SECOND, SECOND);
@@ -35,10 +35,10 @@ function counters(most: number, properties = [fine], more: Partial<SystemParts> 
 /** A single node that acts on each request. It starts with its saved state, or with `first`. */
 function single<State>(
   first: State,
-  process: Partial<Small<State>>,
+  process: Partial<TestProcess<State>>,
   property: Property = fine,
 ): DefinedSystem {
-  const node: Small<State> = {
+  const node: TestProcess<State> = {
     timers: ['wait'],
     start: (_self, disk) => (disk.kind === 'durable' ? disk.durable : first),
     step: (state) => state,
@@ -55,7 +55,7 @@ const ALL = { timers: 'any', crashes: 0 } as const;
 describe('the result of a search', () => {
   it('counts every state, and reports the greatest depth', () => {
     // Each node has sent 0 to 3 numbers, and the next one has received one of them, or none.
-    expect(searchHere(counters(3), ALL)).toMatchObject({
+    expect(searchInThread(counters(3), ALL)).toMatchObject({
       isComplete: true,
       states: (1 + 2 + 3 + 4) ** 3,
       depth: 12,
@@ -66,47 +66,49 @@ describe('the result of a search', () => {
     const notAll = always<Counter>('not all hear 5', (world) =>
       world.nodes.some((name) => world.state(name)?.heard !== 5),
     );
-    const alone = searchHere(counters(6, [notAll]), ALL);
+    const alone = searchInThread(counters(6, [notAll]), ALL);
     expect(alone.found?.order).toHaveLength(18);
     expect(alone.states).toBeGreaterThan(10_000);
-    expect(searchHere(counters(6, [notAll]), ALL, { sideBySide: true, cacheBytes: 0 })).toEqual(alone);
+    expect(searchInThread(counters(6, [notAll]), ALL, { isParallel: true, cacheBytes: 0 })).toEqual(alone);
   });
 
   it('claims only the completed depth when memory is full, and continues with random walks', () => {
-    const full = searchHere(counters(6), ALL, { bytes: 2 ** 16, strategy: 'both', walks: 300 });
+    const full = searchInThread(counters(6), ALL, { bytes: 2 ** 16, strategy: 'both', walks: 300 });
     expect(full).toMatchObject({ isFull: true, isComplete: false, walks: 300 });
-    const statesTo = (depth: number): number => searchHere(counters(6), ALL, { depth }).states;
+    const statesTo = (depth: number): number => searchInThread(counters(6), ALL, { depth }).states;
     expect(statesTo(full.depth)).toBeLessThanOrEqual(full.states);
     expect(statesTo(full.depth + 1)).toBeGreaterThan(full.states);
   });
 
   it('has no redundant step if a walk found it, but is not reported as the shortest', () => {
     const far = always<Counter>('b never hears 7', (world) => world.state('b')?.heard !== 7);
-    const { found } = searchHere(counters(9, [far]), ALL, { strategy: 'walks' });
+    const { found } = searchInThread(counters(9, [far]), ALL, { strategy: 'walks' });
     expect(found).toMatchObject({ by: 'walk', isShortest: false });
     expect(found?.order.map(({ node }) => node).join('')).toBe('aaaaaaab');
   });
 
   it('names the invariants that were never exercised', () => {
-    expect(searchHere(counters(1, [fine, always('idle', () => null)]), ALL).neverExercised).toEqual(['idle']);
+    expect(searchInThread(counters(1, [fine, always('idle', () => null)]), ALL).neverExercised).toEqual([
+      'idle',
+    ]);
   });
 
   it("respects the bounds of named timers, and the system's state constraint", () => {
-    expect(searchHere(counters(3), { crashes: 0, timers: { tick: 1 } }).states).toBe(1 + 3 * 2);
-    expect(searchHere(counters(3), { crashes: 0, timers: {} }).states).toBe(1);
+    expect(searchInThread(counters(3), { crashes: 0, timers: { tick: 1 } }).states).toBe(1 + 3 * 2);
+    expect(searchInThread(counters(3), { crashes: 0, timers: {} }).states).toBe(1);
     const within = ({ count }: Counter, node: string): boolean => count === 0 || node === 'a';
-    expect(searchHere(counters(3, [fine], { explore: { within } }), ALL).states).toBe(1 + 2 + 3 + 4);
+    expect(searchInThread(counters(3, [fine], { explore: { within } }), ALL).states).toBe(1 + 2 + 3 + 4);
   });
 });
 
 describe('the model checker', () => {
   it('advances time only before a timer fires, by its longest delay', () => {
-    const step: Small<number>['step'] = (since, input, now, out) => {
+    const step: TestProcess<number>['step'] = (since, input, now, out) => {
       if (input.kind === 'request') out.setTimer(0, SECOND, 3 * SECOND);
       return input.kind === 'request' ? now : now - since;
     };
     const waits = (time: number): SearchProgress =>
-      searchHere(
+      searchInThread(
         single(
           0,
           { step },
@@ -118,7 +120,7 @@ describe('the model checker', () => {
   });
 
   it('shows properties the same clocks as processes', () => {
-    const step: Small<number>['step'] = (until, input, now, out) => {
+    const step: TestProcess<number>['step'] = (until, input, now, out) => {
       out.setTimer(0, SECOND, SECOND);
       return input.kind === 'request' ? now + SECOND : until;
     };
@@ -126,18 +128,18 @@ describe('the model checker', () => {
       'it lasts',
       (world) => (world.state('node') ?? Infinity) > world.clock('node'),
     );
-    expect(kindsOf(searchHere(single(Infinity, { step }, lasts)))).toBe('request timer');
+    expect(kindsOf(searchInThread(single(Infinity, { step }, lasts)))).toBe('request timer');
   });
 
   it('terminates with unbounded crashes unless incarnations are used, and gives each start a new incarnation', () => {
-    expect(searchHere(single(0, {}), { crashes: 'any' })).toMatchObject({ isComplete: true, states: 2 });
-    const start: Small<Set<number>>['start'] = (_self, disk, incarnation, _now, out) => {
+    expect(searchInThread(single(0, {}), { crashes: 'any' })).toMatchObject({ isComplete: true, states: 2 });
+    const start: TestProcess<Set<number>>['start'] = (_self, disk, incarnation, _now, out) => {
       const all = new Set([...(disk.kind === 'durable' ? disk.durable : []), incarnation]);
       out.save(all);
       return all;
     };
     const few = always<Set<number>>('few', (world) => world.state('node')?.size !== 3);
-    expect(kindsOf(searchHere(single(new Set<number>(), { start }, few), { crashes: 'any' }))).toBe(
+    expect(kindsOf(searchInThread(single(new Set<number>(), { start }, few), { crashes: 'any' }))).toBe(
       'crash start crash start',
     );
   });
@@ -147,7 +149,7 @@ describe('the model checker', () => {
       return new Set(responses.map(({ response }) => response)).size === responses.length;
     });
     const office = (isSavedFirst: boolean): DefinedSystem => {
-      const step: Small<number>['step'] = (last, input, _now, out) => {
+      const step: TestProcess<number>['step'] = (last, input, _now, out) => {
         if (isSavedFirst) out.save(last + 1);
         if (input.kind === 'request') out.respond(input.id, last + 1);
         out.save(last + 1);
@@ -155,35 +157,35 @@ describe('the model checker', () => {
       };
       return single(0, { step }, distinct);
     };
-    expect(searchHere(office(false)).found?.order).toEqual([
+    expect(searchInThread(office(false)).found?.order).toEqual([
       { kind: 'request', node: 'node', body: 'go', crashAtSave: 1 },
       { kind: 'start', node: 'node' },
       { kind: 'request', node: 'node', body: 'go' },
     ]);
-    expect(searchHere(office(true)).isComplete).toBe(true);
+    expect(searchInThread(office(true)).isComplete).toBe(true);
   });
 
   it('crashes a node while it starts', () => {
-    const start: Small<number[], number, number>['start'] = (self, disk, _incarnation, _now, out) => {
+    const start: TestProcess<number[], number, number>['start'] = (self, disk, _incarnation, _now, out) => {
       const nonce = disk.kind === 'durable' ? disk.durable + 1 : 1;
       out.send(self, nonce);
       out.save(nonce);
       return [];
     };
-    const step: Small<number[], number, number>['step'] = (heard, input) =>
+    const step: TestProcess<number[], number, number>['step'] = (heard, input) =>
       input.kind === 'receive' ? [...heard, input.message] : heard;
     const fresh = always<number[]>(
       'no nonce is used twice',
       (world) => world.state('node')?.join() !== '1,1',
     );
     const system = defineSystem({ nodes: { node: { timers: [], start, step } }, properties: [fresh] });
-    expect(searchHere(system, { duplicates: 0 }).found?.order).toMatchObject([
+    expect(searchInThread(system, { duplicates: 0 }).found?.order).toMatchObject([
       { kind: 'start', crashAtSave: 1 },
       { kind: 'start' },
       { kind: 'deliver' },
       { kind: 'deliver' },
     ]);
-    expect(searchHere(system, { duplicates: 0, crashes: 0 }).isComplete).toBe(true);
+    expect(searchInThread(system, { duplicates: 0, crashes: 0 }).isComplete).toBe(true);
   });
 
   it("distinguishes states by an invariant's history variable", () => {
@@ -193,21 +195,21 @@ describe('the model checker', () => {
       holds: (world, most) => (world.state('node') ?? most) === most,
     });
     const counter = (saves: boolean): DefinedSystem => {
-      const step: Small<number>['step'] = (count, _input, _now, out) => {
+      const step: TestProcess<number>['step'] = (count, _input, _now, out) => {
         if (saves) out.save(count + 1);
         return count + 1;
       };
       return single(0, { step }, neverFalls);
     };
     // After the restart, the node is in its first state again.
-    expect(kindsOf(searchHere(counter(false), { requests: 'any', crashes: 'any' }))).toBe(
+    expect(kindsOf(searchInThread(counter(false), { requests: 'any', crashes: 'any' }))).toBe(
       'request crash start',
     );
-    expect(searchHere(counter(true)).isComplete).toBe(true);
+    expect(searchInThread(counter(true)).isComplete).toBe(true);
   });
 
   it('distinguishes objects by the order of their keys', () => {
-    const step: Small<object>['step'] = (state, input) =>
+    const step: TestProcess<object>['step'] = (state, input) =>
       input.kind === 'request' ? { ...state, [String(input.body)]: true } : state;
     const notLast = always<object>(
       'b is not before a',
@@ -215,7 +217,7 @@ describe('the model checker', () => {
     );
     const node = { timers: [], start: () => ({}), step };
     const system = defineSystem({ nodes: { node }, requests: { node: ['a', 'b'] }, properties: [notLast] });
-    expect(kindsOf(searchHere(system))).toBe('request request');
+    expect(kindsOf(searchInThread(system))).toBe('request request');
   });
 
   it('finds an error that a process throws', () => {
@@ -224,15 +226,15 @@ describe('the model checker', () => {
       return count + 1;
     };
     const system = single(0, { step });
-    const { violation } = runInOrder(system, searchHere(system).found?.order ?? []);
+    const { violation } = runInOrder(system, searchInThread(system).found?.order ?? []);
     expect(violation).toMatchObject({ property: 'no-crash', message: 'the second' });
   });
 
   it('rejects a mutation, a state that cannot be compared, and a state that comes from outside the process', () => {
-    expect(() => searchHere(single([0], { step: (list) => list.fill(1) }))).toThrow(
+    expect(() => searchInThread(single([0], { step: (list) => list.fill(1) }))).toThrow(
       'changes a value in place',
     );
-    expect(() => searchHere(single(new WeakMap(), {}))).toThrow(SearchError);
+    expect(() => searchInThread(single(new WeakMap(), {}))).toThrow(SearchError);
     class Hidden {
       readonly shown = 0;
       readonly #count = 0;
@@ -240,19 +242,19 @@ describe('the model checker', () => {
         return this.#count;
       }
     }
-    expect(() => searchHere(single(new Hidden(), {}))).toThrow('contains a Hidden');
+    expect(() => searchInThread(single(new Hidden(), {}))).toThrow('contains a Hidden');
     const closure = single(() => 0, { step: (last) => () => last() + 1 });
-    expect(() => searchHere(closure)).toThrow('contains a closure');
+    expect(() => searchInThread(closure)).toThrow('contains a closure');
     let calls = 0;
     const impure = single(0, { step: () => (calls += 1) });
-    expect(() => searchHere(impure, {}, { cacheBytes: 0 })).toThrow(
+    expect(() => searchInThread(impure, {}, { cacheBytes: 0 })).toThrow(
       'the same steps led to a different state',
     );
   });
 });
 
 describe('the fault model', () => {
-  const node: Small<string> = {
+  const node: TestProcess<string> = {
     timers: [],
     start(_self, disk, _incarnation, _now, out) {
       out.save('');
@@ -271,7 +273,7 @@ describe('the fault model', () => {
       holds: (world, haveStarted) => !haveStarted || old(world) <= most,
     });
     const system = defineSystem({ nodes: { a: node, b: node, c: node }, properties: [few], ...more });
-    return searchHere(system, { crashes: 3 }).found?.order.length;
+    return searchInThread(system, { crashes: 3 }).found?.order.length;
   }
 
   it('limits the nodes that are down, including those that are recovering', () => {
@@ -293,7 +295,7 @@ describe('the fault model', () => {
 });
 
 it('disables symmetry reduction for nodes that only a property distinguishes', () => {
-  const flag: Small<boolean> = { timers: [], start: () => false, step: () => true };
+  const flag: TestProcess<boolean> = { timers: [], start: () => false, step: () => true };
   const notAlone = always(
     'c is never set alone',
     (world) => world.nodes.filter((name) => world.state(name)).join() !== 'c',
@@ -303,5 +305,5 @@ it('disables symmetry reduction for nodes that only a property distinguishes', (
     requests: { a: [1], b: [1], c: [1] },
     properties: [notAlone],
   });
-  expect(searchHere(system)).toMatchObject({ alike: [['a', 'b']], found: { order: [{ node: 'c' }] } });
+  expect(searchInThread(system)).toMatchObject({ alike: [['a', 'b']], found: { order: [{ node: 'c' }] } });
 });

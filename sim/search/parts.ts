@@ -20,7 +20,7 @@ export interface NodeCondition {
   /** The number of the node's starts. It stops at 1 unless the system uses incarnations. */
   readonly starts: number;
   /** The number of the node's external requests. It stays 0 unless the system uses request ids. */
-  readonly asked: number;
+  readonly requestCount: number;
 }
 
 /** The delay of a timer that is not set. */

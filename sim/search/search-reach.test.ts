@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { SECOND, always, defineSystem } from '../index.ts';
 import type { DefinedSystem, SearchBounds, SystemParts } from '../index.ts';
-import { searchHere } from './testing/search-here.ts';
-import type { Small } from './testing/search-here.ts';
+import { searchInThread } from './testing/search-here.ts';
+import type { TestProcess } from './testing/search-here.ts';
 
 interface Peer {
   readonly self: number;
@@ -12,7 +12,7 @@ interface Peer {
 
 /** Each of two nodes pings the other once, when its timer fires. The timer `spare` is never set. */
 function pings(more: Partial<SystemParts> = {}): DefinedSystem {
-  const peer: Small<Peer, { readonly kind: 'ping' }> = {
+  const peer: TestProcess<Peer, { readonly kind: 'ping' }> = {
     timers: ['send', 'spare'],
     start(self, _disk, _incarnation, _now, out) {
       out.setTimer(0, SECOND, SECOND);
@@ -44,19 +44,19 @@ describe('the bounds that a search has reached', () => {
     [{}, { ...NO_CRASHES, explore: { within: (state: Peer) => state.pings < 2 } }, ['within']],
     [{}, { ...NO_CRASHES, explore: { within: (state: Peer) => state.pings < 3 } }, []],
   ])('with the bounds %j for %j are %j', (bounds, parts, expected) => {
-    const { isComplete, reached } = searchHere(pings(parts), bounds);
+    const { isComplete, reached } = searchInThread(pings(parts), bounds);
     expect([isComplete, reached.bounds]).toEqual([true, expected]);
   });
 });
 
 describe('the coverage of a search', () => {
   it('lists the single-word fields of states if the system has no labels', () => {
-    expect(searchHere(pings(NO_CRASHES), { timers: 0 }).reached).toMatchObject({
+    expect(searchInThread(pings(NO_CRASHES), { timers: 0 }).reached).toMatchObject({
       labels: ['phase: waiting'],
       messages: [],
       timers: [],
     });
-    expect(searchHere(pings(NO_CRASHES), { timers: 1 }).reached).toMatchObject({
+    expect(searchInThread(pings(NO_CRASHES), { timers: 1 }).reached).toMatchObject({
       labels: ['phase: sent', 'phase: waiting'],
       messages: ['ping'],
       timers: ['send'],
@@ -68,13 +68,13 @@ describe('the coverage of a search', () => {
       if (count === 0) throw new Error('no label');
       return `${count} pings`;
     };
-    expect(searchHere(pings({ words: { label } })).reached.labels).toEqual(['N pings']);
+    expect(searchInThread(pings({ words: { label } })).reached.labels).toEqual(['N pings']);
   });
 
   it('does not depend on reductions, threads or the cache', () => {
     const system = pings({ words: { label: ({ self, phase }: Peer) => `${'ab'[self]} ${phase}` } });
-    const plain = searchHere(system, { timers: 1 }, { reduces: false }).reached;
+    const plain = searchInThread(system, { timers: 1 }, { reduces: false }).reached;
     expect(plain.labels).toEqual(['a sent', 'a waiting', 'b sent', 'b waiting']);
-    expect(searchHere(system, { timers: 1 }, { sideBySide: true, cacheBytes: 0 }).reached).toEqual(plain);
+    expect(searchInThread(system, { timers: 1 }, { isParallel: true, cacheBytes: 0 }).reached).toEqual(plain);
   });
 });

@@ -120,7 +120,7 @@ export class SearchWorker {
     let moves = 0;
     for (let number = from; number < to; number += 1) {
       const walk = new Walk(space, random);
-      const isViolated = walk.go();
+      const isViolated = walk.run();
       moves += walk.moves.length;
       if (!isViolated) continue;
       const path = shorterWalk(space, walk.moves).map(({ code }) => code);

@@ -17,69 +17,88 @@ import { Symmetry } from './symmetry.ts';
 /** A state of the whole system. */
 export interface SystemState {
   readonly locals: readonly LocalState[];
-  /** The messages that can arrive, in the order of their digests. */
+  /** The messages that can be delivered, sorted by digest. */
   readonly network: readonly Stimulus[];
-  /** How much of each bound is used. */
+  /** The used amount of each bound. */
   readonly used: readonly number[];
   readonly moment: ClockReading;
   readonly memory: InvariantMemory;
-  /** The sum of the digests of all this, for each permutation of the nodes: low and high in turn. */
+  /**
+   * For each permutation of the nodes, the sum of the digests of all components, as alternating low and high
+   * words.
+   */
   readonly sums: readonly number[];
 }
 
-/** A step from one state to another. */
+/** A transition from one system state to another. */
 export interface Move {
-  /** Names it among the moves of its state, the same in every thread. */
+  /** Identifies the move among those of its state. It is the same in every thread. */
   readonly code: number;
   readonly stimulus: Stimulus;
   readonly outcome: StepOutcome;
-  /** The bound that it counts for besides that of crashes, or {@link FREE}. */
+  /** The bound that the move consumes, apart from that of crashes, or {@link UNBOUNDED}. */
   readonly bound: number;
 }
 
-/** Positions in {@link SystemState.used}; those of timers follow. */
+/** Indexes into {@link SystemState.used}. The bounds of timers start at `TIMERS`. */
 const [REQUESTS, CRASHES, DUPLICATES, TIMERS] = [0, 1, 2, 3];
-const FREE = -1;
+const UNBOUNDED = -1;
 
-/** A move's code is its slot, then the variant of its outcome, then one bit for a message that stays in the network. */
+/**
+ * From high to low bits, a move's code holds its slot, the index of its outcome, and a flag for a message
+ * that stays in the network.
+ */
 const SLOT_SHIFT = 8;
 
-/** A timer, a request, a crash or a start, and the bound that it counts for. */
-interface Outside {
+/** An event other than a delivery (a timer, request, crash or start), and the bound that it consumes. */
+interface ExternalEvent {
   readonly stimulus: Stimulus;
   readonly bound: number;
 }
 
-/** The states of a system within bounds, and the moves between them. */
+/**
+ * The state graph of a system within the given bounds: it computes the moves, successors and fingerprints of
+ * states.
+ */
 export class StateSpace {
   readonly checks: InvariantChecks;
   readonly symmetry: Symmetry;
   readonly reach: SearchReach;
-  /** The first slots of every state, where moves come from. Its messages have the others. */
-  readonly outside: readonly Outside[];
-  /** The state when all nodes have started, and the steps that led to it. */
+  /**
+   * The external events, which occupy the first move slots of every state. The state's messages occupy the
+   * remaining slots.
+   */
+  readonly externalEvents: readonly ExternalEvent[];
+  /** The initial state, in which all nodes have started. `starts` holds the steps that led to it. */
   readonly first: SystemState;
   readonly starts: readonly StepOutcome[];
   readonly isFirstViolated: boolean;
-  /** The nodes whose first start is a step, because a crash can cut it short. Nothing else happens before they have started. */
-  readonly late: NodeIndex[] = [];
-  /** Whether a message that has arrived can always arrive again: then the network is a set, which only grows. */
+  /**
+   * The nodes whose first start is an explicit step, because a crash can interrupt it. Nothing else happens
+   * until they have started.
+   */
+  readonly lateStarters: NodeIndex[] = [];
+  /** Whether any delivered message can be delivered again. The network is then a set that only grows. */
   readonly keepsMessages: boolean;
-  /** The fingerprint that {@link StateSpace.fingerprint} has computed last. */
+  /** The fingerprint that {@link StateSpace.fingerprint} computed last. */
   low = 0;
   high = 0;
   private readonly subject: SearchSubject;
   private readonly steps: NodeSteps;
   private readonly limits: readonly number[];
-  /** The name of each bound; null once it has ruled out a step, which makes later checks cheap. */
+  /** The name of each bound, or null once it has ruled out a step, which makes later checks cheap. */
   private readonly unreached: (BoundName | null)[];
-  /** What one use of each bound adds to a fingerprint. */
-  private readonly prices: readonly Digest[];
+  /** The digest that one use of each bound adds to a fingerprint. */
+  private readonly boundDigests: readonly Digest[];
   private readonly sums: number[];
   private marked: SystemState | null = null;
   private mark = 0;
 
-  /** @throws {WrongAssumption} here, and in every method that takes steps */
+  /**
+   * Builds the initial state.
+   *
+   * @throws {WrongAssumptionError} like every method that executes steps
+   */
   constructor(subject: SearchSubject, bounds: Required<SearchBounds>, assumptions: Assumptions) {
     const [digests, needs] = [new DigestCache(), new NeedWatch(assumptions)];
     const { timers } = bounds;
@@ -93,13 +112,13 @@ export class StateSpace {
     const timerBounds = named?.map((name) => `timers.${name}` as const) ?? ['timers' as const];
     this.unreached = ['requests', 'crashes', 'duplicates', ...timerBounds];
     this.reach = new SearchReach(subject, bounds);
-    this.prices = this.limits.map((limit, at) =>
+    this.boundDigests = this.limits.map((limit, at) =>
       limit === Infinity ? { low: 0, high: 0 } : combineDigests(-2, at),
     );
     this.keepsMessages = bounds.duplicates === 'any';
     this.sums = this.symmetry.permutations.flatMap(() => [0, 0]);
     const { steps } = this;
-    this.outside = subject.nodes.flatMap(({ process, requests }, node) => [
+    this.externalEvents = subject.nodes.flatMap(({ process, requests }, node) => [
       ...process.timers.flatMap((name, timer) => {
         const position = named?.indexOf(name) ?? 0;
         return position < 0
@@ -110,46 +129,47 @@ export class StateSpace {
         stimulus: steps.externalStimulus('request', node, at),
         bound: REQUESTS,
       })),
-      { stimulus: steps.externalStimulus('crash', node), bound: FREE },
-      { stimulus: steps.externalStimulus('start', node), bound: FREE },
+      { stimulus: steps.externalStimulus('crash', node), bound: UNBOUNDED },
+      { stimulus: steps.externalStimulus('start', node), bound: UNBOUNDED },
     ]);
-    ({ state: this.first, starts: this.starts, isViolated: this.isFirstViolated } = this.started());
+    ({ state: this.first, starts: this.starts, isViolated: this.isFirstViolated } = this.buildInitialState());
   }
 
-  /** Roughly the memory that it takes, in bytes. */
+  /** The approximate size of the caches, in bytes. */
   get bytes(): number {
     return this.steps.bytes + this.checks.bytes;
   }
 
-  /** All moves of a state, but for those that change nothing. */
+  /** Returns all moves of a state, except for those that change nothing. */
   moves(state: SystemState): readonly Move[] {
     const moves: Move[] = [];
-    for (let slot = 0; slot < this.outside.length; slot += 1) this.addOutside(state, slot, moves);
+    for (let slot = 0; slot < this.externalEvents.length; slot += 1)
+      this.addExternalMoves(state, slot, moves);
     for (let at = 0; at < state.network.length; at += 1) this.addDeliveries(state, at, moves);
     return moves;
   }
 
-  /** Those of one slot. */
+  /** Returns a state's moves for one slot: an external event, or a message in the network. */
   movesAt(state: SystemState, slot: number): readonly Move[] {
     const moves: Move[] = [];
-    if (slot < this.outside.length) this.addOutside(state, slot, moves);
-    else this.addDeliveries(state, slot - this.outside.length, moves);
+    if (slot < this.externalEvents.length) this.addExternalMoves(state, slot, moves);
+    else this.addDeliveries(state, slot - this.externalEvents.length, moves);
     return moves;
   }
 
-  /** Those in which this happens. */
+  /** Returns a state's moves for the given stimulus. */
   movesOf(state: SystemState, stimulus: Stimulus): readonly Move[] {
-    const { outside } = this;
+    const { externalEvents } = this;
     if (stimulus.kind !== 'deliver')
       return this.movesAt(
         state,
-        outside.findIndex((each) => each.stimulus === stimulus),
+        externalEvents.findIndex((each) => each.stimulus === stimulus),
       );
     const at = state.network.indexOf(stimulus);
-    return at < 0 ? [] : this.movesAt(state, outside.length + at);
+    return at < 0 ? [] : this.movesAt(state, externalEvents.length + at);
   }
 
-  /** The move of a state that has this code. */
+  /** Returns the state's move with the given code, if there is one. */
   move(state: SystemState, code: number): Move | undefined {
     for (const move of this.movesAt(state, code >>> SLOT_SHIFT)) if (move.code === code) return move;
     return undefined;
@@ -158,22 +178,30 @@ export class StateSpace {
   /** Whether the state after a move violates an invariant, or a process has thrown an error. */
   isViolated(state: SystemState, { outcome }: Move): boolean {
     if (outcome.hasThrown) return true;
-    if (!this.isSeen(state, outcome)) return false;
-    return this.checks.verdict(state.locals, outcome.local, this.informed(state, outcome), outcome.moment)
-      .isViolated;
+    if (!this.isVisible(state, outcome)) return false;
+    return this.checks.verdict(
+      state.locals,
+      outcome.local,
+      this.memoryWithExchanges(state, outcome),
+      outcome.moment,
+    ).isViolated;
   }
 
-  /** Sets `low` and `high` to a fingerprint of the state after a move, or of the state itself. Mirror images have the same. */
+  /**
+   * Sets `low` and `high` to the fingerprint of the state after a move, or of the state itself if `move` is
+   * null. Symmetric states have the same fingerprint.
+   */
   fingerprint(state: SystemState, move: Move | null): void {
     const sums =
       move === null ? state.sums : this.sumsAfter(state, move, this.memoryAfter(state, move.outcome));
-    let least = 0;
+    // The smallest sum over all permutations is the canonical fingerprint.
+    let min = 0;
     for (let at = 2; at < sums.length; at += 2) {
-      const above = (sums[at + 1] ?? 0) - (sums[least + 1] ?? 0);
-      if (above < 0 || (above === 0 && (sums[at] ?? 0) < (sums[least] ?? 0))) least = at;
+      const above = (sums[at + 1] ?? 0) - (sums[min + 1] ?? 0);
+      if (above < 0 || (above === 0 && (sums[at] ?? 0) < (sums[min] ?? 0))) min = at;
     }
-    this.low = sums[least] ?? 0;
-    this.high = sums[least + 1] ?? 0;
+    this.low = sums[min] ?? 0;
+    this.high = sums[min + 1] ?? 0;
   }
 
   after(state: SystemState, move: Move): SystemState {
@@ -187,17 +215,17 @@ export class StateSpace {
       while (at < network.length && comesFirst(network[at] ?? message, message)) at += 1;
       if (!this.keepsMessages || network[at] !== message) network = network.toSpliced(at, 0, message);
     }
-    if (bound !== FREE) used = used.with(bound, (used[bound] ?? 0) + 1);
+    if (bound !== UNBOUNDED) used = used.with(bound, (used[bound] ?? 0) + 1);
     if (crashes(move)) used = used.with(CRASHES, (used[CRASHES] ?? 0) + 1);
     const locals = state.locals.with(stimulus.node, outcome.local);
     return { locals, network, used, moment: outcome.moment, memory, sums };
   }
 
-  private addOutside(state: SystemState, slot: number, moves: Move[]): void {
-    const { stimulus, bound } = this.outside[slot] as Outside;
-    const isUsedUp = bound !== FREE && !this.isLeft(state, bound);
+  private addExternalMoves(state: SystemState, slot: number, moves: Move[]): void {
+    const { stimulus, bound } = this.externalEvents[slot] as ExternalEvent;
+    const isUsedUp = bound !== UNBOUNDED && !this.hasBudget(state, bound);
     if (isUsedUp && this.unreached[bound] === null) return;
-    if (this.isStarting(state) && (stimulus.kind !== 'start' || !this.isToStart(state, stimulus.node)))
+    if (this.isStarting(state) && (stimulus.kind !== 'start' || !this.awaitsFirstStart(state, stimulus.node)))
       return;
     const local = state.locals[stimulus.node] as LocalState;
     if ((local.state === undefined) !== (stimulus.kind === 'start')) return;
@@ -212,13 +240,13 @@ export class StateSpace {
     const message = network[at];
     if (message === undefined || state.locals[message.node]?.state === undefined) return;
     if (this.isStarting(state)) return;
-    const code = (this.outside.length + at) << SLOT_SHIFT;
-    // Of equal messages, the first stands for all.
+    const code = (this.externalEvents.length + at) << SLOT_SHIFT;
+    // Of several equal messages, only the first needs to be delivered.
     if (!this.keepsMessages && at > 0 && network[at - 1] === message) return;
     const before = moves.length;
-    this.addOutcomes(state, message, code, FREE, moves);
+    this.addOutcomes(state, message, code, UNBOUNDED, moves);
     if (this.keepsMessages || moves.length === before) return;
-    if (this.isLeft(state, DUPLICATES)) this.addOutcomes(state, message, code | 1, DUPLICATES, moves);
+    if (this.hasBudget(state, DUPLICATES)) this.addOutcomes(state, message, code | 1, DUPLICATES, moves);
     else this.markReached(DUPLICATES);
   }
 
@@ -247,18 +275,23 @@ export class StateSpace {
   }
 
   private isStarting(state: SystemState): boolean {
-    return this.late.length > 0 && this.late.some((node) => this.isToStart(state, node));
+    return (
+      this.lateStarters.length > 0 && this.lateStarters.some((node) => this.awaitsFirstStart(state, node))
+    );
   }
 
-  private isToStart({ locals }: SystemState, node: NodeIndex): boolean {
-    return locals[node]?.starts === 0 && this.late.includes(node);
+  private awaitsFirstStart({ locals }: SystemState, node: NodeIndex): boolean {
+    return locals[node]?.starts === 0 && this.lateStarters.includes(node);
   }
 
-  private isLeft({ used }: SystemState, bound: number): boolean {
+  private hasBudget({ used }: SystemState, bound: number): boolean {
     return (used[bound] ?? 0) < (this.limits[bound] ?? 0);
   }
 
-  /** The sums of the state after a move, without that state. They are valid until the next call. */
+  /**
+   * Computes the `sums` of the successor state incrementally, without building it. The result is valid until
+   * the next call.
+   */
   private sumsAfter(state: SystemState, move: Move, memory: InvariantMemory): readonly number[] {
     const { sums } = this;
     const { stimulus, outcome, bound } = move;
@@ -270,8 +303,8 @@ export class StateSpace {
       addToAll(sums, moment, 1);
       addToAll(sums, state.moment, -1);
     }
-    if (bound !== FREE) addToAll(sums, this.prices[bound] as Digest, 1);
-    if (crashes(move)) addToAll(sums, this.prices[CRASHES] as Digest, 1);
+    if (bound !== UNBOUNDED) addToAll(sums, this.boundDigests[bound] as Digest, 1);
+    if (crashes(move)) addToAll(sums, this.boundDigests[CRASHES] as Digest, 1);
     if (memory !== state.memory) {
       add(sums, memory.digests, 1);
       add(sums, state.memory.digests, -1);
@@ -280,7 +313,7 @@ export class StateSpace {
     for (let at = 0; at < sent.length; at += 1) {
       const message = sent[at];
       if (message === undefined) break;
-      if (!this.keepsMessages || (!this.holds(state, message) && sent.indexOf(message) === at))
+      if (!this.keepsMessages || (!this.isInNetwork(state, message) && sent.indexOf(message) === at))
         add(sums, message.digests, 1);
     }
     return sums;
@@ -291,31 +324,42 @@ export class StateSpace {
   }
 
   private memoryAfter(state: SystemState, outcome: StepOutcome): InvariantMemory {
-    if (!this.checks.remembers || !this.isSeen(state, outcome)) return state.memory;
-    return this.checks.verdict(state.locals, outcome.local, this.informed(state, outcome), outcome.moment)
-      .memory;
+    if (!this.checks.remembers || !this.isVisible(state, outcome)) return state.memory;
+    return this.checks.verdict(
+      state.locals,
+      outcome.local,
+      this.memoryWithExchanges(state, outcome),
+      outcome.moment,
+    ).memory;
   }
 
-  private informed({ memory }: SystemState, { exchanges }: StepOutcome): InvariantMemory {
+  private memoryWithExchanges({ memory }: SystemState, { exchanges }: StepOutcome): InvariantMemory {
     return exchanges.length === 0 ? memory : this.checks.withExchanges(memory, exchanges);
   }
 
-  /** Whether properties see any difference after a step. */
-  private isSeen(state: SystemState, { local, moment, exchanges }: StepOutcome): boolean {
+  /** Whether a step changes anything that invariants can see. */
+  private isVisible(state: SystemState, { local, moment, exchanges }: StepOutcome): boolean {
     const before = state.locals[local.node]?.seen;
     if (before?.low !== local.seen.low || before.high !== local.seen.high) return true;
     return exchanges.length > 0 || (this.checks.readsTime && moment !== state.moment);
   }
 
-  /** Whether a step that leaves its node as it is only uses up a bound or a message. All that can follow can do so without it. */
+  /**
+   * Whether a step that leaves its node unchanged does nothing but consume a bound or a message. Such a step
+   * enables nothing, so it is skipped.
+   */
   private isIdle(state: SystemState, outcome: StepOutcome): boolean {
     if (outcome.moment !== state.moment || outcome.hasThrown || outcome.exchanges.length > 0) return false;
-    for (const message of outcome.sent) if (!this.keepsMessages || !this.holds(state, message)) return false;
+    for (const message of outcome.sent)
+      if (!this.keepsMessages || !this.isInNetwork(state, message)) return false;
     return true;
   }
 
-  /** Whether a message is in the network. Questions come state by state, so its messages are marked once. */
-  private holds(state: SystemState, message: Stimulus): boolean {
+  /**
+   * Whether a message is in a state's network. Consecutive calls usually concern the same state, so its
+   * messages are stamped once.
+   */
+  private isInNetwork(state: SystemState, message: Stimulus): boolean {
     if (this.marked !== state) {
       this.marked = state;
       this.mark += 1;
@@ -325,7 +369,7 @@ export class StateSpace {
   }
 
   private mayCrash(state: SystemState, node: NodeIndex): boolean {
-    if (this.isLeft(state, CRASHES)) return this.faultModelAllowsCrash(state, node);
+    if (this.hasBudget(state, CRASHES)) return this.faultModelAllowsCrash(state, node);
     if (this.unreached[CRASHES] !== null && this.faultModelAllowsCrash(state, node))
       this.markReached(CRASHES);
     return false;
@@ -335,16 +379,16 @@ export class StateSpace {
     const { nodes, faultModel } = this.subject;
     const own = nodes[node];
     if (own?.mayCrash !== true) return false;
-    const most =
+    const max =
       own.group === 'member' ? faultModel.down : own.group === 'client' ? faultModel.clientsDown : undefined;
-    if (most === undefined) return true;
+    if (max === undefined) return true;
     const others = state.locals.filter(
       (each) => each.isFailed && each.node !== node && nodes[each.node]?.group === own.group,
     );
-    return others.length < most;
+    return others.length < max;
   }
 
-  private started(): { state: SystemState; starts: readonly StepOutcome[]; isViolated: boolean } {
+  private buildInitialState(): { state: SystemState; starts: readonly StepOutcome[]; isViolated: boolean } {
     const { steps, symmetry } = this;
     const locals = this.subject.nodes.map((_, node) => steps.fresh(node));
     const memory = this.checks.firstMemory;
@@ -356,14 +400,14 @@ export class StateSpace {
     for (const local of locals) {
       const stimulus = steps.externalStimulus('start', local.node);
       if (this.subject.nodes[local.node]?.autostart !== true) continue;
-      const [outcome, cutShort] = steps.outcomes(local, stimulus, state.moment);
+      const [outcome, interrupted] = steps.outcomes(local, stimulus, state.moment);
       if (outcome?.local.isWithin === false)
         throw new SearchError(
           `explore.within is false for the first state of ${this.subject.nodes[local.node]?.name}`,
         );
-      if (cutShort !== undefined && this.mayCrash(state, local.node)) this.late.push(local.node);
-      if (outcome === undefined || this.late.includes(local.node)) continue;
-      const move = { code: 0, stimulus, outcome, bound: FREE };
+      if (interrupted !== undefined && this.mayCrash(state, local.node)) this.lateStarters.push(local.node);
+      if (outcome === undefined || this.lateStarters.includes(local.node)) continue;
+      const move = { code: 0, stimulus, outcome, bound: UNBOUNDED };
       if (this.isViolated(state, move)) return { state, starts, isViolated: true };
       starts.push(outcome);
       this.reach.add(stimulus, outcome);
@@ -387,7 +431,7 @@ function add(sums: number[], digests: readonly number[], sign: 1 | -1): void {
     sums[at] = ((sums[at] ?? 0) + Math.imul(sign, digests[at] ?? 0)) | 0;
 }
 
-/** For what no permutation changes. */
+/** Adds a digest that is invariant under permutation to the sums of all permutations. */
 function addToAll(sums: number[], { low, high }: Digest, sign: 1 | -1): void {
   for (let at = 0; at < sums.length; at += 1)
     sums[at] = ((sums[at] ?? 0) + Math.imul(sign, at & 1 ? high : low)) | 0;

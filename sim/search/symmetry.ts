@@ -3,28 +3,36 @@ import type { Assumptions } from './assumptions.ts';
 import type { Digest } from './digest.ts';
 import type { SearchedNode } from './search-subject.ts';
 
-/** A part of a state, with what it becomes when nodes change places. */
+/** A component of a state, with its images under the permutations of interchangeable nodes. */
 export interface Mirrored<P> extends Digest {
-  /** By permutation; the first is the part itself. Empty until {@link Symmetry.relate} has seen it. */
+  /**
+   * The image under each permutation; the first is the component itself. Empty until {@link Symmetry.relate}
+   * has recorded them.
+   */
   images: readonly P[];
-  /** The digests of the images, low and high in turn. */
+  /** The digests of the images, as alternating low and high words. */
   digests: readonly number[];
 }
 
-/** Every step is taken, and every state is judged, once for each permutation. */
+/** The maximum number of permutations. Every step is executed, and every state is checked, once for each. */
 const MAX_PERMUTATIONS = 48;
 
 /**
- * The permutations of nodes that leave a system as it is. Nothing tells where a state names nodes, so the image of a state is
- * never computed from it: it is what the other node comes to by the mirrored steps. If one state gets two images in this way, or
- * mirrored steps do different things, the nodes are not alike.
+ * The permutations of nodes under which a system is symmetric.
+ *
+ * The search does not know where a state refers to nodes, so it never computes an image by renaming. Instead,
+ * the image is the state that the other node reaches by the permuted steps. If one state gets two different
+ * images in this way, or permuted steps have different effects, the nodes are not interchangeable.
  */
 export class Symmetry {
-  /** The sets of nodes that are taken to be alike, each of at least two. */
+  /** The sets of nodes that are assumed to be interchangeable. Each has at least two nodes. */
   readonly classes: readonly (readonly number[])[];
-  /** Where each node goes. Those that move fewer nodes come first, and so the identity does. */
+  /**
+   * The permutations, each mapping a node's index to its new index. Those that move fewer nodes come first,
+   * starting with the identity.
+   */
   readonly permutations: readonly (readonly number[])[];
-  /** `products[g][h]`: the permutation that does first `g`, then `h`. */
+  /** `products[g][h]` is the index of the permutation that applies first `g` and then `h`. */
   private readonly products: readonly (readonly number[])[];
   private readonly assumptions: Assumptions;
 
@@ -34,7 +42,7 @@ export class Symmetry {
     let all: readonly (readonly number[])[] = [[...nodes.keys()]];
     for (const members of this.classes)
       all = all.flatMap((each) =>
-        ordersOf(members).map((order) => each.map((to, node) => order[members.indexOf(node)] ?? to)),
+        permutationsOf(members).map((order) => each.map((to, node) => order[members.indexOf(node)] ?? to)),
       );
     const moved = (each: readonly number[]): number => each.filter((to, node) => to !== node).length;
     const permutations = all.toSorted((a, b) => moved(a) - moved(b));
@@ -45,12 +53,12 @@ export class Symmetry {
     );
   }
 
-  /** Where a permutation takes a node. */
-  place(permutation: number, node: number): number {
+  /** Returns the image of a node under a permutation. */
+  imageOf(permutation: number, node: number): number {
     return this.permutations[permutation]?.[node] ?? node;
   }
 
-  /** Takes note of a new part. Without symmetry, it is its only image. */
+  /** Registers a new component. Without symmetry, the component is its own only image. */
   introduce<P extends Mirrored<P>>(part: P): P {
     if (this.classes.length > 0) return part;
     part.images = [part];
@@ -59,9 +67,9 @@ export class Symmetry {
   }
 
   /**
-   * Records that these are the images of the first one.
+   * Records that the given components are the images of the first one.
    *
-   * @throws {WrongAssumptionError} if it is known to have others
+   * @throws {WrongAssumptionError} if it already has different images
    */
   relate<P extends Mirrored<P>>(images: readonly P[]): void {
     const isKnown = (images[0]?.images.length ?? 0) > 0;
@@ -76,7 +84,11 @@ export class Symmetry {
     }
   }
 
-  /** @throws {WrongAssumptionError} for the first permutation whose result does not fit */
+  /**
+   * Asserts that the result for every permutation fits.
+   *
+   * @throws {WrongAssumptionError} for the first permutation whose result does not
+   */
   expectSame<R>(results: readonly R[], fits: (result: R, permutation: number) => boolean): void {
     const wrong = this.permutations[results.findIndex((result, at) => !fits(result, at))];
     if (wrong === undefined) return;
@@ -95,16 +107,16 @@ function classesOf(
   nodes: readonly SearchedNode[],
   { unlike, needs }: Assumptions,
 ): readonly (readonly number[])[] {
-  // The history of requests is not mirrored.
+  // The history of requests is not permuted, so it rules out symmetry reduction.
   if (unlike === null || needs.includes('responses')) return [];
-  const forms = nodes.map(({ group, autostart, mayCrash, requests, process }) =>
+  const signatures = nodes.map(({ group, autostart, mayCrash, requests, process }) =>
     JSON.stringify([group, autostart, mayCrash, requests.length, process.timers]),
   );
   const classes: number[][] = [];
   let permutations = 1;
   for (const node of nodes.keys()) {
     const isLike = (other: number): boolean =>
-      forms[other] === forms[node] && !unlike.some(([a, b]) => a === other && b === node);
+      signatures[other] === signatures[node] && !unlike.some(([a, b]) => a === other && b === node);
     const own = classes.find(
       (each) => each.every(isLike) && permutations * (each.length + 1) <= MAX_PERMUTATIONS,
     );
@@ -114,7 +126,7 @@ function classesOf(
   return classes.filter((each) => each.length > 1);
 }
 
-function ordersOf(items: readonly number[]): readonly (readonly number[])[] {
+function permutationsOf(items: readonly number[]): readonly (readonly number[])[] {
   if (items.length <= 1) return [items];
-  return items.flatMap((first, at) => ordersOf(items.toSpliced(at, 1)).map((rest) => [first, ...rest]));
+  return items.flatMap((first, at) => permutationsOf(items.toSpliced(at, 1)).map((rest) => [first, ...rest]));
 }

@@ -4,33 +4,36 @@ import type { Move, StateSpace, SystemState } from './state-space.ts';
 
 const MAX_WALK_STEPS = 200;
 
-/** So many draws in a row without a move end a walk. */
+/** A walk ends after this many consecutive draws that yield no move. */
 const MAX_MISSES = 30;
 
-/** The chances of one walk. They differ much from walk to walk, for each bug needs another mixture. */
-interface Habits {
-  /** Of something from outside, while there are messages that have not arrived. */
-  readonly outside: number;
-  /** Of a message that has arrived before, or was put off. */
+/**
+ * The probabilities of one random walk. They vary widely between walks, because each bug needs a different
+ * mix of events.
+ */
+interface WalkProfile {
+  /** The probability of an external event while messages are in flight. */
+  readonly external: number;
+  /** The probability of delivering a message that was already delivered or deferred. */
   readonly old: number;
-  /** That a message is put off. */
+  /** The probability that a message is deferred. */
   readonly loss: number;
-  /** That another node is cut off, or none, after something from outside. */
+  /** The probability that the isolated node changes after an external event. */
   readonly cut: number;
-  /** The slots of what happens from outside, each as often as it is to be drawn. */
+  /** The slots of the external events, each repeated in proportion to its weight. */
   readonly slots: readonly number[];
 }
 
-function habitsOf({ outside }: StateSpace, random: Stream): Habits {
+function drawProfile({ externalEvents }: StateSpace, random: Stream): WalkProfile {
   const weights = new Map<string, number>();
-  const slots = outside.flatMap(({ stimulus: { kind, from } }, slot) => {
+  const slots = externalEvents.flatMap(({ stimulus: { kind, from } }, slot) => {
     const sort = `${kind} ${from}`;
     const weight = weights.get(sort) ?? (kind === 'start' ? 4 : random.pick([0, 1, 1, 2, 2, 4, 4]));
     weights.set(sort, weight);
     return new Array<number>(weight).fill(slot);
   });
   return {
-    outside: random.pick([0.02, 0.05, 0.1, 0.3]),
+    external: random.pick([0.02, 0.05, 0.1, 0.3]),
     old: random.pick([0.1, 0.4, 0.9]),
     loss: random.pick([0, 0.1, 0.2, 0.3]),
     cut: random.pick([0, 0, 0.3, 0.6]),
@@ -38,29 +41,35 @@ function habitsOf({ outside }: StateSpace, random: Stream): Habits {
   };
 }
 
-/** A random way from the first state. Most messages arrive soon, as they do in a network, so that the system gets somewhere. */
+/**
+ * A random path from the initial state. Most messages are delivered promptly, as in a real network, so that
+ * the system makes progress.
+ */
 export class Walk {
   readonly moves: Move[] = [];
   private readonly space: StateSpace;
   private readonly random: Stream;
-  private readonly habits: Habits;
-  private readonly underWay: Stimulus[];
-  private readonly putOff: Stimulus[] = [];
+  private readonly profile: WalkProfile;
+  private readonly inFlight: Stimulus[];
+  private readonly deferred: Stimulus[] = [];
   private state: SystemState;
-  /** The node whose messages are put off; -1: none. */
-  private cutOff = -1;
+  /** The node whose messages are all deferred, or -1. */
+  private isolatedNode = -1;
 
   constructor(space: StateSpace, random: Stream) {
     this.space = space;
     this.random = random;
-    this.habits = habitsOf(space, random);
-    this.underWay = space.starts.flatMap(({ sent }) => sent);
+    this.profile = drawProfile(space, random);
+    this.inFlight = space.starts.flatMap(({ sent }) => sent);
     this.state = space.first;
     this.changeNetwork();
   }
 
-  /** Goes on until nothing more happens, or until a violation: then it returns true. */
-  go(): boolean {
+  /**
+   * Walks until no move is left, the step limit is reached, or a violation occurs. Returns whether a
+   * violation occurred.
+   */
+  run(): boolean {
     const { space, random } = this;
     for (let misses = 0; misses < MAX_MISSES && this.moves.length < MAX_WALK_STEPS; misses += 1) {
       const choices = this.draw();
@@ -70,7 +79,7 @@ export class Walk {
       space.reach.add(move.stimulus, move.outcome);
       if (space.isViolated(this.state, move)) return true;
       this.state = space.after(this.state, move);
-      this.underWay.push(...move.outcome.sent);
+      this.inFlight.push(...move.outcome.sent);
       if (move.stimulus.kind !== 'deliver') this.changeNetwork();
       misses = -1;
     }
@@ -78,19 +87,22 @@ export class Walk {
   }
 
   private draw(): readonly Move[] {
-    const { space, random, habits, state, underWay, cutOff } = this;
-    const old = random.chance(habits.old) ? this.oldMessage() : [];
+    const { space, random, profile, state, inFlight, isolatedNode } = this;
+    const old = random.chance(profile.old) ? this.oldMessage() : [];
     if (old.length > 0) return old;
-    if (underWay.length === 0 || random.chance(habits.outside))
-      return space.movesAt(state, random.pick(habits.slots));
-    const message = underWay.splice(random.int(0, underWay.length - 1), 1)[0] as Stimulus;
-    if (message.node !== cutOff && message.from !== cutOff && !random.chance(habits.loss))
+    if (inFlight.length === 0 || random.chance(profile.external))
+      return space.movesAt(state, random.pick(profile.slots));
+    const message = inFlight.splice(random.int(0, inFlight.length - 1), 1)[0] as Stimulus;
+    if (message.node !== isolatedNode && message.from !== isolatedNode && !random.chance(profile.loss))
       return space.movesOf(state, message);
-    this.putOff.push(message);
+    this.deferred.push(message);
     return [];
   }
 
-  /** An old message that still changes its node. That is most often the one that has just changed. */
+  /**
+   * Returns the moves of an old message that still changes its receiver. It usually picks the node that
+   * changed last.
+   */
   private oldMessage(): readonly Move[] {
     const { space, random, state } = this;
     const { network, locals } = state;
@@ -100,8 +112,8 @@ export class Walk {
     for (let count = 0; count < network.length; count += 1) {
       const at = (first + count) % network.length;
       const message = network[at] as Stimulus;
-      if (message.node !== to || this.underWay.includes(message)) continue;
-      const moves = space.movesAt(state, space.outside.length + at);
+      if (message.node !== to || this.inFlight.includes(message)) continue;
+      const moves = space.movesAt(state, space.externalEvents.length + at);
       if (moves.length > 0 && moves[0]?.outcome.local !== locals[to]) return moves;
     }
     return [];
@@ -109,8 +121,8 @@ export class Walk {
 
   private changeNetwork(): void {
     const { random } = this;
-    if (!random.chance(this.habits.cut)) return;
-    this.cutOff = random.int(-1, this.state.locals.length - 1);
-    if (random.chance(0.3)) this.underWay.push(...this.putOff.splice(0));
+    if (!random.chance(this.profile.cut)) return;
+    this.isolatedNode = random.int(-1, this.state.locals.length - 1);
+    if (random.chance(0.3)) this.inFlight.push(...this.deferred.splice(0));
   }
 }

@@ -8,7 +8,7 @@ import { createWorld } from '../world/run.ts';
 import { clientObserver } from './client-observer.ts';
 import type { ClientTerms } from './client-waits.ts';
 
-/** Answers each request with its body, if at all. */
+/** A process that responds to each request with its body, or not at all. */
 const echo = (answers: boolean): Process<ProcessTypes> => ({
   timers: [],
   start: () => 0,
@@ -18,7 +18,7 @@ const echo = (answers: boolean): Process<ProcessTypes> => ({
   },
 });
 
-/** What is found of a run in which the plan asks for these, one a second. */
+/** Returns the findings of a run whose plan sends these requests, one a second. */
 function foundAfter(
   bodies: readonly string[],
   { answers = true, whole = true, terms }: { answers?: boolean; whole?: boolean; terms?: ClientTerms } = {},
@@ -37,17 +37,17 @@ function foundAfter(
   return observer.findings(world.result());
 }
 
-describe('what is found of the clients of any system', () => {
+describe('the client observer', () => {
   const terms: ClientTerms = { asks: () => '', isServed: (answer) => answer !== 'no' };
 
-  it('is what they got, and which answers serve them is for the system to say', () => {
+  it('reports the service level, and lets the system decide which responses count as served', () => {
     expect(foundAfter(['yes', 'no']).service).toMatchObject({ asked: 2, served: 2 });
     const { service, counts } = foundAfter(['yes', 'no'], { terms });
     expect(service).toMatchObject({ asked: 2, served: 1 });
     expect(counts).toEqual({ unserved: { asked: 2, unserved: 1 } });
   });
 
-  it('is nothing where the system answers no request, unless it says that it should', () => {
+  it('reports nothing if the system responds to no request, unless it declares that it should', () => {
     expect(foundAfter(['yes'], { answers: false })).toEqual({});
     expect(foundAfter(['yes'], { answers: false, terms })).toMatchObject({
       service: { asked: 1, served: 0 },
@@ -55,7 +55,7 @@ describe('what is found of the clients of any system', () => {
     });
   });
 
-  it('is counted in runs of campaigns, and not worked out', () => {
+  it('only counts operations in the runs of a campaign, without computing the service level', () => {
     expect(foundAfter(['yes', 'no'], { terms, whole: false })).toEqual({
       counts: { unserved: { asked: 2, unserved: 1 } },
     });

@@ -9,18 +9,18 @@ import { FaultPeriods } from './fault-periods.ts';
 import { slowRecoveries } from './outage-fault.ts';
 
 /**
- * Observes what the clients of a run get. `terms`: absent where nothing is known of the system. `whole`: also for what is only
- * reported of single runs.
+ * Returns an observer of the service that a run's clients receive. `terms` is undefined if the system defines
+ * none. If `whole` is true, it also collects the details that are reported only for single runs.
  */
 export function clientObserver(
   { requests }: Pick<FaultPlan, 'requests'>,
   terms: ClientTerms | undefined,
   whole: boolean,
 ): RunObserver<ProcessTypes> {
-  const isAsked = requests.length > 0;
-  // Where clients ask by themselves, every message would have to be looked at.
-  if (!isAsked && !whole) return { watches: [], findings: () => ({}) };
-  let watched: {
+  const hasPlannedRequests = requests.length > 0;
+  // Without planned requests, every message would have to be inspected, which is too slow for a campaign.
+  if (!hasPlannedRequests && !whole) return { watches: [], findings: () => ({}) };
+  let monitors: {
     readonly view: WorldView<ProcessTypes>;
     readonly waits: ClientWaits;
     readonly faults: FaultPeriods;
@@ -28,25 +28,25 @@ export function clientObserver(
   return {
     watches: [
       (view) => {
-        const waits = new ClientWaits(view, terms ?? ANY_CLIENT, isAsked);
+        const waits = new ClientWaits(view, terms ?? ANY_CLIENT, hasPlannedRequests);
         const faults = new FaultPeriods(view, terms ?? ANY_CLIENT);
-        watched = { view, waits, faults };
+        monitors = { view, waits, faults };
         return { parts: [waits, faults] };
       },
     ],
     findings({ violation, virtualMicros }) {
-      if (watched === null) return {};
-      const { view, waits, faults } = watched;
-      const answered = waits.all.filter(({ until }) => until < Infinity);
-      // Systems that answer no request of the plan are not meant to.
-      const isService = terms !== undefined || answered.length > 0;
+      if (monitors === null) return {};
+      const { view, waits, faults } = monitors;
+      const completed = waits.all.filter(({ until }) => until < Infinity);
+      // A system that responds to no request of the plan is assumed not to be a service.
+      const isService = terms !== undefined || completed.length > 0;
       if (!isService) return {};
-      // A violation ends a run in the middle of everything: what is open then says nothing.
-      const known = violation === null ? waits.all : answered;
+      // A violation ends the run abruptly, so the requests that are still pending are not counted.
+      const known = violation === null ? waits.all : completed;
       const unserved = known.filter(({ isServed }) => !isServed).length;
       const outages = outagesOf(waits.all, virtualMicros, faults.all);
       const outage = longestOf(outages);
-      // A service that has not served anybody yet has nothing to recover.
+      // An outage before the first client is served is startup, not a slow recovery.
       const findings = slowRecoveries(outages.filter(({ from }) => from >= waits.servedFrom));
       const service = whole
         ? serviceOf(known, virtualMicros, (client) => view.name(client), faults.all)

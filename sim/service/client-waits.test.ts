@@ -7,25 +7,25 @@ const asked = (client: number, from: number, until: number, isServed = until < I
   return { client, what: '', from, after: 0, until, isServed };
 };
 
-describe('the times in which no client was served', () => {
+describe('outages', () => {
   const outages = (waits: readonly ClientWait[], end = 100): unknown =>
     outagesIn(waits, end).map(({ from, until }) => [from, until]);
 
-  it('last from the first that waits to the next answer', () => {
+  it('last from the first waiting request to the next response', () => {
     expect(outages([asked(ANN, 10, 11), asked(ANN, 20, 60), asked(BOB, 30, 60)])).toEqual([
       [10, 11],
       [20, 60],
     ]);
   });
 
-  it('are interrupted by every answer', () => {
+  it('are ended by every successful response', () => {
     expect(outages([asked(ANN, 10, 90), asked(BOB, 40, 50)])).toEqual([
       [10, 50],
       [50, 90],
     ]);
   });
 
-  it('include the time between two refusals, and not that between a refusal and who is served at once', () => {
+  it('include the time between two refusals, but not that between a refusal and a promptly served request', () => {
     const refused = [10, 30, 50].map((from) => asked(ANN, from, from + 1, false));
     expect(outages([...refused, asked(ANN, 80, 81)])).toEqual([
       [10, 51],
@@ -33,7 +33,7 @@ describe('the times in which no client was served', () => {
     ]);
   });
 
-  it('last to the end if there is no answer', () => {
+  it('last to the end of the run if there is no response', () => {
     expect(outages([asked(ANN, 10, 11), asked(ANN, 20, Infinity)])).toEqual([
       [10, 11],
       [20, 100],
@@ -41,15 +41,15 @@ describe('the times in which no client was served', () => {
   });
 });
 
-describe('how long clients waited', () => {
-  it('counts each client for itself, overlaps once, and what took long alone', () => {
+describe('the total waiting time', () => {
+  it("sums over clients, counts a client's overlapping waits once, and ignores short waits", () => {
     const waits = [asked(ANN, 10, 30), asked(ANN, 20, 40), asked(BOB, 20, 40), asked(BOB, 50, 51)];
     expect(waitedIn(waits, 100, 5, { from: 0, until: 100 })).toBe(50);
     expect(waitedIn(waits, 100, 5, { from: 35, until: 100 })).toBe(10);
     expect(waitedIn(waits, 100, 25, { from: 0, until: 100 })).toBe(0);
   });
 
-  it('joins times that touch', () => {
+  it('merges adjacent periods', () => {
     const spans = [
       { from: 5, until: 7 },
       { from: 1, until: 3 },

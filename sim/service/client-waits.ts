@@ -4,58 +4,73 @@ import type { Monitor } from '../property/property.ts';
 import type { WorldView } from '../property/world-view.ts';
 import type { ClientWait } from '../results/client-wait.ts';
 
-/** What a system's clients ask for, and which answers serve them. */
+/** Functions that classify a system's client requests and responses. */
 export interface ClientTerms {
-  /** What a request of the plan asks for, in a word such as `read`. Null: no client does, but an operator, for instance. */
+  /**
+   * Returns the label of a client's request in the plan, such as `read`. Returns null for other requests,
+   * such as an operator's.
+   */
   asks(request: unknown): string | null;
-  /** Whether an answer is what the client has asked for. Null: it was not even asked. */
-  isServed(answer: unknown): boolean | null;
-  /** Whether a client's process runs after this note, on a machine that stays up. Undefined, or absent: the note does not say. */
+  /** Whether a response counts as success. Null means that the request was never sent, and is not counted. */
+  isServed(response: unknown): boolean | null;
+  /**
+   * Whether a note shows that a client's process has started (true) or exited (false) while its machine stays
+   * up. Returns undefined for other notes.
+   */
   runsAfter?(this: void, note: unknown): boolean | undefined;
   /** The name of the fault that a note records, where a node such as a mock service injects faults itself. */
   faultIn?(this: void, note: unknown): string | undefined;
 }
 
-/** Where nothing is known of a system, every request of the plan is a client's, and every answer serves it. */
+/**
+ * The default {@link ClientTerms}: every request of the plan is a client's, and every response counts as
+ * served.
+ */
 export const ANY_CLIENT: ClientTerms = { asks: () => '', isServed: () => true };
 
-/** Whether the client still waits. */
-export function isOpen({ until }: Pick<ClientWait, 'until'>): boolean {
+/** Whether a request is still waiting for its response. */
+export function isPending({ until }: Pick<ClientWait, 'until'>): boolean {
   return until === Infinity;
 }
 
-/** A part of a run. */
+/** A period of a run, in microseconds since its start. */
 export interface Span {
   readonly from: Micros;
   readonly until: Micros;
 }
 
-/** Collects what clients ask for, and how long they wait. Who goes down waits no longer, and got neither a good answer nor a bad one. */
+/**
+ * Records the requests of clients, and how long each waits. A request whose client goes down is discarded: it
+ * counts as neither served nor failed.
+ */
 export class ClientWaits implements Monitor<ProcessTypes> {
-  /** When the first one was served; Infinity: none has been. */
+  /** The time at which the first client was served, or Infinity if none has been. */
   servedFrom: Micros = Infinity;
   private readonly known = new Set<ClientWait>();
   private readonly view: WorldView<ProcessTypes>;
   private readonly terms: ClientTerms;
   private readonly open = new Map<number, ClientWait>();
-  /** By client: since when it has been waiting for anything, where clients ask by themselves. */
+  /** The pending wait of each client, for systems whose clients send requests by themselves. */
   private readonly waiting = new Map<NodeIndex, ClientWait>();
-  /** The clients whose process has ended: they ask for nothing. */
+  /** The clients whose process has exited, and which therefore send no requests. */
   private readonly ended = new Set<NodeIndex>();
   private readonly changed: (wait: ClientWait) => void;
-  /** The same, as hooks: every message of a busy system would pass through them. */
+  /**
+   * These hooks are defined only if they are needed, because every message of a busy system passes through
+   * them.
+   */
   readonly onSend?: (from: NodeIndex) => void;
   readonly onDeliver?: (from: NodeIndex, to: NodeIndex) => void;
   readonly onNote?: (node: NodeIndex, note: unknown) => void;
 
   /**
-   * `isAsked`: whether the plan asks clients for anything; otherwise they are those nodes that are no members. `changed` is called
-   * when one begins to wait, and when it is answered.
+   * `hasPlannedRequests` specifies whether the plan contains the clients' requests. Otherwise, each message
+   * from a non-member counts as a request. `changed` is called when a wait begins and when it ends.
    */
   constructor(
     view: WorldView<ProcessTypes>,
     terms: ClientTerms,
-    isAsked: boolean,
+    hasPlannedRequests: boolean,
     changed: (wait: ClientWait) => void = () => undefined,
   ) {
     this.view = view;
@@ -69,7 +84,7 @@ export class ClientWaits implements Monitor<ProcessTypes> {
         this.onStop(node);
         if (!runs) this.ended.add(node);
       };
-    if (isAsked) return;
+    if (hasPlannedRequests) return;
     this.onSend = (from) => {
       if (!view.isMember(from) && !this.waiting.has(from))
         this.waiting.set(from, this.begin(from, '', view.now));
@@ -105,12 +120,12 @@ export class ClientWaits implements Monitor<ProcessTypes> {
       if (open.client === node && this.open.delete(key)) this.known.delete(open);
   }
 
-  /** Whether it counts: not if the client went down, or was not even asked. */
+  /** Whether a wait is counted. It is not if its client went down, or if the request was never sent. */
   has(wait: ClientWait): boolean {
     return this.known.has(wait);
   }
 
-  /** In the order in which they began. */
+  /** The counted waits, in the order in which they began. */
   get all(): readonly ClientWait[] {
     return [...this.known];
   }
@@ -131,41 +146,45 @@ export class ClientWaits implements Monitor<ProcessTypes> {
 }
 
 /**
- * The times in which clients asked and none was served: from the first that waited, or was refused, to the last. `end`: the run is
- * known up to there.
+ * Returns the periods in which clients sent requests and none was served. Each spans from the first request
+ * that waited or was refused to the last. `end` is the time up to which the run is known.
  */
 export function outagesIn(waits: readonly ClientWait[], end: Micros): readonly Span[] {
   const served = waits.filter(({ isServed, until }) => isServed && until < end).map(({ until }) => until);
-  const asked = waits.filter(({ from }) => from < end).sort((a, b) => a.from - b.from);
+  const requested = waits.filter(({ from }) => from < end).sort((a, b) => a.from - b.from);
   const outages: Span[] = [];
   let next = 0;
   let before = 0;
-  /** Until when one of those that have asked so far has waited. */
+  /** The latest end of any wait that has begun so far. */
   let openUntil = 0;
-  for (const answer of [...served.sort((a, b) => a - b), end]) {
+  for (const response of [...served.sort((a, b) => a - b), end]) {
     let from = before;
-    let until = Math.max(before, Math.min(openUntil, answer));
-    for (let wait = asked[next]; wait !== undefined && wait.from < answer; wait = asked[next]) {
+    let until = Math.max(before, Math.min(openUntil, response));
+    for (let wait = requested[next]; wait !== undefined && wait.from < response; wait = requested[next]) {
       next += 1;
       openUntil = Math.max(openUntil, wait.until);
-      // Who asks after the others, and is served, does not show that the time between was bad; who is refused does.
+      // A later request that is served does not prove an outage in the gap before it, but one that is refused
+      // does.
       if (wait.from > until && (wait.isServed || from === until)) {
         if (from < until) outages.push({ from, until });
         ({ from } = wait);
       }
-      until = Math.max(until, Math.min(wait.until, answer));
+      until = Math.max(until, Math.min(wait.until, response));
     }
     if (from < until) outages.push({ from, until });
-    before = answer;
+    before = response;
   }
   return outages;
 }
 
-/** How long clients waited within a time, each counted for itself, as far as they waited longer than `bound` in one go. */
+/**
+ * Returns the total time that clients spent waiting `within` a period, summed over clients. Only waits that
+ * last longer than `bound` are counted.
+ */
 export function waitedIn(waits: readonly ClientWait[], end: Micros, bound: Micros, within: Span): Micros {
   const byClient = new Map<NodeIndex, Span[]>();
-  for (const { client, from, until: answered } of waits) {
-    const until = Math.min(answered, end);
+  for (const { client, from, until: respondedAt } of waits) {
+    const until = Math.min(respondedAt, end);
     if (until - from <= bound || until <= within.from || from >= within.until) continue;
     const part = { from: Math.max(from, within.from), until: Math.min(until, within.until) };
     const parts = byClient.get(client);
@@ -175,7 +194,7 @@ export function waitedIn(waits: readonly ClientWait[], end: Micros, bound: Micro
   return [...byClient.values()].flatMap(joined).reduce((sum, span) => sum + lengthOf(span), 0);
 }
 
-/** The same times without overlaps, in order. */
+/** Merges overlapping and adjacent periods, and returns them in order. */
 export function joined(spans: readonly Span[]): readonly Span[] {
   const whole: { from: Micros; until: Micros }[] = [];
   for (const { from, until } of spans.toSorted((a, b) => a.from - b.from)) {
@@ -186,12 +205,12 @@ export function joined(spans: readonly Span[]): readonly Span[] {
   return whole;
 }
 
-/** How long a time is. */
+/** Returns the length of a period in microseconds. */
 export function lengthOf({ from, until }: Span): Micros {
   return until - from;
 }
 
-/** For how much of a time another one lasts. */
+/** Returns the length of the overlap of two periods, in microseconds. */
 export function overlapOf(a: Span, b: Span): Micros {
   return Math.max(0, Math.min(a.until, b.until) - Math.max(a.from, b.from));
 }

@@ -9,7 +9,7 @@ import type { ClientTerms, Span } from './client-waits.ts';
 
 /** The time in which a fault was active. `until` is Infinity while it still is. */
 export interface FaultPeriod extends Span {
-  /** Its key in a scenario file, with its nodes: `crash stock`. */
+  /** The fault's key in a scenario file, followed by its nodes: `crash stock`. */
   readonly name: string;
 }
 
@@ -17,7 +17,10 @@ interface OpenPeriod extends FaultPeriod {
   until: Micros;
 }
 
-/** Repairs are no faults. Nor does drift count: it never ends, and every clock has some. */
+/**
+ * The kinds that are not recorded: repairs, and drift, which never ends and which every clock has to some
+ * degree.
+ */
 const IGNORED: ReadonlySet<string> = new Set(['heal', 'start', 'restart', 'drift']);
 
 /** The faults that last until their node, or its process, runs again. */
@@ -35,13 +38,16 @@ const INSTANT: ReadonlySet<string> = new Set(['reset', 'terminate']);
 
 /** Records when each fault of a run was active. */
 export class FaultPeriods implements Monitor<ProcessTypes> {
-  /** In the order in which they began. */
+  /** The recorded periods, in the order in which they began. */
   readonly all: OpenPeriod[] = [];
   readonly onNote?: (node: NodeIndex, note: unknown) => void;
   private readonly view: WorldView<ProcessTypes>;
   /** The active faults whose end the world reports. */
   private readonly active = new Map<Fault, OpenPeriod>();
-  /** By node name, the faults that have stopped it or are about to: a process can outlive its signal. */
+  /**
+   * The faults that have stopped each node or are about to, keyed by node name. A process can keep running
+   * for a while after a signal.
+   */
   private readonly stopping = new Map<string, OpenPeriod[]>();
   private readonly down = new Set<string>();
 

@@ -1,33 +1,38 @@
 import type { Micros } from '../clock/micros.ts';
-import { isOpen } from './client-waits.ts';
+import { isPending } from './client-waits.ts';
 import type { ObjectiveReport, ObjectiveWatch } from './objective-report.ts';
 import type { ClientWait } from '../results/client-wait.ts';
 
-/** Whether so many requests in a hundred are answered in time: reported as soon as too few can be. */
-export class LateWatch implements ObjectiveWatch {
+/**
+ * Checks a latency objective: that a given percentage of requests completes in time. It reports a violation
+ * as soon as the objective can no longer be met.
+ */
+export class LatencyWatch implements ObjectiveWatch {
   private readonly report: ObjectiveReport;
   private readonly percent: number;
-  private readonly longest: Micros;
+  private readonly maxLatency: Micros;
   private readonly planned: number;
-  /** All that have begun, in this order, and how many of them are known to be in time or late. */
+  /**
+   * All waits in the order in which they began. The first `known` of them are classified as on time or late.
+   */
   private readonly begun: ClientWait[] = [];
   private known = 0;
   private readonly late: ClientWait[] = [];
 
-  /** `planned`: how many requests there can be; Infinity: nobody knows. */
-  constructor(report: ObjectiveReport, percent: number, longest: Micros, planned: number) {
+  /** `planned` is the maximum number of requests in the run, or Infinity if that is unknown. */
+  constructor(report: ObjectiveReport, percent: number, maxLatency: Micros, planned: number) {
     this.report = report;
     this.percent = percent;
-    this.longest = longest;
+    this.maxLatency = maxLatency;
     this.planned = planned;
   }
 
-  began(wait: ClientWait): void {
+  onWaitStart(wait: ClientWait): void {
     this.begun.push(wait);
     if (this.known === this.begun.length - 1) this.report.wakeAt(this.lateAt(wait));
   }
 
-  ended(): void {
+  onWaitEnd(): void {
     this.report.exercise();
   }
 
@@ -36,40 +41,40 @@ export class LateWatch implements ObjectiveWatch {
     const before = late.length;
     let next = begun[this.known];
     while (next !== undefined && this.lateAt(next) <= report.now) {
-      if (this.isLate(next) && report.counts(next) && report.waits.has(next)) late.push(next);
+      if (this.isLate(next) && report.isCounted(next) && report.waits.has(next)) late.push(next);
       this.known += 1;
       next = begun[this.known];
       if (next !== undefined) report.wakeAt(this.lateAt(next));
     }
-    if (late.length > before) this.judge(late, this.planned, 'at most ');
+    if (late.length > before) this.check(late, this.planned, 'at most ');
   }
 
   onEnd(): void {
-    // Who has not waited for so long, and still does, may be answered in time.
+    // Ignore pending requests that have not reached the limit, because they could still complete in time.
     const known = this.report
-      .counted((wait) => this.isLate(wait))
-      .filter((wait) => !isOpen(wait) || this.isLate(wait));
-    this.judge(
+      .countedWaits((wait) => this.isLate(wait))
+      .filter((wait) => !isPending(wait) || this.isLate(wait));
+    this.check(
       known.filter((wait) => this.isLate(wait)),
       known.length,
     );
   }
 
-  private judge(late: readonly ClientWait[], all: number, atMost = ''): void {
-    const { report, percent, longest } = this;
+  private check(late: readonly ClientWait[], all: number, atMost = ''): void {
+    const { report, percent, maxLatency } = this;
     if (all === Infinity || all - late.length >= Math.ceil((all * percent) / 100)) return;
-    report.miss(late, late[0]?.from ?? 0, {
+    report.reportMiss(late, late[0]?.from ?? 0, {
       message: 'Request latency was too high.',
-      expected: `${percent} % of the requests completed within ${longest} µs`,
-      seen: `${atMost}${all - late.length} of ${all}; missed: ${report.askedBy(late)}`,
+      expected: `${percent} % of the requests completed within ${maxLatency} µs`,
+      seen: `${atMost}${all - late.length} of ${all}; missed: ${report.describeRequests(late)}`,
     });
   }
 
   private isLate(wait: ClientWait): boolean {
-    return this.report.lengthOf(wait) > this.longest;
+    return this.report.lengthOf(wait) > this.maxLatency;
   }
 
   private lateAt({ from }: ClientWait): Micros {
-    return from + this.longest + 1;
+    return from + this.maxLatency + 1;
   }
 }

@@ -1,18 +1,21 @@
 import type { TimedRequest } from '../plan/fault-plan.ts';
 import type { ProcessTypes } from '../process/process.ts';
 import type { PropertyFamily } from '../property/property.ts';
-import { ClientWaits, isOpen } from './client-waits.ts';
+import { ClientWaits, isPending } from './client-waits.ts';
 import type { ClientTerms } from './client-waits.ts';
-import { LateWatch } from './late-watch.ts';
+import { LatencyWatch } from './late-watch.ts';
 import { ObjectiveReport } from './objective-report.ts';
 import type { ObjectiveWatch } from './objective-report.ts';
 import { objectiveId, objectiveProperties } from './objectives.ts';
 import type { Objectives } from './objectives.ts';
 import { OutageWatch } from './outage-watch.ts';
-import { ShareWatch } from './share-watch.ts';
+import { ServedShareWatch } from './share-watch.ts';
 import { FaultPeriods } from './fault-periods.ts';
 
-/** The objectives of a run as properties of it. `requests`: those of the plan; null: clients ask by themselves. */
+/**
+ * Returns the service-level objectives of a run as a property family. `requests` are those of the plan, or
+ * null if clients send requests by themselves.
+ */
 export function objectiveFamily(
   objectives: Objectives,
   terms: ClientTerms,
@@ -27,8 +30,8 @@ export function objectiveFamily(
       const watches: ObjectiveWatch[] = [];
       const waits = new ClientWaits(view, terms, requests !== null, (wait) => {
         for (const watch of watches) {
-          if (isOpen(wait)) watch.began?.(wait);
-          else watch.ended?.(wait);
+          if (isPending(wait)) watch.onWaitStart?.(wait);
+          else watch.onWaitEnd?.(wait);
         }
       });
       const faults = new FaultPeriods(view, terms);
@@ -41,11 +44,11 @@ export function objectiveFamily(
         if (bound !== undefined && selected.has(id))
           watches.push(of(new ObjectiveReport(id, view, report, waits), bound));
       };
-      add('served', served, (own, least) => new ShareWatch(own, least, planned));
-      add('outage', outage, (own, longest) => new OutageWatch(own, longest, faults.all));
-      add('p50', p50, (own, longest) => new LateWatch(own, 50, longest, planned));
-      add('p95', p95, (own, longest) => new LateWatch(own, 95, longest, planned));
-      add('p99', p99, (own, longest) => new LateWatch(own, 99, longest, planned));
+      add('served', served, (own, minShare) => new ServedShareWatch(own, minShare, planned));
+      add('outage', outage, (own, limit) => new OutageWatch(own, limit, faults.all));
+      add('p50', p50, (own, limit) => new LatencyWatch(own, 50, limit, planned));
+      add('p95', p95, (own, limit) => new LatencyWatch(own, 95, limit, planned));
+      add('p99', p99, (own, limit) => new LatencyWatch(own, 99, limit, planned));
       return {
         parts: [waits, faults],
         onWake() {

@@ -3,29 +3,35 @@ import type { Micros } from '../clock/micros.ts';
 import type { NodeIndex, ProcessTypes } from '../process/process.ts';
 import type { Reporter, ViolationDetail } from '../property/property.ts';
 import type { WorldView } from '../property/world-view.ts';
-import { isOpen } from './client-waits.ts';
+import { isPending } from './client-waits.ts';
 import type { ClientWaits } from './client-waits.ts';
 import type { ClientWait } from '../results/client-wait.ts';
 
-/** The process of a client may well have got what it asked for, and not say so. */
-const UNANSWERED = 'No request got a response: a node responds to a request with out.respond(input.id, …).';
+/**
+ * The hint for a run without any response. A client's process may have completed its requests without
+ * responding to them.
+ */
+const NO_RESPONSE_HINT =
+  'No request got a response: a node responds to a request with out.respond(input.id, …).';
 
 /** Watches one objective in a run. */
 export interface ObjectiveWatch {
-  /** A client begins to wait. */
-  began?(wait: ClientWait): void;
-  /** It is answered. */
-  ended?(wait: ClientWait): void;
-  /** A time that some watch has asked for has come. */
+  /** Called when a client starts to wait. */
+  onWaitStart?(wait: ClientWait): void;
+  /** Called when a client receives its response. */
+  onWaitEnd?(wait: ClientWait): void;
+  /** Called when a wake-up time that any watch requested is reached. */
   onWake?(): void;
-  /** The run is over, and has kept all objectives so far. */
+  /** Called when the run ends without a missed objective. */
   onEnd?(): void;
 }
 
-/** So many clients are named, and so many of their requests shown. */
-const NAMED = 3;
+/** The maximum number of clients that a violation names, and of requests that it shows. */
+const MAX_NAMED = 3;
 
-/** What the watch of an objective knows and says. */
+/**
+ * The context of one objective's watch: it provides the clients' waits, and reports exercises and violations.
+ */
 export class ObjectiveReport {
   readonly waits: ClientWaits;
   private readonly property: string;
@@ -44,20 +50,22 @@ export class ObjectiveReport {
   }
 
   /**
-   * Whether something wrong with it counts already. What comes before anybody is served is the start of the service, which is excused
-   * once it serves a client.
+   * Whether a failure of this request counts already. Requests before the first served one belong to the
+   * service's startup, and are excused once it serves a client.
    */
-  counts({ from }: ClientWait): boolean {
+  isCounted({ from }: ClientWait): boolean {
     return from >= this.waits.servedFrom;
   }
 
-  /** Those that count in the end. `isBad`: whether something is wrong with one. */
-  counted(isBad: (wait: ClientWait) => boolean): readonly ClientWait[] {
+  /**
+   * Returns the waits that count at the end of the run. `isBad` tells whether a wait misses the objective.
+   */
+  countedWaits(isBad: (wait: ClientWait) => boolean): readonly ClientWait[] {
     const { all, servedFrom } = this.waits;
-    return servedFrom === Infinity ? all : all.filter((wait) => this.counts(wait) || !isBad(wait));
+    return servedFrom === Infinity ? all : all.filter((wait) => this.isCounted(wait) || !isBad(wait));
   }
 
-  /** How long it has lasted so far. */
+  /** Returns how long a wait has lasted so far. */
   lengthOf({ from, until }: ClientWait): Micros {
     return Math.min(until, this.now) - from;
   }
@@ -70,15 +78,18 @@ export class ObjectiveReport {
     this.report.wakeAt(at);
   }
 
-  /** The objective is missed. `waits`: what is wrong. `since`: when it began. */
-  miss(
+  /**
+   * Reports that the objective is missed. `waits` are the offending requests, and `since` is the time at
+   * which the problem began.
+   */
+  reportMiss(
     waits: readonly ClientWait[],
     since: Micros,
     detail: Pick<ViolationDetail, 'message' | 'expected' | 'seen' | 'cause'>,
   ): void {
-    const shown = waits.toSorted((a, b) => this.lengthOf(b) - this.lengthOf(a)).slice(0, NAMED);
+    const shown = waits.toSorted((a, b) => this.lengthOf(b) - this.lengthOf(a)).slice(0, MAX_NAMED);
     const [node = null, ...others] = clientsOf(shown);
-    // A service that fails is another matter than one that has not come up yet.
+    // A service that fails is a different failure from one that has not started yet.
     const before = `${this.waits.servedFrom <= since ? 'others' : 'nobody'} had been served before`;
     this.exercise();
     this.report.violate(this.property, {
@@ -88,24 +99,24 @@ export class ObjectiveReport {
       others,
       pattern: detail.message,
       evidence: shown.map(({ after }) => after + 1),
-      ...(this.waits.all.every(isOpen) && { remedy: UNANSWERED }),
+      ...(this.waits.all.every(isPending) && { remedy: NO_RESPONSE_HINT }),
     });
   }
 
-  /** `ann, bob and 3 more` */
-  namesOf(waits: readonly ClientWait[]): string {
+  /** Formats the clients of the given waits: `ann, bob and 3 more`. */
+  formatClients(waits: readonly ClientWait[]): string {
     const clients = clientsOf(waits);
-    const names = clients.slice(0, NAMED).map((client) => this.view.name(client));
+    const names = clients.slice(0, MAX_NAMED).map((client) => this.view.name(client));
     const more = clients.length - names.length;
     return (more > 0 ? [...names, `${more} more`] : names).join(', ').replace(/, ([^,]*)$/, ' and $1');
   }
 
-  /** `requests of ann and bob, asked between 0:20.000000 and 0:25.000000` */
-  askedBy(waits: readonly ClientWait[]): string {
+  /** Describes the given waits: `requests of ann and bob, sent between 0:20.000000 and 0:25.000000`. */
+  describeRequests(waits: readonly ClientWait[]): string {
     const times = waits.map(({ from }) => from).sort((a, b) => a - b);
     const [first = 0, last = first] = [times[0], times.at(-1)];
     const when = first === last ? `at ${moment(first)}` : `between ${moment(first)} and ${moment(last)}`;
-    return `requests of ${this.namesOf(waits)}, sent ${when}`;
+    return `requests of ${this.formatClients(waits)}, sent ${when}`;
   }
 }
 

@@ -21,7 +21,7 @@ interface Visitor {
   readonly Note: never;
 }
 
-/** Answers at once. */
+/** A server that responds immediately. */
 const desk: Process<Desk> = {
   timers: [],
   start: () => null,
@@ -31,7 +31,7 @@ const desk: Process<Desk> = {
   },
 };
 
-/** Asks the desk, once, for whatever it is asked itself; it is refused what has a minus. */
+/** A client that forwards each request to the desk once. A request with a minus sign is refused. */
 const visitor: Process<Visitor> = {
   timers: [],
   start: () => null,
@@ -55,7 +55,10 @@ const office = (objectives: StatedObjectives) =>
     objectives,
   });
 
-/** A minute in which ann asks at these seconds, and bob a tenth of a second later; negative: it is refused. */
+/**
+ * A run of one minute in which ann sends requests at these seconds, and bob a tenth of a second later. A
+ * negative time is a refused request.
+ */
 function violationIn(
   objectives: StatedObjectives,
   seconds: readonly number[],
@@ -89,18 +92,18 @@ const crash = (at: number, seconds: number): TimedFault => {
 
 const EVERY_SECOND = Array.from({ length: 40 }, (_, second) => second + 1);
 
-describe('a promise to clients', () => {
+describe('a service-level objective', () => {
   it.each<[string, StatedObjectives]>([
     ['served', { served: '99 %' }],
     ['outage', { outage: '2s' }],
     ['p50', { p50: '2ms' }],
     ['p95', { p95: 2000 }],
     ['p99', { p99: '2ms' }],
-  ])('of %s is kept while all goes well', (_what, objectives) => {
+  ])('of %s is met in a run without failures', (_what, objectives) => {
     expect(violationIn(objectives, EVERY_SECOND)).toBeNull();
   });
 
-  it('to be served in a share of the requests is missed by those that have no answer, or the wrong one', () => {
+  it('for the served share is missed by requests with no response or an error', () => {
     const found = violationIn({ served: '95 %' }, EVERY_SECOND, [crash(10.5, 4)]);
     expect(found).toMatchObject({
       property: 'objective-served',
@@ -111,7 +114,7 @@ describe('a promise to clients', () => {
     expect(violationIn({ served: '90 %' }, EVERY_SECOND, [crash(10.5, 4)])).toBeNull();
   });
 
-  it('to be served in a share of the requests is missed as soon as too few can be', () => {
+  it('for the served share is missed as soon as it can no longer be met', () => {
     expect(violationIn({ served: '80 %' }, [1, -2, 3, 4])).toMatchObject({
       atMicros: 2.1 * SECOND + 2000,
       seen: 'at most 75 %, 6 of 8; missed: requests of ann and bob, sent between 0:02.000000 and 0:02.100000',
@@ -119,7 +122,7 @@ describe('a promise to clients', () => {
     expect(violationIn({ served: '75 %' }, [1, -2, 3, 4])).toBeNull();
   });
 
-  it('to be served again in time is missed at the moment at which the time is over', () => {
+  it('for outages is missed exactly when the limit expires', () => {
     const found = violationIn({ outage: '3s' }, EVERY_SECOND, [crash(10.5, 20)]);
     expect(found).toMatchObject({
       property: 'objective-outage',
@@ -130,13 +133,13 @@ describe('a promise to clients', () => {
     });
   });
 
-  it('of no outage is not missed while nobody asks, but between two refusals', () => {
+  it('for outages is not missed while no requests are sent, but is missed between two refusals', () => {
     expect(violationIn({ outage: '3s' }, [1, 20, 40])).toBeNull();
     expect(violationIn({ outage: '3s' }, [1, -20, 40])).toBeNull();
     expect(violationIn({ outage: '3s' }, [1, -20, -30])).toMatchObject({ atMicros: 30 * SECOND + 2000 });
   });
 
-  it('of no outage is not missed by who waits for something that is lost while others are served', () => {
+  it('for outages is not missed by a lost request while other clients are served', () => {
     expect(violationIn({ outage: '3s' }, EVERY_SECOND, [crash(10.5, 2)])).toBeNull();
   });
 
@@ -152,7 +155,7 @@ describe('a promise to clients', () => {
       'at most 75 of 80; missed: requests of ann and bob, sent between 0:11.000000 and 0:13.000000',
     ],
     ['p99', 11, 'at most 79 of 80; missed: requests of ann, sent at 0:11.000000'],
-  ])('of %s is missed as soon as too few can be answered in time', (key, asked, seen) => {
+  ])('of %s is missed as soon as too few requests can complete in time', (key, asked, seen) => {
     const pause: TimedFault = {
       at: 10.5 * SECOND,
       fault: { kind: 'pause', node: 'desk', for: 25 * SECOND },
@@ -161,14 +164,14 @@ describe('a promise to clients', () => {
     expect(found).toMatchObject({ property: `objective-${key}`, atMicros: (asked + 1) * SECOND + 1, seen });
   });
 
-  it('is none to a client that is down, nor to one that has only just asked', () => {
+  it('ignores a client that is down, and a request that was only just sent', () => {
     const down: TimedFault = { at: 11 * SECOND, fault: { kind: 'crash', node: 'ann', for: SECOND } };
     const away = crash(10.5, 0.55);
     expect(violationIn({ served: 1, outage: '2s' }, [1, 11], [away, down])).toBeNull();
     expect(violationIn({ served: 1, p99: '2s' }, [1, 59.5], [crash(49, 15)])).toBeNull();
   });
 
-  it('counts from the first who is served on, unless nobody is', () => {
+  it('counts from the first served request, unless none is served', () => {
     const late = crash(0, 4);
     expect(violationIn({ served: 1, p99: '1s' }, [1, 2, 3, 5, 6], [late])).toBeNull();
     expect(violationIn({ outage: '3s' }, [1, 2, 3, 5, 6], [late])).toMatchObject({ atMicros: 4 * SECOND });
@@ -176,7 +179,7 @@ describe('a promise to clients', () => {
     expect(violationIn({ p99: '1s' }, [1, 2, 3], [late])?.seen).toMatch(/^0 of 6;/);
   });
 
-  it('cannot be missed where nobody asks', () => {
+  it('cannot be missed without requests', () => {
     for (const key of ['served', 'outage', 'p99'] as const)
       expect(violationIn({ [key]: key === 'served' ? 1 : '1us' }, [], [crash(1, 40)])).toBeNull();
   });
@@ -200,11 +203,11 @@ describe('a stated objective', () => {
     ['99 percent', null],
     ['-1%', null],
     ['', null],
-  ])('of the share %j is %j', (text, share) => {
+  ])('parses the share %j as %j', (text, share) => {
     expect(parseShare(text)).toBe(share);
   });
 
-  it('can be a number, and have minutes as programs do', () => {
+  it('can be a number, and can use the unit "min"', () => {
     const stated = { served: 0.9, outage: 10 * SECOND, p50: '1min 30s', p99: undefined };
     expect(readObjectives(stated)).toEqual({ served: 0.9, outage: 10 * SECOND, p50: 90 * SECOND });
   });
@@ -215,7 +218,7 @@ describe('a stated objective', () => {
     [{ p99: 0 }, 'objectives.p99 is 0, and must be a duration such as 200ms, 10s or 1m30s'],
     [{ p90: '1s' }, "there is no objective 'p90'; available: served, outage, p50, p95, p99"],
     ['99 %', "objectives must be an object such as { served: '99 %', outage: '10s' }"],
-  ])('of %j is refused', (stated, message) => {
+  ])('of %j is rejected', (stated, message) => {
     const define = (): unknown => office(stated as StatedObjectives);
     expect(define).toThrow(new TypeError(`defineSystem: ${message}`));
   });

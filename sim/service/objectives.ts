@@ -4,15 +4,15 @@ import type { PropertyInfo } from '../property/property.ts';
 
 /** Service-level objectives. An omitted one is not checked. */
 export interface Objectives {
-  /** Min fraction of requests that are served, from 0 to 1. */
+  /** The minimum fraction of requests that are served, from 0 to 1. */
   readonly served?: number;
-  /** Max time in which no client is served while one is waiting, in microseconds. */
+  /** The maximum time in which no client is served while one is waiting, in microseconds. */
   readonly outage?: Micros;
-  /** Max median latency, in microseconds. */
+  /** The maximum median latency, in microseconds. */
   readonly p50?: Micros;
-  /** Max 95th percentile of latency, in microseconds. */
+  /** The maximum 95th percentile of latency, in microseconds. */
   readonly p95?: Micros;
-  /** Max 99th percentile of latency, in microseconds. */
+  /** The maximum 99th percentile of latency, in microseconds. */
   readonly p99?: Micros;
 }
 
@@ -25,7 +25,10 @@ export interface Objectives {
  */
 export type StatedObjectives = { readonly [K in keyof Objectives]?: number | string };
 
-/** Part of what a campaign prints, and of what users write: they stay as they are. */
+/**
+ * The descriptions of the objectives' properties. Campaigns print them and users write their keys, so they
+ * are stable.
+ */
 const SENTENCES: Readonly<Record<keyof Objectives, string>> = {
   served: 'The share of requests that succeed is at least `served`.',
   outage: 'While clients send requests, no outage lasts longer than `outage`.',
@@ -36,12 +39,15 @@ const SENTENCES: Readonly<Record<keyof Objectives, string>> = {
 
 const KEYS = ['served', 'outage', 'p50', 'p95', 'p99'] as const satisfies readonly (keyof Objectives)[];
 
-/** The id of the property that is violated where an objective is missed. */
+/** Returns the id of the property that checks an objective. */
 export function objectiveId(key: keyof Objectives): string {
   return `objective-${key}`;
 }
 
-/** What is checked where these are stated; absent: what can be, whatever is stated. */
+/**
+ * Returns the properties for the stated objectives, or for all possible objectives if the argument is
+ * omitted.
+ */
 export function objectiveProperties(
   stated: { readonly [K in keyof Objectives]?: unknown } = SENTENCES,
 ): readonly PropertyInfo[] {
@@ -50,7 +56,10 @@ export function objectiveProperties(
   });
 }
 
-/** What a run is held to: what its scenario states, and else its system. `ids`: of the properties that are checked, if not all are. */
+/**
+ * Returns the objectives of a run, or undefined if it has none. The scenario's objectives override the
+ * system's. `ids` restricts them to the selected properties.
+ */
 export function objectivesOf(
   ofSystem: Objectives = {},
   stated: Objectives = {},
@@ -63,24 +72,33 @@ export function objectivesOf(
   return checked.length === 0 ? undefined : Object.fromEntries(checked.map((key) => [key, both[key]]));
 }
 
-/** What a share is written like. */
+/** A description of the valid forms of a share, for error messages. */
 export const SHARE_EXPECTED = 'a share such as 99%, 99.5 % or 0.995';
 
-/** Matches all that {@link parseShare} reads, and more than 100 %. */
+/**
+ * A regular expression for the texts that {@link parseShare} accepts. It also matches percentages above 100
+ * %.
+ */
 export const SHARE_PATTERN = '(\\d{1,3}([.,]\\d{1,6})?\\s?%|0?[.,]\\d{1,8}|[01]([.,]0{1,8})?)';
 
 const SHARE = new RegExp(`^${SHARE_PATTERN}$`);
 
-/** The share that a text says, from 0 to 1: `99%`, `99,5 %` or `0.995`; null if it says none. */
+/**
+ * Parses a share such as `99%`, `99,5 %` or `0.995` into a fraction from 0 to 1. Returns null if the text is
+ * invalid.
+ */
 export function parseShare(text: string): number | null {
   if (!SHARE.test(text)) return null;
   const number = text.replace(',', '.').replace(/\s?%$/, '');
-  // `99.5e-2`, not 99.5 / 100, which may miss the nearest number.
+  // Parse `99.5e-2` instead of dividing 99.5 by 100, which may not give the nearest double.
   const share = Number(number === text.replace(',', '.') ? number : `${number}e-2`);
   return share <= 1 ? share : null;
 }
 
-/** The objectives that a system states, or what is wrong with them, as the end of a sentence. It may come from JavaScript. */
+/**
+ * Parses a system's `objectives` option, which may come from untyped JavaScript. Returns the objectives, or
+ * an error message.
+ */
 export function readObjectives(stated: unknown): Objectives | string {
   if (typeof stated !== 'object' || stated === null)
     return "objectives must be an object such as { served: '99 %', outage: '10s' }";
@@ -107,7 +125,10 @@ function shareOf(value: unknown): number | null {
   return typeof value === 'number' && value >= 0 && value <= 1 ? value : null;
 }
 
-/** Programs have minutes as `min`, and scenario files as `m`. */
+/**
+ * Parses a positive duration, or returns null. It accepts minutes both as `min`, as in programs, and as `m`,
+ * as in scenario files.
+ */
 function durationOf(value: unknown): Micros | null {
   const micros =
     typeof value === 'string' ? parseDuration(value.replace(/\s+/g, '').replace('min', 'm')) : value;

@@ -4,7 +4,10 @@ import { faultBefore, slowRecoveries } from './outage-fault.ts';
 
 const span = (from: number, until: number) => ({ from: from * SECOND, until: until * SECOND });
 
-/** The name of the fault before an outage from 10 s to 30 s, and the seconds by which the outage outlasted it. */
+/**
+ * Returns the name of the fault before an outage from 10 s to 30 s, and the seconds by which the outage
+ * outlasted it.
+ */
 function before(faults: Readonly<Record<string, readonly [from: number, until: number]>>) {
   const periods = Object.entries(faults).map(([name, times]) => ({ name, ...span(...times) }));
   const fault = faultBefore(span(10, 30), periods);
@@ -12,17 +15,17 @@ function before(faults: Readonly<Record<string, readonly [from: number, until: n
 }
 
 describe('the fault before an outage', () => {
-  it('is none if all faults come later', () => {
+  it('is undefined if all faults come later', () => {
     expect(before({ later: [30, 40] })).toBeUndefined();
   });
 
-  it('is the one that ended before the longest time without an active fault', () => {
+  it('is the one that ended before the longest period without an active fault', () => {
     expect(before({ first: [9, 11] })).toEqual(['first', 19]);
     expect(before({ first: [9, 11], late: [27, 28] })).toEqual(['first', 16]);
     expect(before({ long: [5, 20], within: [9, 11] })).toEqual(['long', 10]);
   });
 
-  it('is not outlasted by the time before the outage', () => {
+  it('does not count the time before the outage as outlasting it', () => {
     expect(before({ early: [1, 2] })).toEqual(['early', 20]);
   });
 

@@ -6,15 +6,19 @@ import type { Outage, OutageFault } from '../results/outage.ts';
 import type { Span } from './client-waits.ts';
 import type { FaultPeriod } from './fault-periods.ts';
 
-/** A request that is sent this shortly before a fault can be delayed by it, so that the outage begins before its fault. */
+/**
+ * A request that is sent up to this long before a fault can be delayed by it, so an outage can begin before
+ * its fault.
+ */
 const LEAD = SECOND;
 
 /** An outage that outlasts its fault by this much gets a warning: the system recovers slowly, or not at all. */
 const SLOW_RECOVERY = 10 * SECOND;
 
 /**
- * The fault before an outage. If there was a time in the outage when no fault was active, it is the one that ended before the
- * longest such time. Otherwise it is the one that began closest to the outage. Undefined if no fault began before the outage ended.
+ * Returns the fault that precedes an outage, or undefined if none began before the outage ended. If the
+ * outage had periods without an active fault, it is the fault that ended before the longest such period.
+ * Otherwise it is the one that began closest to the outage.
  */
 export function faultBefore(outage: Span, periods: readonly FaultPeriod[]): OutageFault | undefined {
   const begun = periods.filter(({ from }) => from < outage.until);
@@ -37,12 +41,15 @@ export function faultBefore(outage: Span, periods: readonly FaultPeriod[]): Outa
   return closest && { name: closest.name, at: closest.from, outlastedBy: 0 };
 }
 
-/** A fault with its time: `crash stock at 0:05`. */
+/** Formats a fault with its time: `crash stock at 0:05`. */
 export function formatOutageFault({ name, at }: OutageFault): string {
   return `${name} at ${moment(at).replace(/\..*/, '')}`;
 }
 
-/** The warning about outages that went on long after their faults had ended, if there were any. It describes the worst. */
+/**
+ * Returns a warning if any outage continued long after its fault had ended. The warning describes the worst
+ * one.
+ */
 export function slowRecoveries(outages: readonly Outage[]): readonly Finding[] {
   const faults = outages.flatMap(({ fault }) =>
     fault !== undefined && fault.outlastedBy >= SLOW_RECOVERY ? [fault] : [],

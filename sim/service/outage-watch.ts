@@ -1,78 +1,81 @@
 import { moment } from '../clock/duration.ts';
 import type { Micros } from '../clock/micros.ts';
 import type { OutageFault } from '../results/outage.ts';
-import { isOpen, outagesIn } from './client-waits.ts';
+import { isPending, outagesIn } from './client-waits.ts';
 import type { FaultPeriod } from './fault-periods.ts';
 import type { ObjectiveReport, ObjectiveWatch } from './objective-report.ts';
 import { faultBefore, formatOutageFault } from './outage-fault.ts';
 import type { ClientWait } from '../results/client-wait.ts';
 
-/** Whether there is ever a time of that length in which nobody is served: reported as soon as it has lasted so long. */
+/**
+ * Checks the `outage` objective. It reports a violation as soon as no client has been served for the maximum
+ * time.
+ */
 export class OutageWatch implements ObjectiveWatch {
   private readonly report: ObjectiveReport;
-  private readonly longest: Micros;
+  private readonly maxOutage: Micros;
   private readonly faults: readonly FaultPeriod[];
-  /** The last that was served, and those that have asked since: whether there is an outage now follows from them. */
+  /** The last served request and those sent since, which determine whether there is an outage now. */
   private recent: ClientWait[] = [];
-  /** No outage that lasts can have begun before. */
+  /** A lower bound on the start of the current outage. */
   private earliest: Micros = 0;
-  /** When to look for one; Infinity: nobody waits. */
+  /** The time of the next check, or Infinity if no client is waiting. */
   private dueAt = Infinity;
 
-  /** `faults`: the list of the run's faults, which grows as the run continues. */
-  constructor(report: ObjectiveReport, longest: Micros, faults: readonly FaultPeriod[]) {
+  /** `faults` is the list of the run's faults, which grows as the run continues. */
+  constructor(report: ObjectiveReport, maxOutage: Micros, faults: readonly FaultPeriod[]) {
     this.faults = faults;
     this.report = report;
-    this.longest = longest;
+    this.maxOutage = maxOutage;
   }
 
-  began(wait: ClientWait): void {
+  onWaitStart(wait: ClientWait): void {
     this.report.exercise();
     if (this.recent.length === 0) this.earliest = wait.from;
     this.recent.push(wait);
-    this.lookAt(wait.from + this.longest);
+    this.scheduleCheck(wait.from + this.maxOutage);
   }
 
-  ended(wait: ClientWait): void {
+  onWaitEnd(wait: ClientWait): void {
     const { now } = this.report;
     if (wait.isServed) {
-      // Who still waits, though others have asked later and are served, waits for something that is lost: that is no outage.
-      this.recent = [wait, ...this.recent.filter((each) => isOpen(each) && each.from >= wait.from)];
+      // A request that is still pending although later ones were served is lost. That is not an outage.
+      this.recent = [wait, ...this.recent.filter((each) => isPending(each) && each.from >= wait.from)];
       this.earliest = now;
-    } else if (now - this.earliest >= this.longest) {
-      // Only a refusal shows that the time before the request was a bad one, too.
-      this.look();
+    } else if (now - this.earliest >= this.maxOutage) {
+      // A refusal shows that the gap before the request was also part of the outage.
+      this.check();
     }
   }
 
   onWake(): void {
     if (this.report.now < this.dueAt) return;
     this.dueAt = Infinity;
-    this.look();
+    this.check();
   }
 
-  private lookAt(at: Micros): void {
+  private scheduleCheck(at: Micros): void {
     if (at >= this.dueAt) return;
     this.dueAt = at;
     this.report.wakeAt(at);
   }
 
-  private look(): void {
-    const { report, longest } = this;
+  private check(): void {
+    const { report, maxOutage } = this;
     const { now } = report;
     this.recent = this.recent.filter((wait) => report.waits.has(wait));
-    // Who waits may be served yet: then the time before it asked was not a bad one.
-    const waits = this.recent.map((wait) => (isOpen(wait) ? { ...wait, isServed: true } : wait));
+    // A pending request may still be served, in which case the gap before it was no outage.
+    const waits = this.recent.map((wait) => (isPending(wait) ? { ...wait, isServed: true } : wait));
     const outage = outagesIn(waits, now + 1).at(-1);
     const from = outage !== undefined && outage.until >= now ? outage.from : now;
-    if (now - from >= longest) {
+    if (now - from >= maxOutage) {
       const unserved = this.recent.filter(({ isServed, until }) => !isServed && until > from);
-      report.miss(unserved, from, {
+      report.reportMiss(unserved, from, {
         message: 'An outage lasted too long.',
-        expected: `some client is served within ${longest} µs`,
-        seen: `no client for ${now - from} µs, from ${moment(from)}: ${report.namesOf(unserved)} waited${formatFault(faultBefore({ from, until: now }, this.faults))}`,
+        expected: `some client is served within ${maxOutage} µs`,
+        seen: `no client for ${now - from} µs, from ${moment(from)}: ${report.formatClients(unserved)} waited${formatFault(faultBefore({ from, until: now }, this.faults))}`,
       });
-    } else if (this.recent.some(isOpen)) this.lookAt(from + longest);
+    } else if (this.recent.some(isPending)) this.scheduleCheck(from + maxOutage);
   }
 }
 

@@ -10,12 +10,12 @@ const wait = (client: number, from: number, took: number, fields: Partial<Client
 const levelOf = (waits: readonly ClientWait[], end = 100 * SECOND) =>
   serviceOf(waits, end, (client) => (client === ANN ? 'ann' : 'bob'));
 
-describe('what clients got', () => {
-  it('is unknown where they asked for nothing', () => {
+describe('the service level', () => {
+  it('is null if clients sent no requests', () => {
     expect(levelOf([])).toBeNull();
   });
 
-  it('counts what was served, and how long half of it and 99 % took', () => {
+  it('counts the served operations, with their p50 and p99 latencies', () => {
     const quick = Array.from({ length: 200 }, (_, i) => wait(ANN, i, 200 - i));
     expect(levelOf([...quick, wait(ANN, 5, 9, { isServed: false })])).toEqual({
       ...{ asked: 201, served: 200, p50: 100, p99: 198 },
@@ -23,7 +23,7 @@ describe('what clients got', () => {
     });
   });
 
-  it('tells reads and writes apart where a system does, and clients where there are several', () => {
+  it('separates reads and writes if the system labels them, and clients if there are several', () => {
     const level = levelOf([wait(ANN, 0, 7, { what: 'read' }), wait(BOB, 0, Infinity, { what: 'write' })]);
     expect(level).toMatchObject({
       reads: { asked: 1, served: 1, p50: 7, p99: 7 },
@@ -36,11 +36,11 @@ describe('what clients got', () => {
     });
   });
 
-  it('names nobody as the worst where all fared the same', () => {
+  it('names no worst client if all got the same service', () => {
     expect(levelOf([wait(ANN, 0, 7), wait(BOB, 3, 7)])).not.toHaveProperty('worst');
   });
 
-  it('has every time of a second or more in which none was served', () => {
+  it('lists every outage of at least one second', () => {
     const level = levelOf([
       wait(ANN, 0, SECOND - 1),
       wait(ANN, 10 * SECOND, 3 * SECOND),

@@ -8,10 +8,13 @@ import type { FaultPeriod } from './fault-periods.ts';
 import { faultBefore } from './outage-fault.ts';
 import type { ClientWait } from '../results/client-wait.ts';
 
-/** From this length on, a time in which clients ask and none is served is called an outage: one answer may take as long. */
-const OUTAGE = SECOND;
+/** The minimum length of an outage. A shorter period without service may be just one slow response. */
+const MIN_OUTAGE = SECOND;
 
-/** What clients got; null: they asked for nothing. `end`: the run is known up to there. */
+/**
+ * Computes the service level from the clients' waits, or returns null if there are none. `end` is the time up
+ * to which the run is known.
+ */
 export function serviceOf(
   waits: readonly ClientWait[],
   end: Micros,
@@ -21,9 +24,9 @@ export function serviceOf(
   if (waits.length === 0) return null;
   const clients = new Map<string, ClientWait[]>();
   for (const wait of waits.toSorted((a, b) => a.client - b.client)) {
-    const those = clients.get(name(wait.client));
-    if (those === undefined) clients.set(name(wait.client), [wait]);
-    else those.push(wait);
+    const ownWaits = clients.get(name(wait.client));
+    if (ownWaits === undefined) clients.set(name(wait.client), [wait]);
+    else ownWaits.push(wait);
   }
   const all = servedOf(waits);
   const [reads, writes] = ['read', 'write'].map((kind) => waits.filter(({ what }) => what === kind));
@@ -41,26 +44,26 @@ export function serviceOf(
       slowest: { client: name(slowest.client), from: slowest.from, took: lengthOf(slowest) },
     }),
     ...(clients.size > 1 && {
-      clients: [...clients].map(([client, those]) => ({ client, ...servedOf(those) })),
+      clients: [...clients].map(([client, ownWaits]) => ({ client, ...servedOf(ownWaits) })),
     }),
   };
 }
 
-/** The outages of a run in the order in which they began, each with the fault before it. */
+/** Returns the outages of a run in order, each with the fault that preceded it. */
 export function outagesOf(
   waits: readonly ClientWait[],
   end: Micros,
   faults: readonly FaultPeriod[],
 ): readonly Outage[] {
   return outagesIn(waits, end)
-    .filter((span) => lengthOf(span) >= OUTAGE)
+    .filter((span) => lengthOf(span) >= MIN_OUTAGE)
     .map((span) => {
       const fault = faultBefore(span, faults);
       return { from: span.from, length: lengthOf(span), ...(fault && { fault }) };
     });
 }
 
-/** The first of those that are equally long. */
+/** Returns the longest outage. Of equally long ones, it returns the first. */
 export function longestOf(outages: readonly Outage[]): Outage | undefined {
   return outages.toSorted((a, b) => b.length - a.length)[0];
 }
@@ -76,7 +79,10 @@ function servedOf(waits: readonly ClientWait[]): ServedOperations {
   return p50 === undefined || p99 === undefined ? all : { ...all, p50, p99 };
 }
 
-/** The client of whose requests the largest share was not served within a time; null: all fared the same. */
+/**
+ * Returns the client with the largest share of requests that were not served `within` the given time, or null
+ * if all clients got the same service.
+ */
 function worstOf(clients: ReadonlyMap<string, readonly ClientWait[]>, within: Micros): WorstClients | null {
   const late = (waits: readonly ClientWait[]): number =>
     waits.filter((wait) => !wait.isServed || lengthOf(wait) > within).length / waits.length;

@@ -2,7 +2,10 @@ import type { MicrosRange } from '../plan/fault-plan.ts';
 import type { WorldProfile } from '../world/spec/system.ts';
 import { rounderTimes } from '../plan/simpler-number.ts';
 
-/** Calmer profiles: without loss, without duplicates, in order, with right clocks, and with constant delays. */
+/**
+ * Yields simpler world profiles for shrinking: without loss, without duplicates, with FIFO links, without
+ * clock drift, and with constant delays.
+ */
 export function* calmerProfiles(profile: WorldProfile): Generator<WorldProfile> {
   const { network, disk, clocks } = profile;
   if (network.loss > 0) yield { ...profile, network: { ...network, loss: 0 } };

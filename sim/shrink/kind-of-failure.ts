@@ -4,8 +4,8 @@ import { signatureOf } from './signature.ts';
 import type { Violation } from '../property/violation.ts';
 
 /**
- * What a violation has in common with others of the same kind, whatever the nodes are called: names without numbers, such
- * as `a` and `b`, are no different kinds of node.
+ * Returns a signature of a violation that does not depend on node names. Each name is replaced by the node's
+ * group, so that nodes such as `a` and `b` count as the same kind.
  */
 export function kindOfFailure<T extends ProcessTypes>(violation: Violation, { system }: RunSpec<T>): string {
   const groups = new Map(system.nodes.map(({ name, group }) => [name, group]));

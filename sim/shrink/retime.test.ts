@@ -34,14 +34,14 @@ it('moves starts, ends and requests together, and the recovery with the end of t
   expect(span).toEqual({ chaos: 1000, recovery: 2000 });
 });
 
-it('scales intervals within the given share, as the seed decides', () => {
+it('scales intervals randomly within the given percentage', () => {
   const firsts = Array.from({ length: 100 }, (_, seed) => intervalsOf(retimed(input, seed, 20))[0] ?? 0);
   expect(Math.min(...firsts)).toSatisfy((least: number) => least >= 800 && least < 850);
   expect(Math.max(...firsts)).toSatisfy((most: number) => most > 1150 && most <= 1200);
   expect(retimed(input, 7, 20)).toEqual({ ...retimed(input, 7, 20), seed: 7 });
 });
 
-it('prolongs the recovery, or the chaos of a run without one', () => {
+it('prolongs the recovery, or the chaos phase of a run without a recovery', () => {
   expect(prolonged(input, 1.5).span).toEqual({ chaos: 5000, recovery: 3000 });
   const short = { ...input, span: { chaos: 5000, recovery: 0 } };
   expect(prolonged(short, 1.5).span).toEqual({ chaos: 7500, recovery: 0 });

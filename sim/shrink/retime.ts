@@ -3,7 +3,10 @@ import type { Fault } from '../plan/fault-plan.ts';
 import { streams } from '../random/streams.ts';
 import type { SystemInput } from '../input/system-input.ts';
 
-/** Start of the run, start and end of each fault, each request, and end of the chaos: distinct and ascending. */
+/**
+ * Returns the distinct times of a plan in ascending order: the start of the run, the start and end of each
+ * fault, each request, and the end of the chaos phase.
+ */
 function momentsOf({ plan, span }: SystemInput): Micros[] {
   const times = [
     ...plan.faults.flatMap(({ at, fault }) => [at, at + (durationOf(fault) ?? 0)]),
@@ -18,15 +21,15 @@ function durationOf(fault: Fault): Micros | undefined {
   return 'for' in fault ? fault.for : undefined;
 }
 
-/** The time from each moment of a plan to the next. Each is at least 1 µs. */
+/** Returns the intervals between consecutive times of a plan. Each is at least 1 µs. */
 export function intervalsOf(input: SystemInput): Micros[] {
   const moments = momentsOf(input);
   return moments.slice(1).map((moment, index) => moment - (moments[index] ?? 0));
 }
 
 /**
- * The input with other {@link intervalsOf}. The order of all moments stays the same, so faults overlap exactly where they did
- * before. What comes after the chaos keeps its distance from the end of the chaos.
+ * Returns the input with its {@link intervalsOf} replaced. The order of all times is preserved, so the same
+ * faults overlap as before. Items after the chaos phase keep their distance from its end.
  */
 export function withIntervals<I extends SystemInput>(input: I, intervals: readonly Micros[]): I {
   const { plan, span } = input;
@@ -46,7 +49,7 @@ export function withIntervals<I extends SystemInput>(input: I, intervals: readon
   return { ...input, plan: { ...plan, faults, requests }, span: { ...span, chaos } };
 }
 
-/** The input with another seed, which scales each of its intervals by up to ± `percent`. */
+/** Returns the input with another seed, and with each interval scaled randomly by up to ± `percent`. */
 export function retimed<I extends SystemInput>(input: I, seed: number | string, percent: number): I {
   const random = streams(seed).stream(`retime/${percent}`);
   const intervals = intervalsOf(input).map(
@@ -55,14 +58,17 @@ export function retimed<I extends SystemInput>(input: I, seed: number | string, 
   return { ...withIntervals(input, intervals), seed };
 }
 
-/** The input whose last phase lasts `factor` times as long, so that a failure may come later than it did. */
+/**
+ * Returns the input with its last phase `factor` times as long, so that a failure may occur later than
+ * before.
+ */
 export function prolonged<I extends SystemInput>(input: I, factor: number): I {
   const { span } = input;
   const phase = span.recovery === 0 ? 'chaos' : 'recovery';
   return { ...input, span: { ...span, [phase]: roundDuration(factor * span[phase]) } };
 }
 
-/** A duration rounded to two significant digits. */
+/** Rounds a duration to two significant digits. */
 export function roundDuration(micros: number): Micros {
   let unit = 1;
   while (micros >= 100 * unit) unit *= 10;

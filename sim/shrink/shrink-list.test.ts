@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fewerItems, lastItems } from './shrink-list.ts';
-import { driven } from './testing/driven.ts';
+import { shrinkFully } from './testing/driven.ts';
 
 const pass = fewerItems<readonly number[], string, number>({
   read: (list) => list,
@@ -10,7 +10,10 @@ const pass = fewerItems<readonly number[], string, number>({
 
 const distinct = fc.uniqueArray(fc.nat(), { maxLength: 40 });
 
-/** Lists, and a rule about them that follows no rule: each list has its own lot, and the whole list fails. */
+/**
+ * Generates lists with an arbitrary failure predicate: each sublist fails or passes at random, and the whole
+ * list fails.
+ */
 const lottery = fc.tuple(
   fc.uniqueArray(fc.nat({ max: 500 }), { minLength: 1, maxLength: 14 }),
   fc.nat(),
@@ -23,26 +26,26 @@ function lot(list: readonly number[], salt: number, odds: number): boolean {
   return hash % odds === 0;
 }
 
-describe('a list without what can be spared', () => {
-  it('is what the failure needs, no more and no less, in the same order', () => {
+describe('a shrunk list', () => {
+  it('has exactly the items that the failure needs, in the original order', () => {
     fc.assert(
       fc.property(distinct, fc.func(fc.boolean()), (list, isNeeded) => {
         const needed = list.filter(isNeeded);
         const fails = (left: readonly number[]): string | null =>
           needed.every((item) => left.includes(item)) ? 'it fails' : null;
-        expect(driven(list, pass, fails).best).toEqual(needed);
+        expect(shrinkFully(list, pass, fails).best).toEqual(needed);
       }),
       { seed: 1 },
     );
   });
 
-  it('has no item that could be spared, whatever the failure depends on', () => {
+  it('has no removable item, whatever the failure depends on', () => {
     fc.assert(
       fc.property(lottery, ([list, salt, odds]) => {
         const whole = JSON.stringify(list);
         const fails = (left: readonly number[]): string | null =>
           JSON.stringify(left) === whole || lot(left, salt, odds) ? 'it fails' : null;
-        const { best } = driven(list, pass, fails);
+        const { best } = shrinkFully(list, pass, fails);
         expect(fails(best)).not.toBeNull();
         for (const [at] of best.entries()) expect(fails(best.toSpliced(at, 1))).toBeNull();
       }),
@@ -50,27 +53,27 @@ describe('a list without what can be spared', () => {
     );
   });
 
-  it('is never one that fails otherwise', () => {
+  it('never fails in a different way', () => {
     fc.assert(
       fc.property(distinct, fc.func(fc.constantFrom('as before', 'otherwise', null)), (list, outcome) => {
         const told = (left: readonly number[]): string | null =>
           left === list ? 'as before' : outcome(left);
         const same = (left: readonly number[]): string | null =>
           told(left) === 'as before' ? 'as before' : null;
-        expect(told(driven(list, pass, same).best)).toBe('as before');
+        expect(told(shrinkFully(list, pass, same).best)).toBe('as before');
       }),
       { seed: 1 },
     );
   });
 
-  it('takes the same tries each time, none of them twice, and about n log n of them at most', () => {
+  it('takes the same attempts each time, without repetition, and at most about n log n of them', () => {
     fc.assert(
       fc.property(distinct, fc.func(fc.boolean()), (list, isNeeded) => {
         const needed = list.filter(isNeeded);
         const fails = (left: readonly number[]): string | null =>
           needed.every((item) => left.includes(item)) ? 'it fails' : null;
-        const { tried } = driven(list, pass, fails);
-        expect(driven(list, pass, fails).tried).toEqual(tried);
+        const { tried } = shrinkFully(list, pass, fails);
+        expect(shrinkFully(list, pass, fails).tried).toEqual(tried);
         expect(new Set(tried.map((each) => JSON.stringify(each))).size).toBe(tried.length);
         expect(tried.length).toBeLessThanOrEqual(
           2 + 4 * list.length + list.length * Math.log2(list.length + 1),
@@ -81,17 +84,17 @@ describe('a list without what can be spared', () => {
   });
 });
 
-it('is cut to its last items in a few tries, where they suffice', () => {
+it('lastItems reduces a list to its last items in a few attempts if they suffice', () => {
   const last = lastItems<readonly number[], string, number>({
     read: (list) => list,
     write: (_, list) => list,
   });
   const list = Array.from({ length: 40 }, (_, at) => at);
   const needing = (count: number): [readonly number[], number] => {
-    const { best, tried } = driven(list, last, (left) => (left.length >= count ? 'it fails' : null));
+    const { best, tried } = shrinkFully(list, last, (left) => (left.length >= count ? 'it fails' : null));
     return [best, tried.length];
   };
   expect(needing(4)).toEqual([[35, 36, 37, 38, 39], 4]);
-  // Half of the list or more is for other passes.
+  // Suffixes of half the list or more are left to other passes.
   expect(needing(14)).toEqual([list, 6]);
 });

@@ -1,28 +1,35 @@
 import { firstOf } from './shrink-search.ts';
 import type { Failing, Pass, Search } from './shrink-search.ts';
 
-/** A list within a candidate: how it is read, and the candidate with another list in its place. */
+/**
+ * A lens for a list within a candidate: `read` extracts it, and `write` returns the candidate with a new
+ * list.
+ */
 export interface ListOf<C, A> {
   read(candidate: C): readonly A[];
   write(candidate: C, items: readonly A[]): C;
 }
 
 /**
- * Delta debugging (Zeller's ddmin, without the complements' complements): nothing at all, then without each half, each
- * quarter and so on down to single items. What is left has no item that could be spared, with the same draws.
+ * Returns a pass that removes items from a list by delta debugging (a simplified form of Zeller's ddmin). It
+ * tries the empty list, and then removes each half, each quarter, and so on down to single items. With the
+ * same random draws, no single item of the result can be removed.
  */
 export function fewerItems<C, F, A>(list: ListOf<C, A>): Pass<C, F> {
-  return lessOf(list, () => 1);
-}
-
-/** The same down to pieces of a tenth of the list: few tries, for the time when each of them takes long. */
-export function farFewerItems<C, F, A>(list: ListOf<C, A>): Pass<C, F> {
-  return lessOf(list, (items) => Math.ceil(items / 10));
+  return deltaDebug(list, () => 1);
 }
 
 /**
- * Only the last items: one, two, three, five and so on, as long as that is less than half of the list. Late items often suffice for
- * a failure at the end, and then a few tries do what {@link fewerItems} does in many.
+ * Like {@link fewerItems}, but stops at chunks of a tenth of the list. It needs few attempts, which helps
+ * while each run is still slow.
+ */
+export function farFewerItems<C, F, A>(list: ListOf<C, A>): Pass<C, F> {
+  return deltaDebug(list, (items) => Math.ceil(items / 10));
+}
+
+/**
+ * Returns a pass that tries only the last 1, 2, 3, 5, … items, up to half of the list. Late items often
+ * suffice for a failure at the end, and a few attempts then achieve what {@link fewerItems} needs many for.
  */
 export function lastItems<C, F, A>(list: ListOf<C, A>): Pass<C, F> {
   return function* (from) {
@@ -34,18 +41,19 @@ export function lastItems<C, F, A>(list: ListOf<C, A>): Pass<C, F> {
   };
 }
 
-/** Of so many last items, {@link oneOrTwoItems} tries each and each pair. */
-const LAST = 5;
+/** The number of trailing items from which {@link oneOrTwoItems} tries singles and pairs. */
+const TAIL_LENGTH = 5;
 
 /**
- * One of the last items alone, then two of them, the latest first; nothing for a list of two or fewer. It finds what
- * {@link fewerItems} cannot reach because the failure is lost on the way there.
+ * Returns a pass that tries each of the last items alone, and then each pair of them, the latest first. It
+ * skips lists of up to two items. It finds results that {@link fewerItems} cannot reach because the
+ * intermediate lists pass.
  */
 export function oneOrTwoItems<C, F, A>(list: ListOf<C, A>): Pass<C, F> {
   return function* (from) {
     const items = list.read(from.candidate);
     if (items.length <= 2) return from;
-    const late = items.slice(-LAST).toReversed();
+    const late = items.slice(-TAIL_LENGTH).toReversed();
     const pairs = late.flatMap((second, index) => late.slice(index + 1).map((first) => [first, second]));
     const few = [...late.map((item) => [item]), ...pairs];
     return yield* firstOf(
@@ -55,10 +63,10 @@ export function oneOrTwoItems<C, F, A>(list: ListOf<C, A>): Pass<C, F> {
   };
 }
 
-function lessOf<C, F, A>(list: ListOf<C, A>, smallestPiece: (items: number) => number): Pass<C, F> {
+function deltaDebug<C, F, A>(list: ListOf<C, A>, minChunkOf: (items: number) => number): Pass<C, F> {
   return function* (from) {
     const items = list.read(from.candidate);
-    const least = smallestPiece(items.length);
+    const minChunk = minChunkOf(items.length);
     if (items.length === 0) return from;
     const none = yield* firstOf(from, [list.write(from.candidate, [])]);
     if (none !== from) return none;
@@ -66,16 +74,19 @@ function lessOf<C, F, A>(list: ListOf<C, A>, smallestPiece: (items: number) => n
     let size = Math.ceil(items.length / 2);
     for (;;) {
       const before = best;
-      best = yield* withoutPieces(best, list, size);
-      if (size > least) size = Math.max(least, Math.ceil(size / 2));
-      // Once the smallest pieces are reached, as often as it helps: one that went may have been another's only use.
+      best = yield* removeChunks(best, list, size);
+      if (size > minChunk) size = Math.max(minChunk, Math.ceil(size / 2));
+      // Repeat at the smallest size while it helps: removing one item may make another unnecessary.
       else if (best === before) return best;
     }
   };
 }
 
-/** Without each piece of `size` items in turn, the last first: late items explain least of what comes before. */
-function* withoutPieces<C, F, A>(from: Failing<C, F>, list: ListOf<C, A>, size: number): Search<C, F> {
+/**
+ * Tries removing each chunk of `size` items, the last first, because earlier events cannot depend on later
+ * items.
+ */
+function* removeChunks<C, F, A>(from: Failing<C, F>, list: ListOf<C, A>, size: number): Search<C, F> {
   let best = from;
   for (let end = list.read(from.candidate).length; end > 0; end -= size) {
     const items = list.read(best.candidate);

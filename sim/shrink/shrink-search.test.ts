@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { firstOf, inTurn, redrawn, repeated } from './shrink-search.ts';
 import type { Pass } from './shrink-search.ts';
 import { Shrinker } from './shrinker.ts';
-import { driven } from './testing/driven.ts';
+import { shrinkFully } from './testing/driven.ts';
 
 interface Run {
   readonly size: number;
   readonly seed: number;
 }
 
-/** One less, then two less. */
+/** Proposes the number minus one, and then minus two. */
 const smaller: Pass<Run, string> = (from) => {
   const { size, seed } = from.candidate;
   return firstOf(
@@ -20,22 +20,22 @@ const smaller: Pass<Run, string> = (from) => {
 
 const otherSeeds = ({ size }: Run): Run[] => [1, 2, 3].map((seed) => ({ size, seed }));
 
-describe('a search', () => {
-  it('goes on from what fails, again and again', () => {
+describe('a shrink search', () => {
+  it('continues from each failing candidate', () => {
     const fails = ({ size }: Run): string | null => (size >= 3 ? 'it fails' : null);
-    expect(driven({ size: 9, seed: 0 }, repeated(smaller), fails).best).toEqual({ size: 3, seed: 0 });
+    expect(shrinkFully({ size: 9, seed: 0 }, repeated(smaller), fails).best).toEqual({ size: 3, seed: 0 });
   });
 
-  it('begins each pass where the last has ended, and can be bounded', () => {
+  it('starts each pass from the previous result, and can be bounded', () => {
     const always = (): string => 'it fails';
-    expect(driven({ size: 9, seed: 0 }, inTurn(smaller, smaller), always).best.size).toBe(7);
-    expect(driven({ size: 9, seed: 0 }, repeated(smaller, 4), always).best.size).toBe(5);
+    expect(shrinkFully({ size: 9, seed: 0 }, inTurn(smaller, smaller), always).best.size).toBe(7);
+    expect(shrinkFully({ size: 9, seed: 0 }, repeated(smaller, 4), always).best.size).toBe(5);
   });
 
-  it('tries other draws before it gives a candidate up, and goes on with the one that fails', () => {
+  it('tries other draws before it discards a candidate, and continues with the one that fails', () => {
     const fails = ({ size, seed }: Run): string | null =>
       size === 4 || (size === 3 && seed === 2) || (size === 2 && seed === 2) ? 'it fails' : null;
-    const { best, tried } = driven({ size: 4, seed: 0 }, repeated(redrawn(smaller, otherSeeds)), fails);
+    const { best, tried } = shrinkFully({ size: 4, seed: 0 }, repeated(redrawn(smaller, otherSeeds)), fails);
     expect(best).toEqual({ size: 2, seed: 2 });
     expect(tried.slice(0, 4)).toEqual([
       { size: 3, seed: 0 },
@@ -45,7 +45,7 @@ describe('a search', () => {
     ]);
   });
 
-  it('may be left after any candidate, with the best so far', () => {
+  it('can be stopped after any candidate, and keeps the best so far', () => {
     const start = { candidate: { size: 9, seed: 0 }, failure: 'it fails' };
     const shrinker = new Shrinker(start, repeated(smaller), (run) => JSON.stringify(run));
     expect([shrinker.best, shrinker.attempts]).toEqual([start, 0]);
@@ -57,10 +57,10 @@ describe('a search', () => {
     expect(shrinker.attempts).toBe(2);
   });
 
-  it('does not go round in a circle', () => {
+  it('never tries the same candidate twice', () => {
     const round: Pass<Run, string> = (from) =>
       firstOf(from, [{ size: (from.candidate.size + 1) % 5, seed: 0 }]);
-    const { tried } = driven({ size: 0, seed: 0 }, repeated(round), () => 'it fails');
+    const { tried } = shrinkFully({ size: 0, seed: 0 }, repeated(round), () => 'it fails');
     expect(tried.map(({ size }) => size)).toEqual([1, 2, 3, 4]);
   });
 });

@@ -5,16 +5,18 @@ export interface Failing<C, F> {
 }
 
 /**
- * A search for something smaller that fails in the same way. It yields candidates; the caller answers each with what
- * fails, the candidate or another draw of it, or null if it does not fail, or fails otherwise. It returns the smallest
- * that was found. A generator, so that the caller may stop after any candidate, and decides how long one may take.
+ * A search for a smaller candidate that fails in the same way. The generator yields candidates. For each, the
+ * caller passes back the failing candidate (or a variant with other random draws), or null if it passes or
+ * fails differently. The generator returns the smallest failing candidate.
+ *
+ * As a generator, it lets the caller stop after any candidate, and decide how long each may take.
  */
 export type Search<C, F> = Generator<C, Failing<C, F>, Failing<C, F> | null>;
 
-/** One way of making something smaller: begins with what is known to fail. */
+/** One shrinking strategy: a function that starts a search from a failing candidate. */
 export type Pass<C, F> = (from: Failing<C, F>) => Search<C, F>;
 
-/** The first of some candidates that fails; what is known to fail already, if none does. */
+/** Tries the candidates in order, and returns the first that fails. Returns `from` if none does. */
 export function* firstOf<C, F>(from: Failing<C, F>, candidates: Iterable<C>): Search<C, F> {
   for (const candidate of candidates) {
     const found = yield candidate;
@@ -23,7 +25,7 @@ export function* firstOf<C, F>(from: Failing<C, F>, candidates: Iterable<C>): Se
   return from;
 }
 
-/** One pass after the other, each beginning where the last has ended. */
+/** Returns a pass that runs the given passes in sequence, each starting from the previous result. */
 export function inTurn<C, F>(...passes: readonly Pass<C, F>[]): Pass<C, F> {
   return function* (from) {
     let best = from;
@@ -32,7 +34,7 @@ export function inTurn<C, F>(...passes: readonly Pass<C, F>[]): Pass<C, F> {
   };
 }
 
-/** A pass, and then `next` only if that pass has found something. */
+/** Returns a pass that runs `pass`, and then runs `next` only if `pass` made progress. */
 export function followedBy<C, F>(pass: Pass<C, F>, next: Pass<C, F>): Pass<C, F> {
   return function* (from) {
     const found = yield* pass(from);
@@ -40,7 +42,7 @@ export function followedBy<C, F>(pass: Pass<C, F>, next: Pass<C, F>): Pass<C, F>
   };
 }
 
-/** Repeats a pass until it finds nothing more, or for at most `rounds` rounds. */
+/** Returns a pass that repeats `pass` until it makes no more progress, or for at most `rounds` rounds. */
 export function repeated<C, F>(pass: Pass<C, F>, rounds = Infinity): Pass<C, F> {
   return function* (from) {
     let best = from;
@@ -54,8 +56,8 @@ export function repeated<C, F>(pass: Pass<C, F>, rounds = Infinity): Pass<C, F> 
 }
 
 /**
- * A pass that tries every candidate with some other draws as well before it gives it up. What is smaller often fails just
- * the same, only not with the delays that it happens to get.
+ * Returns a pass that retries every passing candidate with the other random draws from `draws` before
+ * discarding it. A smaller candidate often has the same bug, but needs different delays to show it.
  */
 export function redrawn<C, F>(pass: Pass<C, F>, draws: (candidate: C) => Iterable<C>): Pass<C, F> {
   return function* (from) {
@@ -76,8 +78,8 @@ export function redrawn<C, F>(pass: Pass<C, F>, draws: (candidate: C) => Iterabl
 }
 
 /**
- * A pass that tries lists of candidates. Where one fails, the next to try are its own candidates, from the same place of the
- * list on; the end has come when a whole list has led to nothing.
+ * Returns a pass that tries the candidates that `of` proposes. When one fails, the pass continues with that
+ * one's proposals, from the same position in the list. It ends when a whole list yields no failure.
  */
 export function eachTried<C, F>(of: (from: Failing<C, F>) => Iterable<C>): Pass<C, F> {
   return function* (from) {

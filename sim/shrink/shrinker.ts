@@ -1,7 +1,7 @@
 import type { Failing, Pass, Search } from './shrink-search.ts';
 
-/** How many candidates are remembered, so that none is tried twice. */
-const REMEMBERED = 100_000;
+/** The maximum number of tried candidates that are remembered to avoid repetition. */
+const MAX_REMEMBERED = 100_000;
 
 /**
  * Drives a search: hands out candidates one by one, receives their results, and keeps the best so far. It never hands
@@ -9,14 +9,17 @@ const REMEMBERED = 100_000;
  */
 export class Shrinker<C, F> {
   private readonly search: Search<C, F>;
-  /** As a method, so that a search of certain candidates is one of candidates in general. */
+  /**
+   * `of` is declared as a method, so that TypeScript treats a shrinker of specific candidates as a shrinker
+   * of unknown ones.
+   */
   private readonly keys: { of(candidate: C): string };
   private readonly tried = new Set<string>();
   private step: IteratorResult<C, Failing<C, F>>;
   private found: Failing<C, F>;
   private tries = 0;
 
-  /** `keyOf`: the same for equal candidates alone. */
+  /** `keyOf` must return equal keys for equal candidates, and only for those. */
   constructor(start: Failing<C, F>, pass: Pass<C, F>, keyOf: (candidate: C) => string) {
     this.keys = { of: keyOf };
     this.found = start;
@@ -26,39 +29,42 @@ export class Shrinker<C, F> {
     this.skipTried();
   }
 
-  /** The smallest that is known to fail. */
+  /** The smallest candidate that is known to fail. */
   get best(): Failing<C, F> {
     return this.found;
   }
 
-  /** How many candidates have been tried. */
+  /** The number of candidates that have been tried. */
   get attempts(): number {
     return this.tries;
   }
 
-  /** What is to be tried next; null if there is nothing left to try. */
+  /** The next candidate to try, or null if the search is complete. */
   get next(): C | null {
     return this.step.done === true ? null : this.step.value;
   }
 
-  /** How {@link Shrinker.next} failed; null if it did not fail, or failed otherwise. */
+  /** Records the result of {@link Shrinker.next}: its failure, or null if it passed or failed differently. */
   tell(failure: F | null): void {
     if (this.step.done === true) throw new Error('there was nothing to try');
     const candidate = this.step.value;
     this.tries += 1;
-    if (this.tried.size < REMEMBERED) this.tried.add(this.keys.of(candidate));
+    if (this.tried.size < MAX_REMEMBERED) this.tried.add(this.keys.of(candidate));
     const found = failure === null ? null : { candidate, failure };
     if (found !== null) this.found = found;
-    this.goOn(found);
+    this.advance(found);
     this.skipTried();
   }
 
-  /** What failed before has led to what is there now: to come back to it would be going round in a circle. */
+  /**
+   * Treats candidates that were already tried as passing. One that failed is an ancestor of the current best,
+   * and returning to it would be a cycle.
+   */
   private skipTried(): void {
-    while (this.step.done !== true && this.tried.has(this.keys.of(this.step.value))) this.goOn(null);
+    while (this.step.done !== true && this.tried.has(this.keys.of(this.step.value))) this.advance(null);
   }
 
-  private goOn(found: Failing<C, F> | null): void {
+  private advance(found: Failing<C, F> | null): void {
     this.step = this.search.next(found);
     if (this.step.done === true) this.found = this.step.value;
   }

@@ -1,17 +1,17 @@
 import type { Violation } from '../property/violation.ts';
 
-/** The longest name, and the longest summary, that a scenario's file may have. */
+/** The maximum lengths of the name and the summary in a scenario file. */
 const MAX_NAME_LENGTH = 60;
 const MAX_SUMMARY_LENGTH = 300;
 
 const MARK = '-shrunk';
 
-/** Whether a scenario of this name is what shrinking has left. */
+/** Whether a scenario's name marks it as the result of shrinking. */
 export function isShrunk(name: string): boolean {
   return name.endsWith(MARK);
 }
 
-/** The name and the summary of what is left of a scenario's failed run. */
+/** Returns the name and the summary for the scenario that results from shrinking a failed run. */
 export function shrunkTitle(
   name: string,
   seed: number | string,

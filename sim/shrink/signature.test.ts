@@ -4,7 +4,7 @@ import { signatureOf, withCause } from './signature.ts';
 const of = (message: string, node: string | null = 'ctrl1', property = 'vote-sound'): string =>
   signatureOf({ property, node, message });
 
-describe('what failures of one kind have in common', () => {
+describe('the signature of a failure', () => {
   it.each([
     ['numbers', 'ctrl2 votes twice in term 2.', 'ctrl3 votes twice in term 1,208.'],
     ['times in whatever unit', 'No leader for 500 ms.', 'No leader for 1.25 s.'],
@@ -22,11 +22,11 @@ describe('what failures of one kind have in common', () => {
     ['what it begins with', `Unexpected token 'a', "abc" is not valid JSON`, 'Unexpected end of JSON input'],
     ['the length of a list', 'The quorum is ctrl1, ctrl2 and ctrl4.', 'The quorum is ctrl3 and ctrl5.'],
     ['what a set or a list holds', 'a majority of {ctrl1 (voter), ctrl2} votes', 'a majority of {} votes'],
-  ])('is not %s', (_what, one, other) => {
+  ])('does not depend on %s', (_what, one, other) => {
     expect(of(one)).toBe(of(other));
   });
 
-  it('is the property, the kind of node, and the words', () => {
+  it('consists of the property, the kind of node, and the words of the message', () => {
     const one = of('ctrl2 votes twice in term 2.');
     expect(of('ctrl2 votes twice in term 2.', 'ctrl4')).toBe(one);
     expect(of('ctrl2 votes twice in term 2.', 'client4')).not.toBe(one);
@@ -42,7 +42,7 @@ describe('what failures of one kind have in common', () => {
   });
 });
 
-it('what is shrunk fails for the same cause, whatever numbers it has; failures of a campaign are told apart by message alone', () => {
+it('shrinking requires the same cause apart from numbers, while campaigns group failures by message alone', () => {
   const failed = (cause?: string): Parameters<typeof signatureOf>[0] => {
     return withCause({
       property: 'recovers',

@@ -1,9 +1,9 @@
 import type { Violation } from '../property/violation.ts';
 
 /**
- * What a violation has in common with others of the same kind: the property, the kind of node that it happened to
- * (`ctrl` for `ctrl3`: nodes of one kind are numbered) and the words of the message, without names, numbers and lists,
- * which change from run to run. Two runs fail in the same way if their signatures are equal.
+ * Returns a signature that is equal for violations of the same kind. It consists of the property, the kind of
+ * node (`ctrl` for `ctrl3`), and the words of the message without the names, numbers and lists that vary
+ * between runs.
  */
 export function signatureOf({
   property,
@@ -12,14 +12,16 @@ export function signatureOf({
   evidence,
   pattern,
 }: Pick<Violation, 'property' | 'node' | 'message' | 'evidence' | 'pattern'>): string {
-  // It does not matter which of the clients has had the last response, or which of two nodes the message names first.
+  // With evidence or a pattern, the node is arbitrary: it is whichever client got the last response, or
+  // whichever node the message names first.
   const kind = evidence === undefined && pattern === undefined ? kindOfNode(node) : 'all';
-  return [property, kind, shapeOf(pattern ?? message)].join(' | ');
+  return [property, kind, normalizeMessage(pattern ?? message)].join(' | ');
 }
 
 /**
- * The violation with its cause in its message. What is smaller has to fail for the same reason: a property such as "the
- * cluster recovers" is violated by many, and some of them need less than others.
+ * Returns the violation with its cause appended to its message, so that shrinking preserves the cause. A
+ * property such as "the cluster recovers" can fail for many reasons, and the shrinker would otherwise drift
+ * to the simplest.
  */
 export function withCause<V extends Pick<Violation, 'message' | 'cause' | 'pattern'>>(violation: V): V {
   const { message, cause, pattern } = violation;
@@ -32,38 +34,41 @@ function kindOfNode(node: string | null): string {
   return node === null ? 'all' : node.replace(/\d+$/, '');
 }
 
-/** An identifier that is drawn anew in each run, such as a UUID: letters follow its digits, unlike in `client12`. */
-const DRAWN = /\b(?=[a-z]*\d+[a-z])[\da-z]{6,}(?:-[\da-z]{4,})*\b/gi;
+/** Matches a random identifier such as a UUID, in which letters follow digits, unlike in `client12`. */
+const RANDOM_ID = /\b(?=[a-z]*\d+[a-z])[\da-z]{6,}(?:-[\da-z]{4,})*\b/gi;
 
-/** The same in hexadecimal digits, of which the last ones can all be below ten. */
+/** Matches a hexadecimal identifier, whose last characters may all be decimal digits. */
 const HEX = /\b(?=[a-f]*\d)[\da-f]{8,}\b/gi;
 
-/** The names of a day and of a month beside a number. */
+/** Matches the name of a weekday next to a masked number. */
 const DAY = /\b(?:Mon|Tues?|Wed(?:nes)?|Thu(?:rs)?|Fri|Sat(?:ur)?|Sun)(?:day)?,? (?=#)/g;
 const MONTHS =
   '(?:Jan(?:uary)?|Feb(?:ruary)?|Mar(?:ch)?|Apr(?:il)?|May|June?|July?|Aug(?:ust)?|Sep(?:t|tember)?|Oct(?:ober)?|Nov(?:ember)?|Dec(?:ember)?)';
 const MONTH = new RegExp(`(?<=# )${MONTHS}\\b|\\b${MONTHS}(?= #)`, 'g');
 
-/** Words and identifiers, with what can hold them together. */
+/** Matches a long word or identifier, including hyphens and underscores. */
 const TOKEN = /[\w-]{10,}/g;
 
-/** The words of a name such as `isUpToDate`, and numbers. */
+/** Matches the component words of a name such as `isUpToDate`, and numbers. */
 const WORD = /[A-Z]?[a-z]+|[A-Z]+|\d+/g;
 
-/** So many characters have the words of a name on average, at the least, and those of a long one. */
-const MIN_VALUE = 2.4;
-const MIN_OF_LONG = 3;
-const LONG = 16;
+/**
+ * A token counts as random if its component words average at most this many characters. Tokens of
+ * `LONG_TOKEN` characters or more use the second limit.
+ */
+const RANDOM_WORD_LENGTH = 2.4;
+const RANDOM_WORD_LENGTH_IF_LONG = 3;
+const LONG_TOKEN = 16;
 
-/** An identifier of random characters, such as one of nanoid, looks like a name of very short words. */
-function withoutRandom(token: string): string {
+/** Masks a token that looks random, such as a nanoid. Such a token splits into very short words. */
+function maskIfRandom(token: string): string {
   const words = token.match(WORD) ?? [];
-  const shortest = token.length < LONG ? MIN_VALUE : MIN_OF_LONG;
+  const shortest = token.length < LONG_TOKEN ? RANDOM_WORD_LENGTH : RANDOM_WORD_LENGTH_IF_LONG;
   return words.join('').length <= shortest * words.length ? '#' : token;
 }
 
-/** What `JSON.parse` says depends on where a text is cut off. */
-const NO_JSON = new RegExp(
+/** Matches the error messages of `JSON.parse`, which vary with the point at which a text was truncated. */
+const JSON_ERROR = new RegExp(
   [
     'Unexpected (?:token|end|string|number|non-whitespace)',
     "Expected (?:property name|double-quoted|',' or|':' after)",
@@ -78,12 +83,15 @@ const NO_JSON = new RegExp(
   'g',
 );
 
-/** The message with every number and every drawn identifier as `#`, every duration alike, and every list as short as one of one item. */
-function shapeOf(message: string): string {
+/**
+ * Normalizes a message: numbers and random identifiers become `#`, all durations look alike, and every list
+ * is collapsed to one item.
+ */
+function normalizeMessage(message: string): string {
   return message
-    .replace(NO_JSON, 'no JSON')
-    .replace(TOKEN, withoutRandom)
-    .replace(DRAWN, '#')
+    .replace(JSON_ERROR, 'no JSON')
+    .replace(TOKEN, maskIfRandom)
+    .replace(RANDOM_ID, '#')
     .replace(HEX, '#')
     .replace(/(?<![\p{L}\p{N}_#-])-(?=\d)|(?<=\d)(?:st|nd|rd|th)\b/gu, '')
     .replace(/\d+(?:[.,]\d+)*/g, '#')

@@ -53,7 +53,7 @@ const fault: fc.Arbitrary<Fault> = fc.oneof(
 const timed = fc.record({ at: time, fault });
 
 describe('simpler faults', () => {
-  it('come to an end, whichever of them one goes on from', () => {
+  it('terminate, whichever candidate the search continues from', () => {
     fc.assert(
       fc.property(timed, fc.infiniteStream(fc.nat()), (start, picks) => {
         let now: TimedFault = start;
@@ -71,7 +71,7 @@ describe('simpler faults', () => {
     );
   });
 
-  it('have whole times above nothing, and a partition has two sides', () => {
+  it('have positive integer times, and at least two groups in a partition', () => {
     fc.assert(
       fc.property(timed, (start) => {
         for (const { at, fault: simpler } of simplerFaults(start, END)) {
@@ -120,7 +120,7 @@ describe('simpler faults', () => {
     expect(simplest).toEqual({ at: 7, fault: after });
   });
 
-  it('begin later as well as end earlier', () => {
+  it('can start later as well as end earlier', () => {
     const simpler = [...simplerFaults({ at: 1_000, fault: { kind: 'pause', node: 'a', for: 800 } }, END)];
     expect(simpler).toContainEqual({ at: 1_000, fault: { kind: 'pause', node: 'a', for: 200 } });
     expect(simpler).toContainEqual({ at: 1_600, fault: { kind: 'pause', node: 'a', for: 200 } });
@@ -128,7 +128,7 @@ describe('simpler faults', () => {
 });
 
 describe('simpler numbers', () => {
-  it('of times are rounder, the roundest first', () => {
+  it('for times are rounder, the roundest first', () => {
     expect([...rounderTimes(25_080_468)].slice(0, 4)).toEqual([
       20_000_000, 30_000_000, 25_000_000, 26_000_000,
     ]);

@@ -4,33 +4,36 @@ import { rounderTimes } from '../plan/simpler-number.ts';
 import { descriptorOf } from '../faults/fault-table.ts';
 
 /**
- * Simpler faults instead of a fault, the simplest first: of a plainer kind, at once rather than armed, among fewer
- * nodes, milder, without an end of its own, shorter. Each is simpler by a measure that falls, so that the search
- * terminates.
+ * Yields simpler replacements for a fault, the simplest first: of a simpler kind, without a trigger, on fewer
+ * nodes, milder, without a duration, or shorter. Each is strictly simpler by a well-founded measure, so
+ * shrinking terminates.
  */
 export function* simplerFaults({ at, fault }: TimedFault, end: Micros): Generator<TimedFault> {
   for (const simpler of descriptorOf(fault).simpler(fault)) yield { at, fault: simpler };
-  yield* shorter({ at, fault }, end);
+  yield* shorterFaults({ at, fault }, end);
 }
 
-/** For good, if it may; else for a shorter time, or a rounder one. A later begin leaves the end where it was. */
-function* shorter({ at, fault }: TimedFault, end: Micros): Generator<TimedFault> {
+/**
+ * Yields the fault without a duration if that is allowed, and then with shorter and rounder durations. A
+ * variant that starts later keeps the original end.
+ */
+function* shorterFaults({ at, fault }: TimedFault, end: Micros): Generator<TimedFault> {
   if (!('for' in fault) || fault.for === undefined) return;
-  const lasts = fault.for;
-  const forGood = withoutEnd(fault);
-  if (forGood !== null) yield { at, fault: forGood };
-  // A fault that lasts beyond the end of the run can as well be shorter.
-  if (at + lasts > end) return;
+  const duration = fault.for;
+  const unbounded = withoutEnd(fault);
+  if (unbounded !== null) yield { at, fault: unbounded };
+  // Shortening does not help for a fault that lasts beyond the end of the run.
+  if (at + duration > end) return;
   for (const part of [4, 2]) {
-    const less = Math.floor(lasts / part);
+    const less = Math.floor(duration / part);
     if (less < 1) continue;
     yield { at, fault: { ...fault, for: less } };
-    yield { at: at + lasts - less, fault: { ...fault, for: less } };
+    yield { at: at + duration - less, fault: { ...fault, for: less } };
   }
-  for (const time of rounderTimes(lasts)) yield { at, fault: { ...fault, for: time } };
+  for (const time of rounderTimes(duration)) yield { at, fault: { ...fault, for: time } };
 }
 
-/** The fault without an end of its own; null if it must have one. */
+/** Returns the fault without its `for`, or null if that field is required. */
 function withoutEnd(fault: Fault): Fault | null {
   const field = descriptorOf(fault).fields['for'];
   if (field?.type !== 'duration' || field.optional !== true) return null;

@@ -10,7 +10,7 @@ const requests = ['first', 'second'].map((body) => ({ at: 0, node: 'server', bod
 const candidate: SystemInput = { ...generated, plan: { ...generated.plan, faults: [], requests } };
 const failure = { atMicros: 1000 } as Violation;
 
-/** One request suffices only with seed 30. `failsWithTwo`: for which seeds both requests fail. */
+/** One request suffices only with seed 30. `failsWithTwo` selects the seeds for which both requests fail. */
 function shrunk(failsWithTwo: (seed: number) => boolean): readonly [requests: number, seed: unknown] {
   const shrinker = inputShrinker({ candidate, failure });
   for (let next = shrinker.next; next !== null; next = shrinker.next) {

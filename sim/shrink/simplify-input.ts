@@ -26,14 +26,14 @@ const requests: ListOf<SystemInput, TimedRequest> = {
   write: (input, items) => withPlan(input, { ...input.plan, requests: items }),
 };
 
-/** A run in a given order has nothing else that could be smaller. */
+/** Removes steps from an explicit order of events, which is all that can shrink in such a run. */
 const fewerSteps: InputPass = fewerItems<SystemInput, Violation, number>({
   read: ({ order = [] }) => [...order.keys()],
   write: (input, kept) => ({ ...input, order: selectSteps(input.order ?? [], kept) }),
 });
 
-/** The run ends where it fails; what would have come later is gone. */
-const endsThere: InputPass = eachTried(function* ({ candidate, failure }) {
+/** Truncates the run at the time of its failure, and drops the later items of the plan. */
+const truncateAtFailure: InputPass = eachTried(function* ({ candidate, failure }) {
   const { chaos, recovery } = candidate.span;
   const end = failure.atMicros + 1;
   if (end >= chaos + recovery) return;
@@ -50,8 +50,8 @@ const endsThere: InputPass = eachTried(function* ({ candidate, failure }) {
   };
 });
 
-/** Less waiting: the time from one item of the plan to the next is cut where nothing is lost. */
-const lessWaiting: InputPass = eachTried(function* ({ candidate }) {
+/** Shortens the gaps between consecutive items of the plan. */
+const shorterGaps: InputPass = eachTried(function* ({ candidate }) {
   const { plan, span } = candidate;
   const times = [...plan.faults, ...plan.requests].map(({ at }) => at);
   const moments = [0, ...times.toSorted((a, b) => a - b), span.chaos];
@@ -60,16 +60,16 @@ const lessWaiting: InputPass = eachTried(function* ({ candidate }) {
     const gap = (moments[i] ?? 0) - from;
     for (const part of [gap, Math.floor(gap / 2), Math.floor(gap / 4)]) {
       // Waits below a tenth of a second are left alone.
-      if (part >= 100 * MILLISECOND) yield contracted(candidate, from, part);
+      if (part >= 100 * MILLISECOND) yield removeTime(candidate, from, part);
     }
   }
 });
 
-const calmer: InputPass = eachTried(function* ({ candidate }) {
+const simplerProfile: InputPass = eachTried(function* ({ candidate }) {
   for (const profile of calmerProfiles(candidate.profile)) yield { ...candidate, profile };
 });
 
-const plainerFaults: InputPass = eachTried(function* ({ candidate }) {
+const simplifyFaults: InputPass = eachTried(function* ({ candidate }) {
   const { plan, span } = candidate;
   for (const [at, fault] of plan.faults.entries()) {
     for (const simpler of simplerFaults(fault, span.chaos))
@@ -77,7 +77,7 @@ const plainerFaults: InputPass = eachTried(function* ({ candidate }) {
   }
 });
 
-/** For the reader. */
+/** Rounds the times of the plan, which only makes the result easier to read. */
 const roundTimes: InputPass = eachTried(function* ({ candidate }) {
   const { plan, span } = candidate;
   for (const [position, fault] of plan.faults.entries()) {
@@ -100,10 +100,12 @@ const roundTimes: InputPass = eachTried(function* ({ candidate }) {
   }
 });
 
-/** What is smaller often fails just the same, only not with the delays that it happens to get. */
+/**
+ * Retries a candidate with a few other seeds, because a smaller plan often needs different delays to fail.
+ */
 const otherSeeds = seedsUpTo(8);
 
-/** For runs that are small already: trying them costs little. */
+/** Retries a candidate with many seeds. It is used only for runs that are already small and cheap. */
 const manySeeds = seedsUpTo(40);
 
 function seedsUpTo(last: number): (input: SystemInput) => Iterable<SystemInput> {
@@ -119,63 +121,66 @@ const MAX_PASSING_SEEDS = 2;
 function unlessReliable(pass: InputPass): InputPass {
   return function* (from) {
     let passing = 0;
-    // The run has been cut off at its failure, which comes later with some seeds.
+    // The run was truncated at its failure, which occurs later with some seeds.
     for (const other of otherSeeds(prolonged(from.candidate, 2)))
       if ((yield other) === null && (passing += 1) > MAX_PASSING_SEEDS) return yield* pass(from);
     return from;
   };
 }
 
-const endingThere = (pass: InputPass): InputPass => inTurn(pass, endsThere);
+const thenTruncate = (pass: InputPass): InputPass => inTurn(pass, truncateAtFailure);
 
-/** Other seeds for a run that has been cut off at its failure, which may come later with them. */
+/** Retries a truncated run with other seeds and twice the time, because the failure may then occur later. */
 const otherSeedsProlonged = (input: SystemInput): Iterable<SystemInput> => otherSeeds(prolonged(input, 2));
 
 /**
- * First what makes every further run quicker, then what takes many runs, at last what is only easier to read. `own`: the
- * system's own way.
+ * Returns the complete shrinking strategy. Passes that make later runs faster come first, then those that
+ * need many runs, and finally the cosmetic ones. `custom` is the system's own pass.
  */
-function everything(own: InputPass): InputPass {
+function allPasses(custom: InputPass): InputPass {
   const smallCuts = repeated(
     inTurn(
-      endingThere(redrawn(fewerItems(faults), otherSeeds)),
-      endingThere(redrawn(fewerItems(requests), otherSeeds)),
-      endingThere(redrawn(own, otherSeeds)),
-      endingThere(redrawn(lessWaiting, otherSeeds)),
-      endingThere(redrawn(calmer, otherSeeds)),
-      endingThere(plainerFaults),
+      thenTruncate(redrawn(fewerItems(faults), otherSeeds)),
+      thenTruncate(redrawn(fewerItems(requests), otherSeeds)),
+      thenTruncate(redrawn(custom, otherSeeds)),
+      thenTruncate(redrawn(shorterGaps, otherSeeds)),
+      thenTruncate(redrawn(simplerProfile, otherSeeds)),
+      thenTruncate(simplifyFaults),
     ),
   );
   return inTurn(
-    endsThere,
-    endingThere(farFewerItems(faults)),
-    endingThere(redrawn(lastItems(requests), otherSeeds)),
-    endingThere(farFewerItems(requests)),
+    truncateAtFailure,
+    thenTruncate(farFewerItems(faults)),
+    thenTruncate(redrawn(lastItems(requests), otherSeeds)),
+    thenTruncate(farFewerItems(requests)),
     smallCuts,
-    followedBy(redrawn(oneOrTwoItems(faults), otherSeedsProlonged), inTurn(endsThere, smallCuts)),
-    endingThere(unlessReliable(redrawn(fewerItems(requests), manySeeds))),
+    followedBy(redrawn(oneOrTwoItems(faults), otherSeedsProlonged), inTurn(truncateAtFailure, smallCuts)),
+    thenTruncate(unlessReliable(redrawn(fewerItems(requests), manySeeds))),
     roundTimes,
   );
 }
 
 /**
- * Looks for a smaller input whose run fails in the same way, beginning with one that does. `simpler`: what the system itself
- * proposes instead of an input.
+ * Returns a shrinker that searches for a smaller input whose run fails in the same way as `start`. `simpler`
+ * yields the system's own simplifications of an input.
  */
 export function inputShrinker(
   start: Failing<SystemInput, Violation>,
   simpler: (input: SystemInput) => Iterable<SystemInput> = () => [],
 ): Shrinker<SystemInput, Violation> {
   const keyOf = (input: SystemInput): string => JSON.stringify(input);
-  const own: InputPass = eachTried(function* ({ candidate }) {
-    // What is the same is not to be tried with other seeds.
+  const custom: InputPass = eachTried(function* ({ candidate }) {
+    // Skip an unchanged input, so that it is not retried with other seeds.
     for (const other of simpler(candidate)) if (keyOf(other) !== keyOf(candidate)) yield other;
   });
-  return new Shrinker(start, start.candidate.order === undefined ? everything(own) : fewerSteps, keyOf);
+  return new Shrinker(start, start.candidate.order === undefined ? allPasses(custom) : fewerSteps, keyOf);
 }
 
-/** The input with `length` less time from a moment on: what would have happened meanwhile happens at once. */
-function contracted(input: SystemInput, from: Micros, length: Micros): SystemInput {
+/**
+ * Returns the input with `length` microseconds removed after `from`. Items within the removed period move to
+ * its start.
+ */
+function removeTime(input: SystemInput, from: Micros, length: Micros): SystemInput {
   const moved = (time: Micros): Micros => (time <= from ? time : Math.max(from, time - length));
   const ended = (fault: Fault, at: Micros): Fault =>
     !('for' in fault) || fault.for === undefined

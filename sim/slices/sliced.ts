@@ -1,7 +1,10 @@
-/** Work in pieces: after each, the caller may do something else, or stop. */
+/**
+ * A long computation as a generator that yields between slices of work, so that the caller can do something
+ * else or stop.
+ */
 export type Sliced<Result, Known = undefined> = Generator<Known | undefined, Result>;
 
-/** Carries work out from start to end. */
+/** Runs a sliced computation to completion, and returns its result. */
 export function atOnce<Result>(work: Sliced<Result, unknown>): Result {
   let piece = work.next();
   while (piece.done !== true) piece = work.next();

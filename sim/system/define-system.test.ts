@@ -7,7 +7,7 @@ interface Echo extends ProcessTypes {
   readonly Request: string;
 }
 
-/** Remembers what it is asked. */
+/** A process that stores the requests that it receives. */
 const echo: Process<Echo> = {
   timers: [],
   start: () => ({ heard: [] }),
@@ -17,14 +17,14 @@ const echo: Process<Echo> = {
 const fine = always('all is well', () => true);
 const quiet = { faults: [], chaos: SECOND, recovery: 0 } as const;
 
-describe('what a seed generates', () => {
+describe('the input that a seed generates', () => {
   const system = defineSystem({
     nodes: { a: echo, b: echo },
     properties: [fine],
     requests: { b: ['x', 'y'] },
   });
 
-  it('is plain data that follows from the seed alone', () => {
+  it('is plain data that depends only on the seed', () => {
     for (const seed of [1, 'text']) {
       const input = system.generate(seed);
       expect(system.generate(seed)).toEqual(input);
@@ -34,7 +34,7 @@ describe('what a seed generates', () => {
     expect(system.generate(1)).not.toEqual(system.generate(2));
   });
 
-  it('holds every kind of fault now and then, for the nodes that there are, and a run can be made of each', () => {
+  it('covers every kind of fault over many seeds, names only existing nodes, and is always runnable', () => {
     const kinds = new Set<string>();
     for (let seed = 0; seed < 200; seed += 1) {
       const input = system.generate(seed, 5 * SECOND);
@@ -45,7 +45,7 @@ describe('what a seed generates', () => {
     expect(kinds.size).toBe(15);
   });
 
-  it('slows down nothing beyond the time of the faults, so that the recovery is one', () => {
+  it('has no slowdown that outlasts the chaos phase', () => {
     for (let seed = 0; seed < 300; seed += 1) {
       const { plan, span } = system.generate(seed, 20 * SECOND);
       for (const { at, fault } of plan.faults) {
@@ -56,14 +56,14 @@ describe('what a seed generates', () => {
     }
   });
 
-  it('makes sense for one node alone', () => {
+  it('is valid for a single node', () => {
     const alone = defineSystem({ nodes: { a: echo }, properties: [fine] });
     for (let seed = 0; seed < 100; seed += 1)
       expect(run(alone.build(alone.generate(seed))).verdict).toBe('passed');
   });
 });
 
-it('checks an invariant again only where a state or the time can have changed its answer', () => {
+it('re-evaluates an invariant only if a state or the time can have changed its result', () => {
   const asked = { states: 0, times: 0 };
   const still: Process<Echo> = { ...echo, step: (state) => state, start: () => Object.freeze({ heard: [] }) };
   const system = defineSystem({
@@ -109,7 +109,7 @@ it('delivers a request of the plan to the node that it names', () => {
   expect(properties.find(({ id }) => id === 'requests-delivered')?.exercised).toBe(1);
 });
 
-it('takes monitors beside invariants', () => {
+it('accepts monitors as well as invariants', () => {
   const seen: unknown[] = [];
   const monitor: PropertyFamily<ProcessTypes> = {
     name: 'asked',
@@ -133,7 +133,7 @@ describe('an invariant', () => {
     return run(system.build(system.generate(1)));
   };
 
-  it('may say no more than false, and the report says how it can say more', () => {
+  it('may return plain false, and the report then explains how to add details', () => {
     expect(verdictOf(true).violation).toBeNull();
     expect(verdictOf(false).violation).toMatchObject({
       property: 'it-holds',
@@ -147,20 +147,20 @@ describe('an invariant', () => {
     [undefined, 'nothing'],
     [1, 'number'],
     [{ then: () => undefined }, 'a Promise'],
-  ])('that returns %j is a mistake, not a verdict', (answer, word) => {
+  ])('that returns %j causes an error, not a verdict', (answer, word) => {
     expect(() => verdictOf(answer)).toThrow(
       `must return true, false, { seen: '…' } or null, and returned ${word}`,
     );
   });
 
-  it('counts as checked only where there was something to check', () => {
+  it('counts as exercised only if it had something to check', () => {
     const exercised = (answer: unknown): number | undefined =>
       verdictOf(answer).properties.find(({ id }) => id === 'it-holds')?.exercised;
     expect(exercised(null)).toBe(0);
     expect(exercised(true)).toBeGreaterThan(0);
   });
 
-  it('has an id of its own, whatever its sentence is written in', () => {
+  it('gets a unique id, whatever script its description is written in', () => {
     const idOf = (sentence: string): string => always(sentence, () => true).properties[0]?.id ?? '';
     expect(idOf('At most one leader (per term)!')).toBe('at-most-one-leader-per-term');
     const others = ['常に一人', '常に二人', '2 nodes', 'a '.repeat(60), `${'a '.repeat(60)}b`].map(idOf);
@@ -169,7 +169,7 @@ describe('an invariant', () => {
   });
 });
 
-it('refuses a monitor with a hook that there is not', () => {
+it('rejects a monitor with an unknown hook', () => {
   const monitor = (): object => ({ onStep: () => undefined, onWakeUp: () => undefined });
   const system = defineSystem({ nodes: { a: echo }, properties: [{ ...fine, monitor }] });
   expect(() => run(system.build(system.generate(1)))).toThrow(
@@ -177,7 +177,7 @@ it('refuses a monitor with a hook that there is not', () => {
   );
 });
 
-describe('a definition that makes no sense is refused', () => {
+describe('an invalid definition is rejected', () => {
   const good: SystemDefinition = { nodes: { a: echo }, properties: [fine] };
   it.each<[string, object, string]>([
     [
@@ -209,13 +209,13 @@ describe('a definition that makes no sense is refused', () => {
   it.each<[string, () => object | undefined, string]>([
     ['a Promise', () => Promise.resolve({}), "start of 'a' returns a Promise"],
     ['no state', () => undefined, "start of 'a' returns nothing: it must return a state"],
-  ])('refuses %s where only a run can find it', (_, start, sentence) => {
+  ])('for %s, which only a run can detect', (_, start, sentence) => {
     const system = defineSystem({ ...good, nodes: { a: { ...echo, start } } });
     expect(run(system.build(system.generate(1))).violation?.message).toContain(sentence);
   });
 });
 
-describe('a process that changes a value in place', () => {
+describe('a process that mutates a value', () => {
   interface Any extends ProcessTypes {
     readonly State: { list: number[]; seen: Map<string, number>; tags: Set<string> };
     readonly Durable: { list: number[] };
@@ -263,7 +263,7 @@ describe('a process that changes a value in place', () => {
     );
   });
 
-  it('is found however deep, also when it starts', () => {
+  it('is detected at any depth, and also during its start', () => {
     const shared = Object.freeze({ list: [] as number[] });
     expect(
       changing(
@@ -277,7 +277,7 @@ describe('a process that changes a value in place', () => {
     ).toThrow(/^a changes a value in place when it starts/);
   });
 
-  it('is not one that copies, or whose values cannot be frozen', () => {
+  it('is not reported if it copies instead, or if its values cannot be frozen', () => {
     const bytes = new Uint8Array(2);
     const value = { equals: () => true, hashCode: () => 1, remembered: 0 };
     expect(

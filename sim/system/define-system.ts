@@ -22,9 +22,9 @@ import { objectiveProperties, objectivesOf, readObjectives } from '../service/ob
 import { changeOf } from '../world/state/machine.ts';
 import { checkSettings } from './definition/check-definition.ts';
 import { headlineReferenceError } from './definition/check-headlines.ts';
-import { configuring } from './definition/configured-system.ts';
+import { createConfigurer } from './definition/configured-system.ts';
 import type { ConfiguredSystem } from './definition/configured-system.ts';
-import { OwnInputs } from './definition/own-inputs.ts';
+import { CustomInputs } from './definition/own-inputs.ts';
 import type { CommonScenario, SystemWithForm } from './definition/scenario-form.ts';
 import { strictly } from './definition/strict-run.ts';
 import type { SystemTemplate } from './definition/system-definition.ts';
@@ -65,16 +65,16 @@ export function defineSystem(
   const read = readObjectives(definition.objectives ?? {});
   if (typeof read === 'string') throw new TypeError(`defineSystem: ${read}`);
   const objectives = objectivesOf(read);
-  const configured = configuring(definition);
+  const configured = createConfigurer(definition);
   const standard = configured(settingsOf(settings, {}, () => streams(0).stream('generate/settings')));
   const faults = drawnFaults(definition.faults, definition.atMost);
   const { programs, names } = standard;
   const [program] = programs;
-  let habits: ProgramHabits = { delays: [], syncing: [] };
-  const own = new OwnInputs(definition, (input) => configured(input.settings).systemFor(input));
+  let behavior: ProgramHabits = { delays: [], syncing: [] };
+  const own = new CustomInputs(definition, (input) => configured(input.settings).systemFor(input));
   const isService = standard.databases.length > 0 || programs.some(({ isClient }) => isClient === true);
   const generator = serviceFaultsOf(programs);
-  let learned: Calibration | null = null;
+  let currentCalibration: Calibration | null = null;
   const draw = (
     calibration: Calibration | null,
     seed: number | string,
@@ -87,7 +87,7 @@ export function defineSystem(
     const { names: nodes, members, clients, requests, properties } = system;
     const recovery = Math.max(definition.recovery ?? 10 * SECOND, recoveryNeededBy(properties));
     const span = { chaos: length, recovery };
-    const known = calibration?.habits ?? habits;
+    const known = calibration?.habits ?? behavior;
     const choices = {
       nodes,
       members,
@@ -104,7 +104,7 @@ export function defineSystem(
       system,
       faults,
     );
-    const asked = withWorkloads(deployed, properties, { nodes: system.nodes, habits: known });
+    const withRequests = withWorkloads(deployed, properties, { nodes: system.nodes, habits: known });
     const { servers, databases } = system;
     const ofService = {
       ...{ servers, databases, calibration, general: faults },
@@ -112,7 +112,7 @@ export function defineSystem(
       repeatable: nodes.flatMap((node) => (requests[node] ?? []).map((body) => ({ node, body }))),
     };
     const faulty = generator.withConnectionFaults(
-      withEpisodes(asked, { servers, faults, habits: known }),
+      withEpisodes(withRequests, { servers, faults, habits: known }),
       ofService,
     );
     return {
@@ -123,11 +123,14 @@ export function defineSystem(
       ...(objectives !== undefined && { objectives }),
     };
   };
-  const generate: DefinedSystem['generate'] = (...given) => own.generated(draw(learned, ...given));
-  const asked = FIRST_SEEDS.flatMap((seed) => generate(seed).plan.requests.map(({ body }) => body));
+  const generate: DefinedSystem['generate'] = (...given) =>
+    own.applyGenerator(draw(currentCalibration, ...given));
+  const sampleRequests = PROBE_SEEDS.flatMap((seed) => generate(seed).plan.requests.map(({ body }) => body));
   const ofRequests =
-    asked.length > 0 ? [...(program?.requestProperties?.(asked) ?? []), deliveryOfRequests] : [];
-  // Some depend on the code of the programs, which is loaded later.
+    sampleRequests.length > 0
+      ? [...(program?.requestProperties?.(sampleRequests) ?? []), deliveryOfRequests]
+      : [];
+  // Computed on demand, because some properties depend on the programs' code, which is loaded later.
   const familiesOf = ({ properties, specs }: ConfiguredSystem): readonly PropertyFamily<ProcessTypes>[] => [
     ...properties,
     ...programs.flatMap(({ invariants = [] }) => invariants),
@@ -171,16 +174,17 @@ export function defineSystem(
       programs,
       requests: standard.requests,
       learn: (known) => {
-        habits = known;
+        behavior = known;
       },
     }),
     ...(isService && {
       service: {
-        sample: () => own.generated({ ...draw(null, 'calibration', MINUTE), profile: SLOWEST_DATA_CENTER }),
+        sample: () =>
+          own.applyGenerator({ ...draw(null, 'calibration', MINUTE), profile: SLOWEST_DATA_CENTER }),
         calibrate: (calibration) => {
-          learned = calibration;
+          currentCalibration = calibration;
         },
-        uncalibrated: { generate: (...given) => own.generated(draw(null, ...given)) },
+        uncalibrated: { generate: (...given) => own.applyGenerator(draw(null, ...given)) },
       },
     }),
     ...(definition.settings !== undefined && {
@@ -199,21 +203,21 @@ export function defineSystem(
     ...(scenarios !== undefined && { scenarios }),
     ...(knownBugs !== undefined && { knownBugs: { folder: knownBugs, families: {} } }),
     ...(definition.findings !== undefined && {
-      observe: (input) => observing((view) => definition.findings?.(view, input.settings ?? {})),
+      observe: (input) => findingsObserver((view) => definition.findings?.(view, input.settings ?? {})),
     }),
     generate,
     *simplify(input) {
       yield* own.simpler(input);
       for (const values of smallerSettings(settings, input.settings ?? {}))
-        yield amongNodes({ ...input, settings: values }, configured(values).names);
+        yield restrictToNodes({ ...input, settings: values }, configured(values).names);
     },
     build: (input, quick = false) => {
       const system = configured(input.settings);
       const families = familiesOf(system).map(withKnownHooks);
-      const { objectives: promised, plan } = input;
-      if (promised !== undefined) {
-        const requests = asked.length > 0 || plan.requests.length > 0 ? plan.requests : null;
-        families.push(objectiveFamily(promised, clientTerms ?? ANY_CLIENT, requests));
+      const { objectives: inputObjectives, plan } = input;
+      if (inputObjectives !== undefined) {
+        const requests = sampleRequests.length > 0 || plan.requests.length > 0 ? plan.requests : null;
+        families.push(objectiveFamily(inputObjectives, clientTerms ?? ANY_CLIENT, requests));
       }
       const spec = { ...input, system: system.systemFor(input), families };
       return quick ? spec : strictly(spec);
@@ -221,7 +225,10 @@ export function defineSystem(
   };
 }
 
-/** All of it follows from the input of a run, which its form makes from a scenario and a seed. */
+/**
+ * Defines a system whose parts are all derived from the run's input, which its form generates from a scenario
+ * and a seed.
+ */
 function systemWithForm(
   parts: SystemWithForm<ProcessTypes, CommonScenario, SystemInput, unknown>,
 ): DefinedSystem {
@@ -258,7 +265,7 @@ function systemWithForm(
   };
 }
 
-function observing(
+function findingsObserver(
   finder: (view: WorldView<ProcessTypes>) => RunFinder | undefined,
 ): RunObserver<ProcessTypes> {
   let found: RunFinder | undefined;
@@ -271,8 +278,8 @@ function observing(
   };
 }
 
-/** The input without what happens to nodes that there are no more. */
-function amongNodes(input: SystemInput, names: readonly string[]): SystemInput {
+/** Returns the input without the faults and requests of nodes that are not in `names`. */
+function restrictToNodes(input: SystemInput, names: readonly string[]): SystemInput {
   const node = (name: string): string | null => (names.includes(name) ? name : null);
   const faults = input.plan.faults.flatMap((timed) => {
     const fault = mapNodes(timed.fault, { node });
@@ -282,10 +289,13 @@ function amongNodes(input: SystemInput, names: readonly string[]): SystemInput {
   return { ...input, plan: { ...input.plan, faults, requests } };
 }
 
-/** Their inputs show whether nodes are asked for anything, and most mistakes of a system's own generator. */
-const FIRST_SEEDS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
+/**
+ * The seeds whose inputs are generated when a system is defined. They show whether it has requests, and
+ * reveal most errors in a custom generator.
+ */
+const PROBE_SEEDS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
 
-/** Whether a value is what {@link defineSystem} makes. */
+/** Whether a value is a system that {@link defineSystem} returned. */
 export function isDefinedSystem(value: unknown): value is DefinedSystem {
   return typeof value === 'object' && value !== null && 'generate' in value && 'build' in value;
 }

@@ -9,28 +9,28 @@ import type {
   SearchProgress,
 } from '../../index.ts';
 
-/** What a test may set beside the bounds. */
-export interface HereOptions extends Partial<Omit<SearchCourse, 'shortened'>> {
+/** The options of a search in a test, apart from its bounds. */
+export interface InThreadOptions extends Partial<Omit<SearchCourse, 'shortened'>> {
   readonly reduces?: boolean;
-  /** For the states, and for what is kept of steps. */
+  /** The memory limits for the seen states and for the step cache. */
   readonly bytes?: number;
   readonly cacheBytes?: number;
-  /** It ends after so many. */
+  /** The number of random walks after which the search stops. */
   readonly walks?: number;
-  /** Whether all tasks of a round are done before the first result is taken, as by many threads. */
-  readonly sideBySide?: boolean;
+  /** Whether all tasks of a round run before the first result is merged, as they do with many threads. */
+  readonly isParallel?: boolean;
 }
 
-/** The run of an order of events. */
+/** Runs a system with an explicit order of events. */
 export function runInOrder(system: DefinedSystem, order: EventOrder): RunResult {
   return run(system.build({ ...system.generate(1), order }));
 }
 
-/** Searches in this thread, breadth first unless something else is said. */
-export function searchHere(
+/** Runs the model checker in the current thread. The default strategy is breadth first. */
+export function searchInThread(
   system: DefinedSystem,
   given: SearchBounds = {},
-  options: HereOptions = {},
+  options: InThreadOptions = {},
 ): SearchProgress & Pick<OrderSearch, 'reached'> {
   const {
     reduces = true,
@@ -50,16 +50,16 @@ export function searchHere(
     shortened: (order) => shortened({ ...input, order }, (each) => run(system.build(each)).violation),
   });
   const workers = [new SearchWorker(subject, setup), new SearchWorker(subject, setup)] as const;
-  const goesOn = (): boolean => search.progress.walks < (options.walks ?? Infinity);
-  for (let round = search.round(); goesOn() && round.length > 0; round = search.round()) {
-    const early = options.sideBySide === true ? round.map((task, at) => workers[at % 2]?.answer(task)) : [];
-    round.every((task, at) => search.take(task, early[at] ?? workers[0].answer(task)) && goesOn());
+  const shouldContinue = (): boolean => search.progress.walks < (options.walks ?? Infinity);
+  for (let round = search.round(); shouldContinue() && round.length > 0; round = search.round()) {
+    const early = options.isParallel === true ? round.map((task, at) => workers[at % 2]?.answer(task)) : [];
+    round.every((task, at) => search.take(task, early[at] ?? workers[0].answer(task)) && shouldContinue());
   }
   return { ...search.progress, reached: search.reached };
 }
 
-/** A process of a test, which says only what it has. */
-export type Small<State, Message = never, Durable = State> = NamedProcess<{
+/** A process for tests, which needs only its state, message and durable types. */
+export type TestProcess<State, Message = never, Durable = State> = NamedProcess<{
   readonly State: State;
   readonly Durable: Durable;
   readonly Message: Message;

@@ -1,14 +1,18 @@
 import type { Pass } from '../shrink-search.ts';
 import { Shrinker } from '../shrinker.ts';
 
-/** What a whole search came to: the smallest, and everything that was tried on the way. */
-interface Driven<C> {
+/** The result of a complete shrink search: the smallest candidate, and all candidates that were tried. */
+interface ShrinkOutcome<C> {
   readonly best: C;
   readonly tried: readonly C[];
 }
 
-/** Drives a search to its end. `fails`: how a candidate fails, or null. */
-export function driven<C, F>(start: C, pass: Pass<C, F>, fails: (candidate: C) => F | null): Driven<C> {
+/** Runs a shrink search to completion. `fails` returns a candidate's failure, or null if it passes. */
+export function shrinkFully<C, F>(
+  start: C,
+  pass: Pass<C, F>,
+  fails: (candidate: C) => F | null,
+): ShrinkOutcome<C> {
   const failure = fails(start);
   if (failure === null) throw new Error('what is to be shrunk does not fail');
   const tried: C[] = [];

@@ -16,12 +16,12 @@ import { headlineFormError } from './check-headlines.ts';
 import type { SystemDefinition, SystemTemplate } from './system-definition.ts';
 import type { FaultLimits } from '../../world/spec/fault-limits.ts';
 
-/** A definition whose parts no longer depend on settings. */
-export type SettledDefinition = Omit<SystemDefinition, 'faults'> & Pick<SystemTemplate, 'faults'>;
+/** A system definition in which the parts that depend on settings have been evaluated. */
+export type ResolvedDefinition = Omit<SystemDefinition, 'faults'> & Pick<SystemTemplate, 'faults'>;
 
 const FUNCTION_OR_ABSENT: readonly string[] = ['undefined', 'function'];
 
-const WORDS: readonly (keyof SystemWords)[] = ['message', 'note', 'state', 'label'];
+const FORMATTER_KEYS: readonly (keyof SystemWords)[] = ['message', 'note', 'state', 'label'];
 
 const PARTS: Readonly<Record<keyof SystemTemplate, true>> = {
   nodes: true,
@@ -54,14 +54,14 @@ const SCENARIO_KEYS = [
 ];
 
 /**
- * Checks what has to be known before the other parts can be asked for.
+ * Validates the options that must be known before the other parts can be evaluated.
  *
- * @throws {TypeError} with one sentence that says what is wrong
+ * @throws {TypeError} with a one-sentence description of the error
  */
 export function checkSettings(definition: SystemTemplate): void {
   const { settings, scenarios, knownBugs } = definition;
-  const complaint = settings === undefined ? null : validateSettings(settings, SCENARIO_KEYS);
-  if (complaint !== null) throw new TypeError(`defineSystem: ${complaint}`);
+  const error = settings === undefined ? null : validateSettings(settings, SCENARIO_KEYS);
+  if (error !== null) throw new TypeError(`defineSystem: ${error}`);
   if (!FUNCTION_OR_ABSENT.includes(typeof definition.findings))
     throw new TypeError('defineSystem: findings must be a function');
   for (const [part, folder] of [['scenarios', scenarios] as const, ['knownBugs', knownBugs] as const])
@@ -70,18 +70,18 @@ export function checkSettings(definition: SystemTemplate): void {
 }
 
 /**
- * Checks what a system is defined with: it may come from JavaScript, where anything can stand.
+ * Validates a system's definition, which may come from untyped JavaScript.
  *
- * @throws {TypeError} with one sentence that says what is wrong, and what to do
+ * @throws {TypeError} with one sentence that describes the error and its fix
  */
-export function checkDefinition(definition: SettledDefinition): void {
-  const complaint = complaintAbout(definition);
-  if (complaint !== null) throw new TypeError(`defineSystem: ${complaint}`);
+export function checkDefinition(definition: ResolvedDefinition): void {
+  const error = validateDefinition(definition);
+  if (error !== null) throw new TypeError(`defineSystem: ${error}`);
 }
 
-function complaintAbout(definition: SettledDefinition): string | null {
+function validateDefinition(definition: ResolvedDefinition): string | null {
   const { nodes, properties, requests = {}, words, objectives = {} } = definition;
-  // A misspelt part would be ignored, and the system tested otherwise than it says.
+  // A misspelt option would otherwise be ignored, and the test would silently differ from its definition.
   const unknown = Object.keys(definition)
     .sort()
     .find((name) => !Object.hasOwn(PARTS, name));
@@ -99,13 +99,13 @@ function complaintAbout(definition: SettledDefinition): string | null {
     const process: unknown = 'process' in given ? given['process'] : given;
     if (!isRecord(process)) return `the node '${name}' has no process`;
     for (const part of ['start', 'step'] as const) {
-      const complaint = complaintAboutFunction(name, part, process[part]);
-      if (complaint !== null) return complaint;
+      const error = complaintAboutFunction(name, part, process[part]);
+      if (error !== null) return error;
     }
     if (!Array.isArray(process['timers']))
       return `the process of '${name}' has no list of timers; without any, write timers: []`;
-    const ofNext = validateNextVersion(name, given);
-    if (ofNext !== null) return ofNext;
+    const nextError = validateNextVersion(name, given);
+    if (nextError !== null) return nextError;
     for (const timer of process['timers']) timers.add(String(timer));
     machines.set(name, process['machine']);
     if (typeof process['defaultProperties'] === 'function') stated += 1;
@@ -121,21 +121,21 @@ function complaintAbout(definition: SettledDefinition): string | null {
   );
   if (hook !== undefined) return `${hook} must be a function`;
   return (
-    complaintAboutFaults(definition.faults ?? []) ??
-    complaintAboutLimits(definition) ??
-    complaintAboutSearch(definition.explore ?? {}, [...timers]) ??
-    complaintAboutProperties(properties, objectives) ??
+    validateFaults(definition.faults ?? []) ??
+    validateLimits(definition) ??
+    validateExplore(definition.explore ?? {}, [...timers]) ??
+    validateProperties(properties, objectives) ??
     headlineFormError(definition.headlines ?? []) ??
-    complaintAboutWords(words) ??
+    validateFormatters(words) ??
     validateDeployment(definition.deployment, [...machines.keys()]) ??
-    complaintAboutRequests(
+    validateRequests(
       requests,
       named.map(([name]) => name),
     )
   );
 }
 
-function complaintAboutFaults(faults: unknown): string | null {
+function validateFaults(faults: unknown): string | null {
   const {
     except = [],
     also = [],
@@ -144,9 +144,9 @@ function complaintAboutFaults(faults: unknown): string | null {
   if (!Array.isArray(except) || !Array.isArray(also) || Object.keys(others).length > 0)
     return 'faults must be a list of kinds of fault, or { except, also } with such lists';
   const kinds = [except, also].flat().map(String);
-  const strange = kinds.find((kind) => !FAULT_OPTIONS.some((option) => option === kind));
-  if (strange === undefined) return null;
-  return `there is no kind of fault '${strange}'; available: ${FAULT_OPTIONS.join(', ')}`;
+  const invalid = kinds.find((kind) => !FAULT_OPTIONS.some((option) => option === kind));
+  if (invalid === undefined) return null;
+  return `there is no kind of fault '${invalid}'; available: ${FAULT_OPTIONS.join(', ')}`;
 }
 
 const LIMITS: readonly string[] = [
@@ -156,7 +156,7 @@ const LIMITS: readonly string[] = [
   'lostDisks',
 ] satisfies (keyof FaultLimits)[];
 
-function complaintAboutLimits({ atMost = {}, isRecovering }: SettledDefinition): string | null {
+function validateLimits({ atMost = {}, isRecovering }: ResolvedDefinition): string | null {
   if (!isRecord(atMost)) return 'atMost must be an object, such as { down: 1 }';
   for (const [name, limit] of entriesAsWritten<unknown>(atMost)) {
     if (!LIMITS.includes(name)) return `atMost has no limit '${name}'; available: ${LIMITS.join(', ')}`;
@@ -167,15 +167,15 @@ function complaintAboutLimits({ atMost = {}, isRecovering }: SettledDefinition):
   return null;
 }
 
-function complaintAboutSearch(explore: unknown, timers: readonly string[]): string | null {
+function validateExplore(explore: unknown, timers: readonly string[]): string | null {
   if (!isRecord(explore)) return 'explore must be an object, such as { crashes: 1, timers: 2 }';
   const { within, ...bounds } = explore;
   if (!FUNCTION_OR_ABSENT.includes(typeof within)) return 'explore.within must be a function';
-  const complaint = complaintAboutBounds(bounds, timers);
-  return complaint === null ? null : `explore: ${complaint}`;
+  const error = complaintAboutBounds(bounds, timers);
+  return error === null ? null : `explore: ${error}`;
 }
 
-function complaintAboutProperties(
+function validateProperties(
   families: readonly PropertyFamily<ProcessTypes>[],
   objectives: StatedObjectives,
 ): string | null {
@@ -195,14 +195,14 @@ function complaintAboutProperties(
   return null;
 }
 
-function complaintAboutWords(words: unknown): string | null {
+function validateFormatters(words: unknown): string | null {
   if (words === undefined) return null;
   if (!isRecord(words)) return 'words must be an object with functions: { message, note, state, label }';
-  const strange = WORDS.find((name) => !FUNCTION_OR_ABSENT.includes(typeof words[name]));
-  return strange === undefined ? null : `words.${strange} must be a function`;
+  const invalid = FORMATTER_KEYS.find((name) => !FUNCTION_OR_ABSENT.includes(typeof words[name]));
+  return invalid === undefined ? null : `words.${invalid} must be a function`;
 }
 
-function complaintAboutRequests(
+function validateRequests(
   requests: Readonly<Record<string, readonly unknown[]>>,
   nodes: readonly string[],
 ): string | null {
@@ -210,8 +210,8 @@ function complaintAboutRequests(
     if (!nodes.includes(name))
       return `requests names '${name}', and there is no such node; available: ${nodes.join(', ')}`;
     if (!Array.isArray(bodies)) return `requests.${name} must be a list of requests for the node`;
-    const strange = bodies.findIndex((body) => findNoJson(body) !== null);
-    if (strange >= 0) return `requests.${name}[${strange}] must be plain JSON, because traces store it`;
+    const invalid = bodies.findIndex((body) => findNoJson(body) !== null);
+    if (invalid >= 0) return `requests.${name}[${invalid}] must be plain JSON, because traces store it`;
   }
   return null;
 }

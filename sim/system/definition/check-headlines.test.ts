@@ -40,7 +40,7 @@ describe('the headlines of a system', () => {
     [[{ ...lock, related: ['one-grnt'] }], "names the property 'one-grnt', which does not exist"],
     [[lock, { title: 'again', property: 'one-owner' }], "name the property 'one-owner' twice"],
     [[lock, { title: 'lock', property: 'other' }], "have the title 'lock' twice"],
-  ])('are refused: %j', (headlines, message) => {
+  ])('are rejected if they are invalid: %j', (headlines, message) => {
     expect(() => define(headlines)).toThrow(message);
   });
 });

@@ -12,7 +12,10 @@ const KEYS: readonly string[] = [
 
 const EXAMPLE = "{ title: 'one owner', property: 'at-most-one-holder' }";
 
-/** The first error in the form of a system's headlines, which may come from JavaScript; null if there is none. */
+/**
+ * Validates the structure of a system's headlines, which may come from untyped JavaScript. Returns the first
+ * error, or null.
+ */
 export function headlineFormError(headlines: unknown): string | null {
   if (!Array.isArray(headlines)) return `headlines must be a list, such as [${EXAMPLE}]`;
   for (const [at, headline] of (headlines as readonly unknown[]).entries()) {
@@ -22,7 +25,10 @@ export function headlineFormError(headlines: unknown): string | null {
   return null;
 }
 
-/** The first error in what headlines refer to. `ids`: the system's properties. */
+/**
+ * Checks that headlines have distinct titles, and that each property they name is in `ids` and named once.
+ * Returns the first error, or null.
+ */
 export function headlineReferenceError(
   headlines: readonly Headline[],
   ids: readonly string[],

@@ -14,11 +14,11 @@ import type { SettlingProcess } from '../../world/spec/settling-process.ts';
 import type { NodeSpec, System } from '../../world/spec/system.ts';
 import { drawnFaults, sparesClients } from '../../input/drawn-faults.ts';
 import { checkDefinition } from './check-definition.ts';
-import type { SettledDefinition } from './check-definition.ts';
+import type { ResolvedDefinition } from './check-definition.ts';
 import type { Given, SystemTemplate } from './system-definition.ts';
 import { isSettling } from '../../world/spec/settling-process.ts';
 
-/** The parts of a system with the settings of a run. */
+/** The parts of a system, evaluated with the settings of one run. */
 export interface ConfiguredSystem {
   readonly nodes: readonly { readonly name: string; readonly process: Process<ProcessTypes> }[];
   readonly specs: readonly NodeSpec<ProcessTypes>[];
@@ -26,7 +26,7 @@ export interface ConfiguredSystem {
   readonly names: readonly string[];
   readonly members: readonly string[];
   readonly clients: readonly string[];
-  /** The nodes that run programs and are no clients. */
+  /** The nodes that run programs and are not clients. */
   readonly servers: readonly string[];
   /** The servers that are databases. */
   readonly databases: readonly string[];
@@ -37,8 +37,11 @@ export interface ConfiguredSystem {
   searchSubject(): SearchSubject;
 }
 
-/** The system with the settings of a run; those of the last run are kept. */
-export function configuring(definition: SystemTemplate): (values?: SettingValues) => ConfiguredSystem {
+/**
+ * Returns a function that evaluates a system's definition with the settings of a run. It caches the most
+ * recent result.
+ */
+export function createConfigurer(definition: SystemTemplate): (values?: SettingValues) => ConfiguredSystem {
   let last: { readonly key: string; readonly system: ConfiguredSystem } | null = null;
   return (values = {}) => {
     const key = JSON.stringify(values);
@@ -59,7 +62,7 @@ export function configuring(definition: SystemTemplate): (values?: SettingValues
   };
 }
 
-function configuredSystem(definition: SettledDefinition): ConfiguredSystem {
+function configuredSystem(definition: ResolvedDefinition): ConfiguredSystem {
   checkDefinition(definition);
   const { requests = {}, messageKinds = [] } = definition;
   const nodes = nodesOf(definition);
@@ -67,9 +70,9 @@ function configuredSystem(definition: SettledDefinition): ConfiguredSystem {
   const databases = nodes
     .filter(({ process }) => isSettling(process) && process.isDatabase === true)
     .map(({ name }) => name);
-  const asked = entriesAsWritten(requests).flatMap(([, bodies]) => bodies);
-  const properties = statesNothing(definition, programs)
-    ? (programs[0]?.defaultProperties?.({ requests: asked, hasDatabase: databases.length > 0 }) ?? [])
+  const requestBodies = entriesAsWritten(requests).flatMap(([, bodies]) => bodies);
+  const properties = declaresNoProperties(definition, programs)
+    ? (programs[0]?.defaultProperties?.({ requests: requestBodies, hasDatabase: databases.length > 0 }) ?? [])
     : definition.properties;
   const deployment = (definition.deployment ?? []).map((step) => [step].flat());
   const digestOf = programs[0]?.digestOf ?? digestOfPayload;
@@ -91,9 +94,9 @@ function configuredSystem(definition: SettledDefinition): ConfiguredSystem {
     requests,
     properties,
     systemFor: ({ plan }) => ({
-      ...systemOf(nodes, digestOf, [...new Set([...messageKinds, ...kindsAwaited(plan)])]),
+      ...systemOf(nodes, digestOf, [...new Set([...messageKinds, ...triggerMessageKinds(plan)])]),
       ...(deployment.length > 0 && { deployment }),
-      requests: asked,
+      requests: requestBodies,
       sources: () => sourcesOf(definition),
       ...(definition.atMost !== undefined && { faultModel: faultModelOf(definition) }),
     }),
@@ -101,9 +104,9 @@ function configuredSystem(definition: SettledDefinition): ConfiguredSystem {
   };
 }
 
-/** Whether a system has neither properties, objectives nor invariants of its nodes. */
-function statesNothing(
-  { properties, objectives = {} }: SettledDefinition,
+/** Whether a system declares no properties, objectives or node invariants. */
+function declaresNoProperties(
+  { properties, objectives = {} }: ResolvedDefinition,
   programs: readonly SettlingProcess<ProcessTypes>[],
 ): boolean {
   return (
@@ -112,7 +115,7 @@ function statesNothing(
   );
 }
 
-function faultModelOf({ atMost, isRecovering }: SettledDefinition): FaultModel {
+function faultModelOf({ atMost, isRecovering }: ResolvedDefinition): FaultModel {
   return {
     ...atMost,
     ...(isRecovering !== undefined && { isRecovering }),
@@ -120,7 +123,7 @@ function faultModelOf({ atMost, isRecovering }: SettledDefinition): FaultModel {
 }
 
 function searchSubjectOf(
-  definition: SettledDefinition,
+  definition: ResolvedDefinition,
   nodes: readonly NodeSpec<ProcessTypes>[],
 ): SearchSubject {
   const { requests = {}, properties, explore = {}, words } = definition;
@@ -144,16 +147,19 @@ function searchSubjectOf(
   };
 }
 
-/** The kinds of message that faults of a plan wait for. */
-function kindsAwaited({ faults }: FaultPlan): readonly string[] {
+/** Returns the kinds of message that trigger the faults of a plan. */
+function triggerMessageKinds({ faults }: FaultPlan): readonly string[] {
   return faults.flatMap(({ fault }) => {
     const when = 'when' in fault ? fault.when : undefined;
     return when?.on === 'send' && when.message !== undefined ? [when.message] : [];
   });
 }
 
-/** The code of the programs; of other processes, that of their functions. */
-function sourcesOf({ nodes }: SettledDefinition): readonly string[] {
+/**
+ * Returns the source code of the system's programs, and of the `start` and `step` functions of its pure
+ * processes.
+ */
+function sourcesOf({ nodes }: ResolvedDefinition): readonly string[] {
   const found = entriesAsWritten(nodes).flatMap(([, given]) => {
     const process = 'process' in given ? given.process : given;
     return isSettling(process)
@@ -163,7 +169,7 @@ function sourcesOf({ nodes }: SettledDefinition): readonly string[] {
   return [...new Set(found)];
 }
 
-function nodesOf({ nodes }: SettledDefinition): readonly NodeSpec<ProcessTypes>[] {
+function nodesOf({ nodes }: ResolvedDefinition): readonly NodeSpec<ProcessTypes>[] {
   return entriesAsWritten(nodes).map(([name, given]) => {
     const {
       process,
@@ -177,7 +183,10 @@ function nodesOf({ nodes }: SettledDefinition): readonly NodeSpec<ProcessTypes>[
   });
 }
 
-/** Made anew for each run, for it remembers the kinds of message that it has seen. */
+/**
+ * Creates the `System` for one run. It cannot be shared, because it records the kinds of message that it has
+ * seen.
+ */
 function systemOf(
   nodes: readonly NodeSpec<ProcessTypes>[],
   digestOf: (payload: unknown) => number,
@@ -193,7 +202,8 @@ function systemOf(
     resolve: () => [],
     translate(name, body) {
       const node = positions.get(name);
-      // A trace sorts the keys: a program that sends or logs the request as a text has to do the same in a replay.
+      // Normalize the key order as a trace does, so that a program which serializes the request behaves
+      // identically in a replay.
       return node === undefined ? null : { node, body: fromPortable(toPortable(body)) };
     },
   };

@@ -14,7 +14,7 @@ interface Sum extends ProcessTypes {
   readonly Request: { readonly amount: number };
 }
 
-/** Adds up what it is asked for. */
+/** A process that sums the requests that it receives. */
 const sum: Process<Sum> = {
   timers: [],
   start: () => 0,
@@ -33,7 +33,7 @@ const request = (at: number, amount: number): InputParts['requests'][number] => 
   body: { amount },
 });
 
-describe('a generator of the system’s own', () => {
+describe('a custom generator', () => {
   it('replaces the parts that it returns, and draws from the seed', () => {
     const generate = (random: Stream): Partial<InputParts> => ({
       requests: [request(0, random.int(1, 1e6))],
@@ -48,7 +48,7 @@ describe('a generator of the system’s own', () => {
     );
   });
 
-  it('may return faults and requests in any order; what comes too late is left out', () => {
+  it('may return faults and requests in any order, and late ones are dropped', () => {
     const crash = (at: number): InputParts['faults'][number] => ({
       at,
       fault: { kind: 'restart', node: 'a' },
@@ -66,7 +66,7 @@ describe('a generator of the system’s own', () => {
     expect(plan.requests.map(({ at }) => at)).toEqual([2, 4 * SECOND]);
   });
 
-  it('has its requests checked to arrive, and only if there are any', () => {
+  it('adds the check that requests are delivered only if it generates some', () => {
     const ids = (parts: Partial<InputParts>): readonly string[] =>
       defineSystem({ ...definition, generate: () => parts }).properties.map(({ id }) => id);
     expect(ids({ requests: [request(0, 1)] })).toContain('requests-delivered');
@@ -111,12 +111,12 @@ describe('a generator of the system’s own', () => {
       () => ({ requests: [request(0, (count += 1))] }),
       'generate returns two inputs for the same seed: requests[0].body.amount is 1, then 2; use only the random source',
     ],
-  ])('is refused if it returns %s', (_, generate, sentence) => {
+  ])('is rejected if it returns %s', (_, generate, sentence) => {
     const own = generate as NonNullable<SystemDefinition['generate']>;
     expect(() => defineSystem({ ...definition, generate: own })).toThrow(`defineSystem: ${sentence}`);
   });
 
-  it('cannot change in place what it is given', () => {
+  it('cannot mutate its input', () => {
     const generate = ({}: Stream, input: InputParts): Partial<InputParts> => {
       (input.requests as unknown[]).push(request(0, 1));
       return input;
@@ -125,7 +125,7 @@ describe('a generator of the system’s own', () => {
   });
 });
 
-describe('simpler inputs of the system’s own', () => {
+describe('the candidates of a custom shrinker', () => {
   const inputOf = (system: ReturnType<typeof defineSystem>, amounts: readonly number[]): SystemInput => {
     const input = system.generate(1);
     const requests = amounts.map((amount, at) => request(at, amount));
@@ -145,7 +145,7 @@ describe('simpler inputs of the system’s own', () => {
       requests: requests.with(at, { ...each, body: { amount: Math.ceil(each.body.amount / 2) } }),
     }));
 
-  it('are tried beside the others', () => {
+  it('are tried in addition to the built-in ones', () => {
     const amounts = [3, 700, 5];
     const plain = defineSystem(definition);
     expect(shrunk(plain, inputOf(plain, amounts))).toEqual([{ amount: 700 }]);
@@ -153,7 +153,7 @@ describe('simpler inputs of the system’s own', () => {
     expect(shrunk(own, inputOf(own, amounts))).toEqual([{ amount: 175 }]);
   });
 
-  it('are refused if no run can follow from them', () => {
+  it('are rejected if they are not runnable', () => {
     const simplerOf = (returned: unknown): unknown => {
       const own = (): Iterable<Partial<InputParts>> => returned as Partial<InputParts>[];
       const system = defineSystem({ ...definition, simplify: own });

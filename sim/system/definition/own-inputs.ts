@@ -11,30 +11,30 @@ import { SpecError, checkSpec } from '../../world/spec/spec-check.ts';
 import type { System } from '../../world/spec/system.ts';
 import type { SystemDefinition } from './system-definition.ts';
 
-type OwnFunctions = Pick<SystemDefinition, 'generate' | 'simplify'>;
+type CustomFunctions = Pick<SystemDefinition, 'generate' | 'simplify'>;
 
-/** The inputs that a system generates and simplifies with functions of its own. */
-export class OwnInputs {
-  private readonly functions: OwnFunctions;
+/** Calls a system's custom `generate` and `simplify` functions, and validates their results. */
+export class CustomInputs {
+  private readonly functions: CustomFunctions;
   private readonly systemFor: (input: SystemInput) => System<ProcessTypes>;
 
-  constructor(functions: OwnFunctions, systemFor: (input: SystemInput) => System<ProcessTypes>) {
+  constructor(functions: CustomFunctions, systemFor: (input: SystemInput) => System<ProcessTypes>) {
     this.functions = functions;
     this.systemFor = systemFor;
   }
 
   /**
-   * The generated input with the parts that the system generates itself.
+   * Applies the system's custom generator to a generated input.
    *
-   * @throws {TypeError} if no run can follow from them, or if they do not follow from the seed alone
+   * @throws {TypeError} if the result is not runnable, or does not depend on the seed alone
    */
-  generated(input: SystemInput): SystemInput {
+  applyGenerator(input: SystemInput): SystemInput {
     const { functions } = this;
     if (functions.generate === undefined) return input;
     const given = frozenParts(input);
     const once = (): unknown => functions.generate?.(streams(input.seed).stream('generate/own'), given);
     const returned = once();
-    const changed = this.changed(input, returned, 'generate');
+    const changed = this.applyParts(input, returned, 'generate');
     const difference = differenceOf(returned, once());
     if (difference === null) return changed;
     const found = `generate returns two inputs for the same seed: ${difference}`;
@@ -42,20 +42,21 @@ export class OwnInputs {
   }
 
   /**
-   * The simpler inputs that the system proposes.
+   * Yields the simpler inputs that the system's custom shrinker proposes.
    *
-   * @throws {TypeError} if no run can follow from one of them
+   * @throws {TypeError} if one of them is not runnable
    */
   *simpler(input: SystemInput): Generator<SystemInput> {
     const candidates: unknown = this.functions.simplify?.(frozenParts(input)) ?? [];
     if (typeof candidates !== 'object' || candidates === null || !(Symbol.iterator in candidates))
       throw new TypeError('defineSystem: simplify must return a list of simpler inputs');
-    for (const candidate of candidates as Iterable<unknown>) yield this.changed(input, candidate, 'simplify');
+    for (const candidate of candidates as Iterable<unknown>)
+      yield this.applyParts(input, candidate, 'simplify');
   }
 
-  private changed(input: SystemInput, returned: unknown, from: keyof OwnFunctions): SystemInput {
-    const complaint = complaintAboutParts(returned, input);
-    if (complaint !== null) throw new TypeError(`defineSystem: ${from} ${complaint}`);
+  private applyParts(input: SystemInput, returned: unknown, from: keyof CustomFunctions): SystemInput {
+    const problem = validateParts(returned, input);
+    if (problem !== null) throw new TypeError(`defineSystem: ${from} ${problem}`);
     const changed = withParts(input, returned as Partial<InputParts>);
     try {
       checkSpec({ ...changed, system: this.systemFor(changed), families: [] });
@@ -68,13 +69,16 @@ export class OwnInputs {
   }
 }
 
-/** Frozen, for what it is made from is used again. */
+/** Returns the parts of an input, frozen because the input is used again. */
 function frozenParts(input: SystemInput): InputParts {
   return new DeepFreeze().of(partsOf(input));
 }
 
-/** What is returned may come from JavaScript. */
-function complaintAboutParts(returned: unknown, { span, settings }: SystemInput): string | null {
+/**
+ * Validates the parts that a custom function returned, which may be untyped JavaScript. Returns an error
+ * message, or null.
+ */
+function validateParts(returned: unknown, { span, settings }: SystemInput): string | null {
   if (typeof returned !== 'object' || returned === null || Array.isArray(returned) || 'then' in returned)
     return `must return parts of the input, such as { faults: [] }`;
   for (const [name, part] of entriesAsWritten<unknown>({ ...returned })) {
@@ -85,9 +89,9 @@ function complaintAboutParts(returned: unknown, { span, settings }: SystemInput)
     if (name === 'settings' && settings !== undefined) continue;
     if (!PARTS.some((known) => known === name))
       return `returns '${name}', which is not part of an input: there are ${PARTS.join(', ')}`;
-    const strange = findNoJson(part, name);
-    if (strange !== null)
-      return `must return plain JSON, because traces store it: ${strange.path} is ${strange.found}`;
+    const invalid = findNoJson(part, name);
+    if (invalid !== null)
+      return `must return plain JSON, because traces store it: ${invalid.path} is ${invalid.found}`;
     if (name === 'faults' && !isListOf(part, (item) => isRecord(item) && isRecord(item['fault'])))
       return 'must return faults as a list of { at, fault }';
     if (name === 'requests' && !isListOf(part, isRecord))
@@ -105,7 +109,7 @@ function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null;
 }
 
-/** The world passes over what happens to nodes that it does not find. */
+/** Checks that a plan names only existing nodes, because the world would silently skip the others. */
 function checkNodes({ plan }: SystemInput, { nodes }: System<ProcessTypes>): void {
   const names = nodes.map(({ name }) => name);
   const check = (path: string, node: string): void => {
@@ -120,14 +124,17 @@ function checkNodes({ plan }: SystemInput, { nodes }: System<ProcessTypes>): voi
   }
 }
 
-/** The first place where two values of plain data differ, with both; null if they are the same. */
+/**
+ * Describes the first path at which two plain values differ, with both values. Returns null if they are
+ * equal.
+ */
 function differenceOf(first: unknown, second: unknown, path = ''): string | null {
   if (Object.is(first, second)) return null;
   if (typeof first !== 'object' || typeof second !== 'object' || first === null || second === null)
     return `${path} is ${JSON.stringify(first)}, then ${JSON.stringify(second)}`;
   for (const key of Object.keys({ ...first, ...second }).sort()) {
-    const place = Array.isArray(first) ? `${path}[${key}]` : `${path}${path === '' ? '' : '.'}${key}`;
-    const found = differenceOf(Reflect.get(first, key), Reflect.get(second, key), place);
+    const childPath = Array.isArray(first) ? `${path}[${key}]` : `${path}${path === '' ? '' : '.'}${key}`;
+    const found = differenceOf(Reflect.get(first, key), Reflect.get(second, key), childPath);
     if (found !== null) return found;
   }
   return null;

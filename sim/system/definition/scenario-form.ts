@@ -12,44 +12,53 @@ import type { RunObserver } from '../../results/system-run.ts';
 import type { SystemWords } from '../../property/system-words.ts';
 import type { Violation } from '../../property/violation.ts';
 
-/** What the scenario of every system can say. */
+/** The keys that the scenarios of all systems have. */
 export interface CommonScenario {
   readonly name: string;
   readonly summary: string;
   readonly requirements?: readonly string[];
   readonly seed?: number | string;
-  /** Ids of the properties to check; absent: all. */
+  /** The ids of the properties to check. Default: all. */
   readonly properties?: 'all' | readonly string[];
   /** The digest of the simulator that shrank a failure to this scenario, and the violated property. */
   readonly shrunkWith?: { readonly simulator: string; readonly property: string };
 }
 
-/** An input, and the ids of the properties that were chosen for it; null: all. */
+/** The input of a run, and the ids of the selected properties, or null for all. */
 export interface ChosenInput<I extends SystemInput> {
   readonly input: I;
   readonly selected: readonly string[] | null;
 }
 
-/** How scenarios `S` of a system become inputs `I` of runs, and back. `C` is what shrinking tries. */
+/**
+ * A system's scenario format: it converts scenarios `S` to run inputs `I` and back. `C` is the type of the
+ * shrinker's candidates.
+ */
 export interface ScenarioForm<S extends CommonScenario, I extends SystemInput, C> {
-  /** The scenario that states nothing. */
+  /** The scenario in which every key has its default. */
   readonly plainest: S;
   /**
-   * The value of `system:` in the files that this form reads and writes, if it extends a built-in system. The command then
-   * puts the path of the user's module in its place in scenario files, and records the module in traces.
+   * The value of `system:` in this form's files, if it extends a built-in system. The command then replaces
+   * that value with the path of the user's module in scenario files, and records the module in traces.
    */
   readonly extendsSystem?: string;
-  /** Reads a file. `file` is its name, for messages. */
+  /** Parses the text of a scenario file. `file` is its name, for error messages. */
   read(file: string, text: string): Reading<S>;
-  /** What is wrong with the options for a scenario, as a sentence; null if nothing is. */
+  /** Validates the user's options against a scenario. Returns an error message, or null if they are valid. */
   complaintAbout(scenario: S, choices: ScenarioChoices): string | null;
-  /** All that can be checked in the runs of a scenario. */
+  /** Returns all properties that can be checked in the runs of a scenario. */
   propertiesOf(scenario: S): readonly PropertyInfo[];
-  /** All that can be checked in this run. */
+  /** Returns all properties that can be checked in the run of an input. */
   propertiesIn(input: I): readonly PropertyInfo[];
-  /** Ids of the properties that a campaign must exercise. `chosen`: those that the user has named. */
+  /**
+   * Returns the ids of the properties that a campaign must exercise. `chosen` lists those that the user
+   * selected, if any.
+   */
   required(scenario: S, chosen: readonly string[] | null): readonly string[];
-  /** Everything that the seed decides. `quick`: without a look at whether it is the seed alone that does. */
+  /**
+   * Generates the input of a run from a scenario and a seed. `quick` skips the check that the result depends
+   * on the seed alone.
+   */
   inputOf(
     scenario: S,
     seed: number | string,
@@ -57,8 +66,8 @@ export interface ScenarioForm<S extends CommonScenario, I extends SystemInput, C
     quick?: boolean,
   ): I;
   /**
-   * How the run of an input is made smaller that has failed. `directory`: where the file of the smallest will be. `simulator`: the
-   * digest that the file records.
+   * Returns the means to shrink a failed run. `directory` is where the shrunk scenario file will be written,
+   * and `simulator` is the digest that the file records.
    */
   reduce(
     scenario: S,
@@ -67,50 +76,61 @@ export interface ScenarioForm<S extends CommonScenario, I extends SystemInput, C
     directory: string,
     simulator?: string,
   ): InputReduction<I, C>;
-  /** What the header of a trace holds beside scenario, seed and plan, as JSON. */
+  /** Returns the JSON that a trace's header stores in addition to the scenario, the seed and the plan. */
   configurationOf(chosen: ChosenInput<I>): unknown;
-  /** The input of such a header; a sentence if no run can follow from it. */
+  /**
+   * Reconstructs the input from a trace's header. Returns an error message if the header describes no valid
+   * run.
+   */
   inputIn(header: TraceHeader): ChosenInput<I> | string;
-  /** The configuration files of its nodes. Absent: there are none. */
+  /** The handling of the nodes' configuration files, if the system has any. */
   readonly configuration?: NodeConfiguration<S>;
 }
 
-/** The form of a system of which nothing more is known. */
+/** The scenario format of an arbitrary system. */
 export type AnyForm = ScenarioForm<CommonScenario, SystemInput, unknown>;
 
-/** How a failed run is made smaller. */
+/** The means to shrink a failed run: its candidates, their inputs, and their scenario files. */
 export interface InputReduction<I extends SystemInput, C> {
-  /** What the smaller runs are called. */
+  /** The scenario name of the shrunk runs. */
   readonly name: string;
-  /** The run itself, as a candidate. */
+  /** The original run, as a candidate. */
   readonly start: C;
   inputOf(candidate: C): I;
-  /** The candidate with the seed, the plan and the span of an input. Absent: shrinking does not look for robust timings. */
+  /**
+   * Returns the candidate with the seed, the plan and the span of an input. Without this method, shrinking
+   * does not search for robust timings.
+   */
   withPlanOf?(candidate: C, input: I): C;
-  /** Whether a violation is of the same kind as the one that the search began with. */
+  /** Whether a violation is of the same kind as the original one. */
   isSame(violation: Violation): boolean;
   search(failing: Failing<C, Violation>): Shrinker<C, Violation>;
-  /** The text of the candidate's scenario file; null if it would not be read back as the same run. */
+  /** Returns the text of the candidate's scenario file, or null if parsing it would not give the same run. */
   fileOf(candidate: C): string | null;
 }
 
-/** A system whose scenarios say more than the keys that every system has: all its parts follow from what a seed has settled. */
+/**
+ * The definition of a system with its own scenario format. All its parts are functions of the run's input.
+ */
 export interface SystemWithForm<T extends ProcessTypes, S extends CommonScenario, I extends SystemInput, C> {
   readonly form: ScenarioForm<S, I, C>;
   nodes(input: I): System<T>;
   properties(input: I): readonly PropertyFamily<T>[];
   words?(input: I): SystemWords;
-  /** How many clients reports count. Default: all nodes that are not members. */
+  /** Returns the number of clients that reports state. Default: the number of nodes that are not members. */
   clients?(input: I): number;
-  /** What reports call a member, in the singular. Default: `node`. */
+  /** Returns the singular noun for a member in reports. Default: `node`. */
   nodeNoun?(input: I): string;
-  /** Observes a run for its report. `whole`: also for what is only reported of single runs. */
+  /**
+   * Creates an observer for the run's report. If `whole` is true, it also collects the details that are
+   * reported only for single runs.
+   */
   findings?(input: I, whole: boolean): RunObserver<T>;
-  /** See `DefinedSystem`. */
+  /** Classifies client requests and responses, for service levels and explanations. */
   readonly clientTerms?: ClientTerms;
-  /** See `DefinedSystem`. Absent: there are none. */
+  /** Returns variants of a run with other settings, which `explain` tries. Default: none. */
   variations?(input: I): readonly Variation[];
-  /** See `SystemDefinition`. */
+  /** The folder of the system's scenario files, relative to its module. */
   readonly scenarios?: string;
   readonly knownBugs?: KnownBugs;
 }

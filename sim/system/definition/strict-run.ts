@@ -13,13 +13,13 @@ import type { RunSpec } from '../../world/spec/run-spec.ts';
 import { withProcesses } from '../../world/spec/system.ts';
 import { isSettling } from '../../world/spec/settling-process.ts';
 
-/** A call whose result no seed decides. */
+/** A call of a nondeterministic function by a pure process. */
 export interface ImpureCall {
-  /** What was called, as source code has it: `Math.random`. */
+  /** The function's name in source code, such as `Math.random`. */
   readonly name: string;
-  /** What to do instead, as a sentence. */
+  /** A sentence that explains what to do instead. */
   readonly remedy: string;
-  /** Its stack is that of the call. */
+  /** An error that carries the stack trace of the call. */
   readonly at: Error;
 }
 
@@ -27,10 +27,11 @@ export interface ImpureCall {
 export type StepObserver = <S>(step: () => S, called: (call: ImpureCall) => void) => S;
 
 /**
- * The same run, with processes held to being pure. Whatever a process is given, returns, saves or sends is frozen: changed in
- * place, a state would be on the disk without a save, and at other nodes without a message. `observe` sees each step.
+ * Returns the same run with purity checks on its processes. Every value that a process receives, returns,
+ * saves or sends is frozen, because a mutation would reach the disk without a save, or other nodes without a
+ * message. `observe` wraps each step.
  *
- * The run ends with an {@link ImpureProcessError} where a process does what it may not.
+ * The run throws an {@link ImpureProcessError} if a process mutates a value or makes an impure call.
  */
 export function strictly<T extends ProcessTypes>(
   spec: RunSpec<T>,
@@ -40,7 +41,7 @@ export function strictly<T extends ProcessTypes>(
   const names = system.nodes.map(({ name }) => name);
   const freeze = new DeepFreeze();
   const nodes = system.nodes.map((node) => {
-    // A program is no pure function, and may do what it likes with its own values.
+    // An ordinary program is not a pure function, and may mutate its own values.
     if (isSettling(node.process)) return node;
     return withProcesses(node, (process) =>
       strictProcess(process, { node: node.name, names, freeze, observe }),
@@ -49,10 +50,10 @@ export function strictly<T extends ProcessTypes>(
   return { ...spec, system: { ...system, nodes } };
 }
 
-interface Strictness {
+interface PurityContext {
   /** The name of the process's node. */
   readonly node: string;
-  /** The names of all nodes, in their order. */
+  /** The names of all nodes, by index. */
   readonly names: readonly string[];
   readonly freeze: DeepFreeze;
   readonly observe: StepObserver;
@@ -60,10 +61,10 @@ interface Strictness {
 
 function strictProcess<T extends ProcessTypes>(
   process: Process<T>,
-  { node, names, freeze, observe }: Strictness,
+  { node, names, freeze, observe }: PurityContext,
 ): NamedProcess<T> {
-  /** `when`: what happens to the node, for messages. */
-  const held = (when: () => string, step: () => T['State']): T['State'] => {
+  /** Runs a step with the purity checks. `when` describes the event for error messages. */
+  const runChecked = (when: () => string, step: () => T['State']): T['State'] => {
     const found: { call: ImpureCall | null } = { call: null };
     try {
       const state = observe(step, (call) => {
@@ -71,38 +72,38 @@ function strictProcess<T extends ProcessTypes>(
       });
       if (found.call === null) return freeze.of(state);
     } catch (error) {
-      if (isFrozenWrite(error)) throw changeInPlace(node, when(), error);
+      if (isFrozenWrite(error)) throw mutationError(node, when(), error);
       if (found.call === null) throw error;
     }
-    throw impureCall(node, when(), found.call);
+    throw impureCallError(node, when(), found.call);
   };
   return {
     timers: process.timers,
     start: (self, disk, incarnation, now, out) =>
-      held(
+      runChecked(
         () => 'starts',
         () => process.start(self, freeze.of(disk), incarnation, now, new FreezingOutbox(out, freeze)),
       ),
     step: (state, input, now, out) =>
-      held(
-        () => eventOf(input, process.timers, names),
+      runChecked(
+        () => describeInput(input, process.timers, names),
         () => process.step(state, freeze.of(input), now, new FreezingOutbox(out, freeze)),
       ),
   };
 }
 
-function changeInPlace(node: string, event: string, error: TypeError): ImpureProcessError {
+function mutationError(node: string, event: string, error: TypeError): ImpureProcessError {
   const message = `${node} changes a value in place when it ${event} (${error.message}): states, messages and saved data are immutable; create a new value, such as { ...state, count: state.count + 1 }`;
   return new ImpureProcessError('change', message, error);
 }
 
-function impureCall(node: string, event: string, { name, remedy, at }: ImpureCall): ImpureProcessError {
+function impureCallError(node: string, event: string, { name, remedy, at }: ImpureCall): ImpureProcessError {
   const message = `${node} calls ${name} when it ${event}: only the seed may determine what a run does. ${remedy}`;
   return new ImpureProcessError('call', message, at);
 }
 
-/** What happens to a node. */
-function eventOf<T extends ProcessTypes>(
+/** Describes an input event for an error message, such as `receives ping from a`. */
+function describeInput<T extends ProcessTypes>(
   input: Input<T>,
   timers: readonly string[],
   names: readonly string[],
@@ -117,7 +118,7 @@ function eventOf<T extends ProcessTypes>(
   }
 }
 
-/** Freezes what a process wants done. */
+/** An outbox that freezes every value that a process sends, saves or notes. */
 class FreezingOutbox<T extends ProcessTypes> implements NamedOutbox<T> {
   private readonly out: NamedOutbox<T>;
   private readonly freeze: DeepFreeze;

@@ -179,7 +179,7 @@ export interface DefinedSystem {
     sample(): SystemInput;
     /** Adapts generated runs to the service. Called after its programs are loaded, before any run. */
     calibrate(calibration: Calibration): void;
-    /** Generates as for a system that is no service. */
+    /** The generator without calibration, which treats the system as if it were not a service. */
     readonly uncalibrated: Pick<DefinedSystem, 'generate'>;
   };
   /** See {@link SystemTemplate.settings}. */

@@ -9,38 +9,43 @@ import type { SystemRun } from '../../results/system-run.ts';
 import type { Violation } from '../../property/violation.ts';
 
 /**
- * A system with scenarios in a format of its own, as the command once took it: a type for programs that name it. Systems are made with
- * `defineSystem`.
+ * A system with its own scenario format, as earlier releases of the command accepted it. The type remains for
+ * programs that refer to it. Create systems with `defineSystem` instead.
  */
 export interface SystemModule<T extends ProcessTypes, S, C> {
-  /** All properties that there are. */
+  /** All properties of the system. */
   readonly properties: readonly PropertyInfo[];
   readonly catalogue: ScenarioCatalogue;
-  /** Absent: none. */
+  /** The system's known bugs, if it has any. */
   readonly knownBugs?: KnownBugs;
-  /** The configuration files of its nodes. Absent: there are none. */
+  /** The handling of the nodes' configuration files, if the system has any. */
   readonly configuration?: NodeConfiguration<S>;
-  /** Reads the file of a scenario. `file` is its name, for messages. */
+  /** Parses the text of a scenario file. `file` is its name, for error messages. */
   readScenario(file: string, text: string): Reading<S>;
-  /** Prepares a scenario with changes. Returns a sentence if they do not fit it. */
+  /**
+   * Prepares a scenario with the user's options. Returns an error message if they do not fit the scenario.
+   */
   open(scenario: S, changes: ScenarioChoices): SystemScenario<T, C> | string;
-  /** Why no run can follow from the header of a trace; null if one can. */
+  /** Validates a trace's header. Returns an error message if it describes no valid run, or else null. */
   complaintAbout(header: TraceHeader): string | null;
-  /** The run of a trace's header. Returns a sentence if its plan or its properties do not fit the system. */
+  /**
+   * Reconstructs the run from a trace's header. Returns an error message if its plan or properties do not fit
+   * the system.
+   */
   runOf(header: TraceHeader): SystemRun<T> | string;
 }
 
 /** The scenarios that come with a system. */
 export interface ScenarioCatalogue {
-  /** The scenario that runs when none is named. */
+  /** The name of the default scenario. */
   readonly standard: string;
-  /** Sorted. */
+  /** The names of all scenarios, sorted. */
   readonly names: readonly string[];
-  /** What a list of scenarios says of each. */
+  /** Returns the name, summary and requirements of each scenario. */
   list(): readonly CatalogueEntry[];
-  /** The text of a scenario's file; undefined if there is none of that name. */
+  /** Returns the text of a scenario's file, or undefined if there is no such scenario. */
   textOf(name: string): string | undefined;
-  /** The path of a scenario's file from the top of the repository, for messages. */
+  /** Returns the path of a scenario's file relative to the repository's root, for messages. */
   pathOf(name: string): string;
 }
 
@@ -51,42 +56,45 @@ export interface CatalogueEntry {
   readonly requirements: readonly string[];
 }
 
-/** Bugs that can be put into the system, to see what finds them. */
+/** Bugs that can be injected into the system's code, to test which checks find them. */
 export interface KnownBugs {
-  /** The folder of their descriptions, from the top of the repository. */
+  /** The folder of their descriptions, relative to the repository's root. */
   readonly folder: string;
-  /** The ids of the properties that stand behind each word for what a bug breaks. */
+  /** Maps each family name that a bug's description can use to the ids of its properties. */
   readonly families: Readonly<Record<string, readonly string[]>>;
 }
 
-/** What can be done with the configuration files of a system's nodes. */
+/** The functions that parse and apply the configuration files of a system's nodes. */
 export interface NodeConfiguration<S> {
-  /** The settings that a node runs with that has this file. `environment`: the variables that the file may name. */
+  /**
+   * Parses a configuration file into the node's effective settings. `environment` holds the variables that
+   * the file may refer to.
+   */
   settingsOf(file: string, text: string, environment?: Variables): Reading<NodeSettings>;
-  /** The scenario with all of its nodes configured by this file. */
+  /** Returns the scenario with all its nodes configured by the given file. */
   applied(scenario: S, file: string, text: string, environment?: Variables): Reading<S>;
 }
 
 /** Environment variables by name. */
 export type Variables = Readonly<Record<string, string | undefined>>;
 
-/** The settings of a node, those that its file leaves out included. */
+/** The effective settings of a node, including the defaults that its file omits. */
 export interface NodeSettings {
-  /** As JSON can write them. */
+  /** The settings as JSON. */
   readonly settings: unknown;
-  /** By name, such as `raft.electionTimeout`, in the order of the reference. */
+  /** One entry for each setting, such as `raft.electionTimeout`, in the order of the reference. */
   readonly lines: readonly SettingLine[];
-  /** What the real server does with the file; absent where nothing is known of it. */
+  /** The predicted behaviour of the real server with this file, if it is known. */
   readonly start?: ServerStart;
 }
 
-/** What the server that a configuration is for does with a file. */
+/** The predicted result of starting the real server with a configuration file. */
 export interface ServerStart {
   /** `refused`: it does not start; `alone`: it starts without a cluster; `cluster`: it is a member of one. */
   readonly outcome: 'refused' | 'alone' | 'cluster';
-  /** The same in a sentence, without its final stop. */
+  /** A sentence that describes the outcome, without a final period. */
   readonly summary: string;
-  /** Why it does not start; empty if it does. */
+  /** The reasons why the server does not start. Empty if it starts. */
   readonly reasons: readonly string[];
 }
 
@@ -94,28 +102,28 @@ export interface ServerStart {
 export interface SettingLine {
   readonly name: string;
   readonly value: string;
-  /** The file states it; otherwise it is the default. */
+  /** Whether the file states the value. Otherwise it is the default. */
   readonly stated: boolean;
 }
 
-/** What a file says, or what is wrong with it, in the order of the file. */
+/** The result of parsing a file: its value, or its errors in file order. */
 export type Reading<V> = ReadFile<V> | { readonly mistakes: readonly FileMistake[] };
 
-/** What a file says. */
+/** A successfully parsed file. */
 export interface ReadFile<V> {
   readonly value: V;
-  /** What has no effect in it, in the order of the file; absent: nothing. */
+  /** Warnings about the parts of the file that have no effect, in file order. Absent if there are none. */
   readonly ignored?: readonly FileMistake[];
 }
 
-/** Something wrong in a file. Lines and columns count from 1. */
+/** An error or a warning in a file. Lines and columns count from 1. */
 export interface FileMistake {
   readonly message: string;
   readonly line: number;
   readonly column: number;
 }
 
-/** What a user can choose about a scenario; null: as the scenario has it. */
+/** The user's overrides for a scenario. Null keeps the scenario's own value. */
 export interface ScenarioChoices {
   readonly nodes: number | null;
   readonly durationMicros: Micros | null;
@@ -123,31 +131,35 @@ export interface ScenarioChoices {
   readonly properties: readonly string[] | null;
 }
 
-/** A scenario that runs can be made of. */
+/** A prepared scenario, from which runs can be generated. */
 export interface SystemScenario<T extends ProcessTypes, C> {
   readonly name: string;
   /** The properties that are checked. */
   readonly properties: readonly PropertyInfo[];
-  /** Ids of those that a campaign must have exercised. */
+  /** The ids of the properties that a campaign must exercise. */
   readonly required: readonly string[];
-  /** The seeds that it asks for itself, the first of all for a single run; absent: none. */
+  /** The seeds that the scenario specifies, if any. A single run uses the first. */
   readonly seeds?: readonly (number | string)[];
-  /** The run that follows from a seed. */
+  /** Generates the run for a seed. */
   generate(seed: number | string): SystemRun<T>;
-  /** How the run of a seed is made smaller that has failed. */
+  /** Returns the means to shrink the failed run of a seed. */
   reduce(seed: number | string, violation: Violation): Reduction<T, C>;
 }
 
-/** How a failed run is made smaller. */
+/** The means to shrink a failed run: its candidates, their runs, and their scenario files. */
 export interface Reduction<T extends ProcessTypes, C> {
-  /** The run itself, as a candidate. */
+  /** The original run, as a candidate. */
   readonly start: C;
-  /** @throws {SpecError} if there is no such run */
+  /**
+   * Returns the specification of a candidate's run.
+   *
+   * @throws {SpecError} if the candidate is not runnable
+   */
   specOf(candidate: C): RunSpec<T>;
   runOf(candidate: C): SystemRun<T>;
-  /** Whether a violation is of the same kind as the one that the search began with. */
+  /** Whether a violation is of the same kind as the original one. */
   isSame(violation: Violation): boolean;
   search(failing: Failing<C, Violation>): Shrinker<C, Violation>;
-  /** The text of the candidate's scenario file; null if it would not be read back as the same run. */
+  /** Returns the text of the candidate's scenario file, or null if parsing it would not give the same run. */
   fileOf(candidate: C): string | null;
 }

@@ -2,14 +2,17 @@ import { describe, expect, it } from 'vitest';
 import { SECOND, always, defineSystem, run } from '../../index.ts';
 import type { FaultLimits, SystemParts } from '../../index.ts';
 import { runInOrder } from '../../search/testing/search-here.ts';
-import type { Small } from '../../search/testing/search-here.ts';
+import type { TestProcess } from '../../search/testing/search-here.ts';
 
 type Parts = Partial<SystemParts>;
 
 const SEEDS = Array.from({ length: 60 }, (_, at) => at + 1);
 
-/** It saves now and then, so that faults which wait for a save strike, and needs two seconds to recover. */
-const worker: Small<string, never, number> = {
+/**
+ * A process that saves periodically, so that faults which wait for a save are injected, and that needs two
+ * seconds to recover.
+ */
+const worker: TestProcess<string, never, number> = {
   timers: ['work'],
   start(_self, disk, _incarnation, _now, out) {
     out.save(0);
@@ -42,15 +45,15 @@ describe('atMost', () => {
     ),
   ];
 
-  it('keeps seeds from taking down more members', () => {
+  it('limits the number of members that are down at once', () => {
     const properties = two((state) => state !== undefined);
-    // Without a save at the start, a node that runs has a state.
+    // The process does not save at its start, so a running node always has a state.
     const disk = () => ({ disk: { latency: [0, 0] as const } });
     expect(failing({ properties, generate: disk })).toBeGreaterThan(3);
     expect(failing({ properties, generate: disk, atMost: { down: 1 } })).toBe(0);
   });
 
-  it('counts members that still recover', () => {
+  it('counts members that are still recovering', () => {
     const parts: Parts = {
       properties: two((state) => state === 'ready'),
       faults: ['crash'],
@@ -68,7 +71,7 @@ describe('atMost', () => {
     expect([most({ crashes: 2 }, 'crash'), most({ lostDisks: 1 }, 'diskWipe')]).toEqual([2, 1]);
   });
 
-  it('holds for a given order, too', () => {
+  it('also applies to an explicit order of events', () => {
     const system = defineSystem({ nodes, properties: fine, atMost: { down: 1 } });
     const result = runInOrder(system, [
       { kind: 'crash', node: 'a' },
@@ -86,7 +89,7 @@ describe('atMost', () => {
     [{ faults: { without: ['crash'] } }, '{ except, also }'],
     [{ explore: { timers: { wrok: 1 } } }, "explore: there is no timer 'wrok'; available: work"],
     [{ explore: { crashes: 'many' } }, "explore: crashes must be a whole number from 0, or 'any'"],
-  ])('refuses %j', (parts, message) => {
+  ])('rejects %j', (parts, message) => {
     expect(() => defineSystem({ nodes, properties: fine, ...parts } as never)).toThrow(message);
   });
 });
@@ -101,14 +104,14 @@ describe('the kinds of fault', () => {
       (fault) => ['crash', 'diskFull'].includes(fault.kind) && 'node' in fault && fault.node === 'ann',
     );
 
-  it('are the usual ones but for those that are left out or added', () => {
+  it('are the default kinds, adjusted by except and also', () => {
     const kinds = (faults: NonNullable<Parts['faults']>) =>
       new Set<string>(drawn({ faults }).map(({ kind }) => kind));
     const expected = [...kinds({}), 'diskWipe'].filter((kind) => kind !== 'pause');
     expect(kinds({ except: ['pause'], also: ['diskWipe'] })).toEqual(new Set(expected));
   });
 
-  it('take a client down only where the system says so', () => {
+  it('take a client down only if the system allows it', () => {
     expect(
       (
         [
@@ -123,8 +126,8 @@ describe('the kinds of fault', () => {
 });
 
 describe('a request', () => {
-  /** The front hands the id on, and the back answers, twice. */
-  const front: Small<0, number> = {
+  /** The front end forwards the request id, and the back end responds twice. */
+  const front: TestProcess<0, number> = {
     timers: [],
     start: () => 0,
     step(state, input, _now, out) {
@@ -132,7 +135,7 @@ describe('a request', () => {
       return state;
     },
   };
-  const back: Small<0, number> = {
+  const back: TestProcess<0, number> = {
     ...front,
     step(state, input, _now, out) {
       if (input.kind === 'receive') for (const text of ['done', 'again']) out.respond(input.message, text);
@@ -148,7 +151,7 @@ describe('a request', () => {
   const handedOn = { kind: 'deliver', node: 'back', from: 'front', message: 'message' } as const;
 
   it.each([[[]], [[{ kind: 'crash', node: 'front' } as const]]])(
-    'can be answered once by another node, after %j',
+    'can get a single response from another node, after %j',
     (between) => {
       const { violation, counts } = runInOrder(system, [asked, ...between, handedOn]);
       expect(JSON.parse(violation?.seen ?? '')).toMatchObject({ node: 'front', response: 'done' });

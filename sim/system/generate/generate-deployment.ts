@@ -19,8 +19,8 @@ interface Deployed {
 type Change = readonly [deployed: Deployed, to: Version];
 
 /**
- * The input with a deployment among its faults: one that goes to its end, stops half-way, or is rolled back. Without a next
- * version of any node, it is the same input. `kinds`: the kinds of fault that the system allows.
+ * Adds a deployment to the input's faults: one that completes, stops halfway, or is rolled back. The input is
+ * unchanged if no node has a next version. `kinds` lists the kinds of fault that the system allows.
  */
 export function withDeployment(
   input: SystemInput,
@@ -30,7 +30,7 @@ export function withDeployment(
   const stream = streams(input.seed).stream('generate/deployment');
   const order = orderFrom(stream, system);
   if (order.length === 0 || input.span.chaos === 0) return input;
-  // Who names the upgrade alone has no way back.
+  // A system that lists `upgrade` without `downgrade` gets no rollback.
   const changes = changesFrom(stream, order, kinds.includes('downgrade') || !kinds.includes('upgrade'));
   const times = timesFrom(stream, changes.length, input.span.chaos);
   const drawn = changes.flatMap(([{ node, isMigration }, version], position): TimedFault[] => {
@@ -42,7 +42,10 @@ export function withDeployment(
   return { ...input, plan: { ...input.plan, faults } };
 }
 
-/** The steps in their order, the nodes of each in any. Those of no step come anywhere. */
+/**
+ * Draws the order of the deployed nodes. Steps keep their order, the nodes within a step are shuffled, and
+ * nodes outside any step are inserted anywhere.
+ */
 function orderFrom(stream: Stream, { specs, deployment }: ConfiguredSystem): readonly Deployed[] {
   const all = specs.flatMap((spec): Deployed[] => {
     const change = changeOf(spec);
@@ -64,7 +67,7 @@ function changesFrom(stream: Stream, order: readonly Deployed[], rollsBack: bool
   if (course === 'whole') return upgrades(order);
   if (course === 'half-way') return upgrades(order.slice(0, stream.int(1, Math.max(1, order.length - 1))));
   const done = order.slice(0, stream.int(1, order.length));
-  // The way back ends at a migration that had to come after the nodes before it.
+  // A rollback stops at a migration that had to follow the nodes before it.
   const last = done.findLastIndex(({ isMigration, isOrdered }) => isMigration && isOrdered);
   const back = done.slice(last + 1).filter(({ isMigration }) => !isMigration);
   return [
@@ -74,7 +77,10 @@ function changesFrom(stream: Stream, order: readonly Deployed[], rollsBack: bool
   ];
 }
 
-/** The old version has time to leave data, and the last change has time to show. Some deployments are quick. */
+/**
+ * Draws the times of the changes. The old version first has time to write data, and the last change has time
+ * to show its effect. Some deployments are fast.
+ */
 function timesFrom(stream: Stream, count: number, chaos: Micros): readonly Micros[] {
   const within = (from: number, to: number): Micros =>
     Math.floor(stream.int(Math.floor(from), Math.floor(to)) / MILLISECOND) * MILLISECOND;
@@ -83,7 +89,10 @@ function timesFrom(stream: Stream, count: number, chaos: Micros): readonly Micro
   return [first, ...Array.from({ length: count - 1 }, () => within(first, last))].sort((a, b) => a - b);
 }
 
-/** A migration is over too soon for other faults to hit it: this one waits until it has sent a statement. */
+/**
+ * Draws an optional crash that is triggered once a migration has sent a statement. A migration is too short
+ * for other faults to hit it.
+ */
 function crashesFrom(stream: Stream, node: string, kinds: readonly FaultOption[]): TimedFault['fault'][] {
   if (!(kinds.includes('crash') || kinds.includes('kill')) || stream.chance(0.5)) return [];
   const when = { on: 'send', n: stream.int(1, stream.pick([3, 12])), message: 'data' } as const;

@@ -11,7 +11,7 @@ const span = { chaos: 60 * SECOND, recovery: 0 };
 const times = [5, 6, 7, 20, 21, 22, 40, 41, 42].map((second) => second * SECOND);
 const requests = times.map((at) => ({ at, node: 'ann', body: 'write' }));
 
-/** For each of many seeds, the faults that episodes add to a plan that has none. */
+/** Returns, for each of many seeds, the faults that episodes add to an empty plan. */
 function episodesOf(faults: readonly FaultOption[]): readonly (readonly TimedFault[])[] {
   const nodes = ['api', 'store', 'ann'];
   const choices = { nodes, members: nodes, clients: [], faults: [], requests: {}, span, programs: habits };
@@ -25,7 +25,7 @@ describe('episodes', () => {
   const all = episodesOf(FAULT_KINDS.filter((kind) => kind !== 'clog'));
   const some = all.filter((faults) => faults.length > 0);
 
-  it('leave many runs as they are', () => {
+  it('leave many runs unchanged', () => {
     expect(some.length / all.length).toBeGreaterThan(0.35);
     expect(some.length / all.length).toBeLessThan(0.6);
   });
@@ -34,7 +34,7 @@ describe('episodes', () => {
     for (const [first] of some) expect(times).toContain((first?.at ?? 0) + MILLISECOND);
   });
 
-  it('strike servers, and only the disk of one that writes', () => {
+  it('target servers, and only the disks of servers that write', () => {
     const struck = some.flat().map(({ fault }) => {
       const node = 'node' in fault ? fault.node : 'target' in fault ? fault.target : null;
       return `${fault.kind} ${JSON.stringify(node)}`;
@@ -53,7 +53,7 @@ describe('episodes', () => {
     expect(quick.length / full.length).toBeGreaterThan(0.7);
   });
 
-  it('hold back what a server sends for most of a timeout, and then cut the other off', () => {
+  it("delay a server's messages for most of a timeout, and then cut the receiver off", () => {
     const runs = episodesOf(['clog', 'cut']).filter((faults) => faults.length > 1);
     expect(runs.length).toBeGreaterThan(40);
     for (const [clog, cut] of runs) {
@@ -65,7 +65,7 @@ describe('episodes', () => {
     }
   });
 
-  it('keep to the kinds of fault of the system', () => {
+  it("use only the system's kinds of fault", () => {
     const kills = episodesOf(['kill', 'partition']).flat();
     expect(kills.length).toBeGreaterThan(0);
     for (const { fault } of kills) expect(fault).toMatchObject({ kind: 'crash', signal: 'SIGKILL' });

@@ -9,7 +9,7 @@ import { overInTime } from './generate-fault.ts';
 import { durationForPrograms, momentForPrograms, signalForPrograms } from './program-faults.ts';
 import type { ProgramHabits } from '../../input/calibration.ts';
 
-/** What episodes may consist of. */
+/** The nodes and kinds of fault that episodes can use. */
 export interface EpisodeChoices {
   /** The nodes that serve others. */
   readonly servers: readonly string[];
@@ -17,30 +17,36 @@ export interface EpisodeChoices {
   readonly habits: ProgramHabits;
 }
 
-/** How often an episode begins with each kind. */
-const TROUBLES = { crash: 3, kill: 3, diskFull: 3, diskSlow: 3, pause: 1, lossy: 1 } as const;
-type Trouble = keyof typeof TROUBLES;
+/** The relative weight of each kind of fault as the start of an episode. */
+const EPISODE_WEIGHTS = { crash: 3, kill: 3, diskFull: 3, diskSlow: 3, pause: 1, lossy: 1 } as const;
+type EpisodeFault = keyof typeof EPISODE_WEIGHTS;
 
-/** Restarts take real time, above all those of a database. */
+/**
+ * The maximum number of faults in a series of episodes. Restarts take real time, especially those of a
+ * database.
+ */
 const MAX_FAULTS = 24;
 
 /**
- * The input with episodes in half of the runs: a server gets into trouble just before a request, and is restarted a few requests
- * later. Faults that are drawn one by one mostly meet an idle server, and are far apart: what a program has got wrong during one
- * is repaired before the next one can show it. Some of these runs also have {@link lastAnswers}.
+ * Adds episodes to half of all runs. In an episode, a server gets a fault just before a request, and is
+ * restarted a few requests later. Independent faults mostly hit an idle server and are far apart, so a
+ * program repairs the damage of one before the next can expose it. Some of these runs also get
+ * {@link staleResponseEpisodes}.
  */
 export function withEpisodes(input: SystemInput, choices: EpisodeChoices): SystemInput {
   const { seed, plan, span } = input;
   const stream = streams(seed).stream('generate/episodes');
   if (span.chaos < SECOND || choices.servers.length === 0 || stream.chance(0.5)) return input;
-  const asked = plan.requests.map(({ at }) => wholeMilliseconds(at)).filter((at) => at < span.chaos);
-  // Programs that nobody asks for anything are taken to be busy all the time.
+  const requestTimes = plan.requests.map(({ at }) => wholeMilliseconds(at)).filter((at) => at < span.chaos);
+  // Programs without planned requests are assumed to be busy all the time.
   const busy =
-    asked.length > 0 ? asked : Array.from({ length: span.chaos / SECOND }, (_, second) => second * SECOND);
-  const lateAnswers = streams(seed).stream('generate/late-answers');
+    requestTimes.length > 0
+      ? requestTimes
+      : Array.from({ length: span.chaos / SECOND }, (_, second) => second * SECOND);
+  const staleStream = streams(seed).stream('generate/late-answers');
   const episodes = [
     ...episodesOfOneServer(stream, choices, busy, span.chaos),
-    ...(lateAnswers.chance(0.3) ? lastAnswers(lateAnswers, choices, span.chaos) : []),
+    ...(staleStream.chance(0.3) ? staleResponseEpisodes(staleStream, choices, span.chaos) : []),
   ]
     .filter(({ at }) => at < span.chaos)
     .map(({ at, fault }) => ({ at, fault: overInTime(fault, span.chaos - at) }));
@@ -50,25 +56,28 @@ export function withEpisodes(input: SystemInput, choices: EpisodeChoices): Syste
   };
 }
 
-/** One after the other, and all with the same kind of trouble: each is another try at the same bugs. */
+/**
+ * Draws consecutive episodes for one server. All use the same kind of fault, so each is another attempt at
+ * the same bugs.
+ */
 function episodesOfOneServer(
   stream: Stream,
-  { servers, faults, habits }: EpisodeChoices,
+  { servers, faults, habits: behavior }: EpisodeChoices,
   busy: readonly Micros[],
   chaos: Micros,
 ): readonly TimedFault[] {
-  const node = serverFrom(stream, servers, habits);
-  const troubles = (Object.keys(TROUBLES) as Trouble[]).filter(
-    (kind) => faults.includes(kind) && (writes(node, habits) || !kind.startsWith('disk')),
+  const node = serverFrom(stream, servers, behavior);
+  const kinds = (Object.keys(EPISODE_WEIGHTS) as EpisodeFault[]).filter(
+    (kind) => faults.includes(kind) && (writes(node, behavior) || !kind.startsWith('disk')),
   );
-  if (troubles.length === 0) return [];
-  const trouble = stream.weighted(troubles.map((kind) => [kind, TROUBLES[kind]] as const));
-  const ends = troubles.filter((kind) => kind === 'crash' || kind === 'kill');
+  if (kinds.length === 0) return [];
+  const firstKind = stream.weighted(kinds.map((kind) => [kind, EPISODE_WEIGHTS[kind]] as const));
+  const ends = kinds.filter((kind) => kind === 'crash' || kind === 'kill');
   const longestRest = wholeMilliseconds(chaos / stream.pick([1, 4, 16])) / MILLISECOND;
   const timed: TimedFault[] = [];
-  /** Adds a fault, and returns when it is over. */
-  const add = (at: Micros, kind: Trouble): Micros => {
-    const fault = faultOf(kind, node, habits, stream);
+  /** Adds a fault, and returns its end time. */
+  const add = (at: Micros, kind: EpisodeFault): Micros => {
+    const fault = faultOf(kind, node, behavior, stream);
     timed.push({ at, fault });
     return at + ('for' in fault ? (fault.for ?? 0) : 0);
   };
@@ -76,7 +85,7 @@ function episodesOfOneServer(
     const rested = over + stream.int(1, longestRest) * MILLISECOND;
     const request = busy.find((at) => at >= rested);
     if (request === undefined) break;
-    over = add(request - MILLISECOND, trouble);
+    over = add(request - MILLISECOND, firstKind);
     if (ends.length === 0 || stream.chance(0.2)) continue;
     const from = stream.chance(0.7) ? over : request;
     const later = busy.filter((at) => at > from)[stream.int(0, 3)] ?? from;
@@ -86,23 +95,24 @@ function episodesOfOneServer(
 }
 
 /**
- * Again and again, what one server sends another is held back for most of a timeout, and then the other is cut off from it. What
- * that one has heard last, such as the grant of a lease, is much older than it seems.
+ * Draws episodes in which one server's messages to another are delayed for most of a timeout, after which the
+ * receiver is cut off from the sender. The last message that it received, such as a lease grant, is then much
+ * older than it appears.
  */
-function lastAnswers(
+function staleResponseEpisodes(
   stream: Stream,
-  { servers, faults, habits }: EpisodeChoices,
+  { servers, faults, habits: behavior }: EpisodeChoices,
   chaos: Micros,
 ): readonly TimedFault[] {
-  const { delays } = habits;
+  const { delays } = behavior;
   if (servers.length < 2 || delays.length === 0 || !faults.includes('clog') || !faults.includes('cut'))
     return [];
-  const from = serverFrom(stream, servers, habits);
+  const from = serverFrom(stream, servers, behavior);
   const others = servers.filter((node) => node !== from);
   const timed: TimedFault[] = [];
   for (let at = shortTime(stream); at < chaos && timed.length < MAX_FAULTS; at += shortTime(stream)) {
     const to = stream.pick(others);
-    // The longer delays of a program are its timeouts.
+    // A program's longer delays are probably its timeouts.
     const timeout = Math.max(stream.pick(delays), stream.pick(delays));
     const held = wholeMilliseconds((timeout * stream.int(80, 99)) / 100);
     const cut = wholeMilliseconds(timeout * stream.int(1, 2));
@@ -113,10 +123,10 @@ function lastAnswers(
   return timed;
 }
 
-/** Mostly one that keeps data, if there is one. */
-function serverFrom(stream: Stream, servers: readonly string[], habits: ProgramHabits): string {
+/** Picks a server, preferring one that writes to its disk. */
+function serverFrom(stream: Stream, servers: readonly string[], behavior: ProgramHabits): string {
   return stream.weighted(
-    servers.map((node) => [node, writes(node, habits) ? 2 * servers.length : 1] as const),
+    servers.map((node) => [node, writes(node, behavior) ? 2 * servers.length : 1] as const),
   );
 }
 
@@ -124,14 +134,17 @@ function writes(node: string, { syncing, changing = [] }: ProgramHabits): boolea
   return syncing.includes(node) || changing.includes(node);
 }
 
-/** A crash is over so soon that the others go on with what they had begun before it. */
-function faultOf(kind: Trouble, node: string, habits: ProgramHabits, stream: Stream): Fault {
-  const lasts = stream.chance(0.5) ? durationForPrograms(stream, habits) : shortTime(stream);
+/**
+ * Draws one fault of an episode. A crash is so short that the other nodes continue with the work that they
+ * began before it.
+ */
+function faultOf(kind: EpisodeFault, node: string, behavior: ProgramHabits, stream: Stream): Fault {
+  const lasts = stream.chance(0.5) ? durationForPrograms(stream, behavior) : shortTime(stream);
   switch (kind) {
     case 'crash':
     case 'kill': {
       const signal = kind === 'kill' ? 'SIGKILL' : signalForPrograms(stream);
-      const { when } = momentForPrograms(stream, node, habits);
+      const { when } = momentForPrograms(stream, node, behavior);
       return {
         kind: 'crash',
         node,
@@ -140,18 +153,18 @@ function faultOf(kind: Trouble, node: string, habits: ProgramHabits, stream: Str
       };
     }
     case 'diskSlow': {
-      const slowest = durationForPrograms(stream, habits);
+      const slowest = durationForPrograms(stream, behavior);
       return { kind, node, latency: [0, slowest], for: Math.max(lasts, slowest) };
     }
     case 'lossy':
-      return { kind, target: node, loss: stream.int(5, 15) / 20, for: durationForPrograms(stream, habits) };
+      return { kind, target: node, loss: stream.int(5, 15) / 20, for: durationForPrograms(stream, behavior) };
     case 'diskFull':
     case 'pause':
       return { kind, node, for: lasts };
   }
 }
 
-/** From 10 ms to a second. */
+/** Draws a duration from 10 ms to 1 s. */
 function shortTime(stream: Stream): Micros {
   return stream.pick([10, 30, 100]) * stream.int(1, 10) * MILLISECOND;
 }
