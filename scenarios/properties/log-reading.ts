@@ -130,7 +130,7 @@ export function hasMember(configuration: Configuration, id: number, incarnation:
 }
 
 /** Returns whether this incarnation of the node is a voter in the configuration. */
-export function votes(configuration: Configuration, id: number, incarnation: number): boolean {
+export function isVoterIn(configuration: Configuration, id: number, incarnation: number): boolean {
   const member = memberOf(configuration, id);
   return member !== undefined && member.suffrage === 'voter' && member.incarnation === incarnation;
 }

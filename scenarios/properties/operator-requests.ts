@@ -20,7 +20,7 @@ export type MemberChange = 'removed' | 'promoted' | 'demoted';
 export interface OperatorRequest {
   readonly request: number;
   /** The controller that received the request. */
-  readonly asked: number;
+  readonly recipient: number;
   readonly target: number;
   readonly change: MemberChange;
   /** The true time until which the request may be carried out. It is `Infinity` until the response. */
@@ -29,7 +29,7 @@ export interface OperatorRequest {
    * After the response, only leaders of terms below this one may carry the request out, because they cannot
    * know of the response. `Infinity` allows any term.
    */
-  before: number;
+  belowTerm: number;
   /**
    * The event that releases the responding step. The monitor can see the response before the step's other
    * effects.
@@ -88,10 +88,10 @@ export class OperatorRequests implements ClusterMonitor {
     this.requests = this.requests.filter(({ until }) => until >= this.view.now);
     this.requests.push({
       request,
-      asked: recipient,
+      recipient,
       ...requested,
       until: Infinity,
-      before: Infinity,
+      belowTerm: Infinity,
       releasedIn: NEVER,
     });
   }
@@ -102,7 +102,7 @@ export class OperatorRequests implements ClusterMonitor {
     for (const pending of this.requests) {
       if (pending.request !== request) continue;
       pending.until = this.view.now + REQUEST_AGE;
-      pending.before = isUnknown ? Infinity : latestTerm(this.view);
+      pending.belowTerm = isUnknown ? Infinity : latestTerm(this.view);
       pending.releasedIn = this.view.events;
     }
   }
@@ -119,13 +119,14 @@ export class OperatorRequests implements ClusterMonitor {
   onStop(node: number): void {
     this.moveRelease(node, WHEN_SAVED, NEVER);
     for (const pending of this.requests) {
-      if (pending.asked === node && pending.until === Infinity) pending.until = this.view.now + REQUEST_AGE;
+      if (pending.recipient === node && pending.until === Infinity)
+        pending.until = this.view.now + REQUEST_AGE;
     }
   }
 
   private moveRelease(node: number, from: number, to: number): void {
     for (const pending of this.requests) {
-      if (pending.asked === node && pending.releasedIn === from) pending.releasedIn = to;
+      if (pending.recipient === node && pending.releasedIn === from) pending.releasedIn = to;
     }
   }
 
@@ -137,7 +138,7 @@ export class OperatorRequests implements ClusterMonitor {
         pending.target === target &&
         pending.change === change &&
         pending.until >= now &&
-        (term < pending.before || pending.releasedIn === this.view.events),
+        (term < pending.belowTerm || pending.releasedIn === this.view.events),
     );
   }
 }

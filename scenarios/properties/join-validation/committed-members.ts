@@ -80,4 +80,4 @@ export class CommittedMembers {
   }
 }
 
-const NO_CHANGE = { come: [], gone: [] };
+const NO_CHANGE = { added: [], removed: [] };

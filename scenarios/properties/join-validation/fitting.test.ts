@@ -47,7 +47,7 @@ describe('join-rejects-misfits (S2.3, S2.8)', () => {
     for (const layer of ['network', 'state'] as const) b.exchangeCheck(layer).logAudit(layer);
     b.ignoring('join-order').ignoring('joins-as-asked');
     b.setMembers([...members, { id: NEWCOMER, incarnation: 7, suffrage: 'learner' }]);
-    b.enterConsistencyStep().sendCheck('consistency').answers('consistency');
+    b.enterConsistencyStep().sendCheck('consistency').respondToCheck('consistency');
     expect(passing(b)).toEqual(['join-rejects-misfits']);
   });
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { IndexWindow } from './logs/index-window.ts';
 
-describe('what is kept by index', () => {
-  it('stays within a bound when what is old is forgotten as the log grows', () => {
+describe('IndexWindow', () => {
+  it('stays bounded in size when old indices are forgotten as the log grows', () => {
     const window = new IndexWindow<number>(1);
     let widest = 0;
     for (let index = 1; index <= 100_000; index += 1) {
@@ -16,7 +16,7 @@ describe('what is kept by index', () => {
     expect(window.at(100_001)).toBeUndefined();
   });
 
-  it('keeps everything above the index that it is told to', () => {
+  it('keeps all values from the given index onwards', () => {
     const window = new IndexWindow<number>(5);
     for (let index = 5; index < 1_000; index += 1) window.push(index);
     window.forgetBelow(800);

@@ -11,7 +11,7 @@ const always = <Id extends string>(
   kind: 'always',
 });
 
-/** Raft's safety in full: what `raft-safety.ts` checks, over released states and disk images. */
+/** The safety properties of Raft, which `raft-safety.ts` checks on released states and disk images. */
 export const RAFT_SAFETY = [
   // Elections.
   always(
@@ -64,10 +64,13 @@ export const RAFT_SAFETY = [
     'match-monotonic',
     'A match index never decreases within one leadership and one incarnation of the peer.',
   ),
-  always('index-order', 'Snapshot <= applied <= commit <= last index, and match < next.'),
+  always(
+    'index-order',
+    "A member's snapshot, applied, commit and last indexes are in non-decreasing order, and a leader's match index for a peer is below its next index.",
+  ),
   always(
     'bounded-windows',
-    'Pending proposals, pending reads and appends in flight to a peer stay within their limits, acknowledged ones no longer take up space, and what a client repeats while it is pending takes up no second entry.',
+    'Pending proposals, pending reads and appends in flight to a peer stay within their limits, acknowledged ones no longer take up space, and a client’s retry of a pending request appends no second entry.',
   ),
   always(
     'bounded-resends',
@@ -75,7 +78,7 @@ export const RAFT_SAFETY = [
   ),
   always(
     'departed-are-left',
-    'A leader sends heartbeats to a peer whose removal is committed for at most two election timeouts.',
+    'After a peer’s removal is committed, the leader sends it heartbeats for at most two election timeouts.',
   ),
   // Commitment.
   always('leader-completeness', "A leader's log contains every entry that was committed in a lower term."),
@@ -125,7 +128,7 @@ export const RAFT_SAFETY = [
   ),
   always('snapshot-sessions', 'A snapshot contains the client sessions as of its index.'),
   always('snapshot-configuration', 'A snapshot contains the configuration in force at its index.'),
-  // What clients are promised.
+  // Guarantees to clients.
   always('exactly-once', 'A command takes effect at most once, however often it is sent.', ['S0.7', 'S3.3']),
   always(
     'acknowledged-is-durable',
@@ -154,5 +157,5 @@ export const RAFT_SAFETY = [
   ),
 ];
 
-/** The id of one of them. */
+/** The id of one of Raft's safety properties. */
 export type SafetyId = (typeof RAFT_SAFETY)[number]['id'];

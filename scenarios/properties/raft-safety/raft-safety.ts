@@ -2,120 +2,125 @@ import type { Input } from '../../../sim/index.ts';
 import { asImage, asMember, asRaftRequest, asRaftResponse } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterContext, ClusterFamily, ClusterMonitor, Payload, Reporter, View } from '../cluster.ts';
-import type { Watch } from './watch.ts';
+import type { SafetyContext } from './watch.ts';
 import { Checkers } from './checkers.ts';
 import { RAFT_SAFETY } from './properties.ts';
-import { Commits, ReleasedStates } from './released-states.ts';
+import { CommitTracker, ReleasedStates } from './released-states.ts';
 import { SavedImages } from './saved-images.ts';
 
 type State = ClusterTypes['State'];
 type Durable = ClusterTypes['Durable'];
 
-/** Raft's safety in full (S0.7), with one bookkeeping for all of it. */
+/**
+ * Returns the family of Raft's safety properties (requirement S0.7), whose checkers share one model of the
+ * run.
+ */
 export function raftSafety(context: ClusterContext): ClusterFamily {
   return {
     name: 'raft-safety',
     properties: RAFT_SAFETY,
-    monitor: (view, report) => new RaftSafety(context, view, report),
+    monitor: (view, report) => new RaftSafetyMonitor(context, view, report),
   };
 }
 
 /**
- * Finds out what changed, by reference, and tells the checkers concerned: a heartbeat costs a few comparisons.
+ * Detects changes by comparing references, and notifies the checkers concerned, so that a heartbeat costs
+ * only a few comparisons.
  *
- * Logs, terms and votes are read off the disk images as they become durable; commit, applied, role and peers' progress
- * off the released states. Memory: per index since the lowest base of a member's log (65,536 at most), per member, per
- * open request.
+ * Logs, terms and votes are read from the disk images as they become durable. Commit index, applied index,
+ * role and progress are read from the released states. Memory grows with the members, the pending requests,
+ * and the indices above the lowest base of any log (at most 65,536).
  */
-class RaftSafety implements ClusterMonitor {
+class RaftSafetyMonitor implements ClusterMonitor {
   readonly stepsOf = ['raft', 'contact', 'progress'];
   readonly sendsOf = ['append', 'append-response', 'snapshot', 'timeout-now', 'vote', 'vote-response'];
   readonly parts: readonly ClusterMonitor[];
-  private readonly watch: Watch;
+  private readonly safety: SafetyContext;
   private readonly checkers: Checkers;
   private readonly images: SavedImages;
-  private readonly commits: Commits;
+  private readonly commits: CommitTracker;
   private readonly states: ReleasedStates;
 
   constructor(context: ClusterContext, view: View, report: Reporter) {
     this.checkers = new Checkers(context, view, report);
     this.parts = [this.checkers.trust];
-    this.watch = this.checkers.watch;
+    this.safety = this.checkers.safety;
     this.images = new SavedImages(this.checkers);
-    this.commits = new Commits(this.checkers);
+    this.commits = new CommitTracker(this.checkers);
     this.states = new ReleasedStates(this.checkers, this.commits);
   }
 
   onStart(node: number): void {
-    if (this.watch.isMember[node] !== true) return;
-    // What a disk held before its node's first start, or nothing any more: it was wiped or found corrupt.
-    const image = asImage(this.watch.view.durable(node));
-    const held = this.watch.images[node];
+    if (this.safety.isMember[node] !== true) return;
+    // The disk may have been prepared before the first start, or have been wiped or found corrupt since the
+    // last one.
+    const image = asImage(this.safety.view.durable(node));
+    const held = this.safety.images[node];
     if (held !== undefined && held.incarnation !== image?.incarnation)
-      this.checkers.durability.lost(node, held);
-    if (image === undefined) this.watch.images[node] = undefined;
-    else if (image !== held) this.images.saved(node, held, image);
+      this.checkers.durability.onDiskLost(node, held);
+    if (image === undefined) this.safety.images[node] = undefined;
+    else if (image !== held) this.images.onSave(node, held, image);
   }
 
   onStop(node: number): void {
     const { checkers } = this;
-    if (this.watch.isMember[node] !== true) return;
-    checkers.replication.lost(node);
-    checkers.departures.lost(node);
-    checkers.logs.stopped(node);
-    checkers.configurations.stopped(node);
-    checkers.promises.stopped(node);
+    if (this.safety.isMember[node] !== true) return;
+    checkers.replication.onLeadershipLost(node);
+    checkers.departures.onLeadershipLost(node);
+    checkers.logs.onStop(node);
+    checkers.configurations.onStop(node);
+    checkers.guarantees.onStop(node);
   }
 
   onSaving(node: number): void {
-    this.checkers.stepClock.saving(node);
+    this.checkers.stepClock.onSaving(node);
   }
 
   onDurable(node: number, _before: Durable | undefined, after: Durable): void {
-    if (this.watch.isMember[node] !== true) return;
-    this.checkers.stepClock.durable(node);
-    const held = this.watch.images[node];
+    if (this.safety.isMember[node] !== true) return;
+    this.checkers.stepClock.onDurable(node);
+    const held = this.safety.images[node];
     const image = asImage(after);
-    if (image !== held) this.images.saved(node, held, image);
+    if (image !== held) this.images.onSave(node, held, image);
   }
 
   onStep(node: number, before: State | undefined, after: State, input: Input<ClusterTypes> | null): void {
     const { checkers } = this;
-    if (this.watch.isMember[node] !== true) return;
+    if (this.safety.isMember[node] !== true) return;
     const now = asMember(after);
     if (now === undefined) return;
     const was = asMember(before);
-    if (was === undefined) this.states.started(node, now);
+    if (was === undefined) this.states.onStart(node, now);
     else if (was !== now) {
-      if (was.durable.incarnation !== now.durable.incarnation) this.states.became(node, now);
-      else this.states.stepped(node, was, now, input);
+      if (was.durable.incarnation !== now.durable.incarnation) this.states.onNewIncarnation(node, now);
+      else this.states.onStep(node, was, now, input);
     }
-    checkers.stepClock.released(node);
+    checkers.stepClock.onRelease(node);
   }
 
   onSend(from: number, to: number, payload: Payload): void {
     const { checkers } = this;
-    if (this.watch.isMember[from] !== true) return;
-    checkers.durability.sent(from, to, payload);
+    if (this.safety.isMember[from] !== true) return;
+    checkers.durability.onSend(from, to, payload);
     if (payload.kind === 'append' || payload.kind === 'snapshot') {
-      checkers.resends.sent(from, to, payload);
+      checkers.resends.onSend(from, to, payload);
       if (payload.kind === 'append' && payload.commit > checkers.committed.last)
-        this.commits.announced(from, payload);
-    } else if (payload.kind === 'append-response') checkers.known.answered(from, to, payload);
+        this.commits.onCommitSent(from, payload);
+    } else if (payload.kind === 'append-response') checkers.knownLeaders.checkResponse(from, to, payload);
   }
 
   onRequest(node: number, id: number, body: ClusterTypes['Request']): void {
     const request = asRaftRequest(body);
-    if (request !== undefined) this.checkers.promises.asked(node, id, request);
+    if (request !== undefined) this.checkers.guarantees.onRequest(node, id, request);
   }
 
   onRespond(node: number, id: number, body: ClusterTypes['Response']): void {
-    if (this.watch.isMember[node] !== true) return;
+    if (this.safety.isMember[node] !== true) return;
     const response = asRaftResponse(body);
-    if (response !== undefined) this.checkers.promises.answered(node, id, response);
+    if (response !== undefined) this.checkers.guarantees.onResponse(node, id, response);
   }
 
   onEnd(): void {
-    this.checkers.promises.judgeLostDisks();
+    this.checkers.guarantees.checkLostDisks();
   }
 }

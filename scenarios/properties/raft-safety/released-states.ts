@@ -4,86 +4,98 @@ import type { MemberState } from '../cluster.ts';
 import { entryOf } from '../log-reading.ts';
 import type { Checkers } from './checkers.ts';
 
-/** Finds out what a step has changed in a member's state, and tells the checkers concerned. */
+/** Detects what a step has changed in a member's state, and notifies the checkers concerned. */
 export class ReleasedStates {
   private readonly checkers: Checkers;
-  private readonly commits: Commits;
+  private readonly commits: CommitTracker;
 
-  constructor(checkers: Checkers, commits: Commits) {
+  constructor(checkers: Checkers, commits: CommitTracker) {
     this.checkers = checkers;
     this.commits = commits;
   }
 
-  /** A controller has joined or left a cluster: it is another member now, as after a restart with another disk. */
-  became(node: number, now: MemberState): void {
-    this.checkers.replication.lost(node);
-    this.started(node, now);
+  /**
+   * Handles a controller that has joined or left a cluster. It is a new member then, as after a restart with
+   * a new disk.
+   */
+  onNewIncarnation(node: number, now: MemberState): void {
+    this.checkers.replication.onLeadershipLost(node);
+    this.onStart(node, now);
   }
 
-  started(node: number, now: MemberState): void {
+  onStart(node: number, now: MemberState): void {
     const { checkers } = this;
-    checkers.known.believes(node, now);
-    checkers.voting.started(node);
-    checkers.logs.ordered(node, now);
-    checkers.configurations.active(node, now);
-    this.commits.covered(node, undefined, now);
-    checkers.replicas.applied(node, undefined, now);
-    if (now.role.kind === 'leader') checkers.replication.gained(node, now);
+    checkers.knownLeaders.checkBelief(node, now);
+    checkers.voting.onStart(node);
+    checkers.logs.checkIndexOrder(node, now);
+    checkers.configurations.checkActive(node, now);
+    this.commits.onCommit(node, undefined, now);
+    checkers.replicas.checkApplied(node, undefined, now);
+    if (now.role.kind === 'leader') checkers.replication.onLeadershipGained(node, now);
   }
 
-  stepped(node: number, was: MemberState, now: MemberState, input: Input<ClusterTypes> | null): void {
+  onStep(node: number, was: MemberState, now: MemberState, input: Input<ClusterTypes> | null): void {
     const { checkers } = this;
     const isNewImage = was.durable !== now.durable;
-    if (was.role !== now.role) this.roleChanged(node, was, now, input);
+    if (was.role !== now.role) this.onRoleChange(node, was, now, input);
     if (
       was.leader !== now.leader ||
       was.role.kind !== now.role.kind ||
       was.durable.term !== now.durable.term
     ) {
-      checkers.known.believes(node, now);
+      checkers.knownLeaders.checkBelief(node, now);
     }
     if (isNewImage || was.configuration !== now.configuration) {
-      checkers.configurations.active(node, now);
-      if (was.configuration !== now.configuration) checkers.counting.contact(node, now);
+      checkers.configurations.checkActive(node, now);
+      if (was.configuration !== now.configuration) checkers.counting.checkContact(node, now);
       if (isNewImage) {
-        checkers.logs.released(node, now);
+        checkers.logs.onRelease(node, now);
         if (was.durable.vote !== now.durable.vote || was.durable.term !== now.durable.term) {
-          this.voted(node, was, now, input);
+          this.onVoteChange(node, was, now, input);
         }
         if (was.durable.log !== now.durable.log) {
-          this.leaderAppended(node, was, now);
+          this.checkAppendedConfiguration(node, was, now);
           if (input !== null && input.kind === 'request')
-            checkers.promises.appended(node, input.id, was, now);
+            checkers.guarantees.onAppend(node, input.id, was, now);
         }
       }
     }
     if (was.commit !== now.commit) {
-      checkers.logs.commitMoved(node, was, now);
-      checkers.counting.committed(node, was, now);
-      this.commits.covered(node, was, now);
+      checkers.logs.onCommitChange(node, was, now);
+      checkers.counting.checkCommit(node, was, now);
+      this.commits.onCommit(node, was, now);
     }
     if (was.replica !== now.replica) {
-      checkers.logs.appliedMoved(node, was, now);
-      checkers.replicas.applied(node, was, now);
+      checkers.logs.onAppliedChange(node, was, now);
+      checkers.replicas.checkApplied(node, was, now);
     }
     if (isNewImage) {
-      checkers.replicas.released(node);
-      checkers.configurations.released(node);
+      checkers.replicas.onRelease(node);
+      checkers.configurations.onRelease(node);
     }
     if (isNewImage || was.commit !== now.commit || was.replica !== now.replica)
-      checkers.logs.ordered(node, now);
-    checkers.promises.released(node);
+      checkers.logs.checkIndexOrder(node, now);
+    checkers.guarantees.onRelease(node);
   }
 
-  /** The vote or its term has changed: given to another, if the step has taken a request for it. */
-  private voted(node: number, was: MemberState, now: MemberState, input: Input<ClusterTypes> | null): void {
+  /**
+   * Checks a change of the vote or the term. A vote for another node requires that node's request in the same
+   * step.
+   */
+  private onVoteChange(
+    node: number,
+    was: MemberState,
+    now: MemberState,
+    input: Input<ClusterTypes> | null,
+  ): void {
     const { vote } = now.durable;
-    const asked = input !== null && input.kind === 'receive' && input.message.kind === 'vote';
-    if (asked && vote === input.from) this.checkers.voting.gave(node, input.from, input.message, was);
-    else if (vote >= 0 && vote !== node) this.checkers.ballots.unasked(node, vote, now.durable.term);
+    const isVoteRequest = input !== null && input.kind === 'receive' && input.message.kind === 'vote';
+    if (isVoteRequest && vote === input.from)
+      this.checkers.voting.onVoteGranted(node, input.from, input.message, was);
+    else if (vote >= 0 && vote !== node) this.checkers.votes.reportUnrequested(node, vote, now.durable.term);
   }
 
-  private roleChanged(
+  private onRoleChange(
     node: number,
     was: MemberState,
     now: MemberState,
@@ -93,59 +105,59 @@ export class ReleasedStates {
     const before = was.role;
     const after = now.role;
     if (before.kind === 'leader' && after.kind === 'leader' && was.durable.term === now.durable.term) {
-      checkers.departures.stepped(node, before, after, input);
+      checkers.departures.onStep(node, before, after, input);
       if (before.progress !== after.progress) {
-        checkers.replication.changed(node, before, after, now);
+        checkers.replication.onProgressChange(node, before, after, now);
       } else if (before.proposals !== after.proposals || before.reads !== after.reads) {
-        checkers.replication.kept(node, now, after, 0);
+        checkers.replication.checkLimits(node, now, after, 0);
       }
       if (before.quorumSentAt !== after.quorumSentAt) {
-        checkers.leases.renewed(node, now);
-        checkers.counting.contact(node, now);
+        checkers.leases.onLeaseRenewal(node, now);
+        checkers.counting.checkContact(node, now);
       }
       if (before.reads !== after.reads) {
-        checkers.leaseReads.changed(node, was, now, input);
-        if (before.reads.length > 0) checkers.counting.served(node, was, now);
+        checkers.leaseReads.onReadsChange(node, was, now, input);
+        if (before.reads.length > 0) checkers.counting.checkReads(node, was, now);
       }
       return;
     }
     if (before.kind !== after.kind || was.durable.term !== now.durable.term) {
       if (before.kind === 'leader') {
-        checkers.replication.lost(node);
-        checkers.departures.lost(node);
+        checkers.replication.onLeadershipLost(node);
+        checkers.departures.onLeadershipLost(node);
       }
-      const stands = before.kind === 'follower' && after.kind !== 'follower';
-      if (stands && input !== null && input.kind === 'timer') checkers.voting.stands(node);
+      const startsElection = before.kind === 'follower' && after.kind !== 'follower';
+      if (startsElection && input !== null && input.kind === 'timer') checkers.voting.onElectionStart(node);
     }
     switch (after.kind) {
       case 'follower':
         return;
       case 'pre-candidate':
-        checkers.ballots.promised(node, now, after.granted);
+        checkers.votes.checkPreVotes(node, now, after.granted);
         return;
       case 'candidate':
-        checkers.ballots.counted(node, now, after.granted);
+        checkers.votes.checkVotes(node, now, after.granted);
         return;
       case 'leader':
-        checkers.ballots.elected(node, now);
-        checkers.logs.elected(node, now);
-        checkers.replication.gained(node, now);
-        checkers.counting.contact(node, now);
+        checkers.votes.checkMajority(node, now);
+        checkers.logs.onElection(node, now);
+        checkers.replication.onLeadershipGained(node, now);
+        checkers.counting.checkContact(node, now);
     }
   }
 
-  /** Whatever configuration a leader appended in this step has to obey the rule of its own term. */
-  private leaderAppended(node: number, was: MemberState, now: MemberState): void {
+  /** Checks that a leader that appended a configuration in this step had committed in its own term. */
+  private checkAppendedConfiguration(node: number, was: MemberState, now: MemberState): void {
     if (now.role.kind !== 'leader' || was.configuration.index === now.configuration.index) return;
     const index = now.configuration.index;
     const entry = entryOf(now.durable.log, index);
     if (entry?.kind === 'configuration')
-      this.checkers.configurations.appendedByLeader(node, now, index, entry);
+      this.checkers.configurations.checkLeaderAppend(node, now, index, entry);
   }
 }
 
-/** Keeps the committed log, and tells the checkers when it grows. */
-export class Commits {
+/** Extends the committed log, and notifies the checkers when it grows. */
+export class CommitTracker {
   private readonly checkers: Checkers;
 
   constructor(checkers: Checkers) {
@@ -153,43 +165,43 @@ export class Commits {
   }
 
   /**
-   * A leader tells of a commit before the step that made it is released: it saves more in that step. Leaders commit entries
-   * of their own terms alone.
+   * Records a commit that a leader sends to a peer before its step is released, because the step saves again.
+   * The entry is of the leader's own term, because a leader commits no others directly.
    */
-  announced(node: number, { commit, term }: { commit: number; term: number }): void {
+  onCommitSent(node: number, { commit, term }: { commit: number; term: number }): void {
     const { checkers } = this;
     const lastBefore = checkers.committed.last;
     const termBefore = checkers.committed.commitTerm;
-    checkers.committed.announce(commit, term, term);
-    this.progressed(node, term, lastBefore, termBefore);
+    checkers.committed.commitFromHistory(commit, term, term);
+    this.notifyCheckers(node, term, lastBefore, termBefore);
   }
 
-  /** The commit index of a member has risen from that of `was`, or of its snapshot. */
-  covered(node: number, was: MemberState | undefined, now: MemberState): void {
+  /** Records the increase of a member's commit index since `was`, or since its snapshot at a start. */
+  onCommit(node: number, was: MemberState | undefined, now: MemberState): void {
     const from = was === undefined ? now.durable.snapshot.index : was.commit;
     if (now.commit <= from) return;
     const { committed } = this.checkers;
     const lastBefore = committed.last;
     const termBefore = committed.commitTerm;
-    committed.cover(node, from, now.commit, now);
-    this.progressed(node, now.durable.term, lastBefore, termBefore);
-    if (now.role.kind === 'leader') this.checkers.durability.committedBy(node, was, now);
+    committed.onCommit(node, from, now.commit, now);
+    this.notifyCheckers(node, now.durable.term, lastBefore, termBefore);
+    if (now.role.kind === 'leader') this.checkers.durability.checkCommit(node, was, now);
   }
 
-  /** More may be committed than up to `lastBefore`. */
-  private progressed(node: number, term: number, lastBefore: number, termBefore: number): void {
+  /** Notifies the checkers of any entries that have been committed after `lastBefore`. */
+  private notifyCheckers(node: number, term: number, lastBefore: number, termBefore: number): void {
     const { checkers } = this;
     const { committed } = this.checkers;
     if (committed.last === lastBefore) return;
     for (let index = lastBefore + 1; index <= committed.last; index += 1) {
       const entry = committed.at(index);
       if (entry === undefined) continue;
-      checkers.fold.apply(index, entry);
-      checkers.promises.covered(index);
+      checkers.reference.apply(index, entry);
+      checkers.guarantees.onCommit(index);
     }
-    checkers.durability.stillHeld(node);
+    checkers.durability.checkStillDurable(node);
     const { leaders } = checkers.replication;
-    if (leaders.length > 1) checkers.logs.committedIn(term, leaders);
-    if (committed.commitTerm > termBefore && leaders.length > 1) checkers.leases.committedHigher(leaders);
+    if (leaders.length > 1) checkers.logs.checkNewerLeaders(term, leaders);
+    if (committed.commitTerm > termBefore && leaders.length > 1) checkers.leases.onHigherCommitTerm(leaders);
   }
 }

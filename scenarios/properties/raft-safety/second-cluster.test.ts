@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { watchedScenario } from '../../findings/testing/watched-scenario.ts';
 
-it('a violation names who has founded a second cluster, and the nodes by their names', () => {
+it('names the nodes that bootstrapped a second cluster in the violation message', () => {
   const scenario = `
 name: founded-twice
 summary: an operator founds a cluster on a new node, out of sight of the other cluster
@@ -25,7 +25,7 @@ faults:
   );
 });
 
-it('founders that have lost their disks are named as those of the second cluster', () => {
+it('attributes the second cluster to initial members that have lost their disks', () => {
   const scenario = `
 name: disks-lost
 summary: two of three controllers lose their disks at once, and found a cluster without the third

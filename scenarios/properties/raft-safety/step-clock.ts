@@ -2,39 +2,42 @@ import type { Micros } from '../../../core/process/process.ts';
 import type { View } from '../cluster.ts';
 
 /**
- * What a node's own clock said when the step that is being released was taken. A step that saves, once or several times in
- * a row, is released later than it read the clock, whether or not Raft's own image was among what it saved.
+ * Provides the local time at which the step that is being released was taken. A step that saves is released
+ * later than it read the clock, even if the saves did not include Raft's own state.
  */
 export class StepClock {
   private readonly view: View;
-  /** By node: the clock when the first save of the present step began. */
-  private readonly began: (Micros | undefined)[] = [];
-  /** By node: when a save was durable last. True time. */
+  /** By node: the local time at which the first save of its current step began. */
+  private readonly beganAt: (Micros | undefined)[] = [];
+  /** By node: the true time at which its last save became durable. */
   private readonly durableAt: (Micros | undefined)[] = [];
 
   constructor(view: View) {
     this.view = view;
   }
 
-  /** A save begins: of a new step, unless the one before has become durable at this very moment and nothing was released. */
-  saving(node: number): void {
-    if (this.began[node] !== undefined && this.durableAt[node] === this.view.now) return;
-    this.began[node] = this.view.localClock(node);
+  /**
+   * Records the start of a save. It belongs to the same step if the previous save has just completed without
+   * a release.
+   */
+  onSaving(node: number): void {
+    if (this.beganAt[node] !== undefined && this.durableAt[node] === this.view.now) return;
+    this.beganAt[node] = this.view.localClock(node);
   }
 
-  /** A save is durable. */
-  durable(node: number): void {
+  /** Records that a node's save has become durable. */
+  onDurable(node: number): void {
     this.durableAt[node] = this.view.now;
   }
 
-  /** A step is released. */
-  released(node: number): void {
-    this.began[node] = undefined;
+  /** Forgets the start time of a step that has been released. */
+  onRelease(node: number): void {
+    this.beganAt[node] = undefined;
   }
 
-  /** What the clock said when the step was taken that is released now. */
+  /** Returns the local time at which the step that is being released was taken. */
   of(node: number): Micros {
-    const began = this.durableAt[node] === this.view.now ? this.began[node] : undefined;
-    return began ?? this.view.localClock(node);
+    const beganAt = this.durableAt[node] === this.view.now ? this.beganAt[node] : undefined;
+    return beganAt ?? this.view.localClock(node);
   }
 }

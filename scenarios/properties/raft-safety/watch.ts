@@ -8,17 +8,23 @@ import type { Image, MemberState, Reporter, View } from '../cluster.ts';
 import { RAFT_SAFETY } from './properties.ts';
 import type { SafetyId } from './properties.ts';
 
-/** What all checkers of a run look at: the members' latest released states and disk images. */
-export class Watch {
+/**
+ * The state that all safety checkers of a run share: the members' released states and disk images, and the
+ * means to report violations.
+ */
+export class SafetyContext {
   readonly view: View;
   private readonly report: Reporter;
-  /** The nodes that are members or may become so. */
+  /** The nodes that are members or may become members. */
   readonly nodes: readonly number[];
   readonly isMember: readonly boolean[];
-  /** Undefined while blank or corrupt. May be ahead of the released state of a paused node. */
+  /**
+   * By node: its disk image, or undefined while the disk is blank or corrupt. It can be ahead of a paused
+   * node's released state.
+   */
   readonly images: (Image | undefined)[] = [];
 
-  /** By property, how often its antecedent was true. */
+  /** By property: the counter of the checks in which its precondition was true. */
   readonly exercised: Readonly<Record<SafetyId, Counter>>;
 
   constructor(view: View, report: Reporter) {
@@ -31,7 +37,7 @@ export class Watch {
     for (let node = 0; node < view.nodeCount; node += 1) this.images.push(undefined);
   }
 
-  /** The released state of a member; undefined while it is down. */
+  /** Returns a member's released state, or undefined while it is down. */
   stateOf(node: number): MemberState | undefined {
     return asMember(this.view.state(node));
   }
@@ -40,7 +46,7 @@ export class Watch {
     return this.view.name(node);
   }
 
-  /** Names of nodes, as a list in words. */
+  /** Formats node names as a list such as `a, b and c`. */
   names(nodes: readonly number[]): string {
     const names = nodes.map((node) => this.name(node));
     const last = names.pop() ?? 'none';
@@ -70,36 +76,43 @@ export class Watch {
   }
 }
 
-/** The nodes whose disks belong to a cluster, and its charter if it was founded in this run. */
+/**
+ * The nodes whose disks belong to one cluster, and its initial configuration if it was bootstrapped in this
+ * run.
+ */
 interface Cluster {
   readonly nodes: readonly number[];
   readonly charter: InitialConfiguration | null;
 }
 
-/** By their number. */
+/** The clusters of a run, by id. */
 type Clusters = ReadonlyMap<number, Cluster>;
 
 /**
- * Who has founded a second cluster beside the first: the properties of Raft keep one history, so the second looks like a
- * contradiction to it. Null if the disks belong to one cluster.
+ * Returns the initial members of a second cluster and the nodes of the first, or null if all disks belong to
+ * one cluster. The safety checkers keep a single history, so a second cluster appears as a violation, and
+ * this explains its cause.
  */
 function secondCluster(
   disks: readonly (ClusterTypes['Durable'] | undefined)[],
 ): { readonly founders: readonly number[]; readonly first: readonly number[] } | null {
   const clusters = clustersOf(disks);
-  // A cluster that was there from the start has no charter; of two that were founded, the first is seen first.
-  const founded = [...clusters.values()].filter(({ charter }) => charter !== null);
-  // A founder of one whose disk belongs to the other by now has lost that disk, and was there for the second.
+  // A prepared cluster has no initial configuration on record. Of two bootstrapped clusters, the earlier one
+  // is found first.
+  const bootstrapped = [...clusters.values()].filter(({ charter }) => charter !== null);
+  // If an initial member of one cluster now belongs to the other, it has lost its disk, and the other cluster
+  // is the second.
   const second =
-    founded.findLast((one) => !founded.some((other) => other !== one && sharesFounder(one, other))) ??
-    founded.at(-1);
+    bootstrapped.findLast(
+      (one) => !bootstrapped.some((other) => other !== one && sharesInitialMember(one, other)),
+    ) ?? bootstrapped.at(-1);
   const first = [...clusters.values()].find((cluster) => cluster !== second);
   if (second === undefined || second.charter === null || first === undefined) return null;
   return { founders: second.charter.founders.map(({ node }) => node), first: first.nodes };
 }
 
-/** Whether a node that founded the one belongs to the other. */
-function sharesFounder({ charter }: Cluster, { nodes }: Cluster): boolean {
+/** Returns whether an initial member of the first cluster now belongs to the second. */
+function sharesInitialMember({ charter }: Cluster, { nodes }: Cluster): boolean {
   return charter?.founders.some(({ node }) => nodes.includes(node)) === true;
 }
 
@@ -109,10 +122,11 @@ function clustersOf(disks: readonly (ClusterTypes['Durable'] | undefined)[]): Cl
     if (disk === undefined || !('membership' in disk)) return;
     const { joining, founding } = disk.membership;
     const decided = founding?.decided ?? null;
-    const founds = decided?.founders.some((founder) => {
-      return founder.node === node && founder.incarnation === joining.incarnation;
+    const isInitialMember = decided?.founders.some((member) => {
+      return member.node === node && member.incarnation === joining.incarnation;
     });
-    const cluster = joining.cluster === 0 && founds === true ? (decided?.cluster ?? 0) : joining.cluster;
+    const cluster =
+      joining.cluster === 0 && isInitialMember === true ? (decided?.cluster ?? 0) : joining.cluster;
     if (cluster === 0) return;
     const known = clusters.get(cluster) ?? { nodes: [], charter: null };
     known.nodes.push(node);

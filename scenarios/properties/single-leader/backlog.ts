@@ -1,7 +1,7 @@
 import type { Micros } from '../../../sim/index.ts';
 import { leaseSlack, longestTransit } from '../bounds.ts';
 import type { MemberState, View, ClusterContext } from '../cluster.ts';
-import { votes } from '../log-reading.ts';
+import { isVoterIn } from '../log-reading.ts';
 
 /**
  * Detects leader-voter pairs whose messages queue behind saves, which exempts them from leader-stays. A node
@@ -46,7 +46,7 @@ export class SaveBacklog {
   onConfiguration(was: MemberState, { configuration, role }: MemberState): void {
     if (role.kind !== 'leader') return;
     for (const { id, incarnation, suffrage } of configuration.members) {
-      if (suffrage !== 'voter' || votes(was.configuration, id, incarnation)) continue;
+      if (suffrage !== 'voter' || isVoterIn(was.configuration, id, incarnation)) continue;
       this.voterSince[id] = this.view.now;
     }
   }

@@ -4,7 +4,7 @@ import { asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import { leadersAreSteady, longestRoundTrip } from '../bounds.ts';
 import type { Configuration, MemberState, Reporter, View, ClusterContext } from '../cluster.ts';
-import { configurationsIn, describeMembers, majorityOf, isActiveAs, votes } from '../log-reading.ts';
+import { configurationsIn, describeMembers, majorityOf, isActiveAs, isVoterIn } from '../log-reading.ts';
 import type { Connectivity } from '../connectivity.ts';
 import type { SaveBacklog } from './backlog.ts';
 
@@ -100,7 +100,7 @@ export class SteadyLeadership {
   private checkLoss(node: number, was: MemberState, now: MemberState): void {
     if (!this.isChecked || this.hasHeldLease[node] !== true || was.role.kind !== 'leader') return;
     if (was.role.transfer !== null || was.role.leaseForfeited) return;
-    if (!votes(was.configuration, node, was.durable.incarnation)) return;
+    if (!isVoterIn(was.configuration, node, was.durable.incarnation)) return;
     this.report.exercise('leader-stays');
     let reason = 'it stepped down by itself';
     if (now.durable.term > was.durable.term) {

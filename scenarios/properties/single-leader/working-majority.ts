@@ -9,7 +9,7 @@ import {
   isActiveAs,
   termOf,
   votersIn,
-  votes,
+  isVoterIn,
 } from '../log-reading.ts';
 import type { Connectivity } from '../connectivity.ts';
 
@@ -46,7 +46,7 @@ export function hasRunningMajority(view: View, runs: (node: number) => boolean):
     haveMajorities(running, inForce) ||
     running.some((each) => {
       const { configuration, durable, fixed } = each;
-      if (!votes(configuration, fixed.self, durable.incarnation)) return false;
+      if (!isVoterIn(configuration, fixed.self, durable.incarnation)) return false;
       return haveMajorities([each, ...electorsOf(each, running, () => true)], [configuration]);
     })
   );
@@ -88,7 +88,7 @@ function canWin(
   areConnected: AreConnected,
 ): boolean {
   const { configuration, durable, fixed } = candidate;
-  if (!votes(configuration, fixed.self, durable.incarnation)) return false;
+  if (!isVoterIn(configuration, fixed.self, durable.incarnation)) return false;
   const electors = electorsOf(candidate, running, areConnected);
   return existsQuorum(electors, 0, [candidate], [configuration], areConnected);
 }
@@ -103,7 +103,7 @@ function electorsOf(
   return running.filter(
     (each) =>
       each !== candidate &&
-      votes(configuration, each.fixed.self, each.durable.incarnation) &&
+      isVoterIn(configuration, each.fixed.self, each.durable.incarnation) &&
       areConnected(candidate, each) &&
       isUpToDate(candidate, each),
   );
@@ -151,7 +151,7 @@ function haveMajorities(chosen: readonly MemberState[], configurations: readonly
 function canBeLed(members: readonly MemberState[]): boolean {
   return members.some(
     (each) =>
-      votes(each.configuration, each.fixed.self, each.durable.incarnation) &&
+      isVoterIn(each.configuration, each.fixed.self, each.durable.incarnation) &&
       members.every((other) => isUpToDate(each, other)),
   );
 }

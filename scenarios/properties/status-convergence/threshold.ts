@@ -76,7 +76,7 @@ export class DynamicThreshold {
 
   private open(at: number, incarnation: number): PeerEstimate {
     this.close(at);
-    const estimate = { incarnation, average: INITIAL_AVERAGE, proven: -1, observed: 0 };
+    const estimate = { incarnation, average: INITIAL_AVERAGE, provenAt: -1, samples: 0 };
     this.estimates[at] = estimate;
     return estimate;
   }

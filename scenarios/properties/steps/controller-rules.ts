@@ -3,8 +3,8 @@ import { holdsLease } from '../../../core/raft/index.ts';
 import { controllerRule, RAFT_MESSAGES, sentTo } from './step.ts';
 import type { ControllerStep, Rule } from './step.ts';
 
-/** The messages that ask for an answer, and the kinds of answer. */
-const ANSWERS = {
+/** For each kind of request, the kinds of message that respond to it. */
+const RESPONSE_KINDS = {
   hello: ['hello-answer'],
   'sync-request': ['sync-response'],
   'founding-chosen': ['founding-chosen-ack'],
@@ -13,25 +13,34 @@ const ANSWERS = {
   'join-bind': ['join-bound', 'join-not-bound'],
 } as const;
 
-/** Status, discovery, founding, joins and operators' requests. */
+/** The name of each kind of request in a violation message. */ const REQUEST_NAMES: Readonly<
+  Record<keyof typeof RESPONSE_KINDS, string>
+> = {
+  hello: 'hello',
+  'sync-request': 'sync request',
+  'founding-chosen': 'bootstrap result',
+  'join-check': 'join check',
+  'join-reserve': 'reservation request',
+  'join-bind': 'bind request',
+}; /** The step rules about statuses, discovery, bootstrap, joins and operators' requests. */
 export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
   controllerRule({
     id: 'blank-ignores-raft',
-    sentence: 'A controller that belongs to no cluster neither responds to nor acts on a message of Raft.',
+    sentence: 'A controller that belongs to no cluster neither responds to nor acts on a Raft message.',
     requirements: ['S2.8'],
     on: RAFT_MESSAGES,
     when: ({ was }) => was.cluster === 0,
-    wrong: ({ before, after, sent }) =>
+    check: ({ before, after, sent }) =>
       after === before && sent.length === 0 ? null : 'takes part in Raft before it belongs to a cluster',
     expected: 'no change and no response',
   }),
   controllerRule({
     id: 'beats-reach-every-peer',
     sentence:
-      "At each heartbeat a controller sends every peer a heartbeat that echoes the newest of the peer's own, and adds its view exactly if it holds a lease.",
+      "At each heartbeat interval, a controller sends every peer a heartbeat that echoes the peer's newest heartbeat, and includes its view if and only if it holds a lease.",
     requirements: ['S1.3', 'S1.6'],
     on: ['beat timer'],
-    wrong(step) {
+    check(step) {
       const { now, before, was } = step;
       const { peers } = was.status;
       const leads = holdsLease(before, now);
@@ -47,7 +56,7 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
       }
       return null;
     },
-    expected: 'a true heartbeat for every peer',
+    expected: 'a correct heartbeat for every peer',
   }),
   controllerRule({
     id: 'echoes-prove-life',
@@ -56,7 +65,7 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
     requirements: ['S1.3'],
     on: ['heartbeat'],
     when: ({ from, was }) => was.status.peers[from] !== undefined,
-    wrong(step) {
+    check(step) {
       const { from, message, before, was, is } = step;
       const known = was.status.peers[from];
       const peer = is.status.peers[from];
@@ -66,14 +75,14 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
       return peer.provenAt === Math.max(known.provenAt, message.echo) &&
         peer.heardSentAt === Math.max(known.heardSentAt, message.sentAt)
         ? null
-        : `records other times than the newest that ${step.name(from)} has sent`;
+        : `does not record the newest times that ${step.name(from)} has sent`;
     },
-    expected: 'the newest times from this very peer',
+    expected: 'the newest times from this incarnation of the peer',
   }),
   controllerRule({
     id: 'peers-are-the-members',
     sentence:
-      'A member watches each other member of a new configuration as the incarnation that it has there.',
+      'A member monitors every other member of a new configuration, under the incarnation that the configuration names.',
     requirements: ['S1.3'],
     when: ({ node, before, after }) =>
       before.configuration !== after.configuration &&
@@ -81,22 +90,24 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
       after.configuration.members.some(
         ({ id, incarnation }) => id === node && incarnation === after.durable.incarnation,
       ),
-    wrong(step) {
+    check(step) {
       const { node, after, is } = step;
       const other = after.configuration.members.find(
         ({ id, incarnation }) => id !== node && is.status.peers[id]?.incarnation !== incarnation,
       );
-      return other === undefined ? null : `does not watch the current incarnation of ${step.name(other.id)}`;
+      return other === undefined
+        ? null
+        : `does not monitor the current incarnation of ${step.name(other.id)}`;
     },
     expected: 'a peer for each member',
   }),
   controllerRule({
     id: 'word-goes-with-its-leader',
-    sentence: "A controller drops a leader's view in the step in which that leader goes offline for it.",
+    sentence: "A controller drops a leader's view in the step in which it marks that leader offline.",
     requirements: ['S1.6'],
     on: ['expiry timer'],
     when: ({ was }) => was.status.leaderReport !== null,
-    wrong(step) {
+    check(step) {
       const { leaderReport, peers } = step.is.status;
       return leaderReport === null || peers[leaderReport.from]?.online === true
         ? null
@@ -107,12 +118,12 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
   controllerRule({
     id: 'differences-are-proposed',
     sentence:
-      'After each beat, a leader with a lease has proposed every record that differs from its view within the last four beats.',
+      'For every status record that differs from its view, a leader with a lease has proposed a correction within the last four heartbeat intervals.',
     requirements: ['S1.1', 'S1.4'],
     on: ['beat timer'],
-    // A single voter commits in the same step, and compares again.
+    // A single voter commits in the same step and then compares again, so its steps are skipped.
     when: ({ before, after, is }) => is.status.view !== null && after.replica === before.replica,
-    wrong(step) {
+    check(step) {
       const { now, after, is } = step;
       const { view, proposed } = is.status;
       for (const { id, incarnation } of after.configuration.members) {
@@ -131,20 +142,20 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
   controllerRule({
     id: 'questions-are-answered',
     sentence:
-      'A controller responds to a hello, a charter and each request of a join in the same step, and a request for a comparison if it has a view as leader.',
+      'A controller responds in the same step to a hello, to the result of a bootstrap, and to each request of a join. A leader with a view also responds to a sync request.',
     requirements: ['S0.2', 'S0.5', 'S1.2', 'S2.7'],
-    on: Object.keys(ANSWERS) as (keyof typeof ANSWERS)[],
+    on: Object.keys(RESPONSE_KINDS) as (keyof typeof RESPONSE_KINDS)[],
     when({ node, from, message, was }) {
       if (message.kind === 'sync-request') return was.status.view !== null;
       if (message.kind !== 'join-reserve') return from !== node;
-      // The request of an earlier join is late.
+      // A reservation request of an earlier join is outdated, and needs no response.
       const { reservation } = was.membership.joining.target.durable;
       return reservation?.cluster !== message.cluster || reservation.join <= message.join;
     },
-    wrong: (step) =>
-      ANSWERS[step.cause].some((kind) => sentTo(step, step.from, kind) !== undefined)
+    check: (step) =>
+      RESPONSE_KINDS[step.cause].some((kind) => sentTo(step, step.from, kind) !== undefined)
         ? null
-        : `does not respond to the ${step.cause} of ${step.name(step.from)}`,
+        : `does not respond to the ${REQUEST_NAMES[step.cause]} of ${step.name(step.from)}`,
     protects: ({ cause }) =>
       cause === 'sync-request' ? 'active-sync' : cause.startsWith('join-') ? 'join-bounded' : undefined,
     expected: 'a response',
@@ -152,16 +163,16 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
   controllerRule({
     id: 'asks-are-redirected',
     sentence:
-      "A controller that does not lead the very term for which a join or an operator's request was passed on redirects the sender to the leader that it knows.",
+      "A controller that does not lead the term for which a join or an operator's request was forwarded redirects the sender to the leader that it knows.",
     requirements: ['S0.3', 'S2.7'],
     on: ['join-ask', 'operate-ask'],
     when: ({ message, before }) => before.role.kind !== 'leader' || message.term !== before.durable.term,
-    wrong(step) {
+    check(step) {
       const { cause, from, message, before } = step;
-      const answer = sentTo(step, from, cause === 'join-ask' ? 'join-redirect' : 'operate-redirect');
-      return answer?.ask === message.ask &&
-        answer.leader === before.leader &&
-        answer.term === before.durable.term
+      const response = sentTo(step, from, cause === 'join-ask' ? 'join-redirect' : 'operate-redirect');
+      return response?.ask === message.ask &&
+        response.leader === before.leader &&
+        response.term === before.durable.term
         ? null
         : `does not redirect a request for term ${message.term} to the leader that it knows`;
     },
@@ -170,43 +181,43 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
   controllerRule({
     id: 'late-answers-change-nothing',
     sentence:
-      'A response to another ballot of a bootstrap, or to another join or step of a join, advances nothing; a refusal by an earlier leader than the last one asked ends no request.',
+      'A response to another ballot of a bootstrap, or to another join or step of a join, advances nothing; a refusal from an earlier leader does not end a request that was sent to a later one.',
     requirements: ['S0.3', 'S0.5', 'S2.8'],
     on: [
       ...(['founding-promise', 'founding-accepted', 'founding-outbid'] as const),
       ...(['join-finding', 'join-reserved', 'join-refused', 'operate-refused'] as const),
     ],
-    wrong: (step) =>
-      actsOnLateAnswer(step) ? `acts on a late ${step.cause} of ${step.name(step.from)}` : null,
+    check: (step) =>
+      actsOnLateResponse(step) ? `acts on an outdated response from ${step.name(step.from)}` : null,
     expected: 'no progress',
   }),
   controllerRule({
     id: 'verdicts-are-informed',
     sentence:
-      "A controller tells a node that it was removed only if it has committed as far as that node's join, and passes a definite refusal on to an operator only from the first leader that it has asked.",
+      "A controller tells a node that it was removed only if it has committed as far as that node's join, and forwards a definite refusal to an operator only if it comes from the first leader that received the request.",
     requirements: ['S0.3', 'S2.8'],
     on: ['join-standing', 'operate-refused'],
-    wrong(step) {
+    check(step) {
       const { from, message, before, was, sent } = step;
       if (message.kind === 'join-standing') {
         const isEarly = Math.max(before.commit, was.settled) < message.index;
         return isEarly && sentTo(step, from, 'join-removed') !== undefined
-          ? `tells ${step.name(from)} that it was removed, and has not committed its join`
+          ? `tells ${step.name(from)} that it was removed, although it has not committed that node's join`
           : null;
       }
       const waiting = was.membership.operating.forwarding.pending.find(
         ({ forwardId }) => forwardId === message.ask,
       );
       if (waiting === undefined || waiting.firstTerm === message.term) return null;
-      const isPassedOn = sent.some(({ message: answer }) => {
+      const isForwarded = sent.some(({ message: response }) => {
         return (
-          answer.kind === 'operated' &&
-          answer.outcome.kind === 'refused' &&
-          answer.outcome.refusal === message.refusal
+          response.kind === 'operated' &&
+          response.outcome.kind === 'refused' &&
+          response.outcome.refusal === message.refusal
         );
       });
-      return isPassedOn
-        ? 'passes on the refusal of a later leader, although an earlier one may have done it'
+      return isForwarded
+        ? 'forwards the refusal of a later leader, although an earlier one may have carried out the request'
         : null;
     },
     expected: 'no verdict, or an unknown outcome',
@@ -214,10 +225,10 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
   controllerRule({
     id: 'founders-are-blank',
     sentence:
-      'A controller promises or accepts in a bootstrap only while it knows no charter, belongs to no cluster and is reserved for none, and only for its current disk.',
+      'A controller promises or accepts in a bootstrap only while it knows no chosen initial configuration, belongs to no cluster and is reserved for none, and only for its current disk.',
     requirements: ['S0.5', 'S2.8'],
     on: ['founding-prepare', 'founding-accept'],
-    wrong(step) {
+    check(step) {
       const { from, message, now, was } = step;
       if ((sentTo(step, from, 'founding-promise') ?? sentTo(step, from, 'founding-accepted')) === undefined)
         return null;
@@ -226,45 +237,46 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
       if (message.to !== incarnation) return 'takes part in a bootstrap in place of an earlier disk';
       const isTaken =
         was.cluster !== 0 || bootstrap.durable.decided !== null || now < (reservation?.expiresAt ?? 0);
-      return isTaken ? 'takes part in a bootstrap, and already has a cluster' : null;
+      return isTaken ? 'takes part in a bootstrap, although it already has a cluster' : null;
     },
     expected: 'neither a promise nor an acceptance',
   }),
   controllerRule({
     id: 'proposer-reports-to-itself',
     sentence:
-      'An attempt to bootstrap a cluster starts with the charter that its proposer has accepted last, if there is one.',
+      'An attempt to bootstrap a cluster starts with the initial configuration that its proposer has accepted last, if there is one.',
     requirements: ['S0.5'],
     on: ['founding timer'],
     when: ({ was, is }) =>
       was.membership.bootstrap.durable.accepted !== null &&
       is.membership.bootstrap.attempt !== null &&
       is.membership.bootstrap.attempt.ballot !== was.membership.bootstrap.attempt?.ballot,
-    wrong: ({ was, is }) =>
+    check: ({ was, is }) =>
       is.membership.bootstrap.attempt?.highestAccepted === was.membership.bootstrap.durable.accepted
         ? null
-        : 'starts an attempt without the charter that it has accepted',
+        : 'starts a bootstrap attempt without the initial configuration that it has accepted',
     expected: 'its own acceptance among the reports',
   }),
   controllerRule({
     id: 'tickets-are-new',
-    sentence: 'The count of the tickets that a disk has given never falls, so that no ticket is given twice.',
+    sentence:
+      'The number of join tickets that a disk has issued never decreases, so that no ticket is issued twice.',
     requirements: ['S2.8'],
     when: ({ was, is }) => was.membership.joining.target.durable !== is.membership.joining.target.durable,
-    wrong: ({ was, is }) =>
+    check: ({ was, is }) =>
       is.membership.joining.target.durable.serial < was.membership.joining.target.durable.serial
-        ? 'forgets tickets that it has given'
+        ? 'forgets tickets that it has issued'
         : null,
     expected: 'a count that only grows',
   }),
   controllerRule({
     id: 'proposed-joins-are-known',
     sentence:
-      'A leader whose log has the entry of its current join knows that it has proposed it, and so does not refuse the join for certain.',
+      'A leader whose log has the entry of its current join knows that it has proposed it, and so never reports a definite refusal.',
     requirements: ['S2.5', 'S2.8'],
     only: 'new log',
     when: ({ is }) => is.membership.joining.leading.job?.step === 'entry',
-    wrong({ after, is }) {
+    check({ after, is }) {
       const { job } = is.membership.joining.leading;
       const isInLog = after.configuration.members.some(({ incarnation }) => incarnation === job?.ticket);
       return isInLog && job?.proposed === false
@@ -282,28 +294,28 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
     when: ({ was, is }) =>
       is.membership.joining.leading.job !== null &&
       is.membership.joining.leading.job.join !== was.membership.joining.leading.job?.join,
-    wrong(step) {
+    check(step) {
       const { configuration, replica } = step.after;
       const node = step.is.membership.joining.leading.job?.params.node;
       const member = configuration.members.find(({ id }) => id === node);
       if (member === undefined || isInitialIncarnation(member.incarnation)) return null;
       return replica.machine.bound[member.id]?.incarnation === member.incarnation
         ? null
-        : `checks ${step.name(member.id)} again, whose join is not over`;
+        : `checks ${step.name(member.id)} again, although its earlier join has not ended`;
     },
     expected: 'no response until the earlier join has ended',
   }),
   controllerRule({
     id: 'changes-are-not-forgotten',
     sentence:
-      "A leader that has changed the configuration for an operator's request remembers that until it responds, and so does not refuse the request for certain.",
+      "A leader that has changed the configuration for an operator's request remembers that until it responds, and so never reports a definite refusal.",
     requirements: ['S0.3'],
     when: ({ was, is }) =>
       was.membership.operating !== is.membership.operating &&
       was.membership.operating.serving.operations.some(
         ({ hasChangedConfiguration }) => hasChangedConfiguration,
       ),
-    wrong: ({ was, is }) =>
+    check: ({ was, is }) =>
       was.membership.operating.serving.operations.some(
         ({ token, hasChangedConfiguration }) =>
           hasChangedConfiguration &&
@@ -323,25 +335,25 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
     when: ({ was, is }) =>
       is.membership.eviction.requested !== null &&
       is.membership.eviction.requested !== was.membership.eviction.requested,
-    wrong({ before, is }) {
+    check({ before, is }) {
       const voters = before.configuration.members.filter(({ suffrage }) => suffrage === 'voter').length;
       const counted = is.membership.eviction.requested?.voters;
-      return counted === voters ? null : `counts ${counted} voters for an eviction, and has ${voters}`;
+      return counted === voters ? null : `counts ${counted} voters for an eviction, but has ${voters}`;
     },
     expected: 'the number of voters',
   }),
   controllerRule({
     id: 'seeds-are-remembered',
     sentence:
-      'A controller that searches for the others greets each of its seeds, however long that has been silent.',
+      'A controller that searches for the others sends a hello to each of its seeds, however long a seed has been silent.',
     requirements: ['S0.2'],
     on: ['discovery timer'],
     when: ({ was, is }) => is.membership.discovery.rounds > was.membership.discovery.rounds,
-    wrong(step) {
+    check(step) {
       const forgotten = step.is.fixed.settings.discovery.seeds.find(
         (seed) => seed !== step.node && sentTo(step, seed, 'hello') === undefined,
       );
-      return forgotten === undefined ? null : `does not greet its seed ${step.name(forgotten)}`;
+      return forgotten === undefined ? null : `sends no hello to its seed ${step.name(forgotten)}`;
     },
     expected: 'a hello to every seed',
   }),
@@ -354,24 +366,24 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
       was.leaderless !== is.leaderless &&
       is.leaderless.level !== was.leaderless.level &&
       is.leaderless.level !== 'none',
-    wrong(step) {
+    check(step) {
       const forgotten = step.after.configuration.members.find(
         ({ id }) => id !== step.node && sentTo(step, id, 'hello') === undefined,
       );
       return forgotten === undefined
         ? null
-        : `warns that it has no leader, and does not contact ${step.name(forgotten.id)}`;
+        : `warns that it has no leader, but does not contact ${step.name(forgotten.id)}`;
     },
     expected: 'a hello to every other member at once',
   }),
 ];
 
-type Answer =
+type ResponseKind =
   | `founding-${'promise' | 'accepted' | 'outbid'}`
   | `join-${'finding' | 'reserved' | 'refused'}`
   | 'operate-refused';
 
-function actsOnLateAnswer({ from, message, now, was, is }: ControllerStep<Answer>): boolean {
+function actsOnLateResponse({ from, message, now, was, is }: ControllerStep<ResponseKind>): boolean {
   if ('ballot' in message) {
     const { bootstrap } = was.membership;
     const isLate =
@@ -381,17 +393,18 @@ function actsOnLateAnswer({ from, message, now, was, is }: ControllerStep<Answer
   if ('join' in message) {
     const { job } = was.membership.joining.leading;
     const next = is.membership.joining.leading.job;
-    // From the entry on, the log advances the join.
+    // From the entry step onwards, the log advances the join, not responses.
     if (job === null || job.ticket >= 0 || next?.join !== job.join || next.step === job.step) return false;
-    const answered = message.kind === 'join-finding' ? message.finding.layer : 'reservation';
-    return message.join !== job.join || from !== job.params.node || answered !== job.step;
+    const respondedStep = message.kind === 'join-finding' ? message.finding.layer : 'reservation';
+    return message.join !== job.join || from !== job.params.node || respondedStep !== job.step;
   }
   const part = message.kind === 'join-refused' ? 'joining' : 'operating';
-  const isAsked = ({ ask }: { readonly ask: number }): boolean => ask === message.ask;
-  const waiting = was.membership[part].forwarding.pending.find(isAsked);
+  const isSameRequest = ({ ask }: { readonly ask: number }): boolean => ask === message.ask;
+  const waiting = was.membership[part].forwarding.pending.find(isSameRequest);
   if (waiting === undefined || waiting.sentTerm <= message.term || waiting.succeededAt >= 0) return false;
-  // Whatever is due is done in the same step.
+  // The same step also handles expired deadlines, so only a request that ends before its deadline counts.
   return (
-    now < Math.min(waiting.deadline, waiting.retryAt) && !is.membership[part].forwarding.pending.some(isAsked)
+    now < Math.min(waiting.deadline, waiting.retryAt) &&
+    !is.membership[part].forwarding.pending.some(isSameRequest)
   );
 }

@@ -3,21 +3,21 @@ import { allSent, controllerRule, sentTo } from './step.ts';
 import type { ControllerStep, Rule } from './step.ts';
 
 type Entry = ControllerState['membership']['gossip']['entries'][number];
-type Rumour = Entry['update'];
+type GossipUpdate = Entry['update'];
 
 const MESSAGES = ['gossip-ping', 'gossip-ack', 'gossip-ping-request'] as const;
 const requirements = ['S0.1', 'S0.2'];
 
-/** Probes, suspicion and rumours (SWIM: Das, Gupta, Motivala, 2002). */
+/** The step rules about probes, suspicion and gossip updates (SWIM: Das, Gupta and Motivala, 2002). */
 export const GOSSIP_RULES: readonly Rule<ControllerStep>[] = [
   controllerRule({
     id: 'suspects-get-time',
     sentence:
-      'A controller declares a node dead only after it has been a suspect for the whole suspicion timeout, and forgets only a node that is no seed and has been dead for forgetAfter.',
+      'A controller declares a node dead only after it has been a suspect for the whole suspicion timeout, and forgets a node only if it is not a seed and has been dead for the configured time.',
     requirements,
     on: [...MESSAGES, 'gossip timer'],
     when: ({ was, is }) => was.membership.gossip.entries !== is.membership.gossip.entries,
-    wrong(step) {
+    check(step) {
       const { cause, now, was, is } = step;
       for (const { update, since } of is.membership.gossip.entries) {
         const held = entryIn(was, update.node);
@@ -43,25 +43,25 @@ export const GOSSIP_RULES: readonly Rule<ControllerStep>[] = [
       }
       return null;
     },
-    expected: 'the whole time in its settings, from the change of standing',
+    expected: 'the whole time in its settings, counted from the change of state',
   }),
   controllerRule({
     id: 'suspects-only-the-silent',
     sentence:
-      'A controller suspects a node exactly when a probe has had no response, neither directly nor through the others that it has asked; only the response to that very probe counts.',
+      'A controller suspects a node exactly when a probe has had no response, either directly or through other nodes; only a response to that particular probe counts.',
     requirements,
     on: ['gossip-ack', 'gossip timer'],
     when: ({ was }) => was.membership.gossip.probe !== null,
-    wrong(step) {
+    check(step) {
       const { message, was, is } = step;
       const { probe, entries } = was.membership.gossip;
       if (probe === null) return null;
       if (message !== undefined) {
-        const isAnswered = probe.acked || (message.relay === null && message.sequence === probe.sequence);
-        if (is.membership.gossip.probe?.acked === isAnswered) return null;
-        return isAnswered
+        const isAcknowledged = probe.acked || (message.relay === null && message.sequence === probe.sequence);
+        if (is.membership.gossip.probe?.acked === isAcknowledged) return null;
+        return isAcknowledged
           ? 'overlooks the response to its probe'
-          : 'mistakes another response for that to its probe';
+          : 'mistakes another response for the response to its probe';
       }
       let others = 0;
       for (const {
@@ -77,12 +77,12 @@ export const GOSSIP_RULES: readonly Rule<ControllerStep>[] = [
       }
       if (probe.acked || probe.indirect) return null;
       const due = Math.min(others, was.fixed.settings.gossip.indirectProbes);
-      const asked = allSent(step, 'gossip-ping-request').filter(
+      const requests = allSent(step, 'gossip-ping-request').filter(
         ({ to, message: { target } }) => target === probe.target && to !== target,
       );
-      return asked.length === due
+      return requests.length === due
         ? null
-        : `asks ${asked.length} others instead of ${due} to probe ${step.name(probe.target)}`;
+        : `asks ${requests.length} others instead of ${due} to probe ${step.name(probe.target)}`;
     },
     expected: 'suspicion after a direct and an indirect probe have failed, and only then',
   }),
@@ -100,37 +100,37 @@ export const GOSSIP_RULES: readonly Rule<ControllerStep>[] = [
         entries.some(({ update }) => update.standing === 'dead')
       );
     },
-    wrong({ is }) {
+    check({ is }) {
       const standing = entryIn(is, is.membership.gossip.probe?.target ?? -1)?.update.standing ?? 'dead';
-      return standing === 'dead' ? null : 'leaves the dead out of its probes';
+      return standing === 'dead' ? null : 'does not probe the nodes that it considers dead';
     },
     expected: 'a probe that can find a lost node again',
   }),
   controllerRule({
     id: 'newer-rumours-win',
     sentence:
-      'Of two rumours about a node a controller keeps the newer, and of equally new ones the worse; it outbids a wrong rumour about itself.',
+      'Of two gossip updates about a node, a controller keeps the newer one, or the one with the worse state if they are equally new. It refutes a wrong update about itself.',
     requirements,
     on: MESSAGES,
-    wrong(step) {
+    check(step) {
       const { node, message, was, is } = step;
       const { own } = is.membership.gossip;
       if (own.refutation < was.membership.gossip.own.refutation)
-        return 'goes back to an older rumour about itself';
+        return 'goes back to an older gossip update about itself';
       for (const rumour of message.rumours) {
         if (rumour.node === node) {
           if (own.standing !== 'alive' || isNewer(rumour, own))
-            return 'does not refute a rumour about itself';
+            return 'does not refute a gossip update about itself';
           continue;
         }
         const held = entryIn(was, rumour.node)?.update;
         const isTaken = held === undefined ? rumour.standing !== 'dead' : isNewer(rumour, held);
         if (entryIn(is, rumour.node)?.update !== (isTaken ? rumour : held))
-          return `${isTaken ? 'ignores a newer' : 'believes an outdated'} rumour about ${step.name(rumour.node)}`;
+          return `${isTaken ? 'ignores a newer' : 'believes an outdated'} gossip update about ${step.name(rumour.node)}`;
       }
       return null;
     },
-    expected: 'the newest rumour about each node',
+    expected: 'the newest gossip update about each node',
   }),
   controllerRule({
     id: 'probes-are-passed-on',
@@ -139,7 +139,7 @@ export const GOSSIP_RULES: readonly Rule<ControllerStep>[] = [
     requirements,
     on: MESSAGES,
     when: ({ message }) => message.kind !== 'gossip-ack' || message.relay !== null,
-    wrong(step) {
+    check(step) {
       const { from, message } = step;
       if (message.kind === 'gossip-ping-request') {
         const relay = sentTo(step, message.target, 'gossip-ping')?.relay;
@@ -149,8 +149,8 @@ export const GOSSIP_RULES: readonly Rule<ControllerStep>[] = [
       }
       const { relay, sequence } = message;
       if (message.kind === 'gossip-ping') {
-        const answer = sentTo(step, from, 'gossip-ack');
-        return answer?.sequence === sequence && answer.relay?.node === relay?.node
+        const ack = sentTo(step, from, 'gossip-ack');
+        return ack?.sequence === sequence && ack.relay?.node === relay?.node
           ? null
           : `does not respond to the probe of ${step.name(from)}`;
       }
@@ -168,10 +168,10 @@ function entryIn({ membership }: ControllerState, node: number): Entry | undefin
   return undefined;
 }
 
-const STANDINGS = ['alive', 'suspect', 'dead'];
+const STATES_BY_SEVERITY = ['alive', 'suspect', 'dead'];
 
-function isNewer(a: Rumour, b: Rumour): boolean {
+function isNewer(a: GossipUpdate, b: GossipUpdate): boolean {
   if (a.refutation !== b.refutation) return a.refutation > b.refutation;
   if (a.standing === b.standing) return a.incarnation > b.incarnation;
-  return STANDINGS.indexOf(a.standing) > STANDINGS.indexOf(b.standing);
+  return STATES_BY_SEVERITY.indexOf(a.standing) > STATES_BY_SEVERITY.indexOf(b.standing);
 }

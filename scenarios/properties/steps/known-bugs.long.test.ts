@@ -29,9 +29,9 @@ const ENTRY = {
 
 const LAST_SEED = 100;
 
-describe('a rule about steps', () => {
+describe('the step rule', () => {
   it.each([...STEP_RULES.raft, ...STEP_RULES.controller].map(({ info }) => info.id))(
-    '%s is broken by a known bug that names it',
+    '%s is violated by a known bug that names it',
     async (id) => {
       const mutant = MUTANTS.find(({ property, family }) => property === id || family?.includes(id));
       if (mutant === undefined) throw new Error(`no known bug names ${id}`);

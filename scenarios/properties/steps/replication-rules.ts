@@ -2,39 +2,42 @@ import type { Progress } from '../../../core/raft/index.ts';
 import type { MemberState } from '../cluster.ts';
 import { hasEntry, lastIndexOf, majorityOf, termOf, votersIn } from '../log-reading.ts';
 import { raftRule, sentTo } from './step.ts';
-import type { Rule, Step } from './step.ts';
+import type { Rule, RaftStep } from './step.ts';
 import { isFromLeader } from './term-rules.ts';
 
-/** Appends, snapshots, their answers, and clients' requests (paper, 5.3, 7 and 8). */
-export const REPLICATION_RULES: readonly Rule<Step>[] = [
+/**
+ * The step rules about appends, snapshots, their responses, and client requests (Raft paper, sections 5.3, 7
+ * and 8).
+ */
+export const REPLICATION_RULES: readonly Rule<RaftStep>[] = [
   raftRule({
     id: 'appends-are-answered',
     sentence:
-      "A member responds to every append of its leader, echoes its round and time, and accepts it exactly if its log agrees with the leader's before the entries; a refusal says where the logs may agree.",
+      "A member responds to every append of its leader, echoes its round and time, and accepts it if and only if its log agrees with the leader's before the entries; a refusal says where the logs may agree.",
     on: ['append'],
     when: isFromLeader,
-    wrong(step) {
+    check(step) {
       const { from, message, before } = step;
       const { prevIndex } = message;
-      const answer = sentTo(step, from, 'append-response');
-      if (answer === undefined) return `does not respond to an append of ${step.name(from)}`;
-      if (answer.round !== message.round || answer.sentAt !== message.sentAt)
-        return 'responds with another round or time than that of the append';
-      if (answer.success !== hasEntry(before.durable, prevIndex, message.prevTerm))
-        return answer.success
-          ? 'accepts an append that does not fit its log'
-          : 'refuses an append that fits its log';
-      if (answer.success)
-        return answer.index >= prevIndex + message.entries.length
+      const response = sentTo(step, from, 'append-response');
+      if (response === undefined) return `does not respond to an append of ${step.name(from)}`;
+      if (response.round !== message.round || response.sentAt !== message.sentAt)
+        return 'does not echo the round and the time of an append';
+      if (response.success !== hasEntry(before.durable, prevIndex, message.prevTerm))
+        return response.success
+          ? 'accepts an append that does not match its log'
+          : 'refuses an append that matches its log';
+      if (response.success)
+        return response.index >= prevIndex + message.entries.length
           ? null
           : 'acknowledges less than it was sent';
       const { log } = before.durable;
       const term = Math.max(0, termOf(log, prevIndex));
       const isRight =
         term === 0
-          ? answer.conflictIndex === lastIndexOf(log) + 1
-          : termOf(log, answer.conflictIndex) === term;
-      return answer.index === prevIndex && answer.conflictTerm === term && isRight
+          ? response.conflictIndex === lastIndexOf(log) + 1
+          : termOf(log, response.conflictIndex) === term;
+      return response.index === prevIndex && response.conflictTerm === term && isRight
         ? null
         : 'describes its log wrongly in a refusal';
     },
@@ -43,10 +46,10 @@ export const REPLICATION_RULES: readonly Rule<Step>[] = [
   raftRule({
     id: 'appends-take-effect',
     sentence:
-      'An append that fits adds the missing entries, removes only conflicting ones, and commits as far as both the leader has and the append reaches; one that does not fit changes neither log nor commit index.',
+      'An append that matches the log adds the missing entries, removes only conflicting ones, and commits up to the lower of the leader’s commit index and its own last entry. One that does not match changes neither the log nor the commit index.',
     on: ['append'],
     when: isFromLeader,
-    wrong({ message: { prevIndex, prevTerm, entries, commit }, before, after }) {
+    check({ message: { prevIndex, prevTerm, entries, commit }, before, after }) {
       const fits = hasEntry(before.durable, prevIndex, prevTerm);
       const end = prevIndex + entries.length;
       const due = fits ? Math.max(before.commit, Math.min(commit, end)) : before.commit;
@@ -60,15 +63,15 @@ export const REPLICATION_RULES: readonly Rule<Step>[] = [
         ? `does not end its log with the entries up to ${end}`
         : 'changes its log without a new entry';
     },
-    expected: 'the log and the commit index that the append calls for',
+    expected: 'the log and the commit index that the append requires',
   }),
   raftRule({
     id: 'snapshots-take-effect',
     sentence:
-      'A member installs a snapshot of its leader exactly if it reaches beyond its commit index, keeps the entries after it if they agree with it, and acknowledges what it has committed.',
+      'A member installs a snapshot of its leader if and only if it reaches beyond its commit index, keeps the entries after it if they agree with it, and acknowledges what it has committed.',
     on: ['snapshot'],
     when: isFromLeader,
-    wrong(step) {
+    check(step) {
       const { from, message, before, after } = step;
       const { index, term } = message.snapshot;
       const isNew = index > before.commit;
@@ -83,11 +86,11 @@ export const REPLICATION_RULES: readonly Rule<Step>[] = [
       const last = !isNew || termOf(log, index) === term ? lastIndexOf(log) : index;
       if (lastIndexOf(after.durable.log) !== last)
         return `has a log that does not end at ${last} after a snapshot`;
-      const answer = sentTo(step, from, 'append-response');
-      return answer?.success === true &&
-        answer.index === after.commit &&
-        answer.sentAt === message.sentAt &&
-        answer.round === message.round
+      const response = sentTo(step, from, 'append-response');
+      return response?.success === true &&
+        response.index === after.commit &&
+        response.sentAt === message.sentAt &&
+        response.round === message.round
         ? null
         : `does not acknowledge the snapshot at ${index} as it was sent`;
     },
@@ -96,11 +99,11 @@ export const REPLICATION_RULES: readonly Rule<Step>[] = [
   raftRule({
     id: 'responses-count-as-sent',
     sentence:
-      'On an append response a leader records the highest index, round and time that this peer has acknowledged, no more and no less, and commits what a majority holds of its term.',
+      'On an append response a leader records the highest index, round and time that this peer has acknowledged, no more and no less, and commits the entries of its term that a majority has.',
     on: ['append-response'],
     only: 'leader',
     when: ({ message, after }) => message.term === after.durable.term,
-    wrong(step) {
+    check(step) {
       const { from, message, before, after } = step;
       const was = progressOf(before, from);
       const is = progressOf(after, from);
@@ -109,13 +112,13 @@ export const REPLICATION_RULES: readonly Rule<Step>[] = [
         is.ackedSentAt !== Math.max(was.ackedSentAt, message.sentAt) ||
         is.ackedRound !== Math.max(was.ackedRound, message.round)
       )
-        return `records another round or time than the latest that ${step.name(from)} has echoed`;
+        return `does not record the latest round and time that ${step.name(from)} has echoed`;
       const match = message.success ? Math.max(was.match, message.index) : was.match;
       if (is.match !== match)
         return `records that ${step.name(from)} has its log up to ${is.match} instead of ${match}`;
-      return match > after.commit && canCommit(after) ? 'does not commit what a majority holds' : null;
+      return match > after.commit && canCommit(after) ? 'does not commit an entry that a majority has' : null;
     },
-    expected: 'what the responses say',
+    expected: 'the progress that the responses report',
   }),
   raftRule({
     id: 'appends-tell-the-truth',
@@ -123,16 +126,16 @@ export const REPLICATION_RULES: readonly Rule<Step>[] = [
       "An append carries the leader's current round, clock and commit index, and no more entries than its settings allow.",
     only: 'leader',
     when: ({ sent }) => sent.length > 0,
-    wrong({ now, before, after, sent }) {
+    check({ now, before, after, sent }) {
       if (after.role.kind !== 'leader') return null;
       const { round } = after.role;
-      // A step may send before and after it commits, or begins a round.
+      // A step can send both before and after it commits or starts a round.
       const earliest = before.role.kind === 'leader' ? before.role.round : 0;
       for (let i = 0; i < sent.length; i += 1) {
         const message = sent[i]?.message;
         if (message?.kind !== 'append') continue;
         if (message.sentAt !== now || message.round > round || message.round < earliest)
-          return 'sends an append with another round or time than its own';
+          return 'sends an append with the wrong round or time';
         if (message.commit < before.commit || message.commit > after.commit)
           return `sends the commit index ${message.commit} instead of ${after.commit}`;
         if (message.entries.length > after.fixed.options.maxAppendEntries)
@@ -150,7 +153,7 @@ export const REPLICATION_RULES: readonly Rule<Step>[] = [
     when: ({ from, before, after }) =>
       after.durable.log !== before.durable.log ||
       progressOf(after, from)?.inflight !== progressOf(before, from)?.inflight,
-    wrong(step) {
+    check(step) {
       const { role, durable } = step.after;
       if (role.kind !== 'leader') return null;
       for (let id = 0; id < role.progress.length; id += 1) {
@@ -169,43 +172,44 @@ export const REPLICATION_RULES: readonly Rule<Step>[] = [
       'A leader sends unacknowledged entries or a snapshot again when the peer responds to something that was sent two heartbeat intervals later, and a snapshot also after a heartbeat timeout without a response.',
     on: ['append-response', 'heartbeat timer'],
     only: 'leader',
-    when: (step) => lostAt(step) >= 0,
-    wrong(step) {
-      const peer = lostAt(step);
+    when: (step) => peerWithLostMessage(step) >= 0,
+    check(step) {
+      const peer = peerWithLostMessage(step);
       const isSent =
         sentTo(step, peer, 'snapshot') !== undefined ||
         (step.from >= 0 && sentTo(step, peer, 'append') !== undefined);
-      return isSent ? null : `keeps waiting for ${step.name(peer)} to acknowledge what was lost`;
+      return isSent ? null : `keeps waiting for ${step.name(peer)} to acknowledge a lost message`;
     },
     expected: 'the entries or the snapshot once more',
   }),
   raftRule({
     id: 'refusals-move-back',
     sentence:
-      'A leader responds to the refusal of its current guess or pipeline with an earlier guess or a snapshot, and sends nothing on a late refusal.',
+      'When a peer refuses its current probe or pipeline, a leader retries from an earlier index or sends a snapshot. It sends nothing in response to an outdated refusal.',
     on: ['append-response'],
     when: ({ from, message, before }) =>
       !message.success &&
       message.term === before.durable.term &&
       progressOf(before, from)?.incarnation === message.incarnation,
-    wrong(step) {
+    check(step) {
       const { from, message, before, after } = step;
       const peer = progressOf(before, from);
-      // The answer of a staging member may also end its round, and the leader then appends its promotion.
+      // A staging member's response can also end its catch-up round, and the leader then appends its
+      // promotion.
       if (peer === undefined || after.durable !== before.durable) return null;
-      const isPresent =
+      const isCurrent =
         peer.mode === 'probe'
           ? message.index === peer.next - 1
           : peer.mode === 'replicate' && message.sentAt >= peer.since;
       const guess =
         sentTo(step, from, 'snapshot') === undefined ? sentTo(step, from, 'append')?.prevIndex : peer.match;
-      if (!isPresent || message.index <= peer.match)
+      if (!isCurrent || message.index <= peer.match)
         return guess === undefined ? null : `acts on a late refusal of ${step.name(from)}`;
       return guess !== undefined && guess < message.index && guess >= peer.match
         ? null
         : `does not go back between ${peer.match} and ${message.index} after a refusal of ${step.name(from)}`;
     },
-    expected: 'one earlier guess for each refusal that is not late',
+    expected: 'one retry from an earlier index for each refusal that is not outdated',
   }),
   raftRule({
     id: 'heartbeats-reach-every-member',
@@ -213,7 +217,7 @@ export const REPLICATION_RULES: readonly Rule<Step>[] = [
       'When its heartbeat timer fires, a leader that stays in office starts a new round and sends to every member.',
     on: ['heartbeat timer'],
     only: 'leader',
-    wrong(step) {
+    check(step) {
       const { node, before, after } = step;
       if (before.role.kind !== 'leader' || after.role.kind !== 'leader') return null;
       if (after.role.round <= before.role.round) return 'starts no new round';
@@ -232,10 +236,10 @@ export const REPLICATION_RULES: readonly Rule<Step>[] = [
   raftRule({
     id: 'compacts-as-configured',
     sentence:
-      'A member that appends takes a snapshot exactly if it has applied snapshotThreshold entries since the last one, and keeps trailingLogs entries before it.',
+      'A member that appends takes a snapshot if and only if it has applied `snapshotThreshold` entries since the last one, and keeps `trailingLogs` entries before it.',
     only: 'new log',
     when: ({ cause }) => cause !== 'snapshot',
-    wrong({ before, after }) {
+    check({ before, after }) {
       const { snapshotThreshold, trailingLogs } = after.fixed.options;
       const was = before.durable.snapshot.index;
       const { index } = after.durable.snapshot;
@@ -257,7 +261,7 @@ export const REPLICATION_RULES: readonly Rule<Step>[] = [
     on: ['request'],
     only: 'leader',
     when: ({ message }) => message.kind === 'read',
-    wrong({ before: { role: was }, after: { role: is } }) {
+    check({ before: { role: was }, after: { role: is } }) {
       if (was.kind !== 'leader' || is.kind !== 'leader' || is.reads.length <= was.reads.length) return null;
       // Round 0 stands for the lease, and -1 for a round that has not begun.
       const round = is.reads.at(-1)?.round ?? 0;
@@ -275,7 +279,7 @@ export const REPLICATION_RULES: readonly Rule<Step>[] = [
       after.role.kind === 'leader' &&
       after.configuration !== before.configuration &&
       votersIn(after.configuration.members) < votersIn(before.configuration.members),
-    wrong({ node, now, after }) {
+    check({ node, now, after }) {
       const { members } = after.configuration;
       const since = now - after.fixed.options.leaderLeaseTimeout;
       const heard = members.filter(
@@ -291,13 +295,13 @@ export const REPLICATION_RULES: readonly Rule<Step>[] = [
   raftRule({
     id: 'refuses-for-a-reason',
     sentence:
-      'A member refuses a client with NOT_LEADER exactly if it does not lead, and names the leader that it knows; it is BUSY only during a transfer or at its limit; such a refusal changes nothing.',
+      'A member refuses a client with NOT_LEADER if and only if it does not lead, and names the leader that it knows; it is BUSY only during a transfer or at its limit; such a refusal changes nothing.',
     requirements: ['S3.3'],
     on: ['request'],
     when: ({ message: { kind }, sent }) =>
       (kind === 'command' || kind === 'read' || kind === 'open-session') &&
       sent[0]?.message.kind === 'refused',
-    wrong({ message, before, after, sent }) {
+    check({ message, before, after, sent }) {
       const refusal = sent[0]?.message;
       if (refusal?.kind !== 'refused') return null;
       const { role, leader, fixed, durable } = before;
@@ -308,15 +312,17 @@ export const REPLICATION_RULES: readonly Rule<Step>[] = [
           (message.kind === 'read'
             ? role.reads.length >= maxPending
             : role.transfer !== null || role.proposals.length >= maxPending);
-        if (!isBusy) return 'refuses a request as BUSY, and has room for it';
+        if (!isBusy) return 'refuses a request as BUSY, although it has room for it';
       } else if (refusal.reason !== 'NOT_LEADER') {
-        return role.kind === 'leader' ? null : `refuses a request with ${refusal.reason}, and does not lead`;
+        return role.kind === 'leader'
+          ? null
+          : `refuses a request with ${refusal.reason}, although it does not lead`;
       } else if (role.kind === 'leader' || (refusal.leader ?? -1) !== (durable.removed ? -1 : leader)) {
-        return 'refers a client to another leader than the one that it knows';
+        return 'refers a client to a leader other than the one that it knows';
       }
       return after === before ? null : 'changes its state for a request that it refuses';
     },
-    expected: 'a refusal that is true, and no change',
+    expected: 'a justified refusal, and no change',
   }),
 ];
 
@@ -324,8 +330,14 @@ function progressOf({ role }: MemberState, peer: number): Progress | undefined {
   return role.kind === 'leader' && peer >= 0 ? role.progress[peer] : undefined;
 }
 
-/** The peer of which the step shows that it has not received what it was sent; -1 for none. */
-function lostAt({ from, message, now, before, after }: Step<'append-response' | 'heartbeat timer'>): number {
+/** Returns a peer whose entries or snapshot this step shows to be lost, or -1 if there is none. */
+function peerWithLostMessage({
+  from,
+  message,
+  now,
+  before,
+  after,
+}: RaftStep<'append-response' | 'heartbeat timer'>): number {
   const { role, fixed, durable } = before;
   if (role.kind !== 'leader' || after.role.kind !== 'leader') return -1;
   if (message === undefined) {
@@ -343,13 +355,16 @@ function lostAt({ from, message, now, before, after }: Step<'append-response' | 
   const peer = role.progress[from];
   if (peer === undefined || (peer.inflight.length === 0 && peer.mode !== 'snapshot')) return -1;
   const isLater = message.sentAt >= peer.sentAt + 2 * fixed.options.heartbeatInterval;
-  const isNoNews = message.success && message.index <= peer.match && message.term === durable.term;
-  return isLater && isNoNews && peer.incarnation === message.incarnation && peer.membershipChange === null
+  const hasNoProgress = message.success && message.index <= peer.match && message.term === durable.term;
+  return isLater &&
+    hasNoProgress &&
+    peer.incarnation === message.incarnation &&
+    peer.membershipChange === null
     ? from
     : -1;
 }
 
-/** Whether a majority holds an entry of the leader's term that it has not committed. */
+/** Returns whether a majority has an entry of the leader's term that the leader has not committed. */
 function canCommit({ role, configuration: { members }, commit, fixed }: MemberState): boolean {
   if (role.kind !== 'leader') return false;
   const next = Math.max(commit + 1, role.firstIndex);
@@ -366,12 +381,15 @@ function windowOf(peer: Progress, { fixed }: MemberState): number {
   return peer.window ?? fixed.options.maxInflight;
 }
 
-/** Whether a leader has less room for a peer than its answer calls for: a refusal takes half at most. */
-function isWindowTooNarrow({ from, message, before, after }: Step): boolean {
+/**
+ * Returns whether a leader's window for a peer is smaller than the response allows. A refusal may at most
+ * halve it, and each acknowledged append widens it by one.
+ */
+function isWindowTooNarrow({ from, message, before, after }: RaftStep): boolean {
   const was = progressOf(before, from);
   const is = progressOf(after, from);
   if (was === undefined || is?.window === undefined) return false;
   if (message?.kind === 'append-response' && !message.success) return 2 * is.window < windowOf(was, before);
-  const answered = was.inflight.filter((last) => last <= is.match).length;
-  return is.window < windowOf(was, before) + answered;
+  const acknowledged = was.inflight.filter((last) => last <= is.match).length;
+  return is.window < windowOf(was, before) + acknowledged;
 }

@@ -11,13 +11,14 @@ const SNAPSHOTS = 3;
 const REQUESTS = 4;
 const PRE_VOTES = 5;
 
-/** How many routines there are. */
+/** The number of routines that {@link routineOf} distinguishes. */
 export const ROUTINES = 6;
 
 /**
- * Nine in ten steps belong to a few routines, in which they repeat each other but for clocks and indexes. This is the routine
- * of a step that has changed neither role nor leader; -1 if anything about it is unusual, such as a refusal, another term, a
- * repeated or overtaken message, or a membership change.
+ * Returns the routine to which a step belongs, given that it changed neither role nor leader. Nine in ten
+ * steps belong to a few routines, such as heartbeats, and differ only in clocks and indices. Returns -1 for
+ * any unusual step, such as a refusal, a different term, a duplicated or reordered message, or a membership
+ * change.
  */
 export function routineOf(was: MemberState, is: MemberState, input: Input<ClusterTypes>): number {
   const { role, durable } = was;

@@ -11,14 +11,16 @@ import { raftRule, TIMERS } from './step.ts';
 
 const word = (term: number): Payload => ({ kind: 'timeout-now', term, to: 2 });
 
-/** A bench whose one rule writes down every step of the election timer, and objects to a message of term 9. */
+/**
+ * A fixture with one rule, which records every step of the election timer and rejects any message of term 9.
+ */
 function watched(): { readonly bench: Bench; readonly steps: unknown[] } {
   const steps: unknown[] = [];
   const rule = raftRule({
     id: 'rule',
     sentence: 'No message has term 9.',
     on: ['election timer'],
-    wrong({ node, now, sent }) {
+    check({ node, now, sent }) {
       const terms = sent.map(({ message }) => (message.kind === 'timeout-now' ? message.term : 0));
       steps.push({ node, now, terms });
       return terms.includes(9) ? 'sends term 9' : null;
@@ -33,8 +35,8 @@ function watched(): { readonly bench: Bench; readonly steps: unknown[] } {
   return { bench: bench.startAll(), steps };
 }
 
-describe('the monitor of steps', () => {
-  it('puts together what is sent before and after a save, with the clock of the beginning', () => {
+describe('the step monitor', () => {
+  it('combines the messages sent before and after a save into one step, with the time of its start', () => {
     const { bench, steps } = watched();
     const now = bench.pass(5).world.localClock(0);
     bench.send(0, 1, word(1)).saving(0, prepared(0)).pass(100);
@@ -51,14 +53,14 @@ describe('the monitor of steps', () => {
     expect(steps).toMatchObject([{ terms: [1] }, { terms: [2] }, { node: 1, terms: [3] }]);
   });
 
-  it('does not judge a step that a crash cuts short', () => {
+  it('does not check a step that a crash interrupts', () => {
     const { bench, steps } = watched();
     bench.release(0, stateOf(bench, 0)).send(0, 1, word(9)).stop(0).start(0, prepared(0));
     bench.release(0, stateOf(bench, 0)).pass(0);
     expect(steps).toMatchObject([{ terms: [] }]);
   });
 
-  it('judges the first steps of a routine, and again when the conditions have changed', () => {
+  it('checks the first steps of a routine, and again after a change of the conditions', () => {
     const { bench, steps } = watched();
     const repeat = (): number => {
       for (let i = 0; i < 10; i += 1)
@@ -74,7 +76,7 @@ describe('the monitor of steps', () => {
     expect(steps.at(-3)).toMatchObject({ terms: [0] });
   });
 
-  it('describes the step that breaks a rule', () => {
+  it('describes the step that violates a rule', () => {
     const { bench } = watched();
     bench.release(0, stateOf(bench, 0)).send(0, 1, word(9)).pass(0);
     expect(bench.violations.map(({ detail }) => detail)).toMatchObject([

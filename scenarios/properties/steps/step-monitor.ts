@@ -9,35 +9,42 @@ import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterMonitor, MemberState, Payload, Reporter, View } from '../cluster.ts';
 import { routineOf, ROUTINES } from './routine.ts';
 import { TIMERS, TRAITS, traitsOf } from './step.ts';
-import type { Cause, ControllerStep, Rule, Sent, Step } from './step.ts';
+import type { Cause, ControllerStep, Rule, SentMessage, RaftStep } from './step.ts';
 
 type State = ClusterTypes['State'];
 
 const TIMER_CAUSES: readonly Cause[] = TIMERS.map((name) => `${name} timer` as const);
 
 /**
- * After each change of its leader, its role or the conditions, so many steps of each routine are judged at a member; at a
- * leader, as many for each member. Judging all would make a run a fifth slower.
+ * The number of steps of each routine that are checked at a member after each change of its leader, its role
+ * or the conditions. At a leader, it is multiplied by the number of members. Checking all steps would make a
+ * run 20 % slower.
  */
-const REPEATS_JUDGED = 3;
+const REPEATS_CHECKED = 3;
 
-/** The step that a member is taking. There is one object for each member, which is filled again for every step. */
+/** The step that a member is taking. Each member has one such object, which is reused for every step. */
 class CurrentStep implements ControllerStep {
   readonly node: number;
   cause: Cause = 'start';
   from = -1;
-  message: Step['message'] = undefined;
+  message: RaftStep['message'] = undefined;
   before!: MemberState;
   after!: MemberState;
-  /** Only the rules about controllers read these. */
+  /** The controller's states before and after the step. Only controller rules read them. */
   was!: ControllerState;
   is!: ControllerState;
-  sent: Sent[] = [];
+  sent: SentMessage[] = [];
   armed = 0;
   set = 0;
-  /** Read at the step's first save or at its release, whichever comes first; -1 before. */
+  /**
+   * The local time, read at the step's first save or at its release, whichever comes first. It is -1 until
+   * then.
+   */
   now: Micros = -1;
-  /** By routine, its steps since its leader, its role or the conditions have changed. */
+  /**
+   * By routine: the number of steps since the last change of the member's leader or role, or of the
+   * conditions.
+   */
   readonly repeats = new Int32Array(ROUTINES);
   readonly bounds: Micros[] = TIMERS.flatMap(() => [0, 0]);
   private readonly view: View;
@@ -59,7 +66,7 @@ class CurrentStep implements ControllerStep {
     return this.view.name(node);
   }
 
-  /** Counts the step, and says whether enough others like it have been judged. */
+  /** Counts the step, and returns whether enough steps of its routine have been checked to skip it. */
   isRepetition(
     was: MemberState | undefined,
     is: MemberState | undefined,
@@ -72,13 +79,13 @@ class CurrentStep implements ControllerStep {
     const routine = routineOf(was, is, input);
     if (routine < 0) return false;
     const repeats = this.repeats[routine] ?? 0;
-    if (repeats >= REPEATS_JUDGED * (is.leader === this.node ? is.configuration.members.length : 1))
+    if (repeats >= REPEATS_CHECKED * (is.leader === this.node ? is.configuration.members.length : 1))
       return true;
     this.repeats[routine] = repeats + 1;
     return false;
   }
 
-  /** Takes over the input and the states; returns whether they are a controller's. */
+  /** Stores the step's input and states. Returns whether they are a controller's. */
   fill(before: State, after: State, input: Input<ClusterTypes> | null): boolean {
     this.from = input?.kind === 'receive' ? input.from : -1;
     if (input === null || input.kind === 'timer') {
@@ -86,7 +93,7 @@ class CurrentStep implements ControllerStep {
       this.message = undefined;
     } else if (input.kind === 'receive') {
       this.cause = input.message.kind as Cause;
-      this.message = input.message as Step['message'];
+      this.message = input.message as RaftStep['message'];
     } else {
       this.cause = 'request';
       this.message = input.body;
@@ -111,37 +118,37 @@ class CurrentStep implements ControllerStep {
   }
 }
 
-/** The rules of a run. */
+/** The step rules that are selected for a run. */
 interface Rules {
-  readonly raft: readonly Rule<Step>[];
+  readonly raft: readonly Rule<RaftStep>[];
   readonly controller: readonly Rule<ControllerStep>[];
 }
 
-/** A rule with its counter. */
-interface Counted {
+/** A rule with the counter of its checks. */
+interface CountedRule {
   readonly rule: Rule<ControllerStep>;
   readonly exercised: Counter;
 }
 
-/** The rules for the steps of one cause. */
-type Concerned = Readonly<Record<keyof Rules, readonly Counted[]>>;
+/** The rules that apply to the steps with one cause and one set of traits. */
+type ApplicableRules = Readonly<Record<keyof Rules, readonly CountedRule[]>>;
 
 /**
- * Puts each step of a member together from what the world reports, and has it judged by the rules for its cause. Effects come
- * before and after the release of the state, so a step is whole when the next event begins or time passes. A step that a
- * crash cuts short is not judged.
+ * Assembles each step of a member from the simulator's events, and checks it against the rules for its cause.
+ * Effects occur both before and after the release of the state, so a step is complete only when the next
+ * event begins or time passes. A step that a crash interrupts is not checked.
  */
 export class StepMonitor implements ClusterMonitor {
   private readonly view: View;
   private readonly report: Reporter;
   private readonly rules: Rules;
-  private readonly byCause = new Map<Cause, Concerned[]>();
-  /** By node; undefined for those that are no members. */
+  private readonly byCause = new Map<Cause, ApplicableRules[]>();
+  /** By node: its current step, or undefined if the node is not a member. */
   private readonly steps: (CurrentStep | undefined)[] = [];
-  /** The step that was released last, until it is judged, and its event. */
+  /** The last released step, until it has been checked. `releasedIn` is the number of its event. */
   private released: CurrentStep | null = null;
   private releasedIn = -1;
-  /** The step that is not judged, if it is the last one released. */
+  /** The last released step, if it is skipped as a repetition. */
   private skipped: CurrentStep | null = null;
   private isController = false;
   private wakesAt: Micros = -1;
@@ -158,10 +165,10 @@ export class StepMonitor implements ClusterMonitor {
   onStep(node: number, before: State | undefined, after: State, input: Input<ClusterTypes> | null): void {
     const step = this.steps[node];
     if (step === undefined) return;
-    if (this.released !== null) this.judge();
+    if (this.released !== null) this.checkReleased();
     const { view } = this;
     this.releasedIn = view.events;
-    // It has fired, unless the step has set it again before a save.
+    // The timer has fired, so it is no longer armed, unless the step set it again before a save.
     if (input?.kind === 'timer') step.armed &= ~(1 << input.timer) | step.set;
     if (step.isRepetition(asMember(before), asMember(after), input)) {
       this.skipped = step;
@@ -217,32 +224,35 @@ export class StepMonitor implements ClusterMonitor {
 
   onWake(): void {
     this.wakesAt = -1;
-    this.judge();
+    this.checkReleased();
   }
 
-  /** The step to which the node's effects belong now; undefined if they are of no interest. */
+  /**
+   * Returns the step to which a node's effects belong now, or undefined if that step is skipped or the node
+   * is not a member.
+   */
   private current(node: number): CurrentStep | undefined {
     const step = this.steps[node];
     if (step === this.skipped) return this.releasedIn === this.view.events ? undefined : step;
-    if (step === this.released && this.releasedIn !== this.view.events) this.judge();
+    if (step === this.released && this.releasedIn !== this.view.events) this.checkReleased();
     return step;
   }
 
-  private judge(): void {
+  private checkReleased(): void {
     const step = this.released;
     if (step === null) return;
     this.released = null;
-    const concerned = this.concernedBy(step);
-    let { raft } = concerned;
+    const applicable = this.rulesFor(step);
+    let { raft } = applicable;
     if (this.isController) {
-      this.check(concerned.controller, step);
+      this.check(applicable.controller, step);
       if (step.before.fixed !== step.after.fixed) {
-        // The controller has founded, joined or left a cluster, and started its Raft again.
+        // The controller has bootstrapped, joined or left a cluster, and has restarted its Raft.
         step.cause = 'start';
         step.before = step.after;
-        raft = this.concernedBy(step).raft;
+        raft = this.rulesFor(step).raft;
       } else if (step.was.cluster === 0 && step.from >= 0) {
-        // A blank controller passes no message on to its Raft.
+        // A blank controller does not pass messages to its Raft.
         raft = [];
       }
     }
@@ -250,7 +260,7 @@ export class StepMonitor implements ClusterMonitor {
     step.forget();
   }
 
-  private concernedBy(step: Step): Concerned {
+  private rulesFor(step: RaftStep): ApplicableRules {
     const { cause } = step;
     const traits = traitsOf(step);
     let variants = this.byCause.get(cause);
@@ -258,8 +268,8 @@ export class StepMonitor implements ClusterMonitor {
     return (variants[traits] ??= this.select(cause, traits));
   }
 
-  private select(cause: Cause, traits: number): Concerned {
-    const chosen = (rules: readonly Rule<ControllerStep>[]): Counted[] =>
+  private select(cause: Cause, traits: number): ApplicableRules {
+    const chosen = (rules: readonly Rule<ControllerStep>[]): CountedRule[] =>
       rules
         .filter(
           ({ on, only }) => (on?.includes(cause) ?? true) && (only === null || (traits & TRAITS[only]) !== 0),
@@ -268,18 +278,18 @@ export class StepMonitor implements ClusterMonitor {
     return { raft: chosen(this.rules.raft), controller: chosen(this.rules.controller) };
   }
 
-  private check(rules: readonly Counted[], step: CurrentStep): void {
+  private check(rules: readonly CountedRule[], step: CurrentStep): void {
     for (const { rule, exercised } of rules) {
       if (rule.when?.(step) === false) continue;
       exercised.add();
-      const wrong = rule.wrong(step);
-      if (wrong === null) continue;
+      const problem = rule.check(step);
+      if (problem === null) continue;
       const protects = rule.protects?.(step);
       this.report.violate(rule.info.id, {
         ...(protects !== undefined && { protects }),
         node: step.node,
         others: step.from < 0 ? [] : [step.from],
-        message: `${step.name(step.node)} ${wrong}.`,
+        message: `${step.name(step.node)} ${problem}.`,
         expected: rule.expected,
         seen: describe(step, this.view),
         evidence: [this.releasedIn],
@@ -288,8 +298,11 @@ export class StepMonitor implements ClusterMonitor {
   }
 }
 
-/** The step in a line, such as `vote from ctrl2: follower in term 3 → follower in term 4; sent vote-response`. */
-function describe(step: Step, view: View): string {
+/**
+ * Formats a step as one line, such as `vote from ctrl2: follower in term 3 → follower in term 4; sent
+ * vote-response`.
+ */
+function describe(step: RaftStep, view: View): string {
   const names = new NodeNames(Array.from({ length: view.nodeCount }, (_, node) => view.name(node)));
   const label = (payload: Payload): string =>
     isMembershipPayload(payload) ? formatMembershipPayload(payload, names) : payload.kind;

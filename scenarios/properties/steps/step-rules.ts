@@ -7,13 +7,16 @@ import { StepMonitor } from './step-monitor.ts';
 import { TERM_RULES } from './term-rules.ts';
 import { CONTROLLER_TIMER_RULES, RAFT_TIMER_RULES } from './timer-rules.ts';
 
-/** The table of rules about single steps. Of two rules that a step breaks, the earlier one is reported. */
+/** All rules about single steps. If a step violates two rules, the earlier one is reported. */
 export const STEP_RULES = {
   raft: [...TERM_RULES, ...ELECTION_RULES, ...REPLICATION_RULES, ...RAFT_TIMER_RULES],
   controller: [...GOSSIP_RULES, ...CONTROLLER_RULES, ...CONTROLLER_TIMER_RULES],
 } as const;
 
-/** What a single step of a member must never do, whatever happens later. */
+/**
+ * Returns the family of properties that constrain a single step of a member, regardless of what happens
+ * later.
+ */
 export function stepRules(context: Pick<ClusterContext, 'controller'>): ClusterFamily {
   const { raft } = STEP_RULES;
   const controller = context.controller === undefined ? [] : STEP_RULES.controller;

@@ -3,7 +3,7 @@ import type { Micros, PropertyInfo } from '../../../sim/index.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { MemberState, Payload } from '../cluster.ts';
 
-/** The bit of each timer of a controller in {@link Step.armed} and {@link Step.set}. A plain member has the first four. */
+/** The bit of each timer of a controller in {@link RaftStep.armed} and {@link RaftStep.set}. A plain member has the first four. */
 export const BIT = {
   election: 1 << 0,
   heartbeat: 1 << 1,
@@ -22,73 +22,79 @@ export const BIT = {
   preference: 1 << 14,
 } as const;
 
-/** The name of a timer. */
+/** The name of a timer of a member or a controller. */
 export type Timer = keyof typeof BIT;
 
-/** The timers, by their numbers. */
+/** The timer names, indexed by timer number. */
 export const TIMERS = Object.keys(BIT) as readonly Timer[];
 
-/** Why a member takes a step: a message of this kind, a timer, a client's request, or its start. */
+/** The reason for a step: a kind of message, a timer, a client's request, or the member's start. */
 export type Cause = ControllerMessage['kind'] | `${Timer} timer` | 'request' | 'start';
 
-/** What a step with this cause has taken. */
-type Taken<C extends Cause> = C extends 'request'
+/** The type of the message or request that a step with this cause receives. */
+type StepInput<C extends Cause> = C extends 'request'
   ? ClusterTypes['Request']
   : C extends ControllerMessage['kind']
     ? Extract<ControllerMessage, { readonly kind: C }>
     : undefined;
 
-/** A message or a response that has left a member. */
-export interface Sent<P = Payload> {
+/** A message or response that a member has sent, with its destination. */
+export interface SentMessage<P = Payload> {
   readonly to: number;
   readonly message: P;
 }
 
-/** One whole step of a member: its input, its states, and its effects. */
-export interface Step<C extends Cause = Cause> {
+/** One complete step of a member: its input, its states before and after, and its effects. */
+export interface RaftStep<C extends Cause = Cause> {
   readonly node: number;
   readonly cause: C;
-  /** The sender of the message; -1 for other causes. */
+  /** The sender of the message, or -1 for other causes. */
   readonly from: number;
-  readonly message: Taken<C>;
-  /** The member's own clock when it took the step. */
+  readonly message: StepInput<C>;
+  /** The member's local time when it took the step. */
   readonly now: Micros;
-  /** The state of its Raft. At a start, `before` is `after`. */
+  /** The member's Raft state before the step. At a start, it equals `after`. */
   readonly before: MemberState;
   readonly after: MemberState;
-  readonly sent: readonly Sent[];
-  /** The timers that run after the step, a bit for each. */
+  readonly sent: readonly SentMessage[];
+  /** The bit mask of the timers that are running after the step. */
   readonly armed: number;
-  /** The timers that the step has set. */
+  /** The bit mask of the timers that the step has set. */
   readonly set: number;
-  /** The range with which the timer with this bit was set last. */
+  /**
+   * Returns the lower bound of the delay with which the timer with this bit was last set. `max` returns the
+   * upper bound.
+   */
   min(timer: number): Micros;
   max(timer: number): Micros;
   name(node: number): string;
 }
 
-/** A step of a controller, with its whole state. */
-export interface ControllerStep<C extends Cause = Cause> extends Step<C> {
+/** A step of a controller, with its complete state before (`was`) and after (`is`). */
+export interface ControllerStep<C extends Cause = Cause> extends RaftStep<C> {
   readonly was: ControllerState;
   readonly is: ControllerState;
 }
 
-/** What a step may have, beside its cause, that a rule is about. The monitor asks for each once, and not once for each rule. */
+/**
+ * The features of a step, other than its cause, to which a rule can be restricted. The monitor computes them
+ * once per step instead of once per rule.
+ */
 export const TRAITS = {
   /** The member leads after the step. */
   leader: 1 << 0,
-  /** The step starts the member, or changes its term or the kind of its role. */
+  /** The step starts the member, or changes its term or its role. */
   'new role': 1 << 1,
   'new log': 1 << 2,
   'sets a timer': 1 << 3,
   /** The member knew of its removal before the step. */
   removed: 1 << 4,
-  /** The member leads after the step, and is handing over. */
+  /** The member leads after the step, and is transferring leadership. */
   transfer: 1 << 5,
 } as const;
 
-/** The traits of a step, a bit for each. */
-export function traitsOf(step: Step): number {
+/** Returns the bit mask of a step's {@link TRAITS}. */
+export function traitsOf(step: RaftStep): number {
   const { cause, set, before, after } = step;
   const { role, durable } = after;
   let traits = set === 0 ? 0 : TRAITS['sets a timer'];
@@ -99,51 +105,62 @@ export function traitsOf(step: Step): number {
   return before.durable.removed ? traits | TRAITS.removed : traits;
 }
 
-/** A row of the table: what a single step must never do, whatever happens later. */
-interface Row<C extends Cause, S> {
+/** The definition of a rule that every single step must obey. */
+interface RuleDefinition<C extends Cause, S> {
   readonly id: string;
   readonly sentence: string;
-  /** Absent: those of Raft's safety. */
+  /** The ids of the requirements that the rule covers. Default: those of Raft's safety. */
   readonly requirements?: readonly string[];
-  /** The causes of the steps that it is about; absent: all. */
+  /** The causes of the steps to which the rule applies. Default: all causes. */
   readonly on?: readonly C[];
-  /** The trait of the steps that it is about; absent: any. */
+  /** The trait that a step must have for the rule to apply. Default: none is required. */
   readonly only?: keyof typeof TRAITS;
-  /** Whether the step exercises the rule; absent: each does. */
+  /** Returns whether the rule applies to a step, which then counts as a check. Default: it always applies. */
   readonly when?: (step: S) => boolean;
-  /** What the member does wrong, as the words that follow its name; null for nothing. */
-  readonly wrong: (step: S) => string | null;
-  /** For a rule that serves several properties: the id of the one that this wrong step puts at risk. */
+  /**
+   * Returns a description of the violation, as the words that follow the member's name, or null if the step
+   * is correct.
+   */
+  readonly check: (step: S) => string | null;
+  /**
+   * For a rule that supports several properties: returns the id of the property that this violation puts at
+   * risk.
+   */
   readonly protects?: (step: S) => string | undefined;
-  /** What it should have done, in a few words. */
+  /** A short description of the correct behaviour, for the violation report. */
   readonly expected: string;
 }
 
-/** A row, ready to be checked. */
+/** A step rule with its defaults filled in, ready to be checked. */
 export interface Rule<S> {
   readonly info: PropertyInfo;
   readonly on: readonly Cause[] | null;
   readonly only: keyof typeof TRAITS | null;
   readonly when: ((step: S) => boolean) | null;
-  readonly wrong: (step: S) => string | null;
+  readonly check: (step: S) => string | null;
   readonly protects: ((step: S) => string | undefined) | null;
   readonly expected: string;
 }
 
-/** A rule about Raft, for plain members and controllers alike. */
-export function raftRule<C extends Cause = Cause>(row: Row<C, Step<C>>): Rule<Step> {
-  return ruleOf(row) as Rule<Step>;
+/** Creates a rule about Raft, which applies to both plain members and controllers. */
+export function raftRule<C extends Cause = Cause>(
+  definition: RuleDefinition<C, RaftStep<C>>,
+): Rule<RaftStep> {
+  return ruleOf(definition) as Rule<RaftStep>;
 }
 
-/** A rule about what controllers do above Raft. */
+/** Creates a rule about the controller layer above Raft. */
 export function controllerRule<C extends Cause = Cause>(
-  row: Row<C, ControllerStep<C>>,
+  definition: RuleDefinition<C, ControllerStep<C>>,
 ): Rule<ControllerStep> {
-  return ruleOf(row) as Rule<ControllerStep>;
+  return ruleOf(definition) as Rule<ControllerStep>;
 }
 
-/** The monitor gives a rule only steps of the causes that it names, which the type of a rule no longer says. */
-function ruleOf(row: Row<Cause, never>): Rule<never> {
+/**
+ * Fills in a rule's defaults. The result's type omits the causes; the monitor guarantees that the rule gets
+ * only matching steps.
+ */
+function ruleOf(definition: RuleDefinition<Cause, never>): Rule<never> {
   const {
     id,
     sentence,
@@ -152,17 +169,17 @@ function ruleOf(row: Row<Cause, never>): Rule<never> {
     only = null,
     when = null,
     protects = null,
-    wrong,
+    check,
     expected,
-  } = row;
-  return { info: { id, sentence, requirements, kind: 'always' }, on, only, when, wrong, protects, expected };
+  } = definition;
+  return { info: { id, sentence, requirements, kind: 'always' }, on, only, when, check, protects, expected };
 }
 
 type OfKind<K> = Extract<Payload, { readonly kind: K }>;
 
-/** The first message of this kind that the step has sent to a node. */
+/** Returns the first message of this kind that the step has sent to a node, or undefined. */
 export function sentTo<K extends Payload['kind']>(
-  { sent }: Pick<Step, 'sent'>,
+  { sent }: Pick<RaftStep, 'sent'>,
   node: number,
   kind: K,
 ): OfKind<K> | undefined {
@@ -173,16 +190,16 @@ export function sentTo<K extends Payload['kind']>(
   return undefined;
 }
 
-/** All messages of this kind that the step has sent. */
+/** Returns all messages of this kind that the step has sent. */
 export function allSent<K extends Payload['kind']>(
-  { sent }: Pick<Step, 'sent'>,
+  { sent }: Pick<RaftStep, 'sent'>,
   kind: K,
-): readonly Sent<OfKind<K>>[] {
-  return sent.filter((each): each is Sent<OfKind<K>> => each.message.kind === kind);
+): readonly SentMessage<OfKind<K>>[] {
+  return sent.filter((each): each is SentMessage<OfKind<K>> => each.message.kind === kind);
 }
 
-/** Whether the step has changed the kind of the role, or the term. */
-export function hasNewRole({ before, after }: Pick<Step, 'before' | 'after'>): boolean {
+/** Returns whether the step has changed the member's role or term. */
+export function hasNewRole({ before, after }: Pick<RaftStep, 'before' | 'after'>): boolean {
   return before.role.kind !== after.role.kind || before.durable.term !== after.durable.term;
 }
 
@@ -196,7 +213,10 @@ export const RAFT_MESSAGES = [
   'timeout-now',
 ] as const;
 
-/** Whether the message is meant for the member as it is, and the member still takes part. */
+/**
+ * Returns whether a message is addressed to the member's current incarnation, and the member does not know of
+ * its removal.
+ */
 export function isAddressed({
   before,
   message,

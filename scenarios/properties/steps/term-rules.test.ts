@@ -20,7 +20,7 @@ type Message = ClusterTypes['Message'];
 
 const FOLLOWER = { kind: 'follower', transfer: null } as const;
 
-/** Judges one rule alone: steps that are made by hand break many others. */
+/** Checks only one rule, because hand-made steps violate many others. */
 function benchOf(id: string): Bench {
   const family = stepRules({});
   return new Bench({ ...family, properties: family.properties.filter((info) => info.id === id) });
@@ -35,7 +35,7 @@ function led(): Bench {
   return b;
 }
 
-/** Whether the node breaks the rule when it takes the message, and is in this state afterwards. */
+/** Returns whether the node violates the rule by receiving the message and ending in this state. */
 function takes(b: Bench, node: number, from: number, message: Message, after = stateOf(b, node)): boolean {
   return b.step(node, after, { kind: 'receive', from, message }).pass(0).violated.length > 0;
 }
@@ -53,13 +53,13 @@ describe('role-transitions', () => {
     b.step(0, { ...withImage(state, image), role: { kind: 'candidate', transfer: false, granted: [0] } });
   };
 
-  it('sees a follower that stands without a pre-vote', () => {
+  it('fails if a follower becomes a candidate without a pre-vote', () => {
     const b = bench('role-transitions');
     candidate(b, 2);
     expect(b.pass(0).violated).toEqual(['role-transitions']);
   });
 
-  it('lets a follower stand that was told to, in the term after its leader’s', () => {
+  it('allows a follower to become a candidate in the next term after TimeoutNow', () => {
     for (const [term, expected] of [
       [5, []],
       [6, ['role-transitions']],
@@ -77,7 +77,7 @@ describe('role-transitions', () => {
     }
   });
 
-  it('sees a candidate that skips a term, or does not vote for itself', () => {
+  it('fails if a candidate skips a term or does not vote for itself', () => {
     for (const [term, own] of [
       [3, 0],
       [2, 1],
@@ -89,7 +89,7 @@ describe('role-transitions', () => {
     }
   });
 
-  it('sees a pre-candidacy that raises the term', () => {
+  it('fails if a pre-candidate raises its term', () => {
     const b = bench('role-transitions');
     const state = stateOf(b, 0);
     const image = inTerm(state.durable, 2);
@@ -97,7 +97,7 @@ describe('role-transitions', () => {
     expect(b.pass(0).violated).toEqual(['role-transitions']);
   });
 
-  it('sees a leader that stands again, or goes on into another term', () => {
+  it('fails if a leader becomes a candidate or stays leader in a new term', () => {
     const again = bench('role-transitions');
     elect(again, 0, [1]);
     again.step(0, { ...stateOf(again, 0), leader: -1, role: { kind: 'pre-candidate', granted: [0] } });
@@ -110,7 +110,7 @@ describe('role-transitions', () => {
     expect(on.pass(0).violated).toEqual(['role-transitions']);
   });
 
-  it('lets a single voter become leader in one step, and no other node', () => {
+  it('allows only a single voter to become leader in one step', () => {
     for (const [count, expected] of [
       [1, []],
       [2, ['role-transitions']],
@@ -123,7 +123,7 @@ describe('role-transitions', () => {
     }
   });
 
-  it('sees a node that starts as anything but a follower', () => {
+  it('fails if a node does not start as a follower', () => {
     const b = benchOf('role-transitions');
     const state = stateOf(bench('role-transitions'), 0);
     b.start(0, prepared(0), { ...state, role: { kind: 'pre-candidate', granted: [0] } });
@@ -132,7 +132,7 @@ describe('role-transitions', () => {
 });
 
 describe('campaigns-only-as-voter', () => {
-  it('sees a learner stand', () => {
+  it('fails if a learner starts an election', () => {
     const b = bench('campaigns-only-as-voter');
     const members = voters(3).map((member) =>
       member.id === 0 ? { ...member, suffrage: 'learner' as const } : member,
@@ -144,7 +144,7 @@ describe('campaigns-only-as-voter', () => {
     expect(b.pass(0).violated).toEqual(['campaigns-only-as-voter']);
   });
 
-  it('sees a node stand whose disk is not the one in the configuration', () => {
+  it('fails if a node starts an election although the configuration names another incarnation', () => {
     const b = bench('campaigns-only-as-voter');
     const state = stateOf(b, 0);
     const other = { ...state, durable: { ...state.durable, incarnation: 99 } };
@@ -153,7 +153,7 @@ describe('campaigns-only-as-voter', () => {
     expect(b.pass(0).violated).toEqual(['campaigns-only-as-voter']);
   });
 
-  it('sees a node stand that knows of its removal', () => {
+  it('fails if a node starts an election although it knows of its removal', () => {
     const b = bench('campaigns-only-as-voter');
     const state = stateOf(b, 0);
     b.step(0, { ...state, durable: { ...state.durable, removed: true } });
@@ -163,7 +163,7 @@ describe('campaigns-only-as-voter', () => {
 });
 
 describe('tells-stale-leaders', () => {
-  it('sees a member that hears the leader of an earlier term and says nothing', () => {
+  it('fails if a member does not respond to the leader of an earlier term', () => {
     for (const answers of [true, false]) {
       const b = bench('tells-stale-leaders');
       adopt(b, 1, 5);
@@ -198,7 +198,7 @@ describe('tells-stale-leaders', () => {
 });
 
 describe('heeds-only-members', () => {
-  it('sees a leader that gives way to an answer of one that is no member', () => {
+  it("fails if a leader steps down because of a non-member's response", () => {
     for (const [incarnation, expected] of [
       [2, []],
       [9, ['heeds-only-members']],
@@ -271,7 +271,7 @@ describe('follows-later-terms', () => {
     removedAt: 0,
   });
 
-  it('sees a leader that ignores the later term in an answer of a member', () => {
+  it("fails if a leader ignores a later term in a member's response", () => {
     const ignores = led();
     expect(takes(ignores, 0, 1, refusal(5))).toBe(true);
     const adopts = led();
@@ -279,7 +279,7 @@ describe('follows-later-terms', () => {
     expect(takes(led(), 0, 1, refusal(5, 77))).toBe(false);
   });
 
-  it('sees a node that does not adopt the term of a vote request, unless its guard ignores it', () => {
+  it('fails if a node does not adopt the term of a vote request, unless its guard ignores the request', () => {
     const free = led();
     free.pass(2 * options.heartbeatTimeout);
     expect(takes(free, 1, 2, request(5))).toBe(true);
@@ -291,7 +291,7 @@ describe('follows-later-terms', () => {
     expect(takes(asked, 1, 2, request(5, true))).toBe(false);
   });
 
-  it('sees a candidate that ignores a later term in a refusal, but not in a granted pre-vote', () => {
+  it('fails if a candidate ignores a later term in a refusal, but not in a granted pre-vote', () => {
     const standing = (): Bench => {
       const b = led();
       stand(b, 1, []);
@@ -301,7 +301,7 @@ describe('follows-later-terms', () => {
     expect(takes(standing(), 1, 2, response(5, true, true))).toBe(false);
   });
 
-  it('sees a node that hears the leader of its term and does not follow it', () => {
+  it('fails if a node hears from the leader of its term and does not follow it', () => {
     const b = led();
     const { term } = stateOf(b, 0).durable;
     expect(takes(b, 1, 0, append(term))).toBe(true);
@@ -315,7 +315,7 @@ describe('follows-later-terms', () => {
     expect(takes(stays, 1, 0, append(term), candidate)).toBe(true);
   });
 
-  it('sees a state that an answer of an earlier term has changed', () => {
+  it('fails if a response of an earlier term changes the state', () => {
     const b = led();
     expect(takes(b, 0, 1, refusal(1), { ...stateOf(b, 0), heardAt: 5 })).toBe(true);
     expect(takes(led(), 0, 1, refusal(1))).toBe(false);

@@ -1,20 +1,23 @@
 import type { MemberState } from '../cluster.ts';
 import { memberOf, votersIn } from '../log-reading.ts';
 import { isAddressed, RAFT_MESSAGES, raftRule, sentTo } from './step.ts';
-import type { Rule, Step } from './step.ts';
+import type { Rule, RaftStep } from './step.ts';
 
-/** Whom a member listens to, and when its term and its role may change (paper, 5.1 and figure 4). */
-export const TERM_RULES: readonly Rule<Step>[] = [
+/**
+ * The step rules about which messages a member accepts, and when its term and role may change (Raft paper,
+ * section 5.1 and figure 4).
+ */
+export const TERM_RULES: readonly Rule<RaftStep>[] = [
   raftRule({
     id: 'role-transitions',
     sentence:
       'Roles change only follower → pre-candidate → candidate → leader, candidate → pre-candidate, follower → candidate after TimeoutNow, follower → leader for a single voter, and any role → follower.',
     only: 'new role',
-    wrong(step) {
+    check(step) {
       const { cause, before, after } = step;
       if (after.role.kind === 'follower') return null;
       if (cause === 'start') return `starts as a ${after.role.kind}`;
-      const rule = brokenByRole(step);
+      const rule = violatedRoleRule(step);
       return rule === null ? null : `goes from ${before.role.kind} to ${after.role.kind}, although ${rule}`;
     },
     expected: 'a permitted change of role',
@@ -24,8 +27,8 @@ export const TERM_RULES: readonly Rule<Step>[] = [
     sentence:
       'A leader or candidate adopts a later term that it learns from a member, except from a pre-vote or from a vote request that its guard ignores; a node that hears from the leader of its term follows it; responses of earlier terms change nothing.',
     on: ['append', 'snapshot', 'vote', 'append-response', 'vote-response'],
-    when: tellsOfTerm,
-    wrong(step) {
+    when: carriesRelevantTerm,
+    check(step) {
       const { from, message, before, after } = step;
       const { term } = message;
       if (after.durable.removed) return null;
@@ -34,8 +37,8 @@ export const TERM_RULES: readonly Rule<Step>[] = [
       }
       if (after.durable.term < term)
         return `has learned of term ${term} from ${step.name(from)} and does not adopt it`;
-      const isLeaders = message.kind === 'append' || message.kind === 'snapshot';
-      return !isLeaders || (after.leader === from && after.role.kind === 'follower')
+      const isLeaderMessage = message.kind === 'append' || message.kind === 'snapshot';
+      return !isLeaderMessage || (after.leader === from && after.role.kind === 'follower')
         ? null
         : `has heard from ${step.name(from)}, the leader of term ${term}, and does not follow it`;
     },
@@ -47,7 +50,7 @@ export const TERM_RULES: readonly Rule<Step>[] = [
       'A follower enters a term only on a message that names this term; the term of a pre-vote does not exist yet.',
     only: 'new role',
     when: ({ before, after }) => after.durable.term !== before.durable.term && after.role.kind === 'follower',
-    wrong({ message, after }) {
+    check({ message, after }) {
       const { term } = after.durable;
       if (message === undefined || !('term' in message) || message.term !== term)
         return `enters term ${term}, which its input does not name`;
@@ -64,7 +67,7 @@ export const TERM_RULES: readonly Rule<Step>[] = [
       'A leader steps down for a higher term in an append response only if a member of its configuration sent the response.',
     on: ['append-response'],
     when: ({ message, before }) => message.term > before.durable.term && before.role.kind === 'leader',
-    wrong: ({ from, message, before, after }) =>
+    check: ({ from, message, before, after }) =>
       after.durable.term === before.durable.term || isFromMember(before, from, message.incarnation)
         ? null
         : `steps down in term ${before.durable.term} on a response from a node that is not a member`,
@@ -76,11 +79,12 @@ export const TERM_RULES: readonly Rule<Step>[] = [
       'A node that hears from the leader of an earlier term responds with its own, later term, and changes nothing.',
     on: ['append', 'snapshot'],
     when: (step) => step.message.term < step.before.durable.term && isAddressed(step),
-    wrong(step) {
+    check(step) {
       const { from, before, after } = step;
-      const answer = sentTo(step, from, 'append-response');
+      const response = sentTo(step, from, 'append-response');
       const heard = `has heard from ${step.name(from)}, the leader of an earlier term,`;
-      if (answer?.term !== before.durable.term || answer.success) return `${heard} and does not refuse it`;
+      if (response?.term !== before.durable.term || response.success)
+        return `${heard} and does not refuse it`;
       return after === before ? null : `${heard} and changes its state`;
     },
     expected: 'a refusal with its own term, and no change',
@@ -99,7 +103,7 @@ export const TERM_RULES: readonly Rule<Step>[] = [
         message.term <= durable.term
       );
     },
-    wrong: ({ cause, before, after, sent }) =>
+    check: ({ cause, before, after, sent }) =>
       after === before && sent.length === 0
         ? null
         : `acts on a message (${cause}) that concerns another incarnation`,
@@ -107,9 +111,9 @@ export const TERM_RULES: readonly Rule<Step>[] = [
   }),
   raftRule({
     id: 'removed-members-are-silent',
-    sentence: 'A member that knows of its removal changes nothing and sends no message of Raft.',
+    sentence: 'A member that knows of its removal changes nothing and sends no Raft message.',
     only: 'removed',
-    wrong: ({ before, after, sent }) =>
+    check: ({ before, after, sent }) =>
       after === before && !sent.some(({ message }) => RAFT_MESSAGES.some((kind) => kind === message.kind))
         ? null
         : 'takes part in Raft after it has learned of its removal',
@@ -121,18 +125,18 @@ export const TERM_RULES: readonly Rule<Step>[] = [
       'A member records contact with its leader exactly when an append or a snapshot of its term or a later one arrives, and at its start.',
     when: ({ cause, before, after }) =>
       after.heardAt !== before.heardAt || cause === 'append' || cause === 'snapshot' || cause === 'start',
-    wrong(step) {
+    check(step) {
       const { cause, now, before, after } = step;
       const isContact =
         cause === 'start' ||
-        ((cause === 'append' || cause === 'snapshot') && isFromLeader(step as Step<'append'>));
+        ((cause === 'append' || cause === 'snapshot') && isFromLeader(step as RaftStep<'append'>));
       if (isContact)
         return after.heardAt === now
           ? null
           : 'does not record the time of its contact with a leader, or of its start';
       return after.heardAt === before.heardAt
         ? null
-        : 'records contact with its leader, and has not heard it';
+        : 'records contact with its leader without having heard from it';
     },
     expected: 'the time of the last message from its leader, or of its start',
   }),
@@ -142,7 +146,7 @@ export const TERM_RULES: readonly Rule<Step>[] = [
       'A leader steps down within its term only after a lease timeout without quorum contact, or when a transfer fails for which it has sent TimeoutNow.',
     only: 'new role',
     when: ({ before, after }) => before.role.kind === 'leader' && after.durable.term === before.durable.term,
-    wrong({ cause, now, before: { role, fixed } }) {
+    check({ cause, now, before: { role, fixed } }) {
       if (role.kind !== 'leader' || (cause === 'transfer timer' && role.transfer?.announced === true))
         return null;
       const silence = now - Math.max(role.quorumSentAt, role.electedAt);
@@ -154,16 +158,21 @@ export const TERM_RULES: readonly Rule<Step>[] = [
   }),
 ];
 
-/** Whether the member ignores this vote request, because a leader may still rely on it. */
-export function isGuarded({ message, now, before }: Step<'vote'>): boolean {
+/**
+ * Returns whether the member must ignore this vote request, because a leader's lease may still depend on it.
+ */
+export function isGuarded({ message, now, before }: RaftStep<'vote'>): boolean {
   const { role, heardAt, durable, fixed } = before;
-  // The leader itself has told the candidate to stand in the next term.
+  // The leader itself has sent the candidate TimeoutNow for the next term.
   if (message.transfer && !message.preVote && message.term === durable.term + 1) return false;
   const heard = role.kind === 'leader' ? Math.max(role.quorumSentAt, role.electedAt) : heardAt;
   return now < heard + fixed.options.heartbeatTimeout;
 }
 
-/** Whether the message is from the leader of the member's term or of a later one. */
+/**
+ * Returns whether a message is addressed to the member and comes from the leader of its term or of a later
+ * one.
+ */
 export function isFromLeader(step: {
   readonly before: MemberState;
   readonly message: { readonly term: number; readonly to: number };
@@ -175,28 +184,31 @@ function isFromMember({ configuration }: MemberState, from: number, incarnation:
   return memberOf(configuration, from)?.incarnation === incarnation;
 }
 
-/** Whether the message tells of a term or a leader that the member must accept, or is a response of an earlier term. */
-function tellsOfTerm(
-  step: Step<'append' | 'snapshot' | 'vote' | 'append-response' | 'vote-response'>,
+/**
+ * Returns whether a message carries a term or a leader that the member must accept, or is a response of an
+ * earlier term.
+ */
+function carriesRelevantTerm(
+  step: RaftStep<'append' | 'snapshot' | 'vote' | 'append-response' | 'vote-response'>,
 ): boolean {
   const { from, message, before } = step;
   const { role, durable } = before;
   if (message.kind === 'append' || message.kind === 'snapshot') {
     const isRoutine = message.term === durable.term && before.leader === from && role.kind === 'follower';
-    return !isRoutine && isFromLeader(step as Step<'append'>);
+    return !isRoutine && isFromLeader(step as RaftStep<'append'>);
   }
   if (message.term === durable.term || durable.removed) return false;
   if (message.term < durable.term) return message.kind !== 'vote';
   if (!isFromMember(before, from, message.incarnation)) return false;
   if (message.kind === 'append-response') return role.kind !== 'follower';
   if (message.to !== durable.incarnation) return false;
-  if (message.kind === 'vote') return !message.preVote && !isGuarded(step as Step<'vote'>);
-  // The term of a granted pre-vote is that of an election which may never take place.
+  if (message.kind === 'vote') return !message.preVote && !isGuarded(step as RaftStep<'vote'>);
+  // A granted pre-vote carries the term of an election that may never take place.
   return role.kind !== 'follower' && message.removedAt === 0 && !(message.preVote && message.granted);
 }
 
-/** The rule that a change to another role than follower breaks, or null. */
-function brokenByRole({ node, message, before, after }: Step): string | null {
+/** Returns the rule that a transition to a role other than follower violates, or null. */
+function violatedRoleRule({ node, message, before, after }: RaftStep): string | null {
   const from = before.role.kind;
   const rise = after.durable.term - before.durable.term;
   if (from === 'leader') return 'a leader becomes a follower first';

@@ -4,15 +4,18 @@ import { propertyServedBy } from '../../raft-cluster/property-served-by.ts';
 import type { MemberState } from '../cluster.ts';
 import { startsCandidacy } from './election-rules.ts';
 import { BIT, controllerRule, raftRule, sentTo, TIMERS } from './step.ts';
-import type { ControllerStep, Rule, Step } from './step.ts';
+import type { ControllerStep, Rule, RaftStep } from './step.ts';
 
-/** A timer that is lost or set wrongly shows only when nothing else happens to do its work. */
-export const RAFT_TIMER_RULES: readonly Rule<Step>[] = [
+/**
+ * The step rules about Raft's timers. Without them, a lost or wrong timer would show only when no other event
+ * happened to do its work.
+ */
+export const RAFT_TIMER_RULES: readonly Rule<RaftStep>[] = [
   raftRule({
     id: 'timers-keep-running',
     sentence:
-      'After every step a leader has its heartbeat timer running and any other member its election timer; so has a transfer, and what waits to be applied.',
-    wrong: (step) => missing(step, neededByRaft(step.after)),
+      'After every step, the heartbeat timer of a leader or the election timer of any other member is running. A timer also runs for a transfer and for entries that wait to be applied.',
+    check: (step) => findMissingTimer(step, neededByRaft(step.after)),
     expected: 'a timer for everything that it waits for',
   }),
   raftRule({
@@ -21,7 +24,7 @@ export const RAFT_TIMER_RULES: readonly Rule<Step>[] = [
       "Raft's timers run for the times in its settings. A follower's election timer starts again only when it has fired or the follower grants a vote, and a transfer's never does.",
     only: 'sets a timer',
     when: ({ set }) => (set & (BIT.election | BIT.heartbeat | BIT.transfer | BIT.apply)) !== 0,
-    wrong(step) {
+    check(step) {
       const { cause, from, set, before, after } = step;
       const { heartbeatInterval, heartbeatTimeout, electionTimeout, applyDelay } = after.fixed.options;
       if ((set & BIT.election) !== 0 && before.role.kind === 'follower' && after.role.kind === 'follower') {
@@ -35,34 +38,34 @@ export const RAFT_TIMER_RULES: readonly Rule<Step>[] = [
         return 'postpones the end of a transfer';
       const wait = startsCandidacy(step) ? electionTimeout : heartbeatTimeout;
       return (
-        otherRange(step, BIT.election, wait, 2 * wait) ??
-        otherRange(step, BIT.heartbeat, heartbeatInterval) ??
-        otherRange(step, BIT.transfer, electionTimeout) ??
-        otherRange(step, BIT.apply, applyDelay)
+        findWrongDelay(step, BIT.election, wait, 2 * wait) ??
+        findWrongDelay(step, BIT.heartbeat, heartbeatInterval) ??
+        findWrongDelay(step, BIT.transfer, electionTimeout) ??
+        findWrongDelay(step, BIT.apply, applyDelay)
       );
     },
     expected: 'the time in its settings, counted once',
   }),
 ];
 
-/** The same for the timers above Raft. */
+/** The step rules about the timers and deadlines of the controller layer. */
 export const CONTROLLER_TIMER_RULES: readonly Rule<ControllerStep>[] = [
   controllerRule({
     id: 'controller-timers-keep-running',
     sentence:
-      'After every step a controller has its timers for heartbeats, repair and gossip running, the first two at the intervals in its settings; so has each search, leaderless episode, reservation, waiting request and peer that is online.',
+      'After every step, a controller’s timers for heartbeats, repair and gossip are running, the first two at the configured intervals. A timer also runs for each search, leaderless episode, reservation, pending request and online peer.',
     requirements: ['S0.2', 'S1.3', 'S1.4', 'S2.7', 'S4.2'],
-    wrong(step) {
+    check(step) {
       const { heartbeat, stateSyncInterval } = step.is.fixed.settings;
       return (
-        missing(step, neededByController(step.is, step.armed)) ??
-        otherRange(step, BIT.beat, step.cause === 'start' ? 0 : heartbeat.interval) ??
-        otherRange(step, BIT.repair, stateSyncInterval)
+        findMissingTimer(step, neededByController(step.is, step.armed)) ??
+        findWrongDelay(step, BIT.beat, step.cause === 'start' ? 0 : heartbeat.interval) ??
+        findWrongDelay(step, BIT.repair, stateSyncInterval)
       );
     },
     protects(step) {
       const lacking = neededByController(step.is, step.armed) & ~step.armed;
-      // With none missing, the interval of the heartbeats or of the repair task is wrong.
+      // If no timer is missing, the interval of the heartbeats or of the repair task is wrong.
       return propertyServedBy(lacking === 0 ? 'beat' : nameOf(lacking));
     },
     expected: 'a timer for everything that it waits for, as its settings say',
@@ -74,7 +77,7 @@ export const CONTROLLER_TIMER_RULES: readonly Rule<ControllerStep>[] = [
     requirements: ['S0.3', 'S2.5', 'S2.7'],
     when: ({ was: { membership: was }, is: { membership: is } }) =>
       was.joining !== is.joining || was.operating !== is.operating,
-    wrong({ now, was, is }) {
+    check({ now, was, is }) {
       const { join, operate } = is.fixed.settings;
       const { joining, operating } = is.membership;
       const earlier = was.membership;
@@ -85,7 +88,7 @@ export const CONTROLLER_TIMER_RULES: readonly Rule<ControllerStep>[] = [
           reservation.expiresAt !==
           (held?.ticket === reservation.ticket ? held.expiresAt : now + join.reservationTime)
         )
-          return 'gives a reservation another deadline';
+          return 'gives a reservation the wrong deadline';
       }
       const { job, unbound } = joining.leading;
       if (job !== null && job.step !== 'binding') {
@@ -94,40 +97,43 @@ export const CONTROLLER_TIMER_RULES: readonly Rule<ControllerStep>[] = [
           job.deadline !==
           (last?.join === job.join && last.step === job.step ? last.deadline : now + join.stepTimeout)
         )
-          return 'gives a step of a join another deadline';
+          return 'gives a step of a join the wrong deadline';
       }
-      // A wait that has run out may begin again.
+      // A wait that has expired may start again.
       const waiting = earlier.joining.leading.unbound.filter(({ deadline }) => now < deadline);
       const running = unbound.filter(({ deadline }) => now < deadline);
-      if (!endInTime(waiting, running, 'ticket', now + join.bindTimeout))
-        return 'gives the wait for a binding another deadline';
-      return endInTime(
+      if (!haveCorrectDeadlines(waiting, running, 'ticket', now + join.bindTimeout))
+        return 'gives the wait for a binding the wrong deadline';
+      return haveCorrectDeadlines(
         earlier.joining.forwarding.pending,
         joining.forwarding.pending,
         'ask',
         now + join.timeout,
       ) &&
-        endInTime(
+        haveCorrectDeadlines(
           earlier.operating.forwarding.pending,
           operating.forwarding.pending,
           'ask',
           now + operate.timeout,
         ) &&
-        endInTime(
+        haveCorrectDeadlines(
           earlier.operating.serving.operations,
           operating.serving.operations,
           'token',
           now + operate.leaderTimeout,
         )
         ? null
-        : 'gives a request another deadline';
+        : 'gives a request the wrong deadline';
     },
     expected: 'the time in its settings, counted once',
   }),
 ];
 
-/** Whether what waited before has kept its deadline, and what is new has this one. */
-function endInTime<K extends string>(
+/**
+ * Returns whether all items that were already pending have kept their deadlines, and all new ones have
+ * `deadline`.
+ */
+function haveCorrectDeadlines<K extends string>(
   before: readonly Record<K | 'deadline', number>[],
   after: readonly Record<K | 'deadline', number>[],
   key: K,
@@ -167,17 +173,17 @@ function neededByController(
   return needed;
 }
 
-function missing({ armed }: Step, needed: number): string | null {
+function findMissingTimer({ armed }: RaftStep, needed: number): string | null {
   const lacking = needed & ~armed;
   return lacking === 0 ? null : `has no ${nameOf(lacking)} timer running`;
 }
 
-function otherRange(step: Step, timer: number, min: Micros, max = min): string | null {
+function findWrongDelay(step: RaftStep, timer: number, min: Micros, max = min): string | null {
   if ((step.set & timer) === 0 || (step.min(timer) === min && step.max(timer) === max)) return null;
   return `sets its ${nameOf(timer)} timer to ${step.min(timer)}..${step.max(timer)} µs instead of ${min}..${max}`;
 }
 
-/** The timer of the highest of these bits. */
+/** Returns the name of the timer with the highest bit in the mask. */
 function nameOf(timers: number): string {
   return TIMERS[31 - Math.clz32(timers)] ?? '';
 }

@@ -122,12 +122,12 @@ export class JoinFixture extends ControllerBench {
   /** Passes the network and state checks, and exchanges the messages of the consistency check. */
   exchangeConsistency(clusterInView = 0): this {
     for (const layer of ['network', 'state'] as const) this.exchangeCheck(layer).logAudit(layer);
-    return this.sendCheck('consistency').answers('consistency', clusterInView);
+    return this.sendCheck('consistency').respondToCheck('consistency', clusterInView);
   }
 
   /** Sends a check request to the joining node, and delivers its response. */
   exchangeCheck(layer: 'network' | 'state' | 'consistency'): this {
-    return this.sendCheck(layer).answers(layer);
+    return this.sendCheck(layer).respondToCheck(layer);
   }
 
   /** Sends a check request from the leader to the joining node. */
@@ -136,7 +136,7 @@ export class JoinFixture extends ControllerBench {
   }
 
   /** Sends the joining node's response to a check, and delivers it to the leader. */
-  answers(layer: 'network' | 'state' | 'consistency', clusterInView = 0): this {
+  respondToCheck(layer: 'network' | 'state' | 'consistency', clusterInView = 0): this {
     const finding =
       layer === 'network'
         ? { layer, api: true }

@@ -18,7 +18,7 @@ import { raftSafety } from '../raft-safety.ts';
 
 const bench = (members = 3): Bench => new Bench(raftSafety(context), 5).startAll(members);
 
-/** Node 0 leads term 2; its no-op is on the disks of 0 and 1, and committed there. */
+/** Node 0 leads term 2. Its no-op entry is on the disks of nodes 0 and 1, and is committed. */
 function committed(): Bench {
   const b = bench();
   elect(b, 0, [1]);
@@ -28,21 +28,21 @@ function committed(): Bench {
 }
 
 describe('state-machine-safety', () => {
-  it('is silent about a follower that commits the same', () => {
+  it('passes if a follower commits the same entry', () => {
     const b = committed();
     commit(b, 1, 2);
     expect(b.end().violated).toEqual([]);
     expect(b.exercised.get('state-machine-safety')).toBe(1);
   });
 
-  it('sees another entry committed at the same index, however much later', () => {
+  it('fails if a different entry is committed at the same index, even much later', () => {
     const b = committed();
     write(b, 2, noop(3));
     commit(b, 2, 2);
     expect(b.violated).toContain('state-machine-safety');
   });
 
-  it('sees a state beyond the highest commit index', () => {
+  it('fails if a node applies an index that no node has committed', () => {
     const b = committed();
     write(b, 2, noop(2), noop(2));
     b.step(2, { ...stateOf(b, 2), replica: { applied: 3, machine: holding(), sessions: [] } });
@@ -51,13 +51,13 @@ describe('state-machine-safety', () => {
 });
 
 describe('leader-completeness', () => {
-  it('sees a leader without an entry committed in a term below', () => {
+  it('fails if a leader lacks an entry that was committed in a lower term', () => {
     const b = committed();
     elect(b, 2, [1]);
     expect(b.violated).toContain('leader-completeness');
   });
 
-  it('sees an entry committed that a leader of a higher term lacks already', () => {
+  it('fails if an entry is committed that an existing leader of a higher term lacks', () => {
     const b = bench();
     elect(b, 0, [1]);
     elect(b, 2, [1]);
@@ -66,7 +66,7 @@ describe('leader-completeness', () => {
     expect(b.violated).toContain('leader-completeness');
   });
 
-  it('lets a leader of a lower term lack it', () => {
+  it('allows a leader of a lower term to lack a committed entry', () => {
     const b = bench();
     elect(b, 2, [1]);
     elect(b, 0, [1]);
@@ -77,14 +77,14 @@ describe('leader-completeness', () => {
 });
 
 describe('durable-quorum', () => {
-  it('sees a commit that a minority holds', () => {
+  it('fails if a committed entry is on only a minority of the disks', () => {
     const b = bench();
     elect(b, 0, [1]);
     commit(b, 0, 2);
     expect(b.violated).toContain('durable-quorum');
   });
 
-  it('sees a majority lose what is committed', () => {
+  it('fails if a majority loses a committed entry', () => {
     const b = committed();
     write(b, 1);
     expect(b.violated).toContain('durable-quorum');
@@ -101,7 +101,7 @@ describe('durable-quorum', () => {
     expect(b.violated).toContain('durable-quorum');
   });
 
-  it('counts a lost disk only if it held the entry when it was lost', () => {
+  it('counts a lost disk only if it had the entry when it was lost', () => {
     for (const [held, expected] of [
       [true, []],
       [false, ['durable-quorum']],
@@ -116,7 +116,7 @@ describe('durable-quorum', () => {
     }
   });
 
-  it('leaves out a node that lost its disk', () => {
+  it('excludes a node that has lost its disk from all quorums', () => {
     const b = committed();
     b.stop(1).start(1);
     commit(b, 2, 1);
@@ -127,7 +127,7 @@ describe('durable-quorum', () => {
 });
 
 describe('commit-own-term', () => {
-  it('sees a leader commit an entry of an earlier term by counting (figure 8)', () => {
+  it('fails if a leader commits an entry of an earlier term by counting replicas (figure 8)', () => {
     const b = bench();
     write(b, 0, noop(2));
     write(b, 1, noop(2));
@@ -136,7 +136,7 @@ describe('commit-own-term', () => {
     expect(b.violated).toEqual(['commit-own-term']);
   });
 
-  it('lets earlier entries be committed with one of its own term', () => {
+  it("allows earlier entries to be committed together with one of the leader's own term", () => {
     const b = bench();
     write(b, 0, noop(2));
     elect(b, 0, [1]);
@@ -148,7 +148,7 @@ describe('commit-own-term', () => {
 });
 
 describe('commit-applied-monotonic', () => {
-  it('sees commit or applied go back while the node runs, and not at a restart', () => {
+  it('fails if the commit or applied index decreases, except at a restart', () => {
     const b = committed();
     b.step(0, { ...stateOf(b, 0), replica: { applied: 2, machine: holding(), sessions: [] } });
     b.stop(0).start(0, b.world.node(0).durable);
@@ -177,34 +177,36 @@ describe('configuration-discipline', () => {
     b.step(node, withImage(state, { ...state.durable, log: append(state, entry) }));
   };
 
-  it('is silent about one change after the no-op is committed', () => {
+  it('passes for a single change after the no-op entry is committed', () => {
     const b = committed();
     appendTo(b, 0, added(3));
     expect(b.end().violated).toEqual([]);
     expect(b.exercised.get('configuration-discipline')).toBeGreaterThan(0);
   });
 
-  it('sees a change before an entry of the own term is committed', () => {
+  it('fails on a change before the leader has committed an entry of its term', () => {
     const b = bench();
     elect(b, 0, [1]);
     appendTo(b, 0, added(3));
     expect(b.violated).toEqual(['configuration-discipline']);
   });
 
-  it('sees a second change while one is not committed', () => {
+  it('fails on a second change while the first is uncommitted', () => {
     const b = committed();
     appendTo(b, 0, added(3));
     appendTo(b, 0, voters(3) as ReturnType<typeof added>);
     expect(b.violated).toEqual(['configuration-discipline']);
   });
 
-  it('sees two voters change at once', () => {
+  it('fails if two voters change at once', () => {
     const b = committed();
     appendTo(b, 0, voters(5) as ReturnType<typeof added>);
     expect(b.violated).toEqual(['configuration-discipline']);
   });
 
-  /** The image with this snapshot's index, its log without what that covers. */
+  /**
+   * Returns the image with a snapshot at this index, and without the log entries that the snapshot covers.
+   */
   const compacted = (image: Image, index: number): Image => {
     const { log, snapshot } = image;
     const kept = index - log.baseIndex;
@@ -216,7 +218,7 @@ describe('configuration-discipline', () => {
     };
   };
 
-  it('is judged for what a save brings that compacts the log as well', () => {
+  it('checks the new entries of a save that also compacts the log', () => {
     const save = (...entries: ClusterEntry[]): readonly string[] => {
       const b = committed();
       const { durable } = stateOf(b, 1);
@@ -234,7 +236,7 @@ describe('configuration-discipline', () => {
     expect(save(configure(2, added(3)), configure(2, voters(3)))).toEqual(['configuration-discipline']);
   });
 
-  it('is judged for what a save brings that cuts the log as well, against what is left of it', () => {
+  it('checks the new entries of a save that also truncates the log against the remaining entries', () => {
     const save = (...entries: ClusterEntry[]): readonly string[] => {
       const b = bench();
       write(b, 1, noop(1), configure(1, added(3)));
@@ -246,7 +248,7 @@ describe('configuration-discipline', () => {
     expect(save(configure(2, voters(2)), configure(2, voters(3)))).toEqual(['configuration-discipline']);
   });
 
-  it('is judged for what follows a snapshot that was installed, against the configuration in that', () => {
+  it("checks the entries after an installed snapshot against the snapshot's configuration", () => {
     const save = (...entries: ClusterEntry[]): readonly string[] => {
       const b = committed();
       const { durable } = stateOf(b, 2);
@@ -258,7 +260,7 @@ describe('configuration-discipline', () => {
     expect(save(configure(2, voters(5)))).toEqual(['configuration-discipline']);
   });
 
-  it('sees an active configuration that is not the latest: not taken up, or not rolled back', () => {
+  it('fails if the active configuration is not the latest, because it was not adopted or not rolled back', () => {
     const late = bench();
     const state = stateOf(late, 1);
     const log = append(state, configure(1, added(3)));
@@ -276,13 +278,13 @@ describe('configuration-discipline', () => {
 describe('vote-kept-until-committed', () => {
   const without = configure(2, voters(2));
 
-  it('sees a member hold the configuration that takes its vote away before that is committed', () => {
+  it("fails if a member's log has an uncommitted configuration that takes its vote away", () => {
     const b = committed();
     write(b, 2, ...entriesOf(b, 0), without);
     expect(b.violated).toEqual(['vote-kept-until-committed']);
   });
 
-  it('lets others hold it, and the member itself once it is committed', () => {
+  it('allows other members to have that configuration, and the member itself once it is committed', () => {
     const b = committed();
     const before = entriesOf(b, 0);
     for (const node of [0, 1]) write(b, node, ...before, without);
@@ -294,7 +296,7 @@ describe('vote-kept-until-committed', () => {
 });
 
 describe('lease-sound', () => {
-  it('sees a valid lease after a commit in a higher term, whichever comes first', () => {
+  it('fails if a valid lease coexists with a commit in a higher term, whichever came first', () => {
     for (const leaseFirst of [true, false]) {
       const b = bench();
       elect(b, 0, [1]);
@@ -307,7 +309,7 @@ describe('lease-sound', () => {
     }
   });
 
-  it('lets an expired lease be', () => {
+  it('allows a commit in a higher term after the lease has expired', () => {
     const b = bench();
     elect(b, 0, [1]);
     renew(b, 0);
@@ -353,7 +355,7 @@ describe('message-term and durable-before-send', () => {
     lastTerm: 1,
   });
 
-  it('sees a message of a term that is not durable, but for a pre-vote', () => {
+  it('fails on a message whose term is not durable, except for a pre-vote', () => {
     const b = bench();
     b.send(0, 1, append2(1)).send(0, 1, candidacy(2, true));
     expect(b.violated).toEqual([]);
@@ -361,7 +363,7 @@ describe('message-term and durable-before-send', () => {
     expect(b.violated).toEqual(['message-term']);
   });
 
-  it('sees entries acknowledged that are not durable', () => {
+  it('fails if entries are acknowledged before they are durable', () => {
     const b = bench();
     write(b, 0, noop(1));
     b.send(0, 1, ack(2));
@@ -370,13 +372,13 @@ describe('message-term and durable-before-send', () => {
     expect(b.violated).toEqual(['durable-before-send']);
   });
 
-  it('sees a request for votes before the own vote is durable', () => {
+  it('fails if a candidate requests votes before its own vote is durable', () => {
     const b = bench();
     b.send(0, 1, candidacy(1, false));
     expect(b.violated).toEqual(['durable-before-send']);
   });
 
-  it('lets a leader send entries before it has saved them', () => {
+  it('allows a leader to send entries before it has saved them', () => {
     const b = bench();
     elect(b, 0, [1]);
     b.send(0, 1, { ...append2(2), prevIndex: 2, prevTerm: 2, entries: [put(2, 0, 1)] });

@@ -3,43 +3,49 @@ import type { ClusterEntry, ClusterSnapshot, MemberState, WholeConfiguration } f
 import { describeEntry, entryOf, sameEntry } from '../../log-reading.ts';
 import { IndexWindow } from '../logs/index-window.ts';
 import type { LogHistory } from '../logs/log-history.ts';
-import type { Watch } from '../watch.ts';
+import type { SafetyContext } from '../watch.ts';
 
-/** A committed entry and the term in which it was first seen to be committed. */
-interface Committed {
+/** A committed entry, with the term in which the monitor first saw it committed. */
+interface CommittedEntry {
   readonly entry: ClusterEntry;
   readonly term: number;
 }
 
 /**
- * The one committed log of the whole run, write-once: committed[k] is the entry that some member's commit index first
- * covered, and every member's committed prefix equals it (state machine safety, paper, figure 3). Starts from the
- * snapshot that the prepared disks hold.
+ * The single, write-once committed log of a run. The entry at each index is the first one that any member
+ * committed there, and every member's committed prefix must equal it (state machine safety; Raft paper,
+ * figure 3). It starts from the snapshot on the prepared disks.
  */
 export class CommittedLog {
-  private readonly watch: Watch;
+  private readonly safety: SafetyContext;
   private readonly history: LogHistory;
-  private readonly window = new IndexWindow<Committed>(1);
-  private begun = false;
+  private readonly window = new IndexWindow<CommittedEntry>(1);
+  private hasBegun = false;
   /** The highest committed index. */
   last = 0;
   /** The term of the entry at `last`. */
   lastTerm = 0;
-  /** The highest term in which something was committed. */
+  /** The highest term in which an entry was committed. */
   commitTerm = 0;
-  /** The committed configurations, oldest first; the last one is in force. Those before the window's first are forgotten. */
+  /**
+   * The committed configurations, oldest first. The last one is in force. Those superseded before the start
+   * of the window are dropped.
+   */
   readonly configurations: WholeConfiguration[] = [];
 
-  constructor(watch: Watch, history: LogHistory) {
-    this.watch = watch;
+  constructor(safety: SafetyContext, history: LogHistory) {
+    this.safety = safety;
     this.history = history;
   }
 
-  /** The prepared disks' snapshot is where the history begins; only the first one is taken. Returns whether it was. */
+  /**
+   * Starts the log from the first non-empty snapshot of the run. Returns whether this snapshot was the one
+   * used.
+   */
   begin(snapshot: ClusterSnapshot): boolean {
     // A blank disk holds no history.
-    if (this.begun || snapshot.index === 0) return false;
-    this.begun = true;
+    if (this.hasBegun || snapshot.index === 0) return false;
+    this.hasBegun = true;
     this.window.restart(snapshot.index + 1);
     this.last = snapshot.index;
     this.lastTerm = snapshot.term;
@@ -47,17 +53,17 @@ export class CommittedLog {
     return true;
   }
 
-  /** The lowest index known. */
+  /** The lowest index that is still remembered. */
   get first(): number {
     return this.window.first;
   }
 
-  /** The entry committed at `index`; undefined when there is none yet, or it is forgotten. */
+  /** Returns the entry committed at `index`, or undefined if there is none yet or it has been forgotten. */
   at(index: number): ClusterEntry | undefined {
     return this.window.at(index)?.entry;
   }
 
-  /** The term in which `index` was committed; 0 when unknown. */
+  /** Returns the term in which `index` was committed, or 0 if that is unknown. */
   committedIn(index: number): number {
     return this.window.at(index)?.term ?? 0;
   }
@@ -67,7 +73,7 @@ export class CommittedLog {
     return this.configurations[this.configurations.length - 1];
   }
 
-  /** The configuration in force at `index`; undefined when forgotten. */
+  /** Returns the configuration in force at `index`, or undefined if it has been forgotten. */
   configurationAt(index: number): WholeConfiguration | undefined {
     for (let i = this.configurations.length - 1; i >= 0; i -= 1) {
       const configuration = this.configurations[i];
@@ -76,16 +82,17 @@ export class CommittedLog {
     return undefined;
   }
 
-  /** A member's commit index now covers `from + 1` to `to`. */
-  cover(node: number, from: number, to: number, state: MemberState): void {
+  /** Records or compares the entries from `from + 1` to `to`, which a member has just committed. */
+  onCommit(node: number, from: number, to: number, state: MemberState): void {
     const log = state.durable.log;
     // A step may commit entries and compact them at once.
     if (log.baseIndex > this.last && log.baseIndex <= to) {
-      this.announce(log.baseIndex, log.baseTerm, state.durable.term);
+      this.commitFromHistory(log.baseIndex, log.baseTerm, state.durable.term);
     }
     for (let index = from + 1; index <= to; index += 1) {
       const entry = entryOf(log, index);
-      // Below the base it came by snapshot, which is compared as a whole; above the end index-order complains.
+      // Entries below the base came in a snapshot, which is checked as a whole. index-order reports indices
+      // beyond the end.
       if (entry === undefined) continue;
       if (index > this.last) this.record(index, entry, state.durable.term);
       else this.compare(node, index, entry);
@@ -93,24 +100,24 @@ export class CommittedLog {
   }
 
   /**
-   * Everything up to (index, term) is committed, in `commitTerm`: what is new is read off the disks on which it has stood,
-   * backwards, since each entry tells the term of the one before it.
+   * Records that the log up to the entry (`index`, `term`) was committed in `commitTerm`. The new entries are
+   * read backwards from the history of all disks, where each entry names the term of its predecessor.
    */
-  announce(index: number, term: number, commitTerm: number): void {
+  commitFromHistory(index: number, term: number, commitTerm: number): void {
     const entries: ClusterEntry[] = [];
-    let termThere = term;
+    let entryTerm = term;
     for (let at = index; at > this.last; at -= 1) {
-      const sighting = this.history.at(at, termThere);
-      if (sighting === undefined) return;
-      entries.push(sighting.entry);
-      termThere = sighting.previousTerm;
+      const observed = this.history.at(at, entryTerm);
+      if (observed === undefined) return;
+      entries.push(observed.entry);
+      entryTerm = observed.previousTerm;
     }
     for (const entry of entries.reverse()) this.record(this.last + 1, entry, commitTerm);
   }
 
   forgetBelow(index: number): void {
     this.window.forgetBelow(index);
-    // The last one at or below the window's first index is still in force there.
+    // Keep the last configuration before the window, because it is still in force at the window's start.
     while (this.configurations.length > 1 && (this.configurations[1]?.index ?? 0) < this.window.first) {
       this.configurations.shift();
     }
@@ -129,14 +136,14 @@ export class CommittedLog {
   private compare(node: number, index: number, entry: ClusterEntry): void {
     const committed = this.window.at(index);
     if (committed === undefined) return;
-    this.watch.exercised['state-machine-safety'].add();
+    this.safety.exercised['state-machine-safety'].add();
     if (sameEntry(entry, committed.entry)) return;
-    this.watch.violate(
+    this.safety.violate(
       'state-machine-safety',
       node,
-      `${this.watch.name(node)} has committed a different entry at index ${index} than was committed there before.`,
-      describeEntry(committed.entry, this.watch),
-      describeEntry(entry, this.watch),
+      `${this.safety.name(node)} has committed a different entry at index ${index} than was committed there before.`,
+      describeEntry(committed.entry, this.safety),
+      describeEntry(entry, this.safety),
     );
   }
 }

@@ -1,109 +1,118 @@
 // Properties: configuration-discipline, vote-kept-until-committed.
 import type { ClusterEntry, Configuration, Image, Member, MemberState } from '../../cluster.ts';
-import { describeMembers, entryOf, lastIndexOf, sameMembers, votes } from '../../log-reading.ts';
+import { describeMembers, entryOf, lastIndexOf, sameMembers, isVoterIn } from '../../log-reading.ts';
 import type { CommittedLog } from './committed-log.ts';
-import type { Watch } from '../watch.ts';
+import type { SafetyContext } from '../watch.ts';
 
 const NONE: Configuration = { index: 0, members: [] };
 
 /**
- * Discipline of membership changes (dissertation, 4.1 and 4.2, with the rule of 2015): the active configuration is the
- * latest in log or snapshot; at most one in a log is not committed; consecutive ones differ by one voter at most; and no
- * leader appends one before it has committed an entry of its own term.
+ * Checks the rules for membership changes (Raft dissertation, sections 4.1 and 4.2, with the fix of 2015).
+ * The active configuration is the latest in the log or snapshot. A log has at most one uncommitted
+ * configuration. Consecutive configurations differ by at most one voter. A leader appends one only after it
+ * has committed an entry of its own term.
  */
 export class Configurations {
-  private readonly watch: Watch;
+  private readonly safety: SafetyContext;
   private readonly committed: CommittedLog;
-  /** The latest configuration on each disk, by the checker's own reading. */
+  /** By node: the latest configuration on its disk, as the monitor reads it. */
   readonly latest: Configuration[] = [];
-  /** By node: a configuration on its disk behind one that was not known to be committed by then. */
-  private readonly doubted: ({ readonly previous: Configuration; readonly index: number } | undefined)[] = [];
+  /**
+   * By node: a configuration that was saved while its predecessor was not known to be committed. It is
+   * checked when the step is released.
+   */
+  private readonly pendingChecks: (
+    | { readonly previous: Configuration; readonly index: number }
+    | undefined
+  )[] = [];
 
-  constructor(watch: Watch, committed: CommittedLog) {
-    this.watch = watch;
+  constructor(safety: SafetyContext, committed: CommittedLog) {
+    this.safety = safety;
     this.committed = committed;
-    for (let node = 0; node < watch.isMember.length; node += 1) this.latest.push(NONE);
+    for (let node = 0; node < safety.isMember.length; node += 1) this.latest.push(NONE);
   }
 
-  /** A disk was replaced by another: what it holds at its first sight is where judging begins. */
-  replaced(node: number, image: Image): void {
+  /** Takes the latest configuration of a new disk as the starting point, without checking it. */
+  onNewDisk(node: number, image: Image): void {
     this.latest[node] = latestUpTo(image, lastIndexOf(image.log));
   }
 
   /**
-   * A disk's log was cut or begins elsewhere, perhaps with other entries from `firstNew` on: the latest configuration
-   * before those may be an older one again, or have come by snapshot. Returns from where on configurations are new.
+   * Recomputes a disk's latest configuration after its log was truncated, compacted or replaced by a
+   * snapshot. Entries from `firstNew` onwards may be new. Returns the index from which configurations must be
+   * checked.
    */
-  moved(node: number, image: Image, firstNew: number): number {
-    // What the snapshot covers is committed, and its own configuration is the latest of it.
+  onLogRewrite(node: number, image: Image, firstNew: number): number {
+    // A snapshot covers only committed entries, and carries the latest configuration among them.
     const from = Math.max(firstNew, image.snapshot.index + 1);
     this.latest[node] = latestUpTo(image, from - 1);
     return from;
   }
 
-  /** A configuration entry has appeared on a disk, behind those that it had. */
-  appeared(node: number, incarnation: number, index: number, members: readonly Member[]): void {
+  /** Checks a configuration entry that has been appended to a disk's log. */
+  onAppend(node: number, incarnation: number, index: number, members: readonly Member[]): void {
     const previous = this.latest[node] ?? NONE;
-    this.watch.exercised['configuration-discipline'].add();
-    if (!this.isCommitted(previous)) this.doubted[node] = { previous, index };
-    const changed = changedVoters(previous.members, members);
+    this.safety.exercised['configuration-discipline'].add();
+    if (!this.isCommitted(previous)) this.pendingChecks[node] = { previous, index };
+    const changed = countChangedVoters(previous.members, members);
     if (changed > 1 && previous.members.length > 0) {
-      this.watch.violate(
+      this.safety.violate(
         'configuration-discipline',
         node,
         `The configuration at ${index} changes more than one voter.`,
-        `{${describeMembers(previous.members, this.watch)}} with at most one voter more or less`,
-        `{${describeMembers(members, this.watch)}}`,
+        `{${describeMembers(previous.members, this.safety)}} with at most one voter added or removed`,
+        `{${describeMembers(members, this.safety)}}`,
       );
     }
     this.latest[node] = { index, members };
-    if (index > this.committed.last) this.keepsVote(node, incarnation, index, previous, members);
+    if (index > this.committed.last) this.checkVoteKept(node, incarnation, index, previous, members);
   }
 
   /**
-   * What only this core's membership changes promise: no node holds a configuration that takes its own vote away before
-   * it is committed, for then it could neither campaign nor vote for a candidate whose log is shorter.
+   * Checks vote-kept-until-committed, a guarantee specific to this implementation. A node with an uncommitted
+   * configuration that takes its vote away could neither campaign nor vote for a candidate with a shorter
+   * log.
    */
-  private keepsVote(
+  private checkVoteKept(
     node: number,
     incarnation: number,
     index: number,
     before: Configuration,
     members: readonly Member[],
   ): void {
-    if (!votes(before, node, incarnation)) return;
-    this.watch.exercised['vote-kept-until-committed'].add();
-    if (votes({ index, members }, node, incarnation)) return;
-    this.watch.violate(
+    if (!isVoterIn(before, node, incarnation)) return;
+    this.safety.exercised['vote-kept-until-committed'].add();
+    if (isVoterIn({ index, members }, node, incarnation)) return;
+    this.safety.violate(
       'vote-kept-until-committed',
       node,
-      `The log of ${this.watch.name(node)} has an uncommitted configuration that takes its vote away.`,
+      `The log of ${this.safety.name(node)} has an uncommitted configuration that takes its vote away.`,
       `the configuration at ${index} only after it is committed`,
-      `{${describeMembers(members, this.watch)}} in its log, and a committed log up to ${this.committed.last}`,
+      `{${describeMembers(members, this.safety)}} in its log, and a committed log up to ${this.committed.last}`,
     );
   }
 
   /**
-   * A step of the node is released, and what it commits is known: a step may commit one configuration and append the next,
-   * and its disk is told of first.
+   * Checks that a node has at most one uncommitted configuration, once its step is released. A step can
+   * commit one configuration and append the next, and the monitor sees the save before the commit.
    */
-  released(node: number): void {
-    const doubt = this.doubted[node];
-    if (doubt === undefined) return;
-    this.doubted[node] = undefined;
-    if (this.isCommitted(doubt.previous)) return;
-    this.watch.violate(
+  onRelease(node: number): void {
+    const pending = this.pendingChecks[node];
+    if (pending === undefined) return;
+    this.pendingChecks[node] = undefined;
+    if (this.isCommitted(pending.previous)) return;
+    this.safety.violate(
       'configuration-discipline',
       node,
-      `The log of ${this.watch.name(node)} has two uncommitted configurations.`,
-      `the one at ${doubt.previous.index} committed before another is appended`,
-      `another at ${doubt.index}`,
+      `The log of ${this.safety.name(node)} has two uncommitted configurations.`,
+      `the one at ${pending.previous.index} committed before another is appended`,
+      `another at ${pending.index}`,
     );
   }
 
-  /** The node went down, and what its step had committed will never be known. */
-  stopped(node: number): void {
-    this.doubted[node] = undefined;
+  /** Drops the pending check of a node that has stopped, because its step will never be released. */
+  onStop(node: number): void {
+    this.pendingChecks[node] = undefined;
   }
 
   private isCommitted({ index, members }: Configuration): boolean {
@@ -113,39 +122,43 @@ export class Configurations {
     return agreed?.kind === 'configuration' && sameMembers(agreed.members, members);
   }
 
-  /** A leader has appended a configuration. `state` is its state after the step. */
-  appendedByLeader(node: number, state: MemberState, index: number, entry: ClusterEntry): void {
+  /**
+   * Checks that a leader has committed in its own term before appending a configuration. `state` is its state
+   * after the step.
+   */
+  checkLeaderAppend(node: number, state: MemberState, index: number, entry: ClusterEntry): void {
     if (state.role.kind !== 'leader' || entry.term !== state.durable.term) return;
-    this.watch.exercised['configuration-discipline'].add();
+    this.safety.exercised['configuration-discipline'].add();
     const { firstIndex } = state.role;
     if (firstIndex < index && state.commit >= firstIndex) return;
-    this.watch.violate(
+    this.safety.violate(
       'configuration-discipline',
       node,
-      `${this.watch.name(node)} appends a configuration before it has committed an entry of its own term ${entry.term}.`,
+      `${this.safety.name(node)} appends a configuration before it has committed an entry of its own term ${entry.term}.`,
       `commit index at least ${firstIndex}`,
       `commit index ${state.commit}`,
     );
   }
 
-  /** A released state has another log or another active configuration. */
-  active(node: number, state: MemberState): void {
+  /** Checks that a member's active configuration is the latest one on its disk. */
+  checkActive(node: number, state: MemberState): void {
     const latest = this.latest[node] ?? NONE;
     const active = state.configuration;
     if (active.index === latest.index && sameMembers(active.members, latest.members)) return;
-    // The disk may be ahead of a state that is not released yet; it is compared when it is.
-    if (state.durable !== this.watch.images[node]) return;
-    this.watch.violate(
+    // The disk can be ahead of the released state. The comparison is repeated when the later step is
+    // released.
+    if (state.durable !== this.safety.images[node]) return;
+    this.safety.violate(
       'configuration-discipline',
       node,
-      `The active configuration of ${this.watch.name(node)} is not the latest in its log or snapshot.`,
-      `{${describeMembers(latest.members, this.watch)}}, set at ${latest.index}`,
-      `{${describeMembers(active.members, this.watch)}}, set at ${active.index}`,
+      `The active configuration of ${this.safety.name(node)} is not the latest in its log or snapshot.`,
+      `{${describeMembers(latest.members, this.safety)}}, set at ${latest.index}`,
+      `{${describeMembers(active.members, this.safety)}}, set at ${active.index}`,
     );
   }
 }
 
-/** The latest configuration at or below `last`, in the log or else in the snapshot. */
+/** Returns the latest configuration at or below the index `last`, from the log or else from the snapshot. */
 export function latestUpTo({ log, snapshot }: Image, last: number): Configuration {
   const floor = Math.max(log.baseIndex, snapshot.index);
   for (let index = last; index > floor; index -= 1) {
@@ -155,12 +168,12 @@ export function latestUpTo({ log, snapshot }: Image, last: number): Configuratio
   return snapshot.configuration;
 }
 
-/** How many voters are in one of the lists only. */
-function changedVoters(before: readonly Member[], after: readonly Member[]): number {
-  return missing(before, after) + missing(after, before);
+/** Returns the number of voters that are in only one of the two lists. */
+function countChangedVoters(before: readonly Member[], after: readonly Member[]): number {
+  return countMissingVoters(before, after) + countMissingVoters(after, before);
 }
 
-function missing(from: readonly Member[], to: readonly Member[]): number {
+function countMissingVoters(from: readonly Member[], to: readonly Member[]): number {
   let count = 0;
   for (const member of from) {
     if (member.suffrage !== 'voter') continue;

@@ -2,65 +2,65 @@
 import { isMembershipPayload } from '../../../raft-cluster/membership-words.ts';
 import type { Image, Member, MemberState, Payload } from '../../cluster.ts';
 import { describeMembers, hasEntry, lastIndexOf, majorityOf, termOf } from '../../log-reading.ts';
-import type { Ballots } from '../elections/ballots.ts';
+import type { VoteLedger } from '../elections/ballots.ts';
 import type { CommittedLog } from './committed-log.ts';
 import type { Voting } from '../elections/voting.ts';
-import type { Watch } from '../watch.ts';
+import type { SafetyContext } from '../watch.ts';
 
-/** Of so many disks that a node has lost is remembered what they held. */
-const LOST_KEPT = 4;
+/** The number of lost disks per node whose contents are remembered. */
+const MAX_LOST_DISKS = 4;
 
-/** What has to be on which disks: behind what is committed, and behind what a message vouches for. */
+/** Checks that committed entries, and the state that a message reports, are on the required disks. */
 export class Durability {
-  private readonly watch: Watch;
+  private readonly safety: SafetyContext;
   private readonly committed: CommittedLog;
-  private readonly ballots: Ballots;
+  private readonly votes: VoteLedger;
   private readonly voting: Voting;
-  /** By node, what was on the disks that it lost, the latest last. */
-  private readonly gone: Image[][] = [];
+  /** By node: the contents of the disks that it has lost, oldest first. */
+  private readonly lostDisks: Image[][] = [];
 
-  constructor(watch: Watch, committed: CommittedLog, ballots: Ballots, voting: Voting) {
-    this.watch = watch;
+  constructor(safety: SafetyContext, committed: CommittedLog, votes: VoteLedger, voting: Voting) {
+    this.safety = safety;
     this.committed = committed;
-    this.ballots = ballots;
+    this.votes = votes;
     this.voting = voting;
   }
 
-  /** A node starts without the disk that it had, with this on it. */
-  lost(node: number, image: Image): void {
+  /** Remembers the contents of a disk that a node has lost. */
+  onDiskLost(node: number, image: Image): void {
     if (lastIndexOf(image.log) === 0) return;
-    const lost = (this.gone[node] ??= []);
+    const lost = (this.lostDisks[node] ??= []);
     lost.push(image);
-    if (lost.length > LOST_KEPT) lost.shift();
+    if (lost.length > MAX_LOST_DISKS) lost.shift();
   }
 
   /**
-   * A leader has committed up to its commit index: a majority of the voters of its configuration holds that on disk, or had
-   * it there when the disk was lost. A step that commits and then appends the next configuration has counted by the one
-   * before.
+   * Checks that a majority of the voters has a leader's newly committed entry on disk, or had it when the
+   * disk was lost. A step that commits and then appends a configuration has counted by the previous
+   * configuration.
    */
-  committedBy(node: number, was: MemberState | undefined, now: MemberState): void {
+  checkCommit(node: number, was: MemberState | undefined, now: MemberState): void {
     const { commit, configuration } = now;
     const term = termOf(now.durable.log, commit);
     const { members } = configuration;
-    this.watch.exercised['durable-quorum'].add();
-    const holders = this.holders(members, commit, term);
+    this.safety.exercised['durable-quorum'].add();
+    const holders = this.countHolders(members, commit, term);
     const needed = majorityOf(members);
     if (holders >= needed) return;
     if (was !== undefined && was.configuration.index < configuration.index && configuration.index > commit) {
       const before = was.configuration.members;
-      if (this.holders(before, commit, term) >= majorityOf(before)) return;
+      if (this.countHolders(before, commit, term) >= majorityOf(before)) return;
     }
-    this.watch.violate(
+    this.safety.violate(
       'durable-quorum',
       node,
-      `${this.watch.name(node)} commits up to ${commit} (term ${term}), which is on too few disks of {${describeMembers(members, this.watch)}}.`,
+      `${this.safety.name(node)} commits up to ${commit} (term ${term}), which is on too few disks of {${describeMembers(members, this.safety)}}.`,
       `at least ${needed} voters that hold it`,
       `${holders} voters that hold it`,
     );
   }
 
-  private holders(members: readonly Member[], index: number, term: number): number {
+  private countHolders(members: readonly Member[], index: number, term: number): number {
     let holders = 0;
     for (let i = 0; i < members.length; i += 1) {
       const member = members[i];
@@ -72,59 +72,59 @@ export class Durability {
   }
 
   /**
-   * Whatever else happened: every quorum that can still form contains a member that holds all that is committed. Who lost
-   * its disk, or knows that it was removed, is in no quorum, so it is left out.
+   * Checks that every quorum that can still form includes a member that has all committed entries. Members
+   * that have lost their disks or know of their removal belong to no quorum.
    */
-  stillHeld(node: number): void {
+  checkStillDurable(node: number): void {
     const { configuration } = this.committed;
     if (configuration === undefined) return;
     const { last, lastTerm } = this.committed;
     const { members } = configuration;
-    this.watch.exercised['durable-quorum'].add();
+    this.safety.exercised['durable-quorum'].add();
     let lacking = 0;
     for (let i = 0; i < members.length; i += 1) {
       const member = members[i];
       if (member === undefined || member.suffrage !== 'voter') continue;
-      const image: Image | undefined = this.watch.images[member.id];
+      const image: Image | undefined = this.safety.images[member.id];
       if (image === undefined || image.incarnation !== member.incarnation || image.removed) continue;
       if (!hasEntry(image, last, lastTerm)) lacking += 1;
     }
     const limit = majorityOf(members) - 1;
     if (lacking <= limit) return;
-    this.watch.violate(
+    this.safety.violate(
       'durable-quorum',
       node,
-      `What is committed up to ${last} (term ${lastTerm}) is on too few disks of {${describeMembers(members, this.watch)}}.`,
+      `The entries committed up to ${last} (term ${lastTerm}) are on too few disks of {${describeMembers(members, this.safety)}}.`,
       `at most ${limit} voters without it`,
       `${lacking} voters without it`,
     );
   }
 
-  /** A member's message leaves it. */
-  sent(node: number, to: number, payload: Payload): void {
-    const hot = payload.kind === 'append' || payload.kind === 'append-response';
-    if (!hot && isMembershipPayload(payload)) return;
+  /** Checks that the state that a member's outgoing message reports is durable. */
+  onSend(node: number, to: number, payload: Payload): void {
+    const isReplication = payload.kind === 'append' || payload.kind === 'append-response';
+    if (!isReplication && isMembershipPayload(payload)) return;
     switch (payload.kind) {
       case 'append':
       case 'snapshot':
       case 'timeout-now':
-        this.term(node, payload.term, payload.kind);
+        this.checkTerm(node, payload.term, payload.kind);
         return;
       case 'append-response':
-        this.term(node, payload.term, payload.kind);
-        if (payload.success) this.acknowledged(node, to, payload.index, payload.term);
+        this.checkTerm(node, payload.term, payload.kind);
+        if (payload.success) this.checkAcknowledgement(node, to, payload.index, payload.term);
         return;
       case 'vote':
-        this.voting.asks(node, to, payload);
+        this.voting.onRequestSent(node, to, payload);
         if (payload.preVote) return;
-        this.term(node, payload.term, payload.kind);
-        this.stands(node, payload.term);
+        this.checkTerm(node, payload.term, payload.kind);
+        this.checkOwnVote(node, payload.term);
         return;
       case 'vote-response':
-        this.voting.answers(node, to, payload);
+        this.voting.onResponseSent(node, to, payload);
         if (payload.preVote && payload.granted) return;
-        this.term(node, payload.term, payload.kind);
-        if (payload.granted) this.ballots.sent(node, to, payload.term);
+        this.checkTerm(node, payload.term, payload.kind);
+        if (payload.granted) this.votes.onVoteSent(node, to, payload.term);
         return;
       case 'heartbeat':
       case 'sync-request':
@@ -157,50 +157,50 @@ export class Durability {
     }
   }
 
-  private term(node: number, term: number, kind: string): void {
-    this.watch.exercised['message-term'].add();
-    const image = this.watch.images[node];
+  private checkTerm(node: number, term: number, kind: string): void {
+    this.safety.exercised['message-term'].add();
+    const image = this.safety.images[node];
     if (image !== undefined && term <= image.term) return;
-    this.watch.violate(
+    this.safety.violate(
       'message-term',
       node,
-      `${this.watch.name(node)} sends a message (${kind}) of a term that is not durable with it.`,
+      `${this.safety.name(node)} sends a message (${kind}) with a term that is not yet on its disk.`,
       image === undefined ? 'nothing from a blank disk' : `a term of at most ${image.term}`,
       `term ${term}`,
     );
   }
 
-  private stands(node: number, term: number): void {
-    this.watch.exercised['durable-before-send'].add();
-    const image = this.watch.images[node];
+  private checkOwnVote(node: number, term: number): void {
+    this.safety.exercised['durable-before-send'].add();
+    const image = this.safety.images[node];
     if (image !== undefined && image.term === term && image.vote === node) return;
-    this.watch.violate(
+    this.safety.violate(
       'durable-before-send',
       node,
-      `${this.watch.name(node)} requests votes in term ${term} before its vote for itself is durable.`,
+      `${this.safety.name(node)} requests votes in term ${term} before its vote for itself is durable.`,
       `term ${term} and its own vote on disk`,
       image === undefined ? 'a blank disk' : `term ${image.term} and vote ${image.vote} on disk`,
     );
   }
 
-  private acknowledged(node: number, to: number, index: number, term: number): void {
-    this.watch.exercised['durable-before-send'].add();
-    const image = this.watch.images[node];
+  private checkAcknowledgement(node: number, to: number, index: number, term: number): void {
+    this.safety.exercised['durable-before-send'].add();
+    const image = this.safety.images[node];
     if (image !== undefined && lastIndexOf(image.log) >= index && image.term >= term) return;
-    this.watch.violate(
+    this.safety.violate(
       'durable-before-send',
       node,
-      `${this.watch.name(node)} acknowledges entries up to ${index} to ${this.watch.name(to)} before they are durable.`,
+      `${this.safety.name(node)} acknowledges entries up to ${index} to ${this.safety.name(to)} before they are durable.`,
       `a log on disk up to ${index}, in term ${term}`,
       image === undefined ? 'a blank disk' : `a log up to ${lastIndexOf(image.log)}, in term ${image.term}`,
       to,
     );
   }
 
-  /** The disk of this very member, or what was on it when it was lost. */
+  /** Returns the disk image of this incarnation of a member, even if the disk has since been lost. */
   private imageOf(member: Member): Image | undefined {
-    const image = this.watch.images[member.id];
+    const image = this.safety.images[member.id];
     if (image?.incarnation === member.incarnation) return image;
-    return this.gone[member.id]?.find((lost) => lost.incarnation === member.incarnation);
+    return this.lostDisks[member.id]?.find((lost) => lost.incarnation === member.incarnation);
   }
 }

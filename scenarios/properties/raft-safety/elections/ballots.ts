@@ -1,100 +1,101 @@
 // Properties: vote-sound, elected-by-majority, term-vote-monotonic, counts-only-members.
 import type { Image, MemberState } from '../../cluster.ts';
 import { majorityOf, memberOf } from '../../log-reading.ts';
-import type { Watch } from '../watch.ts';
+import type { SafetyContext } from '../watch.ts';
 
-/** Terms older than this many votes of the same member are forgotten. */
-const VOTES_KEPT = 64;
+/** The number of most recent votes that are remembered per member. */
+const MAX_VOTES = 64;
 
 /**
- * VoteSound, a ghost: every vote that was ever durable, by (member, term). A member is known by its incarnation, which
- * no two share. No vote is given unasked or twice, no vote leaves before it is durable, none is counted that was not cast,
- * and a leader has the votes of a majority of its own configuration.
+ * Records every vote that was ever durable, by member incarnation and term, and checks elections against that
+ * record. No vote is cast without a request or twice in a term, sent before it is durable, or counted without
+ * having been cast. A leader has the votes of a majority of its own configuration.
  */
-export class Ballots {
-  private readonly watch: Watch;
-  /** Incarnation → term → candidate. */
+export class VoteLedger {
+  private readonly safety: SafetyContext;
+  /** The votes that were cast: by incarnation and then by term, the candidate. */
   private readonly cast = new Map<number, Map<number, number>>();
 
-  constructor(watch: Watch) {
-    this.watch = watch;
+  constructor(safety: SafetyContext) {
+    this.safety = safety;
   }
 
-  /** The disk's term or vote may have changed. */
-  saved(node: number, before: Image | undefined, after: Image): void {
-    if (before !== undefined && before.incarnation === after.incarnation) this.compare(node, before, after);
-    if (after.vote >= 0) this.gave(node, after.incarnation, after.term, after.vote);
+  /** Checks and records a change of the term or the vote on a disk. */
+  onSave(node: number, before: Image | undefined, after: Image): void {
+    if (before !== undefined && before.incarnation === after.incarnation)
+      this.checkMonotonic(node, before, after);
+    if (after.vote >= 0) this.record(node, after.incarnation, after.term, after.vote);
   }
 
-  /** A granted vote leaves the voter. */
-  sent(node: number, to: number, term: number): void {
-    this.watch.exercised['vote-sound'].add();
-    const image = this.watch.images[node];
+  /** Checks that a vote that a node is sending is durable. */
+  onVoteSent(node: number, to: number, term: number): void {
+    this.safety.exercised['vote-sound'].add();
+    const image = this.safety.images[node];
     if (image === undefined || image.term < term || (image.term === term && image.vote !== to)) {
-      this.watch.violate(
+      this.safety.violate(
         'vote-sound',
         node,
-        `${this.watch.name(node)} grants ${this.watch.name(to)} its vote in term ${term} before that vote is durable.`,
-        `term ${term} and the vote for ${this.watch.name(to)} on disk`,
+        `${this.safety.name(node)} grants ${this.safety.name(to)} its vote in term ${term} before that vote is durable.`,
+        `term ${term} and the vote for ${this.safety.name(to)} on disk`,
         image === undefined
           ? 'a blank disk'
           : `term ${image.term}, vote ${this.voteName(image.vote)} on disk`,
         to,
       );
     }
-    if (image !== undefined) this.gave(node, image.incarnation, term, to);
+    if (image !== undefined) this.record(node, image.incarnation, term, to);
   }
 
-  /** A vote in this term has come to stand on a disk, in a step that has taken no request for it. */
-  unasked(node: number, vote: number, term: number): void {
-    this.watch.violate(
+  /** Reports a vote that a node has saved in a step without a vote request. */
+  reportUnrequested(node: number, vote: number, term: number): void {
+    this.safety.violate(
       'vote-sound',
       node,
-      `${this.watch.name(node)} has a vote in term ${term} that no candidate requested.`,
-      `a vote for ${this.watch.name(vote)} only on its request`,
-      `vote ${this.watch.name(vote)}`,
+      `${this.safety.name(node)} has a vote in term ${term} that no candidate requested.`,
+      `a vote for ${this.safety.name(vote)} only on its request`,
+      `vote ${this.safety.name(vote)}`,
       vote,
     );
   }
 
-  /** A candidate or a new leader counts these votes. */
-  counted(node: number, state: MemberState, granted: readonly number[]): void {
+  /** Checks that the votes that a candidate counts come from voters and were really cast for it. */
+  checkVotes(node: number, state: MemberState, granted: readonly number[]): void {
     const term = state.durable.term;
     for (let i = 0; i < granted.length; i += 1) {
       const voter = granted[i] ?? -1;
       const member = memberOf(state.configuration, voter);
-      this.watch.exercised['counts-only-members'].add();
+      this.safety.exercised['counts-only-members'].add();
       if (member === undefined || member.suffrage !== 'voter') {
-        this.outsider(node, voter);
+        this.reportNonVoter(node, voter);
         continue;
       }
-      this.watch.exercised['vote-sound'].add();
+      this.safety.exercised['vote-sound'].add();
       const candidate = this.cast.get(member.incarnation)?.get(term);
       if (candidate === node) continue;
-      this.watch.violate(
+      this.safety.violate(
         'vote-sound',
         node,
-        `${this.watch.name(node)} counts a vote of ${this.watch.name(voter)} in term ${term} that ${this.watch.name(voter)} did not cast.`,
-        `a durable vote of member ${this.watch.name(voter)} (incarnation ${member.incarnation}) for ${this.watch.name(node)} in term ${term}`,
-        candidate === undefined ? 'none in that term' : `its vote for ${this.watch.name(candidate)}`,
+        `${this.safety.name(node)} counts a vote of ${this.safety.name(voter)} in term ${term} that ${this.safety.name(voter)} did not cast.`,
+        `a durable vote of member ${this.safety.name(voter)} (incarnation ${member.incarnation}) for ${this.safety.name(node)} in term ${term}`,
+        candidate === undefined ? 'none in that term' : `its vote for ${this.safety.name(candidate)}`,
         voter,
       );
     }
   }
 
-  /** A pre-candidate counts these promises of a vote. */
-  promised(node: number, state: MemberState, granted: readonly number[]): void {
+  /** Checks that the pre-votes that a pre-candidate counts come from voters. */
+  checkPreVotes(node: number, state: MemberState, granted: readonly number[]): void {
     for (let i = 0; i < granted.length; i += 1) {
       const voter = granted[i] ?? -1;
       const member = memberOf(state.configuration, voter);
-      this.watch.exercised['counts-only-members'].add();
-      if (member === undefined || member.suffrage !== 'voter') this.outsider(node, voter);
+      this.safety.exercised['counts-only-members'].add();
+      if (member === undefined || member.suffrage !== 'voter') this.reportNonVoter(node, voter);
     }
   }
 
-  /** A member has become leader. */
-  elected(node: number, state: MemberState): void {
-    this.watch.exercised['elected-by-majority'].add();
+  /** Checks that a new leader has durable votes from a majority of its configuration. */
+  checkMajority(node: number, state: MemberState): void {
+    this.safety.exercised['elected-by-majority'].add();
     const term = state.durable.term;
     const members = state.configuration.members;
     let votes = 0;
@@ -103,51 +104,51 @@ export class Ballots {
     }
     const needed = majorityOf(members);
     if (votes >= needed) return;
-    this.watch.violate(
+    this.safety.violate(
       'elected-by-majority',
       node,
-      `${this.watch.name(node)} leads term ${term} without the votes of a majority of its configuration.`,
+      `${this.safety.name(node)} leads term ${term} without the votes of a majority of its configuration.`,
       `at least ${needed} durable votes of its voters`,
       `${votes}`,
     );
   }
 
-  private outsider(node: number, voter: number): void {
-    this.watch.violate(
+  private reportNonVoter(node: number, voter: number): void {
+    this.safety.violate(
       'counts-only-members',
       node,
-      `${this.watch.name(node)} counts ${this.watch.name(voter)}, which is not a voter in its configuration.`,
+      `${this.safety.name(node)} counts ${this.safety.name(voter)}, which is not a voter in its configuration.`,
       'only voters of its own active configuration are counted',
-      `${this.watch.name(voter)} among those counted`,
+      `${this.safety.name(voter)} among those counted`,
       voter,
     );
   }
 
-  private compare(node: number, before: Image, after: Image): void {
-    this.watch.exercised['term-vote-monotonic'].add();
+  private checkMonotonic(node: number, before: Image, after: Image): void {
+    this.safety.exercised['term-vote-monotonic'].add();
     if (after.term > before.term) return;
     if (after.term < before.term) {
-      this.watch.violate(
+      this.safety.violate(
         'term-vote-monotonic',
         node,
-        `The term on the disk of ${this.watch.name(node)} has decreased.`,
+        `The term on the disk of ${this.safety.name(node)} has decreased.`,
         `at least ${before.term}`,
         `${after.term}`,
       );
     } else if (before.vote >= 0 && after.vote !== before.vote) {
-      this.watch.violate(
+      this.safety.violate(
         after.vote < 0 ? 'term-vote-monotonic' : 'vote-sound',
         node,
         after.vote < 0
-          ? `${this.watch.name(node)} has lost its vote in term ${after.term}.`
-          : `${this.watch.name(node)} votes twice in term ${after.term}.`,
+          ? `${this.safety.name(node)} has lost its vote in term ${after.term}.`
+          : `${this.safety.name(node)} votes twice in term ${after.term}.`,
         `its vote for ${this.voteName(before.vote)} until the term ends`,
         `vote ${this.voteName(after.vote)}`,
       );
     }
   }
 
-  private gave(node: number, incarnation: number, term: number, to: number): void {
+  private record(node: number, incarnation: number, term: number, to: number): void {
     let votes = this.cast.get(incarnation);
     if (votes === undefined) {
       votes = new Map();
@@ -156,18 +157,18 @@ export class Ballots {
     const known = votes.get(term);
     if (known === to) return;
     if (known !== undefined) {
-      this.watch.violate(
+      this.safety.violate(
         'vote-sound',
         node,
-        `${this.watch.name(node)} votes twice in term ${term}.`,
-        `its vote for ${this.watch.name(known)} until the term ends`,
-        `a vote for ${this.watch.name(to)}`,
+        `${this.safety.name(node)} votes twice in term ${term}.`,
+        `its vote for ${this.safety.name(known)} until the term ends`,
+        `a vote for ${this.safety.name(to)}`,
       );
       return;
     }
     votes.set(term, to);
-    if (votes.size > VOTES_KEPT) {
-      // Terms come in rising order: the first key is the oldest.
+    if (votes.size > MAX_VOTES) {
+      // Terms are inserted in increasing order, so the first key is the oldest.
       for (const oldest of votes.keys()) {
         votes.delete(oldest);
         break;
@@ -176,6 +177,6 @@ export class Ballots {
   }
 
   private voteName(vote: number): string {
-    return vote < 0 ? 'none' : this.watch.name(vote);
+    return vote < 0 ? 'none' : this.safety.name(vote);
   }
 }

@@ -7,7 +7,7 @@ import { raftSafety } from '../raft-safety.ts';
 const bench = (): Bench => new Bench(raftSafety(context)).startAll();
 
 describe('an election', () => {
-  it('is silent about a whole correct one, and another after it', () => {
+  it('violates no property if it is correct, nor does a second one', () => {
     const b = bench();
     elect(b, 0, [1]);
     elect(b, 1, [2]);
@@ -16,7 +16,7 @@ describe('an election', () => {
     expect(b.exercised.get('vote-sound')).toBeGreaterThan(1);
   });
 
-  it('has no leader without votes of a majority (elected-by-majority)', () => {
+  it('fails elected-by-majority if the leader lacks the votes of a majority', () => {
     const b = bench();
     stand(b, 0, [1]);
     win(b, 0, []);
@@ -25,14 +25,14 @@ describe('an election', () => {
 });
 
 describe('vote-sound', () => {
-  it('sees a second vote in the same term on the disk', () => {
+  it('fails if a disk records a second vote in the same term', () => {
     const b = bench();
     vote(b, 2, 0, 2);
     vote(b, 2, 1, 2);
     expect(b.violated).toEqual(['vote-sound']);
   });
 
-  it('sees a second vote that leaves, though the first was forgotten in between', () => {
+  it('fails if a second vote is sent after the first was forgotten', () => {
     const b = bench();
     vote(b, 2, 0, 2);
     adopt(b, 2, 2);
@@ -40,7 +40,7 @@ describe('vote-sound', () => {
     expect(b.violated).toEqual(['term-vote-monotonic', 'vote-sound']);
   });
 
-  it('sees a vote without a request, such as one of the term before', () => {
+  it('fails on a vote without a request, such as one kept from the previous term', () => {
     const b = bench();
     vote(b, 2, 0, 2);
     const state = stateOf(b, 2);
@@ -48,20 +48,20 @@ describe('vote-sound', () => {
     expect(b.violated).toEqual(['vote-sound']);
   });
 
-  it('lets a voter grant the same candidate again', () => {
+  it('allows a voter to grant its vote to the same candidate again', () => {
     const b = bench();
     vote(b, 2, 0, 2);
     b.send(2, 0, granted(3, 2));
     expect(b.violated).toEqual([]);
   });
 
-  it('sees a vote that leaves before it is durable', () => {
+  it('fails if a vote is sent before it is durable', () => {
     const b = bench();
     b.send(2, 0, granted(3, 2));
     expect(b.violated).toContain('vote-sound');
   });
 
-  it('sees a counted vote of an earlier term', () => {
+  it('fails if a candidate counts a vote of an earlier term', () => {
     const b = bench();
     vote(b, 1, 0, 2);
     stand(b, 0, [1]);
@@ -71,7 +71,7 @@ describe('vote-sound', () => {
     expect(b.violated).toEqual(['vote-sound']);
   });
 
-  it('sees a counted vote that went to another', () => {
+  it('fails if a candidate counts a vote that was cast for another', () => {
     const b = bench();
     vote(b, 1, 2, 2);
     stand(b, 0, [1]);
@@ -79,7 +79,7 @@ describe('vote-sound', () => {
     expect(b.violated).toEqual(['vote-sound']);
   });
 
-  it('knows a member whose disk was lost for another: it may vote anew, and does not count for the old one', () => {
+  it('treats a node with a new disk as a new member, which may vote again but does not count as the old one', () => {
     const b = bench();
     vote(b, 1, 2, 2);
     b.stop(1).start(1);
@@ -93,21 +93,21 @@ describe('vote-sound', () => {
 });
 
 describe('term-vote-monotonic', () => {
-  it('sees a term that falls', () => {
+  it('fails if the term decreases', () => {
     const b = bench();
     adopt(b, 0, 5);
     b.save(0, inTerm(prepared(0), 4));
     expect(b.violated).toEqual(['term-vote-monotonic']);
   });
 
-  it('sees a vote forgotten within the term, also over a restart', () => {
+  it('fails if a vote is forgotten within its term, even across a restart', () => {
     const b = bench();
     vote(b, 0, 1, 2);
     b.stop(0).start(0, inTerm(prepared(0), 2));
     expect(b.violated).toEqual(['term-vote-monotonic']);
   });
 
-  it('lets a vote go with its term', () => {
+  it('allows the vote to be cleared in a new term', () => {
     const b = bench();
     vote(b, 0, 1, 2);
     adopt(b, 0, 3);
@@ -128,7 +128,7 @@ describe('votes-for-up-to-date', () => {
     lastTerm,
   });
 
-  it('sees a request that tells of another end of the log than its own, an empty one behind a snapshot included', () => {
+  it("fails if a request misstates the end of the candidate's log, including an empty log after a snapshot", () => {
     for (const [lastIndex, lastTerm, expected] of [
       [1, 1, []],
       [1, 0, ['votes-for-up-to-date']],
@@ -140,7 +140,7 @@ describe('votes-for-up-to-date', () => {
     }
   });
 
-  it('sees a vote for a shorter log, or one that ends in an earlier term', () => {
+  it('fails on a vote for a candidate whose log is shorter or ends in an earlier term', () => {
     const shorter = bench();
     write(shorter, 1, noop(1));
     vote(shorter, 1, 0, 2);
@@ -152,7 +152,7 @@ describe('votes-for-up-to-date', () => {
     expect(older.violated).toEqual(['votes-for-up-to-date']);
   });
 
-  it('lets a vote go to a longer log, or one that ends in a later term', () => {
+  it('allows a vote for a candidate whose log is longer or ends in a later term', () => {
     const longer = bench();
     write(longer, 0, noop(1));
     vote(longer, 1, 0, 2);
@@ -168,7 +168,7 @@ describe('votes-for-up-to-date', () => {
 describe('waits-after-vote', () => {
   const { heartbeatTimeout } = context.options;
 
-  it('sees a voter stand before a heartbeat timeout has passed on its own clock', () => {
+  it('fails if a voter starts an election within a heartbeat timeout after its vote, by its own clock', () => {
     for (const [passed, expected] of [
       [heartbeatTimeout - 1, ['waits-after-vote']],
       [heartbeatTimeout, []],
@@ -182,7 +182,7 @@ describe('waits-after-vote', () => {
     }
   });
 
-  it('lets a voter stand that was told to, or has restarted, or has not voted for another', () => {
+  it('allows an early election after TimeoutNow, after a restart, or without a vote for another candidate', () => {
     const told = bench();
     vote(told, 1, 0, 2);
     const state = stateOf(told, 1);
@@ -210,7 +210,7 @@ describe('waits-after-vote', () => {
 });
 
 describe('counts-only-members', () => {
-  it('sees a promise or a vote counted of a node that is no voter', () => {
+  it('fails if a pre-vote or vote of a non-voter is counted', () => {
     const b = bench();
     b.step(0, { ...stateOf(b, 0), role: { kind: 'pre-candidate', granted: [0, 7] } });
     expect(b.violated).toEqual(['counts-only-members']);
@@ -218,14 +218,14 @@ describe('counts-only-members', () => {
 });
 
 describe('leader-belief', () => {
-  it('sees a leader that has stepped down and still considers itself one', () => {
+  it('fails if a leader has stepped down but still names itself as leader', () => {
     const b = bench();
     elect(b, 0, [1]);
     b.step(0, { ...stateOf(b, 0), role: { kind: 'follower', transfer: null } });
     expect(b.violated).toEqual(['leader-belief']);
   });
 
-  it('sees a member that takes another for the leader of the term', () => {
+  it('fails if a member names the wrong leader for its term', () => {
     const b = bench();
     elect(b, 0, [1]);
     hear(b, 1, 0);
@@ -235,7 +235,7 @@ describe('leader-belief', () => {
     expect(b.exercised.get('leader-belief')).toBeGreaterThan(2);
   });
 
-  it('sees a leader elected after others have followed another one in its term', () => {
+  it('fails if a leader is elected in a term in which others have followed a different node', () => {
     const b = bench();
     b.step(2, { ...withImage(stateOf(b, 2), inTerm(stateOf(b, 2).durable, 2)), leader: 1 });
     stand(b, 0, [1]);
@@ -258,7 +258,7 @@ describe('answers-its-leader', () => {
     conflictIndex: 0,
   });
 
-  it('sees an echo for one that does not lead the term', () => {
+  it('fails if a response echoes a request to a node that does not lead the term', () => {
     const b = bench();
     elect(b, 0, [1]);
     hear(b, 1, 0);
@@ -269,8 +269,8 @@ describe('answers-its-leader', () => {
   });
 });
 
-describe('votes-for-up-to-date, of promises', () => {
-  it('sees a promise to one whose log was less up to date when it asked', () => {
+describe('votes-for-up-to-date, for pre-votes', () => {
+  it('fails on a pre-vote for a candidate whose log was less up to date at the time of its request', () => {
     for (const [lastIndex, expected] of [
       [2, []],
       [1, ['votes-for-up-to-date']],

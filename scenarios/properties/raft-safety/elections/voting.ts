@@ -2,78 +2,94 @@
 import type { VoteRequest, VoteResponse } from '../../../../core/raft/index.ts';
 import type { MemberState } from '../../cluster.ts';
 import { lastIndexOf, termOf } from '../../log-reading.ts';
-import type { Watch } from '../watch.ts';
+import type { SafetyContext } from '../watch.ts';
 
-/** Whom a voter may elect (paper, 5.4.1), and how long it then waits before it stands itself (paper, figure 2). */
+/**
+ * Checks that voters elect only candidates with up-to-date logs (Raft paper, section 5.4.1), and wait after a
+ * vote before they start an election themselves (figure 2).
+ */
 export class Voting {
-  private readonly watch: Watch;
-  private readonly patience: number;
-  /** By node, its own clock when it last granted a vote; -Infinity when it has not since its start. */
+  private readonly safety: SafetyContext;
+  private readonly timeout: number;
+  /**
+   * By node: the local time at which it last granted a vote, or -Infinity if it has granted none since its
+   * start.
+   */
   private readonly grantedAt: number[] = [];
   private readonly nodes: number;
-  /** By pair, the last promise asked for: its term, and the most up-to-date end of a log told in that term. */
-  private readonly askedTerm: number[] = [];
-  private readonly askedLast: { index: number; term: number }[] = [];
+  /** By pair: the term of the last pre-vote request. */
+  private readonly requestedTerm: number[] = [];
+  /** By pair: the most up-to-date last log entry among the pre-vote requests of that term. */
+  private readonly requestedLast: { index: number; term: number }[] = [];
 
-  /** `patience`: the shortest time without a leader after which a follower stands, by its own clock. */
-  constructor(watch: Watch, patience: number) {
-    this.watch = watch;
-    this.patience = patience;
-    this.nodes = watch.isMember.length;
+  /**
+   * Creates the checker. `timeout` is the shortest local time without a leader after which a follower starts
+   * an election.
+   */
+  constructor(safety: SafetyContext, timeout: number) {
+    this.safety = safety;
+    this.timeout = timeout;
+    this.nodes = safety.isMember.length;
     for (let node = 0; node < this.nodes; node += 1) this.grantedAt.push(-Infinity);
   }
 
-  /** A node has started. */
-  started(node: number): void {
+  /** Forgets the last vote of a node that has started. */
+  onStart(node: number): void {
     this.grantedAt[node] = -Infinity;
   }
 
-  /** A request for a vote, or for a promise of one, leaves a node. */
-  asks(node: number, to: number, request: VoteRequest): void {
-    const log = this.watch.images[node]?.log;
+  /**
+   * Checks that an outgoing request for a vote or pre-vote states the end of the candidate's log correctly.
+   */
+  onRequestSent(node: number, to: number, request: VoteRequest): void {
+    const log = this.safety.images[node]?.log;
     if (log === undefined) return;
-    this.watch.exercised['votes-for-up-to-date'].add();
+    this.safety.exercised['votes-for-up-to-date'].add();
     const last = lastIndexOf(log);
     const lastTerm = termOf(log, last);
     if (request.preVote) this.remember(node * this.nodes + to, request);
     if (request.lastIndex === last && request.lastTerm === lastTerm) return;
-    this.watch.violate(
+    this.safety.violate(
       'votes-for-up-to-date',
       node,
-      `${this.watch.name(node)} requests a vote from ${this.watch.name(to)} and states the end of its log wrongly.`,
+      `${this.safety.name(node)} requests a vote from ${this.safety.name(to)} and misstates the end of its log.`,
       `last index ${last}, of term ${lastTerm}`,
       `last index ${request.lastIndex}, of term ${request.lastTerm}`,
       to,
     );
   }
 
-  /** A node has given its vote for this request. `state` is its state before. */
-  gave(node: number, to: number, request: VoteRequest, state: MemberState): void {
-    this.grantedAt[node] = this.watch.view.localClock(node);
-    this.judge(node, to, 'votes for', request.lastIndex, request.lastTerm, state);
+  /** Checks a vote that a node has granted for this request. `state` is the node's state before the step. */
+  onVoteGranted(node: number, to: number, request: VoteRequest, state: MemberState): void {
+    this.grantedAt[node] = this.safety.view.localClock(node);
+    this.checkUpToDate(node, to, 'votes for', request.lastIndex, request.lastTerm, state);
   }
 
-  /** An answer to who asks for a vote leaves a node. */
-  answers(node: number, to: number, response: VoteResponse): void {
+  /** Checks an outgoing response that grants a pre-vote. */
+  onResponseSent(node: number, to: number, response: VoteResponse): void {
     if (!response.preVote || !response.granted) return;
     const pair = to * this.nodes + node;
-    const state = this.watch.stateOf(node);
-    const asked = this.askedLast[pair];
-    if (state === undefined || asked === undefined || this.askedTerm[pair] !== response.term) return;
-    this.judge(node, to, 'promises its vote to', asked.index, asked.term, state);
+    const state = this.safety.stateOf(node);
+    const requested = this.requestedLast[pair];
+    if (state === undefined || requested === undefined || this.requestedTerm[pair] !== response.term) return;
+    this.checkUpToDate(node, to, 'grants a pre-vote to', requested.index, requested.term, state);
   }
 
-  /** Of several requests in one term any may be the one that is answered: the best of them counts. */
+  /**
+   * Remembers the most up-to-date pre-vote request of a term, because a response can belong to any of them.
+   */
   private remember(pair: number, { term, lastIndex, lastTerm }: VoteRequest): void {
-    const asked = this.askedLast[pair];
+    const requested = this.requestedLast[pair];
     const better =
-      asked === undefined || lastTerm > asked.term || (lastTerm === asked.term && lastIndex > asked.index);
-    if (this.askedTerm[pair] === term && !better) return;
-    this.askedTerm[pair] = term;
-    this.askedLast[pair] = { index: lastIndex, term: lastTerm };
+      requested === undefined ||
+      lastTerm > requested.term ||
+      (lastTerm === requested.term && lastIndex > requested.index);
+    if (this.requestedTerm[pair] === term && !better) return;
+    this.requestedTerm[pair] = term;
+    this.requestedLast[pair] = { index: lastIndex, term: lastTerm };
   }
 
-  private judge(
+  private checkUpToDate(
     node: number,
     to: number,
     what: string,
@@ -81,32 +97,32 @@ export class Voting {
     term: number,
     state: MemberState,
   ): void {
-    this.watch.exercised['votes-for-up-to-date'].add();
+    this.safety.exercised['votes-for-up-to-date'].add();
     const { log } = state.durable;
     const last = lastIndexOf(log);
     const lastTerm = termOf(log, last);
     if (term > lastTerm || (term === lastTerm && index >= last)) return;
-    this.watch.violate(
+    this.safety.violate(
       'votes-for-up-to-date',
       node,
-      `${this.watch.name(node)} ${what} ${this.watch.name(to)}, whose log is less up to date than its own.`,
+      `${this.safety.name(node)} ${what} ${this.safety.name(to)}, whose log is less up to date than its own.`,
       `a log as up to date as one that ends at ${last} with term ${lastTerm}`,
       `one that ends at ${index} with term ${term}`,
       to,
     );
   }
 
-  /** A follower stands of its own accord. */
-  stands(node: number): void {
-    const since = this.watch.view.localClock(node) - (this.grantedAt[node] ?? -Infinity);
+  /** Checks that a follower whose timer starts an election has waited long enough after its last vote. */
+  onElectionStart(node: number): void {
+    const since = this.safety.view.localClock(node) - (this.grantedAt[node] ?? -Infinity);
     if (since === Infinity) return;
-    this.watch.exercised['waits-after-vote'].add();
-    if (since >= this.patience) return;
-    this.watch.violate(
+    this.safety.exercised['waits-after-vote'].add();
+    if (since >= this.timeout) return;
+    this.safety.violate(
       'waits-after-vote',
       node,
-      `${this.watch.name(node)} starts an election too soon after it voted for another candidate.`,
-      `at least ${this.patience} µs after the vote, on its own clock`,
+      `${this.safety.name(node)} starts an election too soon after it voted for another candidate.`,
+      `at least ${this.timeout} µs after the vote, on its own clock`,
       `${since} µs after it`,
     );
   }

@@ -4,25 +4,31 @@ import type { Input, Micros } from '../../../../sim/index.ts';
 import type { MemberState } from '../../cluster.ts';
 import { majorityOf, votersIn } from '../../log-reading.ts';
 import type { StepClock } from '../step-clock.ts';
-import type { Watch } from '../watch.ts';
+import type { SafetyContext } from '../watch.ts';
 
-type Lead = Extract<MemberState['role'], { kind: 'leader' }>;
+type LeaderRole = Extract<MemberState['role'], { kind: 'leader' }>;
 
 /**
- * reads-by-lease: a read that no round of messages confirms needs a lease that is valid by the leader's own clock when
- * it gets its index: at its arrival, or when the first entry of the leader's own term is committed.
+ * Checks reads-by-lease: a read that no round of heartbeats confirms needs a lease that is valid by the
+ * leader's own clock when the read gets its index. That happens at its arrival, or when the leader commits
+ * the first entry of its term.
  */
 export class LeaseReads {
-  private readonly watch: Watch;
+  private readonly safety: SafetyContext;
   private readonly clock: StepClock;
 
-  constructor(watch: Watch, clock: StepClock) {
-    this.watch = watch;
+  constructor(safety: SafetyContext, clock: StepClock) {
+    this.safety = safety;
     this.clock = clock;
   }
 
-  /** A leader's reads have changed in a step; it goes on in its term. */
-  changed(node: number, before: MemberState, after: MemberState, input: Input<ClusterTypes> | null): void {
+  /** Checks a step that has changed the pending reads of a leader that stays in its term. */
+  onReadsChange(
+    node: number,
+    before: MemberState,
+    after: MemberState,
+    input: Input<ClusterTypes> | null,
+  ): void {
     if (before.role.kind !== 'leader' || after.role.kind !== 'leader') return;
     const { firstIndex, reads } = after.role;
     if (after.commit < firstIndex) return;
@@ -30,10 +36,10 @@ export class LeaseReads {
     const waited = before.commit < firstIndex && before.role.reads.length > 0;
     if (!arrived && !waited) return;
     const unconfirmed = reads.some((read) => read.round === 0 && !hasRead(before.role, read.request));
-    if (after.role.round === before.role.round || unconfirmed) this.judge(node, before, after, input);
+    if (after.role.round === before.role.round || unconfirmed) this.checkLease(node, before, after, input);
   }
 
-  private judge(
+  private checkLease(
     node: number,
     before: MemberState,
     after: MemberState,
@@ -47,27 +53,27 @@ export class LeaseReads {
       votersIn(after.configuration.members) === 1
     )
       return;
-    this.watch.exercised['reads-by-lease'].add();
+    this.safety.exercised['reads-by-lease'].add();
     const now = this.clock.of(node);
-    // The same step may begin a handover, once it has served the reads.
+    // The same step can start a transfer or a configuration change after it has served the reads.
     const sentAt =
       before.configuration.index === after.configuration.index
         ? role.quorumSentAt
         : quorumSentAt(before, before.role, input, now);
     const until = before.role.leaseForfeited || sentAt < 0 ? -1 : sentAt + after.fixed.lease;
-    const name = this.watch.name(node);
+    const name = this.safety.name(node);
     if (now < until) {
       if (after.fixed.options.reads === 'lease') return;
-      this.watch.violate(
+      this.safety.violate(
         'reads-by-lease',
         node,
-        `${name} serves a read by its lease, though reads are set to read-index.`,
+        `${name} serves a read by its lease, although reads are set to read-index.`,
         'a round that a quorum has acknowledged since',
         'none',
       );
       return;
     }
-    this.watch.violate(
+    this.safety.violate(
       'reads-by-lease',
       node,
       `${name} serves a read without a round of messages and without a valid lease.`,
@@ -78,25 +84,26 @@ export class LeaseReads {
 }
 
 /**
- * When it was sent what a quorum has answered, this very answer included. A step may serve reads by it and then begin another
- * configuration, whose quorum has answered less.
+ * Returns the sending time of the newest heartbeat that a quorum has acknowledged, including the response in
+ * this step. The leader's own value cannot be used if the step served reads and then appended a configuration
+ * whose quorum has acknowledged less.
  */
 function quorumSentAt(
   { configuration: { members }, fixed }: MemberState,
-  { progress }: Lead,
+  { progress }: LeaderRole,
   input: Input<ClusterTypes> | null,
   now: Micros,
 ): Micros {
-  const answers = members
+  const ackedTimes = members
     .filter(({ suffrage }) => suffrage === 'voter')
     .map(({ id }) => {
       if (id === fixed.self) return now;
-      const answered = input !== null && input.kind === 'receive' && input.from === id ? input.message : null;
-      const sentAt = answered?.kind === 'append-response' ? answered.sentAt : -1;
+      const response = input !== null && input.kind === 'receive' && input.from === id ? input.message : null;
+      const sentAt = response?.kind === 'append-response' ? response.sentAt : -1;
       return Math.max(progress[id]?.ackedSentAt ?? -1, sentAt);
     })
     .sort((a, b) => b - a);
-  return answers[majorityOf(members) - 1] ?? -1;
+  return ackedTimes[majorityOf(members) - 1] ?? -1;
 }
 
 function hasRead(role: MemberState['role'], request: number): boolean {

@@ -12,7 +12,7 @@ type Known = Readonly<Record<number, ReturnType<typeof peer>>>;
 const learning = (members: readonly Member[], ...ids: number[]): readonly Member[] =>
   members.map((member) => (ids.includes(member.id) ? { ...member, suffrage: 'learner' as const } : member));
 
-/** Node 0 leads these five members; the no-op at 2 is on every disk. */
+/** Node 0 leads these five members. The no-op entry at index 2 is on every disk. */
 function led(members = voters(5)): Bench {
   const b = new Bench(raftSafety(context), 5);
   for (const node of [0, 1, 2, 3, 4]) b.start(node, initialDurable(members, node + 1, replicatedMachine));
@@ -21,15 +21,15 @@ function led(members = voters(5)): Bench {
   return b;
 }
 
-/** What the leader knows of its peers, and what else it makes of that. */
+/** Sets the leader's progress for its peers, with any further changes of its state. */
 function learns(b: Bench, known: Known, change: Parameters<typeof inOffice>[1] = {}, commit?: number): void {
   const state = stateOf(b, 0);
   const progress = [undefined, ...[1, 2, 3, 4].map((node) => known[node] ?? peer(node + 1, 0))];
   b.step(0, { ...inOffice(state, { progress, ...change }), commit: commit ?? state.commit });
 }
 
-describe('counts-only-members, of acknowledgements', () => {
-  it('is silent about a commit that a majority of the voters has acknowledged, the leader among them', () => {
+describe('counts-only-members, for commits', () => {
+  it('passes if a majority of the voters, including the leader, has acknowledged the commit index', () => {
     const b = led();
     const before = b.exercised.get('counts-only-members');
     learns(b, { 1: peer(2, 2), 2: peer(3, 2) }, {}, 2);
@@ -37,25 +37,25 @@ describe('counts-only-members, of acknowledgements', () => {
     expect(b.exercised.get('counts-only-members')).toBeGreaterThan(before ?? 0);
   });
 
-  it('sees a commit that fewer have acknowledged, though their disks hold it', () => {
+  it('fails if fewer voters have acknowledged it, even if their disks have the entry', () => {
     const b = led();
     learns(b, { 1: peer(2, 2) }, {}, 2);
     expect(b.violated).toEqual(['counts-only-members']);
   });
 
-  it('sees a learner counted, whose disk holds what voters hold too', () => {
+  it("fails if a learner is counted, even if enough voters' disks have the entry", () => {
     const b = led(learning(voters(5), 4));
     learns(b, { 1: peer(2, 2), 4: peer(5, 2) }, {}, 2);
     expect(b.violated).toEqual(['counts-only-members']);
   });
 
-  it('sees another incarnation counted', () => {
+  it('fails if a different incarnation of a voter is counted', () => {
     const b = led();
     learns(b, { 1: peer(2, 2), 2: peer(77, 2) }, {}, 2);
     expect(b.violated).toEqual(['counts-only-members']);
   });
 
-  it('counts by the configuration that a step appends only what that step commits with it', () => {
+  it('applies a configuration that a step appends only if the same step commits it', () => {
     const commits = (upTo: number): readonly string[] => {
       const b = new Bench(raftSafety(context), 4).startAll();
       elect(b, 0, [1]);
@@ -70,22 +70,22 @@ describe('counts-only-members, of acknowledgements', () => {
       b.step(0, { ...inOffice(next, { progress }), commit: upTo });
       return b.violated;
     };
-    // One of two others is a majority of three voters, and not of four.
+    // The leader and one of two others are a majority of three voters, but not of four.
     expect(commits(3)).toEqual([]);
     expect(commits(4)).toContain('counts-only-members');
   });
 });
 
-describe('counts-only-members, of contact with a quorum', () => {
+describe('counts-only-members, for quorum contact', () => {
   const heard = (node: number, at: number) => peer(node + 1, 0, { ackedSentAt: at });
 
-  it('is silent about a time that a majority of the voters has answered', () => {
+  it('passes if a majority of the voters has acknowledged the contact time', () => {
     const b = led();
     learns(b, { 1: heard(1, 50), 2: heard(2, 60) }, { quorumSentAt: 50 });
     expect(b.end().violated).toEqual([]);
   });
 
-  it('sees a later time, and a learner counted', () => {
+  it('fails if the contact time is later than a majority has acknowledged, or a learner is counted', () => {
     const late = led();
     learns(late, { 1: heard(1, 50), 2: heard(2, 60) }, { quorumSentAt: 60 });
     expect(late.violated).toEqual(['counts-only-members']);
@@ -94,7 +94,7 @@ describe('counts-only-members, of contact with a quorum', () => {
     expect(learner.violated).toEqual(['counts-only-members']);
   });
 
-  it('sees contact kept that only the configuration before had', () => {
+  it('fails if the leader keeps a contact time that only the previous configuration supported', () => {
     const b = led(learning(voters(5), 3, 4));
     learns(b, { 1: heard(1, 50) }, { quorumSentAt: 50 });
     const before = b.violated.length;
@@ -105,11 +105,11 @@ describe('counts-only-members, of contact with a quorum', () => {
   });
 });
 
-describe('counts-only-members, of answers that confirm a read', () => {
+describe('counts-only-members, for reads', () => {
   const answered = (node: number, ackedRound: number) => peer(node + 1, 0, { ackedRound });
   const read = { request: 1, tag: 1, query: { kind: 'get' as const, key: 1 }, index: 1, round: 7 };
 
-  it('sees a read served that fewer than a majority of the voters have confirmed', () => {
+  it('fails if a read is served before a majority of the voters has confirmed it', () => {
     for (const [members, known, expected] of [
       [voters(5), { 1: answered(1, 7), 2: answered(2, 8) }, []],
       [voters(5), { 1: answered(1, 7), 2: answered(2, 6) }, ['counts-only-members']],

@@ -2,52 +2,55 @@
 import type { Progress } from '../../../../core/raft/index.ts';
 import type { Configuration, Member, MemberState } from '../../cluster.ts';
 import { describeMembers, lastIndexOf, majorityOf } from '../../log-reading.ts';
-import type { Watch } from '../watch.ts';
+import type { SafetyContext } from '../watch.ts';
 
-/** What a leader knows of its peers, by node. */
+/** A leader's replication progress for each peer, by node. */
 type Peers = readonly (Progress | undefined)[];
 
 /**
- * Whose acknowledgements a leader counts: those of the voters of its own active configuration, itself among them if it is
- * one. Its commit index and the time of its last contact with a quorum are computed again, from what it knows of its
- * peers.
+ * Checks that a leader counts only acknowledgements from the voters of its active configuration, including
+ * itself if it is one. It recomputes the commit index, the quorum contact and the confirmation of reads from
+ * the leader's progress for its peers.
  */
-export class Counting {
-  private readonly watch: Watch;
-  private counted: readonly Member[] = [];
-  private needed = 1;
+export class QuorumCounting {
+  private readonly safety: SafetyContext;
+  private cachedMembers: readonly Member[] = [];
+  private cachedMajority = 1;
 
-  constructor(watch: Watch) {
-    this.watch = watch;
+  constructor(safety: SafetyContext) {
+    this.safety = safety;
   }
 
-  /** The commit index of a member has risen in a step. */
-  committed(node: number, before: MemberState, after: MemberState): void {
+  /** Checks that a majority of the voters has acknowledged a leader's new commit index. */
+  checkCommit(node: number, before: MemberState, after: MemberState): void {
     if (after.role.kind !== 'leader') return;
-    this.watch.exercised['counts-only-members'].add();
+    this.safety.exercised['counts-only-members'].add();
     const { progress } = after.role;
     const own = lastIndexOf(after.durable.log);
     const { commit } = after;
-    if (this.isHeld(after.configuration, progress, node, own, commit)) return;
-    // A step that commits and then appends the next configuration has counted by the one before.
+    if (this.isAcknowledged(after.configuration, progress, node, own, commit)) return;
+    // A step that commits and then appends a configuration has counted by the previous configuration.
     const counted = before.configuration;
     const appended = after.configuration.index > commit && counted.index < after.configuration.index;
-    if (appended && this.isHeld(counted, progress, node, own, commit)) return;
-    this.watch.violate(
+    if (appended && this.isAcknowledged(counted, progress, node, own, commit)) return;
+    this.safety.violate(
       'counts-only-members',
       node,
-      `${this.watch.name(node)} commits up to ${commit}, which a majority of the voters of its configuration has not acknowledged.`,
-      `acknowledged by a majority of {${describeMembers(after.configuration.members, this.watch)}}`,
+      `${this.safety.name(node)} commits up to ${commit}, which a majority of the voters of its configuration has not acknowledged.`,
+      `acknowledged by a majority of {${describeMembers(after.configuration.members, this.safety)}}`,
       describeProgress(after.configuration, progress, node, 'match', own),
     );
   }
 
-  /** A leader's contact with a quorum, or the configuration that it is counted by, has changed. */
-  contact(node: number, state: MemberState): void {
+  /**
+   * Checks that a majority of the voters supports a leader's quorum contact time, after that or the
+   * configuration has changed.
+   */
+  checkContact(node: number, state: MemberState): void {
     if (state.role.kind !== 'leader') return;
     const { progress, quorumSentAt } = state.role;
     if (quorumSentAt < 0) return;
-    this.watch.exercised['counts-only-members'].add();
+    this.safety.exercised['counts-only-members'].add();
     const { members } = state.configuration;
     let missing = this.majority(members);
     for (let i = 0; i < members.length; i += 1) {
@@ -61,38 +64,50 @@ export class Counting {
       missing -= 1;
       if (missing === 0) return;
     }
-    this.watch.violate(
+    this.safety.violate(
       'counts-only-members',
       node,
-      `${this.watch.name(node)} assumes quorum contact, but a majority of the voters in its configuration has not responded.`,
-      `responses of a majority of {${describeMembers(members, this.watch)}} to what it sent at ${quorumSentAt} or later, by its own clock`,
+      `${this.safety.name(node)} assumes quorum contact, but a majority of the voters in its configuration has not responded.`,
+      `responses of a majority of {${describeMembers(members, this.safety)}} to what it sent at ${quorumSentAt} or later, by its own clock`,
       describeProgress(state.configuration, progress, node, 'ackedSentAt', quorumSentAt),
     );
   }
 
-  /** A leader keeps other reads than before. Those that waited for a round and are gone were served. */
-  served(node: number, before: MemberState, after: MemberState): void {
+  /**
+   * Checks that a majority has confirmed each read that a leader has served. A read counts as served if it
+   * waited for a round and is no longer pending.
+   */
+  checkReads(node: number, before: MemberState, after: MemberState): void {
     if (before.role.kind !== 'leader' || after.role.kind !== 'leader') return;
     const { progress, reads } = after.role;
     for (const read of before.role.reads) {
       if (read.round <= 0 || reads.includes(read)) continue;
-      this.watch.exercised['counts-only-members'].add();
-      // A step that serves reads and then appends the next configuration has counted by the one before.
+      this.safety.exercised['counts-only-members'].add();
+      // A step that serves reads and then appends a configuration has counted by the previous configuration.
       const counted = before.configuration;
-      if (this.hasAnswered(after.configuration, progress, node, read.round)) continue;
-      if (counted !== after.configuration && this.hasAnswered(counted, progress, node, read.round)) continue;
-      this.watch.violate(
+      if (this.isRoundConfirmed(after.configuration, progress, node, read.round)) continue;
+      if (counted !== after.configuration && this.isRoundConfirmed(counted, progress, node, read.round))
+        continue;
+      this.safety.violate(
         'counts-only-members',
         node,
-        `${this.watch.name(node)} serves a read for which a majority of the voters of its configuration has not confirmed that it still leads.`,
-        `responses of a majority of {${describeMembers(after.configuration.members, this.watch)}} to round ${read.round} or later`,
+        `${this.safety.name(node)} serves a read for which a majority of the voters of its configuration has not confirmed that it still leads.`,
+        `responses of a majority of {${describeMembers(after.configuration.members, this.safety)}} to round ${read.round} or later`,
         describeProgress(after.configuration, progress, node, 'ackedRound', after.role.round),
       );
     }
   }
 
-  /** Whether a majority of the voters, the leader among them, has answered this round or a later one. */
-  private hasAnswered({ members }: Configuration, progress: Peers, self: number, round: number): boolean {
+  /**
+   * Returns whether a majority of the voters, counting the leader, has acknowledged this round or a later
+   * one.
+   */
+  private isRoundConfirmed(
+    { members }: Configuration,
+    progress: Peers,
+    self: number,
+    round: number,
+  ): boolean {
     let missing = this.majority(members);
     for (const { id, incarnation, suffrage } of members) {
       if (suffrage !== 'voter') continue;
@@ -102,8 +117,11 @@ export class Counting {
     return missing <= 0;
   }
 
-  /** Whether a majority of the voters, the leader with its own log, has acknowledged everything up to `index`. */
-  private isHeld(
+  /**
+   * Returns whether a majority of the voters, counting the leader's own log, has acknowledged all entries up
+   * to `index`.
+   */
+  private isAcknowledged(
     { members }: Configuration,
     progress: Peers,
     self: number,
@@ -124,17 +142,17 @@ export class Counting {
     return false;
   }
 
-  /** {@link majorityOf}, counted once for members that are asked about again and again. */
+  /** Returns {@link majorityOf} the members, cached for the last list. */
   private majority(members: readonly Member[]): number {
-    if (members !== this.counted) {
-      this.counted = members;
-      this.needed = majorityOf(members);
+    if (members !== this.cachedMembers) {
+      this.cachedMembers = members;
+      this.cachedMajority = majorityOf(members);
     }
-    return this.needed;
+    return this.cachedMajority;
   }
 }
 
-/** What the leader knows of each voter, in words. */
+/** Formats one field of the leader's progress for each voter. */
 function describeProgress(
   { members }: Configuration,
   progress: Peers,

@@ -1,7 +1,7 @@
-/** Values by log index for a window of indices that moves upwards, so that memory does not grow with the log. */
+/** Stores values by log index in a sliding window, so that memory does not grow with the log. */
 export class IndexWindow<V> {
   private values: V[] = [];
-  /** The lowest index kept. */
+  /** The lowest index in the window. */
   private low: number;
 
   constructor(low: number) {
@@ -12,30 +12,30 @@ export class IndexWindow<V> {
     return this.low;
   }
 
-  /** The highest index held; `first - 1` when empty. */
+  /** The highest index in the window, or `first - 1` if it is empty. */
   get last(): number {
     return this.low + this.values.length - 1;
   }
 
-  /** The value at `index`; undefined outside the window. */
+  /** Returns the value at `index`, or undefined outside the window. */
   at(index: number): V | undefined {
     const position = index - this.low;
-    // Not left to the array: a read outside its bounds costs engines far more than the comparison.
+    // Check the bounds here, because an out-of-bounds array read is far slower than the comparison.
     return position >= 0 && position < this.values.length ? this.values[position] : undefined;
   }
 
-  /** Sets the value at `last + 1`. */
+  /** Appends a value at the index `last + 1`. */
   push(value: V): void {
     this.values.push(value);
   }
 
-  /** Forgets everything and goes on from `low`. */
+  /** Empties the window and moves its start to `low`. */
   restart(low: number): void {
     this.values = [];
     this.low = low;
   }
 
-  /** Forgets what is below `low`, sooner or later: in pieces large enough to cost next to nothing. */
+  /** Drops the values below `low`, but only once there are enough of them to make the removal cheap. */
   forgetBelow(low: number): void {
     const count = Math.min(low - this.low, this.values.length);
     if (count < 256 || count * 2 < this.values.length) return;

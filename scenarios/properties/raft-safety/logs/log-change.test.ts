@@ -5,7 +5,7 @@ import { lastIndexOf, sameEntry } from '../../log-reading.ts';
 import { noop } from '../../testing/building.ts';
 import { LogChange } from './log-change.ts';
 
-describe('what is new in a log', () => {
+describe('LogChange', () => {
   const view = (baseIndex: number, baseTerm: number, entries: readonly ClusterEntry[]): ClusterLog => ({
     baseIndex,
     baseTerm,
@@ -13,7 +13,7 @@ describe('what is new in a log', () => {
     length: entries.length,
   });
 
-  it('is found as a plain comparison of all entries finds it', () => {
+  it('finds the same new entries as a comparison of all entries', () => {
     const terms = fc.array(fc.nat(2), { maxLength: 8 }).map((steps) => {
       let term = 1;
       return steps.map((step) => (term += step));
@@ -49,7 +49,7 @@ describe('what is new in a log', () => {
     );
   });
 
-  it('is what lies beyond the old view, when both share one array', () => {
+  it('reports the entries beyond the old length if both logs share one array', () => {
     const entries = [noop(1), noop(1), noop(2)];
     const short = { ...view(1, 1, entries), length: 1 };
     const change = new LogChange();

@@ -1,14 +1,20 @@
 import type { ClusterLog } from '../../cluster.ts';
 import { lastIndexOf, sameEntry, termOf } from '../../log-reading.ts';
 
-/** What a log's new view has that the old one had not, and the other way round. Reused: valid until the next call. */
+/**
+ * The difference between two versions of a log. The object is reused, so its fields are valid only until the
+ * next comparison.
+ */
 export class LogChange {
-  /** The first index whose entry is new; the new last index + 1 when there is none. */
+  /** The index of the first new entry, or the new last index + 1 if there is none. */
   firstNew = 0;
-  /** The first index whose entry the old view had and the new one neither has nor has compacted; 0 when there is none. */
+  /** The first index whose entry was removed or replaced (not merely compacted), or 0 if there is none. */
   cutFrom = 0;
 
-  /** Compares two views. Costs what is new, or the log's length when it has been copied (compaction, truncation). */
+  /**
+   * Compares two versions of a log. It takes constant time if they share their array, and linear time after a
+   * compaction or truncation.
+   */
   compare(before: ClusterLog, after: ClusterLog): this {
     const lastBefore = lastIndexOf(before);
     const lastAfter = lastIndexOf(after);
@@ -20,12 +26,12 @@ export class LogChange {
     }
     const base = after.baseIndex;
     if (base < before.baseIndex || base > lastBefore) {
-      // It starts elsewhere: everything has to be looked at, and what was there is compacted.
+      // The logs do not overlap at the new base, so all entries are new and the old ones count as compacted.
       this.firstNew = base + 1;
       return this;
     }
     if (termOf(before, base) !== after.baseTerm) {
-      // Behind another prefix even an old entry is new.
+      // After a different prefix, even an identical entry counts as new.
       this.firstNew = base + 1;
       this.cutFrom = base;
       return this;

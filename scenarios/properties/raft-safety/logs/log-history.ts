@@ -2,40 +2,43 @@
 import type { ClusterEntry } from '../../cluster.ts';
 import { describeEntry, sameEntry } from '../../log-reading.ts';
 import { IndexWindow } from './index-window.ts';
-import type { Watch } from '../watch.ts';
+import type { SafetyContext } from '../watch.ts';
 
-/** An entry that stood in some member's log, and the term of the one before it. */
-export interface Sighting {
+/** An entry that was seen in a node's log, with the term of the preceding entry. */
+export interface ObservedEntry {
   readonly entry: ClusterEntry;
   readonly previousTerm: number;
   readonly node: number;
 }
 
 /**
- * Log matching (paper, figure 3) by history: what has once stood at (index, term) in any disk's log never changes, and
- * neither does the term of the entry before it. By induction two logs that agree in (index, term) agree in everything
- * before; this says the same as a rolling hash per index, without a hash.
+ * Checks log matching (Raft paper, figure 3) over the whole run: the entry at a given index and term, and the
+ * term of its predecessor, are the same on every disk at all times. By induction, two logs that agree at one
+ * index and term then agree on all earlier entries, so no hash of the prefix is needed.
  */
 export class LogHistory {
-  private readonly watch: Watch;
-  private readonly first = new IndexWindow<Sighting | undefined>(1);
-  /** Entries of other terms at the same index: rare, and gone with the window. */
-  private readonly others = new Map<number, Sighting[]>();
+  private readonly safety: SafetyContext;
+  private readonly first = new IndexWindow<ObservedEntry | undefined>(1);
+  /**
+   * By index: the entries of terms other than the first one seen there. They are rare, and are dropped with
+   * the window.
+   */
+  private readonly others = new Map<number, ObservedEntry[]>();
 
-  constructor(watch: Watch) {
-    this.watch = watch;
+  constructor(safety: SafetyContext) {
+    this.safety = safety;
   }
 
-  /** An entry has appeared on a disk. `term` is the disk's current term. */
-  appeared(node: number, index: number, entry: ClusterEntry, previousTerm: number, term: number): void {
-    this.watch.exercised['terms-monotone-along-log'].add();
+  /** Checks and records an entry that has appeared on a disk. `term` is the disk's current term. */
+  onEntry(node: number, index: number, entry: ClusterEntry, previousTerm: number, term: number): void {
+    this.safety.exercised['terms-monotone-along-log'].add();
     if (entry.term < previousTerm || entry.term > term) {
-      this.watch.violate(
+      this.safety.violate(
         'terms-monotone-along-log',
         node,
-        `Terms decrease along the log of ${this.watch.name(node)} at index ${index}.`,
+        `Terms decrease along the log of ${this.safety.name(node)} at index ${index}.`,
         `a term from ${previousTerm} (the entry before) to ${term} (its own)`,
-        describeEntry(entry, this.watch),
+        describeEntry(entry, this.safety),
       );
     }
     const { first } = this;
@@ -45,16 +48,19 @@ export class LogHistory {
       first.push({ entry, previousTerm, node });
       return;
     }
-    const sighting = first.at(index);
-    if (sighting === undefined) return;
-    if (sighting.entry.term === entry.term) this.compare(node, index, entry, previousTerm, sighting);
-    else this.amongOthers(node, index, entry, previousTerm);
+    const observed = first.at(index);
+    if (observed === undefined) return;
+    if (observed.entry.term === entry.term) this.compare(node, index, entry, previousTerm, observed);
+    else this.compareWithOthers(node, index, entry, previousTerm);
   }
 
-  /** What stood at (index, term) on some disk; undefined when nothing did, or it is forgotten. */
-  at(index: number, term: number): Sighting | undefined {
-    const sighting = this.first.at(index);
-    if (sighting === undefined || sighting.entry.term === term) return sighting;
+  /**
+   * Returns the entry that some disk had at this index and term, or undefined if none did or it has been
+   * forgotten.
+   */
+  at(index: number, term: number): ObservedEntry | undefined {
+    const observed = this.first.at(index);
+    if (observed === undefined || observed.entry.term === term) return observed;
     return this.others.get(index)?.find((each) => each.entry.term === term);
   }
 
@@ -64,15 +70,15 @@ export class LogHistory {
     for (const other of this.others.keys()) if (other < this.first.first) this.others.delete(other);
   }
 
-  private amongOthers(node: number, index: number, entry: ClusterEntry, previousTerm: number): void {
+  private compareWithOthers(node: number, index: number, entry: ClusterEntry, previousTerm: number): void {
     const known = this.others.get(index);
     if (known === undefined) {
       this.others.set(index, [{ entry, previousTerm, node }]);
       return;
     }
-    const sighting = known.find((each) => each.entry.term === entry.term);
-    if (sighting === undefined) known.push({ entry, previousTerm, node });
-    else this.compare(node, index, entry, previousTerm, sighting);
+    const observed = known.find((each) => each.entry.term === entry.term);
+    if (observed === undefined) known.push({ entry, previousTerm, node });
+    else this.compare(node, index, entry, previousTerm, observed);
   }
 
   private compare(
@@ -80,21 +86,21 @@ export class LogHistory {
     index: number,
     entry: ClusterEntry,
     previousTerm: number,
-    sighting: Sighting,
+    observed: ObservedEntry,
   ): void {
-    this.watch.exercised['log-matching'].add();
-    const same = sameEntry(entry, sighting.entry);
-    if (same && previousTerm === sighting.previousTerm) return;
+    this.safety.exercised['log-matching'].add();
+    const same = sameEntry(entry, observed.entry);
+    if (same && previousTerm === observed.previousTerm) return;
     const where = `(index ${index}, term ${entry.term})`;
-    this.watch.violate(
+    this.safety.violate(
       'log-matching',
       node,
       same
-        ? `The logs of ${this.watch.name(node)} and ${this.watch.name(sighting.node)} agree in ${where} and differ before it.`
-        : `There are two different entries at ${where}: on ${this.watch.name(node)} and on ${this.watch.name(sighting.node)}.`,
-      same ? `after an entry of term ${sighting.previousTerm}` : describeEntry(sighting.entry, this.watch),
-      same ? `after an entry of term ${previousTerm}` : describeEntry(entry, this.watch),
-      sighting.node,
+        ? `The logs of ${this.safety.name(node)} and ${this.safety.name(observed.node)} agree in ${where} and differ before it.`
+        : `There are two different entries at ${where}: on ${this.safety.name(node)} and on ${this.safety.name(observed.node)}.`,
+      same ? `after an entry of term ${observed.previousTerm}` : describeEntry(observed.entry, this.safety),
+      same ? `after an entry of term ${previousTerm}` : describeEntry(entry, this.safety),
+      observed.node,
     );
   }
 }

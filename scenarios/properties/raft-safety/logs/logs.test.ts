@@ -20,21 +20,21 @@ import { raftSafety } from '../raft-safety.ts';
 const bench = (): Bench => new Bench(raftSafety(context)).startAll();
 
 describe('log-matching', () => {
-  it('sees two different entries at the same index and term', () => {
+  it('fails on two different entries with the same index and term', () => {
     const b = bench();
     write(b, 0, noop(2));
     write(b, 1, put(2, 0, 7));
     expect(b.violated).toEqual(['log-matching']);
   });
 
-  it('sees the same entry behind different ones', () => {
+  it('fails if the same entry follows different predecessors', () => {
     const b = bench();
     write(b, 0, noop(2), noop(4));
     write(b, 1, noop(3), noop(4));
     expect(b.violated).toEqual(['log-matching']);
   });
 
-  it('goes by history: the other entry may be long gone', () => {
+  it('also compares with entries that were removed long ago', () => {
     const b = bench();
     write(b, 0, noop(2), put(2, 0, 1));
     write(b, 0, noop(3));
@@ -42,7 +42,7 @@ describe('log-matching', () => {
     expect(b.violated).toEqual(['log-matching']);
   });
 
-  it('lets logs differ in terms, and equal entries be different objects', () => {
+  it('allows logs to differ in terms, and equal entries to be different objects', () => {
     const b = bench();
     write(b, 0, noop(2), put(2, 0, 1));
     write(b, 1, noop(2), put(2, 0, 1));
@@ -51,7 +51,7 @@ describe('log-matching', () => {
     expect(b.exercised.get('log-matching')).toBe(3);
   });
 
-  it('sees entries kept behind a snapshot with which they do not agree', () => {
+  it('fails if entries are kept after a snapshot that conflicts with them', () => {
     const b = bench();
     write(b, 1, noop(3));
     write(b, 0, noop(2), put(2, 0, 1));
@@ -63,13 +63,13 @@ describe('log-matching', () => {
 });
 
 describe('terms-monotone-along-log', () => {
-  it('sees a term that falls along the log', () => {
+  it('fails if the term decreases along the log', () => {
     const b = bench();
     write(b, 0, noop(3), noop(2));
     expect(b.violated).toEqual(['terms-monotone-along-log']);
   });
 
-  it('sees an entry of a term that the disk has not reached', () => {
+  it("fails if an entry's term exceeds the disk's current term", () => {
     const b = bench();
     b.save(0, { ...withEntries(prepared(0), noop(3)), term: 2 });
     expect(b.violated).toEqual(['terms-monotone-along-log']);
@@ -77,7 +77,7 @@ describe('terms-monotone-along-log', () => {
 });
 
 describe('leader-append-only', () => {
-  it('sees a leader remove or replace an entry of its log', () => {
+  it('fails if a leader removes or replaces an entry of its log', () => {
     const removed = bench();
     elect(removed, 0, [1]);
     write(removed, 0);
@@ -88,7 +88,7 @@ describe('leader-append-only', () => {
     expect(replaced.violated).toContain('leader-append-only');
   });
 
-  it('lets a leader append, and a deposed one be corrected', () => {
+  it("allows a leader to append, and a deposed leader's log to be overwritten", () => {
     const b = bench();
     elect(b, 0, [1]);
     const leader = stateOf(b, 0);
@@ -100,7 +100,7 @@ describe('leader-append-only', () => {
 });
 
 describe('truncation-discipline', () => {
-  it('sees entries removed that are known to be committed', () => {
+  it('fails if a node removes entries that it knows to be committed', () => {
     const b = bench();
     write(b, 0, noop(2));
     write(b, 1, noop(2));
@@ -109,7 +109,7 @@ describe('truncation-discipline', () => {
     expect(b.violated).toContain('truncation-discipline');
   });
 
-  it('sees a candidate that truncates', () => {
+  it('fails if a candidate truncates its log', () => {
     const b = bench();
     write(b, 0, noop(2), noop(2));
     b.step(0, { ...stateOf(b, 0), role: { kind: 'pre-candidate', granted: [0] } });
@@ -117,7 +117,7 @@ describe('truncation-discipline', () => {
     expect(b.violated).toEqual(['truncation-discipline']);
   });
 
-  it('does not blame a candidate for what a follower removed just before it crashed', () => {
+  it('does not blame a candidate for a truncation that it made as a follower just before a crash', () => {
     const b = bench();
     write(b, 0, noop(2), noop(2));
     const shorter = withEntries(stateOf(b, 0).durable, noop(2));
@@ -127,7 +127,7 @@ describe('truncation-discipline', () => {
     expect(b.violated).not.toContain('truncation-discipline');
   });
 
-  it('lets a follower remove what is not committed', () => {
+  it('allows a follower to remove uncommitted entries', () => {
     const b = bench();
     write(b, 0, noop(2), noop(2));
     write(b, 0, noop(2), noop(3));
@@ -137,7 +137,7 @@ describe('truncation-discipline', () => {
 });
 
 describe('match-index-sound', () => {
-  /** Node 0 leads term 2 with its no-op at 2; node 1 has it too. */
+  /** Node 0 leads term 2 with its no-op entry at index 2, which node 1 has too. */
   const led = (): Bench => {
     const b = bench();
     elect(b, 0, [1]);
@@ -148,21 +148,21 @@ describe('match-index-sound', () => {
     b.step(0, inOffice(stateOf(b, 0), { progress: [undefined, peer(2, match), peer(3, 0)] }));
   };
 
-  it('is silent while what the leader believes is so', () => {
+  it("passes if the peer's log agrees up to the match index", () => {
     const b = led();
     know(b, 2);
     expect(b.end().violated).toEqual([]);
     expect(b.exercised.get('match-index-sound')).toBe(1);
   });
 
-  it('sees a match index beyond the peer’s log', () => {
+  it("fails if the match index is beyond the end of the peer's log", () => {
     const b = bench();
     elect(b, 0, [1]);
     know(b, 2);
     expect(b.violated).toEqual(['match-index-sound']);
   });
 
-  it('sees a match index where the peer holds another entry', () => {
+  it('fails if the peer has a different entry at the match index', () => {
     const b = bench();
     elect(b, 0, [1]);
     write(b, 1, noop(1));
@@ -170,14 +170,14 @@ describe('match-index-sound', () => {
     expect(b.violated).toEqual(['match-index-sound']);
   });
 
-  it('sees the peer remove what it has acknowledged', () => {
+  it('fails if the peer removes entries that it has acknowledged', () => {
     const b = led();
     know(b, 2);
     write(b, 1);
     expect(b.violated).toEqual(['match-index-sound']);
   });
 
-  it('takes no notice of a peer that has gone on to a higher term, or lost its disk', () => {
+  it('exempts a peer that has moved to a higher term or lost its disk', () => {
     const b = led();
     know(b, 2);
     adopt(b, 1, 5);
@@ -187,7 +187,7 @@ describe('match-index-sound', () => {
     expect([...b.violated, ...other.violated]).toEqual([]);
   });
 
-  it('sees a match index fall (match-monotonic), and start anew with another incarnation', () => {
+  it('fails match-monotonic if a match index decreases, except for a new incarnation', () => {
     const b = led();
     know(b, 2);
     know(b, 1);
@@ -200,7 +200,7 @@ describe('match-index-sound', () => {
 });
 
 describe('index-order', () => {
-  it('sees commit beyond the end, applied beyond commit, and a snapshot beyond applied', () => {
+  it('fails if commit exceeds the last index, applied exceeds commit, or the snapshot exceeds applied', () => {
     for (const change of [
       { commit: 2 },
       { replica: { applied: 2, machine: holding(), sessions: [] } },
@@ -212,7 +212,7 @@ describe('index-order', () => {
     }
   });
 
-  it('sees next at match', () => {
+  it('fails if the next index equals the match index', () => {
     const b = bench();
     elect(b, 0, [1]);
     b.step(0, inOffice(stateOf(b, 0), { progress: [undefined, peer(2, 0, { next: 0 }), peer(3, 0)] }));
@@ -221,7 +221,7 @@ describe('index-order', () => {
 });
 
 describe('bounded-windows', () => {
-  it('sees more proposals, reads or appends on their way than the settings allow', () => {
+  it('fails on more pending proposals, reads or appends than the settings allow', () => {
     const proposal = { index: 2, request: 1, tag: 1, client: -1, kind: 'command' as const };
     const read = { request: 1, tag: 1, query: { kind: 'get' as const, key: 0 }, index: -1, round: -1 };
     for (const change of [
@@ -237,8 +237,8 @@ describe('bounded-windows', () => {
   });
 });
 
-describe('bounded-windows, of what is on its way', () => {
-  it('sees an append taken for on its way that was acknowledged', () => {
+describe('bounded-windows, for appends in flight', () => {
+  it('fails if an acknowledged append still counts as in flight', () => {
     for (const [inflight, expected] of [
       [[2], []],
       [[1, 2], ['bounded-windows']],
@@ -253,7 +253,7 @@ describe('bounded-windows, of what is on its way', () => {
 });
 
 describe('departed-are-left', () => {
-  it('sees a leader that sends heartbeats to one whose removal is long committed', () => {
+  it('fails if a leader still sends heartbeats to a peer long after its removal was committed', () => {
     const b = bench();
     elect(b, 0, [1]);
     const gone = peer(3, 0, { membershipChange: { kind: 'leaving', index: 3, since: 0 } });
@@ -263,7 +263,7 @@ describe('departed-are-left', () => {
     beat(2, gone);
     b.pass(2 * options.electionTimeout);
     beat(3, gone);
-    // A later removal is another.
+    // A later removal has its own deadline.
     b.pass(options.electionTimeout);
     beat(4, peer(3, 0, { membershipChange: { kind: 'leaving', index: 9, since: 0 } }));
     expect(b.violated).toEqual([]);

@@ -27,20 +27,20 @@ describe('bounded-resends', () => {
     snapshot: prepared(1).snapshot,
   };
 
-  it('sees the same entries sent over and over', () => {
+  it('fails if the same entries are sent too often', () => {
     const b = bench();
     for (let i = 0; i < 32; i += 1) b.send(0, 1, entries(1)).pass(1_000);
     expect(b.violated).toEqual([]);
     expect(b.send(0, 1, entries(1)).violated).toEqual(['bounded-resends']);
   });
 
-  it('sees the same snapshot sent at every heartbeat', () => {
+  it('fails if the same snapshot is sent at every heartbeat', () => {
     const b = bench();
     for (let i = 0; i < 7; i += 1) b.send(0, 1, snapshot).pass(options.heartbeatInterval);
     expect(b.violated).toEqual(['bounded-resends']);
   });
 
-  it('lets a snapshot be sent again after each heartbeat timeout, to several peers, and by a new leader', () => {
+  it('allows a snapshot to be resent after each heartbeat timeout, to several peers, and by a new leader', () => {
     const b = bench();
     for (let i = 0; i < 50; i += 1) {
       b.send(0, 1, snapshot).send(0, 2, snapshot).pass(options.heartbeatTimeout);
@@ -52,13 +52,13 @@ describe('bounded-resends', () => {
     expect(b.end().violated).toEqual([]);
   });
 
-  it('lets each new member have the snapshot, however soon it follows the last one on the same node', () => {
+  it('allows the snapshot to be sent to each new incarnation of a node, however quickly they follow each other', () => {
     const b = bench();
     for (let to = 2; to < 20; to += 1) b.send(0, 1, { ...snapshot, to }).pass(1_000);
     expect(b.end().violated).toEqual([]);
   });
 
-  it('lets other entries be sent as fast as there are any, the same now and then, and heartbeats at any time', () => {
+  it('allows new entries at any rate, occasional resends, and any number of heartbeats', () => {
     const b = bench();
     for (let i = 0; i < 100; i += 1) b.send(0, 1, entries(i)).send(0, 2, entries(1)).pass(60_000);
     for (let i = 0; i < 100; i += 1) b.send(0, 1, { ...entries(1), entries: [] }).pass(1_000);

@@ -1,86 +1,100 @@
 // Properties: bounded-resends.
 import type { ClusterContext, Payload } from '../../cluster.ts';
-import type { Watch } from '../watch.ts';
-
-/** How often the same entries may go to the same peer within {@link INTERVALS}. Once, and once more for each loss, is usual. */
-const MAX_ENTRIES = 32;
-
-/** Heartbeat intervals. */
-const INTERVALS = 8;
+import type { SafetyContext } from '../watch.ts';
 
 /**
- * How often the same snapshot may go to the same peer within {@link TIMEOUTS}. It is large, and takes long on its way: an
- * unanswered one is repeated after a heartbeat timeout. That makes five, and a slow save may delay one more.
+ * The number of times that the same entries may be sent to one peer within {@link ENTRY_WINDOW_INTERVALS}.
+ * Once, plus once per loss, is normal.
  */
-const MAX_SNAPSHOTS = 6;
+const MAX_ENTRY_SENDS = 32;
 
-/** Heartbeat timeouts. */
-const TIMEOUTS = 4;
+/** The length of the window for counting resent entries, in heartbeat intervals. */
+const ENTRY_WINDOW_INTERVALS = 8;
 
 /**
- * bounded-resends: a leader does not send the same entries, or the same snapshot, to the same peer over and over. Empty
- * heartbeats do not count: there is one for each read. What goes out at one instant counts once: when a clog or a stall
- * ends, old answers come all together, and each may call for it.
+ * The number of times that the same snapshot may be sent to one peer within {@link SNAPSHOT_WINDOW_TIMEOUTS}.
+ * An unacknowledged snapshot is resent after each heartbeat timeout, which makes five, and a slow save can
+ * shift one more into the window.
+ */
+const MAX_SNAPSHOT_SENDS = 6;
+
+/** The length of the window for counting resent snapshots, in heartbeat timeouts. */
+const SNAPSHOT_WINDOW_TIMEOUTS = 4;
+
+/**
+ * Checks bounded-resends: a leader does not keep sending the same entries or snapshot to the same peer. Empty
+ * heartbeats do not count, because every read causes one. Sends at the same instant count once, because old
+ * responses arrive together when a clog or stall ends, and each may trigger a resend.
  */
 export class Resends {
-  private readonly watch: Watch;
+  private readonly safety: SafetyContext;
   private readonly nodes: number;
-  private readonly entries: Repeats;
-  private readonly snapshots: Repeats;
+  private readonly entries: SendCounter;
+  private readonly snapshots: SendCounter;
 
-  constructor(watch: Watch, { heartbeatInterval, heartbeatTimeout }: ClusterContext['options']) {
-    this.watch = watch;
-    this.nodes = watch.isMember.length;
-    this.entries = new Repeats(this.nodes, MAX_ENTRIES, INTERVALS * heartbeatInterval);
-    this.snapshots = new Repeats(this.nodes, MAX_SNAPSHOTS, TIMEOUTS * heartbeatTimeout);
+  constructor(safety: SafetyContext, { heartbeatInterval, heartbeatTimeout }: ClusterContext['options']) {
+    this.safety = safety;
+    this.nodes = safety.isMember.length;
+    this.entries = new SendCounter(this.nodes, MAX_ENTRY_SENDS, ENTRY_WINDOW_INTERVALS * heartbeatInterval);
+    this.snapshots = new SendCounter(
+      this.nodes,
+      MAX_SNAPSHOT_SENDS,
+      SNAPSHOT_WINDOW_TIMEOUTS * heartbeatTimeout,
+    );
   }
 
-  /** A member's message leaves it. */
-  sent(node: number, to: number, payload: Payload): void {
+  /** Counts an outgoing append or snapshot. */
+  onSend(node: number, to: number, payload: Payload): void {
     if (payload.kind === 'append') {
-      // Whichever leader sends them, and in whichever term.
+      // Entries are counted regardless of the leader's term.
       if (payload.entries.length > 0)
-        this.again(this.entries, node, to, payload.prevIndex + 1, 0, payload.to);
+        this.countSend(this.entries, node, to, payload.prevIndex + 1, 0, payload.to);
     } else if (payload.kind === 'snapshot') {
-      // A new leader does not know what was sent before.
-      this.again(this.snapshots, node, to, payload.snapshot.index, payload.term, payload.to);
+      // Snapshots are counted per term, because a new leader does not know what was sent before.
+      this.countSend(this.snapshots, node, to, payload.snapshot.index, payload.term, payload.to);
     }
   }
 
-  /** `member`: the incarnation of the peer. One that joins anew has nothing yet. */
-  private again(
-    repeats: Repeats,
+  /**
+   * Counts one send and checks the limit. `member` is the peer's incarnation, because a new incarnation needs
+   * everything again.
+   */
+  private countSend(
+    counter: SendCounter,
     node: number,
     to: number,
     index: number,
     term: number,
     member: number,
   ): void {
-    this.watch.exercised['bounded-resends'].add();
-    const times = repeats.sent(node * this.nodes + to, { index, term, member }, this.watch.view.now);
-    if (times <= repeats.most) return;
-    this.watch.violate(
+    this.safety.exercised['bounded-resends'].add();
+    const times = counter.record(node * this.nodes + to, { index, term, member }, this.safety.view.now);
+    if (times <= counter.limit) return;
+    this.safety.violate(
       'bounded-resends',
       node,
-      `${this.watch.name(node)} sends ${this.watch.name(to)} the same entries or snapshot too often.`,
-      `at most ${repeats.most} times within ${repeats.within} µs`,
-      `${times} times ${repeats === this.snapshots ? `the snapshot at ${index}` : `the entries from ${index} on`}`,
+      `${this.safety.name(node)} sends ${this.safety.name(to)} the same entries or snapshot too often.`,
+      `at most ${counter.limit} times within ${counter.window} µs`,
+      `${times} times ${counter === this.snapshots ? `the snapshot at ${index}` : `the entries from ${index} on`}`,
       to,
     );
   }
 }
 
-/** What goes from one node to another. */
+/** The identity of the entries or the snapshot that a leader sends to a peer. */
 interface Content {
   readonly index: number;
   readonly term: number;
   readonly member: number;
 }
 
-/** How often each pair of nodes has seen the same, by index, term and member, since it went out first; counted anew after a while. */
-class Repeats {
-  readonly most: number;
-  readonly within: number;
+/**
+ * Counts, for each ordered pair of nodes, consecutive sends of the same content. The count restarts when its
+ * window has passed.
+ */
+class SendCounter {
+  readonly limit: number;
+  readonly window: number;
   private readonly index: number[] = [];
   private readonly term: number[] = [];
   private readonly member: number[] = [];
@@ -88,19 +102,19 @@ class Repeats {
   private readonly latest: number[] = [];
   private readonly times: number[] = [];
 
-  constructor(nodes: number, most: number, within: number) {
-    this.most = most;
-    this.within = within;
+  constructor(nodes: number, limit: number, window: number) {
+    this.limit = limit;
+    this.window = window;
     for (let pair = 0; pair < nodes * nodes; pair += 1) {
       for (const each of [this.index, this.term, this.member, this.since, this.latest, this.times])
         each.push(0);
     }
   }
 
-  /** It goes out once more; returns how often it has by now. */
-  sent(pair: number, { index, term, member }: Content, now: number): number {
+  /** Records a send, and returns the number of sends of this content in the current window. */
+  record(pair: number, { index, term, member }: Content, now: number): number {
     const known = this.index[pair] === index && this.term[pair] === term && this.member[pair] === member;
-    if (!known || now - (this.since[pair] ?? 0) > this.within) {
+    if (!known || now - (this.since[pair] ?? 0) > this.window) {
       this.index[pair] = index;
       this.term[pair] = term;
       this.member[pair] = member;

@@ -5,7 +5,7 @@ import { play } from '../../../regressions/testing/play.ts';
 const SURVIVES =
   'Keep the data of each node on storage that survives a restart. After a disk is lost, remove the member and let it join again before the next disk is lost.';
 
-/** A run of plain members, or of controllers, with a fixed plan and a client that writes. */
+/** Runs plain members or controllers with a fixed fault plan and a client that writes. */
 function runOf(cluster: string, faults: readonly string[], system = 'raft'): RunResult {
   const text = `
 name: disks
@@ -22,14 +22,14 @@ ${faults.map((fault) => `  - ${fault}`).join('\n')}
 
 const wiped = (at: number, node: string): string => `{ at: ${at}s, diskWipe: { node: ${node}, for: 5s } }`;
 
-/** The operator replaces the disk: the member is removed, and joins as another one. */
+/** The operator replaces the disk: the member is removed, and joins again as a new member. */
 const replaced = (at: number, node: string): readonly string[] => [
   wiped(at, node),
   `{ at: ${at + 6}s, remove: ${node} }`,
   `{ at: ${at + 10}s, join: { node: ${node} } }`,
 ];
 
-describe('acknowledged writes are lost, which is a violation whatever the cause,', () => {
+describe('the loss of acknowledged writes is a violation', () => {
   it.each(['raft', 'controllers'])('when a rolling restart of %s keeps no disk', (system) => {
     const plan = [wiped(20, 'ctrl1'), wiped(50, 'ctrl2'), wiped(80, 'ctrl3')];
     const { verdict, violation } = runOf('nodes: 3', plan, system);
@@ -43,7 +43,7 @@ describe('acknowledged writes are lost, which is a violation whatever the cause,
   });
 
   it.each(['diskWipe', 'diskCorrupt'])(
-    'when two of three disks are lost (%s) and one is no majority',
+    'when two of three disks are lost (%s) and the remaining one is not a majority',
     (kind) => {
       const plan = [wiped(20, 'ctrl1'), wiped(50, 'ctrl3')].map((fault) => fault.replace('diskWipe', kind));
       const { violation } = runOf('nodes: 3', plan);
@@ -62,7 +62,7 @@ describe('acknowledged writes are lost, which is a violation whatever the cause,
     expect(violation?.message).toMatch(/^\d+ acknowledged writes are lost: the disk of ctrl1 was lost\. /);
   });
 
-  it('when the nodes found a new cluster on their blank disks', () => {
+  it('when the nodes bootstrap a new cluster on their blank disks', () => {
     const founding = 'nodes: 3, starts: 0s..2s, config: { discovery: { bootstrapExpect: 3 } }';
     const plan = ['ctrl1', 'ctrl2', 'ctrl3'].map((node) => wiped(40, node));
     const { violation } = runOf(founding, plan, 'controllers');
@@ -75,16 +75,16 @@ describe('no acknowledged write is lost', () => {
   const held = ({ violation, properties }: RunResult): void => {
     expect(violation).toBeNull();
     const { exercised = 0 } = properties.find(({ id }) => id === 'acknowledged-is-durable') ?? {};
-    // Less than half as many are acknowledged before the last disk is lost.
+    // Fewer than half as many writes are acknowledged before the last disk is lost.
     expect(exercised).toBeGreaterThan(300);
   };
 
-  it('with two of three disks, where the operator had removed both nodes before and the third one serves', () => {
+  it('when two of three disks are lost after the operator has removed both nodes', () => {
     const removals = ['{ at: 10s, remove: ctrl1 }', '{ at: 20s, remove: ctrl2 }'];
     held(runOf('nodes: 3', [...removals, wiped(40, 'ctrl1'), wiped(60, 'ctrl2')]));
   });
 
-  it('with two disks of five, of which a majority is left', () => {
+  it('when two of five disks are lost and a majority remains', () => {
     held(runOf('nodes: 5', [wiped(20, 'ctrl1'), wiped(50, 'ctrl2')]));
   });
 

@@ -6,34 +6,34 @@ import type { Configuration, Image, Member } from '../../cluster.ts';
 import { hasEntry, lastIndexOf, majorityOf } from '../../log-reading.ts';
 import type { CommittedLog } from '../commitment/committed-log.ts';
 import { latestUpTo } from '../commitment/configurations.ts';
-import type { Watch } from '../watch.ts';
+import type { SafetyContext } from '../watch.ts';
 
-/** What an operator can do so that lost disks do not become lost data. */
-const REMEDY =
+/** The hint that tells an operator how to keep lost disks from losing data. */
+const HINT =
   'Keep the data of each node on storage that survives a restart. After a disk is lost, remove the member and let it join again before the next disk is lost.';
 
 /**
- * Whether a quorum can still serve the acknowledged writes. Links are repaired and nodes restarted when a run ends, so
- * only lost disks (or members that wrongly believe that they were removed) can prevent it then, and no later event would
- * help. The cause does not matter: a plan that destroys too many disks loses data, too.
+ * Checks that a quorum can still serve the acknowledged writes. Links are repaired and nodes are restarted at
+ * the end of a run, so only lost disks, or members that wrongly believe that they were removed, can prevent
+ * it. The cause does not matter: a fault plan that destroys too many disks also violates the property.
  */
 export class AcknowledgedWrites {
-  private readonly watch: Watch;
+  private readonly safety: SafetyContext;
   private readonly committed: CommittedLog;
-  /** By session, the highest sequence number that was acknowledged: a retry is not counted again. */
+  /** By session: the highest acknowledged sequence number, so that a retry is not counted twice. */
   private readonly sessions = new Map<number, number>();
   private count = 0;
-  /** Where the last of them is in the committed log. */
+  /** The highest index of an acknowledged write. */
   private last = 0;
   private lastTerm = 0;
 
-  constructor(watch: Watch, committed: CommittedLog) {
-    this.watch = watch;
+  constructor(safety: SafetyContext, committed: CommittedLog) {
+    this.safety = safety;
     this.committed = committed;
   }
 
-  /** A member has acknowledged a command, which is committed at `index`. */
-  acknowledged(command: RaftRequest<Replicated> & { readonly kind: 'command' }, index: number): void {
+  /** Records an acknowledged command, which is committed at `index`. */
+  record(command: RaftRequest<Replicated> & { readonly kind: 'command' }, index: number): void {
     if (index > this.last) {
       this.last = index;
       this.lastTerm = this.committed.at(index)?.term ?? 0;
@@ -43,29 +43,32 @@ export class AcknowledgedWrites {
     this.count += 1;
   }
 
-  /** The run is over, or a node has begun a log: after the loss of all disks, perhaps that of another cluster. */
-  judge(): void {
-    const { watch, committed, count } = this;
+  /**
+   * Checks that a quorum still has its disks. It is called at the end of the run, and when a blank node gets
+   * its first snapshot, which after the loss of all disks may belong to a new cluster.
+   */
+  check(): void {
+    const { safety, committed, count } = this;
     const { configuration } = committed;
     if (count === 0 || configuration === undefined) return;
-    const images = watch.isMember.map((member, node) =>
-      member ? asImage(watch.view.durable(node)) : undefined,
+    const images = safety.isMember.map((member, node) =>
+      member ? asImage(safety.view.durable(node)) : undefined,
     );
     if (canServe(configuration, images)) return;
-    // A member may have the next configuration already, and find a majority of that one.
+    // A member may already have a newer configuration, for which a majority remains.
     for (const image of images) {
       if (image === undefined || image.removed) continue;
       const latest = latestUpTo(image, lastIndexOf(image.log));
       if (latest.index > configuration.index && canServe(latest, images)) return;
     }
-    this.lost(configuration, images);
+    this.reportLoss(configuration, images);
   }
 
-  private lost(configuration: Configuration, images: readonly (Image | undefined)[]): void {
+  private reportLoss(configuration: Configuration, images: readonly (Image | undefined)[]): void {
     const voters = configuration.members.filter(({ suffrage }) => suffrage === 'voter');
-    const left = voters.filter((member) => takesPart(member, images));
-    const gone = voters.filter((member) => images[member.id]?.incarnation !== member.incarnation);
-    const copies = left.filter(({ id }) => {
+    const remaining = voters.filter((member) => hasOwnDisk(member, images));
+    const withoutDisk = voters.filter((member) => images[member.id]?.incarnation !== member.incarnation);
+    const copies = remaining.filter(({ id }) => {
       const image = images[id];
       return image !== undefined && hasEntry(image, this.last, this.lastTerm);
     });
@@ -73,32 +76,32 @@ export class AcknowledgedWrites {
     const outcome =
       copies.length === 0
         ? `${writes} ${this.count === 1 ? 'is' : 'are'} lost`
-        : `${writes} can no longer be served, because ${this.names(left)} ${left.length === 1 ? 'is' : 'are'} no majority`;
+        : `${writes} can no longer be served, because ${this.names(remaining)} ${remaining.length === 1 ? 'is' : 'are'} not a majority`;
     const cause =
-      gone.length === 0
+      withoutDisk.length === 0
         ? 'too many members believe that they were removed.'
-        : `the ${gone.length === 1 ? 'disk' : 'disks'} of ${this.names(gone)} ${gone.length === 1 ? 'was' : 'were'} lost. ${REMEDY}`;
-    this.watch.violate(
+        : `the ${withoutDisk.length === 1 ? 'disk' : 'disks'} of ${this.names(withoutDisk)} ${withoutDisk.length === 1 ? 'was' : 'were'} lost. ${HINT}`;
+    this.safety.violate(
       'acknowledged-is-durable',
-      gone[0]?.id ?? voters[0]?.id ?? 0,
+      withoutDisk[0]?.id ?? voters[0]?.id ?? 0,
       `${outcome}: ${cause}`,
       `at least ${majorityOf(configuration.members)} of the voters ${this.names(voters)} with their data`,
-      left.length === 0 ? 'none' : this.names(left),
+      remaining.length === 0 ? 'none' : this.names(remaining),
     );
   }
 
   private names(members: readonly Member[]): string {
-    return this.watch.names(members.map(({ id }) => id));
+    return this.safety.names(members.map(({ id }) => id));
   }
 }
 
-/** Whether a majority of the voters still have the disks with which they became members. */
+/** Returns whether a majority of the voters still has the disks with which they became members. */
 function canServe({ members }: Configuration, images: readonly (Image | undefined)[]): boolean {
-  const left = members.filter((member) => member.suffrage === 'voter' && takesPart(member, images));
-  return left.length >= majorityOf(members);
+  const remaining = members.filter((member) => member.suffrage === 'voter' && hasOwnDisk(member, images));
+  return remaining.length >= majorityOf(members);
 }
 
-function takesPart(member: Member, images: readonly (Image | undefined)[]): boolean {
+function hasOwnDisk(member: Member, images: readonly (Image | undefined)[]): boolean {
   const image = images[member.id];
   return image?.incarnation === member.incarnation && !image.removed;
 }

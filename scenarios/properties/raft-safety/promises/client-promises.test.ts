@@ -45,14 +45,14 @@ const answer = (index: number): ClusterTypes['Response'] => {
 describe('acknowledged-is-durable', () => {
   const written = (): Bench => committed(openSession(1), put(1, 1, 7));
 
-  it('is silent about a write that is committed where the answer says, with its result', () => {
+  it('passes if a write is committed at the reported index with the reported result', () => {
     const b = written();
     b.respond(0, b.request(0, command(1, 7)), result(3, null));
     expect(b.end().violated).toEqual([]);
     expect(b.exercised.get('acknowledged-is-durable')).toBe(1);
   });
 
-  it('sees a write acknowledged that is not committed, or is another', () => {
+  it('fails if an acknowledged write is not committed, or a different entry is', () => {
     for (const [request, response] of [
       [command(1, 7), result(4, null)],
       [command(2, 7), result(3, null)],
@@ -64,13 +64,13 @@ describe('acknowledged-is-durable', () => {
     }
   });
 
-  it('sees a result that the command did not have', () => {
+  it("fails if the acknowledged result differs from the command's real result", () => {
     const b = written();
     b.respond(0, b.request(0, command(1, 7)), result(3, 5));
     expect(b.violated).toEqual(['acknowledged-is-durable']);
   });
 
-  it('judges an answer within a step when that is released, if a majority holds the entry', () => {
+  it('defers the check of a response until its step is released if a majority has the entry', () => {
     const b = new Bench(raftSafety(context)).startAll();
     for (const node of [0, 1]) write(b, node, openSession(1), put(1, 1, 7));
     b.respond(0, b.request(0, command(1, 7)), result(3, null));
@@ -80,14 +80,14 @@ describe('acknowledged-is-durable', () => {
     expect(b.exercised.get('acknowledged-is-durable')).toBe(1);
   });
 
-  it('sees an answer that leaves before a majority holds the entry', () => {
+  it('fails if a response is sent before a majority has the entry', () => {
     const b = new Bench(raftSafety(context)).startAll();
     write(b, 0, openSession(1), put(1, 1, 7));
     b.respond(0, b.request(0, command(1, 7)), result(3, null));
     expect(b.violated).toEqual(['acknowledged-is-durable']);
   });
 
-  it('sees a session that was never opened', () => {
+  it('fails if an acknowledged session was never opened', () => {
     const b = written();
     b.respond(0, b.request(0, { kind: 'open-session', tag: 1 }), { kind: 'session', tag: 1, session: 2 });
     expect(b.violated).toEqual([]);
@@ -95,7 +95,7 @@ describe('acknowledged-is-durable', () => {
     expect(b.violated).toEqual(['acknowledged-is-durable']);
   });
 
-  it('sees a change of membership that is not in force', () => {
+  it('fails if an acknowledged membership change is not in force', () => {
     const change: ClusterTypes['Request'] = {
       kind: 'change',
       tag: 1,
@@ -118,7 +118,10 @@ describe('refused-has-no-effect', () => {
     leader: null,
   });
 
-  /** Node 0, asked for a put, appends it at index 3, and refuses; `early`: before its step is released. */
+  /**
+   * Node 0 receives a put, appends it at index 3, and refuses it. With `early`, it refuses before its step is
+   * released.
+   */
   function refused(reason: Reason, early = false): Bench {
     const b = committed(openSession(1));
     const body = command(1, 7);
@@ -132,7 +135,7 @@ describe('refused-has-no-effect', () => {
     return b;
   }
 
-  it('sees the entry committed of a request that was refused for certain', () => {
+  it('fails if the entry of a definitely refused request is committed later', () => {
     for (const [reason, early] of [
       ['NOT_LEADER', false],
       ['BUSY', true],
@@ -145,7 +148,7 @@ describe('refused-has-no-effect', () => {
     }
   });
 
-  it('sees a request refused for certain whose entry is committed already', () => {
+  it('fails if a request is definitely refused after its entry was committed', () => {
     const b = committed(openSession(1));
     const body = command(1, 7);
     const id = b.request(0, body);
@@ -158,7 +161,7 @@ describe('refused-has-no-effect', () => {
     expect(b.violated).toEqual(['refused-has-no-effect']);
   });
 
-  it('lets the outcome be unknown', () => {
+  it('allows the entry to be committed after an unknown outcome', () => {
     const b = refused('UNKNOWN_OUTCOME');
     write(b, 1, openSession(1), put(1, 1, 7));
     commit(b, 1, 3);
@@ -166,7 +169,7 @@ describe('refused-has-no-effect', () => {
     expect(b.exercised.has('refused-has-no-effect')).toBe(false);
   });
 
-  it('lets the same command be committed by another attempt', () => {
+  it('allows another attempt to commit the same command', () => {
     const b = refused('NOT_LEADER');
     for (const node of [1, 2]) write(b, node, openSession(1), put(2, 1, 7));
     commit(b, 1, 3);
@@ -174,7 +177,7 @@ describe('refused-has-no-effect', () => {
     expect(b.exercised.get('refused-has-no-effect')).toBe(1);
   });
 
-  it('lets the session refuse a committed command, if that takes no effect', () => {
+  it('allows a session error for a committed command that takes no effect', () => {
     const late = refused('SESSION_EXPIRED');
     write(late, 1, openSession(1), put(1, 1, 7));
     commit(late, 1, 3);
@@ -192,7 +195,7 @@ describe('refused-has-no-effect', () => {
     expect(unknown.exercised.get('refused-has-no-effect')).toBe(1);
   });
 
-  it('says nothing of reads and transfers, which append nothing', () => {
+  it('ignores reads and transfers, which append nothing', () => {
     const b = committed(openSession(1));
     b.respond(0, b.request(0, read), refusal('NOT_LEADER'));
     b.respond(0, b.request(0, { kind: 'transfer', tag: 1, target: null }), refusal('TRANSFER_FAILED'));
@@ -201,20 +204,20 @@ describe('refused-has-no-effect', () => {
 });
 
 describe('read-index-sound', () => {
-  it('is silent about a read that reflects what was committed when it arrived', () => {
+  it('passes if a read reflects everything that was committed when it arrived', () => {
     const b = committed(openSession(1), put(1, 1, 7));
     b.respond(0, b.request(0, read), answer(3));
     expect(b.end().violated).toEqual([]);
     expect(b.exercised.get('read-index-sound')).toBe(1);
   });
 
-  it('sees a read from an older state, though the server knew no better', () => {
+  it('fails on a read from an older state, even if the server knew of nothing newer', () => {
     const b = committed(openSession(1), put(1, 1, 7));
     b.respond(2, b.request(2, read), answer(2));
     expect(b.violated).toEqual(['read-index-sound']);
   });
 
-  it('lets a read miss what was committed after it arrived', () => {
+  it('allows a read to miss entries that were committed after it arrived', () => {
     const b = committed(openSession(1), put(1, 1, 7));
     const id = b.request(0, read);
     for (const node of [0, 1, 2]) write(b, node, openSession(1), put(1, 1, 7), noop(1));
@@ -223,7 +226,7 @@ describe('read-index-sound', () => {
     expect(b.violated).toEqual([]);
   });
 
-  it('is judged while a lease rests on a clock beyond the bound', () => {
+  it('is checked even while a clock is beyond the drift bound', () => {
     const b = committed(openSession(1), put(1, 1, 7));
     b.world.node(1).ppm = 501;
     b.conditions();
@@ -231,7 +234,7 @@ describe('read-index-sound', () => {
     expect(b.violated).toEqual(['read-index-sound']);
   });
 
-  it('forgets what a node had taken when it goes down', () => {
+  it('forgets the pending requests of a node that stops', () => {
     const b = committed(openSession(1), put(1, 1, 7));
     const id = b.request(0, read);
     b.stop(0).respond(0, id, answer(1));
@@ -247,13 +250,13 @@ describe('reads-return-the-state', () => {
     return b.violated.filter((id) => id === 'reads-return-the-state');
   };
 
-  it('is silent about the value that the key had at the index of the answer', () => {
+  it("passes if a read returns the key's value at the index in the response", () => {
     expect(answered(4, 9)).toEqual([]);
     expect(answered(3, 7)).toEqual([]);
     expect(answered(2, null)).toEqual([]);
   });
 
-  it('sees any other value, be it older, newer, or none', () => {
+  it('fails on an older value, a newer value, or no value', () => {
     expect(answered(4, 7)).toEqual(['reads-return-the-state']);
     expect(answered(3, 9)).toEqual(['reads-return-the-state']);
     expect(answered(4, null)).toEqual(['reads-return-the-state']);
@@ -265,7 +268,10 @@ describe('reads-by-lease', () => {
   const waiting = { request: 9, tag: 1, query: { kind: 'get' as const, key: 1 }, index: -1, round: -1 };
   const { electionTimeout, heartbeatTimeout } = options;
 
-  /** Node 0 leads, has committed in its term, and sent what a quorum answered that long ago. */
+  /**
+   * Node 0 leads and has committed in its term. It sent the last heartbeat that a quorum acknowledged the
+   * given time ago.
+   */
   const led = (ago: number): Bench => {
     const b = new Bench(raftSafety(context)).startAll();
     elect(b, 0, [1]);
@@ -279,7 +285,7 @@ describe('reads-by-lease', () => {
     return b.violated;
   };
 
-  it('sees a read served at once when the lease is over, and none when a round is asked for', () => {
+  it('fails if a read is served at once after the lease has expired, but not if it waits for a round', () => {
     const fresh = led(0);
     commit(fresh, 0, 2);
     expect(serves(fresh)).toEqual([]);
@@ -294,7 +300,7 @@ describe('reads-by-lease', () => {
     expect(asked.violated).toEqual([]);
   });
 
-  it('goes by the clock when the step was taken, however long the step then saved', () => {
+  it('uses the time at which the step began, however long it then saved', () => {
     const served = (passes: number): readonly string[] => {
       const b = led(0);
       commit(b, 0, 2);
@@ -306,7 +312,7 @@ describe('reads-by-lease', () => {
     expect(served(heartbeatTimeout)).toEqual(['reads-by-lease']);
   });
 
-  it('sees reads released without a round by the first commit of a term, when the lease is over', () => {
+  it('fails if the first commit of a term releases reads without a round after the lease has expired', () => {
     for (const [ago, expected] of [
       [0, []],
       [heartbeatTimeout, ['reads-by-lease']],
@@ -322,7 +328,7 @@ describe('reads-by-lease', () => {
     }
   });
 
-  it('goes by the configuration in which the reads were served, where the same step begins another', () => {
+  it('uses the configuration under which the reads were served if the same step appends a new one', () => {
     const answered = (ago: number): readonly string[] => {
       const b = led(heartbeatTimeout);
       b.step(0, inOffice(stateOf(b, 0), { reads: [waiting] }));

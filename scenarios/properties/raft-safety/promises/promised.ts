@@ -4,8 +4,8 @@ import type { ClusterEntry, Member } from '../../cluster.ts';
 
 type Response = RaftResponse<Replicated>;
 
-/** Whether the entry is what the request asked for. */
-export function answers(request: RaftRequest<Replicated>, entry: ClusterEntry | undefined): boolean {
+/** Returns whether a log entry is the one that this request would append. */
+export function isEntryFor(request: RaftRequest<Replicated>, entry: ClusterEntry | undefined): boolean {
   if (entry === undefined) return false;
   switch (request.kind) {
     case 'command':
@@ -22,8 +22,8 @@ export function answers(request: RaftRequest<Replicated>, entry: ClusterEntry | 
   }
 }
 
-/** The index that an answer vouches for, or 0. */
-export function indexIn(response: Response): number {
+/** Returns the log index that a response reports as committed, or 0 if it reports none. */
+export function committedIndexOf(response: Response): number {
   switch (response.kind) {
     case 'result':
     case 'changed':
@@ -37,8 +37,8 @@ export function indexIn(response: Response): number {
   }
 }
 
-/** Whether the change shows in what the configuration says of its member. */
-export function inForce(change: MembershipChange, member: Member | undefined): boolean {
+/** Returns whether a membership change is in force, given the affected member's entry in a configuration. */
+export function isChangeInForce(change: MembershipChange, member: Member | undefined): boolean {
   switch (change.kind) {
     case 'add':
       return member !== undefined && member.incarnation === change.incarnation;

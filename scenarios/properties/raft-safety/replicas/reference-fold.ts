@@ -4,7 +4,7 @@ import type { ClusterEntry, ClusterSnapshot, CommandResult, StateMachine } from 
 import { IndexWindow } from '../logs/index-window.ts';
 import { digestOfBound, digestOfRecords, ReferenceRecords, mix } from './reference-records.ts';
 
-/** What the reference remembers of one client session. */
+/** The reference state machine's record of one client session. */
 interface ReferenceSession {
   readonly id: number;
   sequence: number;
@@ -12,23 +12,29 @@ interface ReferenceSession {
   usedAt: number;
 }
 
-/** The replicated state as the reference has it after one index, in brief. */
-interface Mark {
+/** A summary of the reference state after one index: digests of the state machine and of the sessions. */
+interface Checkpoint {
   readonly machine: number;
   readonly sessions: number;
-  /** What the entry answered; undefined where it answers nothing, or its command was not applied. */
+  /** The entry's result. Undefined if the entry has none, or if its command was not applied. */
   readonly result: CommandResult | undefined;
-  /** How many commands were not applied up to here, because they were retries or their session was gone. */
+  /**
+   * The number of commands up to this index that were not applied, because they were retries or their session
+   * had expired.
+   */
   readonly suppressed: number;
 }
 
-/** What one key held from an index on. */
-interface Written {
+/** The value of a key from an index onwards. */
+interface KeyVersion {
   readonly index: number;
   readonly value: Value;
 }
 
-/** What a digest of sessions is made from: the core's or the reference's own. */
+/**
+ * The fields of a client session that enter the digest. Both the core's sessions and the reference's have
+ * them.
+ */
 export interface SessionLike {
   readonly id: number;
   readonly sequence: number;
@@ -37,27 +43,26 @@ export interface SessionLike {
 }
 
 /**
- * The checker's own replica: folds the committed log into a key-value store, the records of who is
- * online, and a table of sessions, written
- * independently of the core (dissertation, 6.3): a command takes effect once for each (session, sequence), a retry is
- * answered from the table, a command of an unknown session does nothing, and beyond the limit the least recently used
- * session goes.
+ * The monitor's own state machine, written independently of the core. It applies the committed log to a
+ * key-value store, the status records and a session table (Raft dissertation, section 6.3). A command takes
+ * effect once per session and sequence number, and a retry gets the stored result. A command of an unknown
+ * session has no effect. Beyond the limit, the least recently used session is evicted.
  */
-export class ReferenceFold {
+export class ReferenceStateMachine {
   private readonly maxSessions: number;
   readonly store: Value[] = [];
   readonly records = new ReferenceRecords();
   sessions: ReferenceSession[] = [];
-  private readonly marks = new IndexWindow<Mark>(1);
+  private readonly checkpoints = new IndexWindow<Checkpoint>(1);
   private suppressed = 0;
-  /** By key, what was written and when, as far back as marks are kept. */
-  private readonly history: Written[][] = [];
+  /** By key: its values with their indices, as far back as checkpoints are kept. */
+  private readonly history: KeyVersion[][] = [];
 
   constructor(maxSessions: number) {
     this.maxSessions = maxSessions;
   }
 
-  /** Starts from what the prepared disks hold. */
+  /** Initializes the state from the snapshot on the prepared disks. */
   begin(snapshot: ClusterSnapshot): void {
     const { store } = snapshot.machine;
     for (let key = 0; key < store.length; key += 1) this.store[key] = store[key] ?? null;
@@ -68,58 +73,63 @@ export class ReferenceFold {
       result: session.result,
       usedAt: session.usedAt,
     }));
-    this.marks.restart(snapshot.index);
+    this.checkpoints.restart(snapshot.index);
     this.history.length = 0;
     for (let key = 0; key < this.store.length; key += 1) this.remember(key, snapshot.index);
-    this.mark(undefined);
+    this.addCheckpoint(undefined);
   }
 
   /** Applies the next committed entry. */
   apply(index: number, entry: ClusterEntry): void {
-    if (index !== this.marks.last + 1) this.marks.restart(index);
+    if (index !== this.checkpoints.last + 1) this.checkpoints.restart(index);
     switch (entry.kind) {
       case 'noop':
       case 'configuration':
-        this.mark(undefined);
+        this.addCheckpoint(undefined);
         return;
       case 'open-session':
         if (this.sessions.length >= this.maxSessions) this.dropLeastRecentlyUsed();
         this.sessions.push({ id: index, sequence: 0, result: undefined, usedAt: index });
-        this.mark(undefined);
+        this.addCheckpoint(undefined);
         return;
       case 'command':
-        this.mark(this.command(index, entry));
+        this.addCheckpoint(this.command(index, entry));
     }
   }
 
-  /** What is known of the state after `index`; undefined when nothing is (any more). */
-  at(index: number): Mark | undefined {
-    return this.marks.at(index);
+  /**
+   * Returns the summary of the state after `index`, or undefined if it is not applied yet or has been
+   * forgotten.
+   */
+  at(index: number): Checkpoint | undefined {
+    return this.checkpoints.at(index);
   }
 
-  /** What a key held after `index`; undefined when that is not known (any more). */
+  /**
+   * Returns a key's value after `index`, or undefined if that index is not applied yet or has been forgotten.
+   */
   valueAt(key: number, index: number): Value | undefined {
-    if (this.marks.at(index) === undefined) return undefined;
-    const written = this.history[key] ?? [];
-    for (let i = written.length - 1; i >= 0; i -= 1) {
-      const each = written[i];
+    if (this.checkpoints.at(index) === undefined) return undefined;
+    const versions = this.history[key] ?? [];
+    for (let i = versions.length - 1; i >= 0; i -= 1) {
+      const each = versions[i];
       if (each !== undefined && each.index <= index) return each.value;
     }
     return null;
   }
 
   forgetBelow(index: number): void {
-    this.marks.forgetBelow(index);
-    for (const written of this.history) {
+    this.checkpoints.forgetBelow(index);
+    for (const versions of this.history) {
       let old = 0;
-      while ((written[old + 1]?.index ?? Infinity) <= index) old += 1;
-      if (old > 0) written.splice(0, old);
+      while ((versions[old + 1]?.index ?? Infinity) <= index) old += 1;
+      if (old > 0) versions.splice(0, old);
     }
   }
 
   private command(index: number, entry: ClusterEntry & { kind: 'command' }): CommandResult | undefined {
-    // Without a session: applied as often as it is in the log.
-    if (entry.session === NO_SESSION) return this.effect(index, entry.command);
+    // A command without a session is applied every time it occurs in the log.
+    if (entry.session === NO_SESSION) return this.execute(index, entry.command);
     const session = this.sessions.find((each) => each.id === entry.session);
     if (session === undefined) {
       this.suppressed += 1;
@@ -127,18 +137,18 @@ export class ReferenceFold {
     }
     if (entry.sequence <= session.sequence) {
       this.suppressed += 1;
-      // What is older than the last command is not served, so it does not count as use.
+      // A command older than the last one gets no result, so it does not count as a use of the session.
       if (entry.sequence < session.sequence) return undefined;
       session.usedAt = index;
       return session.result;
     }
     session.usedAt = index;
     session.sequence = entry.sequence;
-    session.result = this.effect(index, entry.command);
+    session.result = this.execute(index, entry.command);
     return session.result;
   }
 
-  private effect(index: number, command: (ClusterEntry & { kind: 'command' })['command']): CommandResult {
+  private execute(index: number, command: (ClusterEntry & { kind: 'command' })['command']): CommandResult {
     switch (command.kind) {
       case 'status':
         return this.records.apply(command);
@@ -174,8 +184,8 @@ export class ReferenceFold {
     this.sessions.splice(oldest, 1);
   }
 
-  private mark(result: CommandResult | undefined): void {
-    this.marks.push({
+  private addCheckpoint(result: CommandResult | undefined): void {
+    this.checkpoints.push({
       machine: (digestOfStore(this.store) + this.records.digest()) | 0,
       sessions: digestOfSessions(this.sessions),
       result,
@@ -184,15 +194,15 @@ export class ReferenceFold {
   }
 }
 
-/** A 32-bit digest of what members replicate. */
+/** Returns a 32-bit digest of a replicated state machine. */
 export function digestOfMachine({ store, status, audited, audit, bound }: StateMachine): number {
   const digest = (digestOfStore(store) + digestOfBound(bound)) | 0;
   return audited === 0 ? digest : (digest + digestOfRecords(status, audited, audit.at(-1))) | 0;
 }
 
 /**
- * A 32-bit digest of the values by key; keys never written count nothing. A sum, so that no key has to wait for the one
- * before it: this is computed by every member for everything it applies.
+ * Returns a 32-bit digest of a key-value store, ignoring keys that were never written. It is a sum of
+ * independent terms for speed, because it is computed whenever a member applies entries.
  */
 function digestOfStore(values: readonly Value[]): number {
   let digest = 0x2f0b4c47;
@@ -203,7 +213,7 @@ function digestOfStore(values: readonly Value[]): number {
   return digest;
 }
 
-/** A 32-bit digest of the sessions, in order of id. */
+/** Returns a 32-bit digest of the sessions, which must be ordered by id. */
 export function digestOfSessions(sessions: readonly SessionLike[]): number {
   let digest = 0x51ed270b;
   for (let i = 0; i < sessions.length; i += 1) {
@@ -222,7 +232,7 @@ export function digestOfSessions(sessions: readonly SessionLike[]): number {
   return digest;
 }
 
-/** Whether two results say the same. */
+/** Returns whether two command results are equal. */
 export function sameResult(a: CommandResult | undefined, b: CommandResult | undefined): boolean {
   if (a === b) return true;
   if (a === undefined || b === undefined) return false;

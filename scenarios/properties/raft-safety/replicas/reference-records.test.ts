@@ -5,7 +5,7 @@ import type { ReplicatedState, StatusCommand } from '../../../../core/controller
 import { NO_SESSION } from '../../../../core/raft/index.ts';
 import type { ClusterEntry } from '../../cluster.ts';
 import { prepared } from '../../testing/building.ts';
-import { digestOfMachine, ReferenceFold } from './reference-fold.ts';
+import { digestOfMachine, ReferenceStateMachine } from './reference-fold.ts';
 import { ReferenceRecords } from './reference-records.ts';
 
 const statusCommand: fc.Arbitrary<StatusCommand> = fc.record({
@@ -28,11 +28,11 @@ function folded(commands: readonly StatusCommand[]): ReplicatedState {
   );
 }
 
-describe("the checker's own account of status records (S1.1, S1.4)", () => {
-  it('agrees with the core, command by command', () => {
+describe('the reference implementation of status records (S1.1, S1.4)', () => {
+  it('agrees with the core after every command', () => {
     fc.assert(
       fc.property(fc.array(statusCommand, { maxLength: 100 }), (commands) => {
-        const fold = new ReferenceFold(2);
+        const fold = new ReferenceStateMachine(2);
         fold.begin(prepared(0).snapshot);
         let state = replicatedMachine.initial;
         commands.forEach((command, i) => {
@@ -46,7 +46,7 @@ describe("the checker's own account of status records (S1.1, S1.4)", () => {
     );
   });
 
-  it('goes on from a state that it is given', () => {
+  it('continues from a given state', () => {
     fc.assert(
       fc.property(fc.array(statusCommand), statusCommand, (commands, next) => {
         const records = new ReferenceRecords();
@@ -60,7 +60,7 @@ describe("the checker's own account of status records (S1.1, S1.4)", () => {
     );
   });
 
-  it('tells apart records, causes and ages, not only who is online', () => {
+  it('has digests that distinguish records, causes and evidence ages, not only statuses', () => {
     const said = (command: StatusCommand): number => digestOfMachine(folded([command]));
     fc.assert(
       fc.property(statusCommand, statusCommand, (a, b) => {

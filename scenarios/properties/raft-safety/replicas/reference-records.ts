@@ -6,29 +6,30 @@ import type {
 } from '../../../../core/controller/index.ts';
 import type { StateMachine } from '../../cluster.ts';
 
-/** Where a member's node is bound. */
-interface Bound {
+/** The incarnation and the address under which a member's node is bound. */
+interface Binding {
   readonly incarnation: number;
   readonly address: string;
 }
 
-/** What the reference answers to a change of a status. */
+/** The result of applying a status command. */
 interface StatusOutcome {
   readonly kind: 'status';
   readonly changed: boolean;
 }
 
 /**
- * The checker's own account of the records of who is online (`ClusterState`) and of their audit, written independently
- * of the core: a record that says so already is not changed, and every change is audited once, with what it was before.
+ * The monitor's own implementation of the status records (`ClusterState`) and their audit log, written
+ * independently of the core. A command that repeats the current status changes nothing, and every change gets
+ * one audit record with the previous status.
  */
 export class ReferenceRecords {
   readonly status: (StatusRecord | undefined)[] = [];
-  readonly bound: (Bound | undefined)[] = [];
+  readonly bound: (Binding | undefined)[] = [];
   audited = 0;
   latest: StatusAudit | undefined;
 
-  /** Starts from what the prepared disks hold. */
+  /** Initializes the records from the state on the prepared disks. */
   begin(state: StateMachine): void {
     this.status.length = 0;
     for (const record of state.status) this.status.push(record);
@@ -38,7 +39,7 @@ export class ReferenceRecords {
     this.latest = state.audit.at(-1);
   }
 
-  /** Applies the next committed change. */
+  /** Applies the next committed status command. */
   apply(command: StatusCommand): StatusOutcome {
     const known = this.status[command.node];
     const isSame = known !== undefined && known.incarnation === command.incarnation;
@@ -57,7 +58,7 @@ export class ReferenceRecords {
     return { kind: 'status', changed: true };
   }
 
-  /** Applies what is said of a member's node; saying it again changes nothing. */
+  /** Applies a command that records a member's binding. Repeating it changes nothing. */
   bind({ node, incarnation, address }: BoundCommand): { readonly kind: 'bound'; readonly changed: boolean } {
     const known = this.bound[node];
     if (known !== undefined && known.incarnation === incarnation && known.address === address) {
@@ -68,14 +69,14 @@ export class ReferenceRecords {
     return { kind: 'bound', changed: true };
   }
 
-  /** See {@link digestOfRecords} and {@link digestOfBound}. */
+  /** Returns a digest of the records and bindings; see {@link digestOfRecords} and {@link digestOfBound}. */
   digest(): number {
     const records = this.audited === 0 ? 0 : digestOfRecords(this.status, this.audited, this.latest);
     return (records + digestOfBound(this.bound)) | 0;
   }
 }
 
-/** A 32-bit digest of the records, of how many changes there have been, and of the latest. */
+/** Returns a 32-bit digest of the status records, the number of changes, and the latest audit record. */
 export function digestOfRecords(
   status: readonly (StatusRecord | undefined)[],
   audited: number,
@@ -90,12 +91,12 @@ export function digestOfRecords(
   digest = mix(mix(mix(digest, latest.number), latest.node), latest.evidenceAge);
   return mix(
     digest,
-    WORDS.indexOf(latest.before) * 32 + WORDS.indexOf(latest.after) * 8 + CAUSES.indexOf(latest.cause),
+    STATUSES.indexOf(latest.before) * 32 + STATUSES.indexOf(latest.after) * 8 + CAUSES.indexOf(latest.cause),
   );
 }
 
-/** A 32-bit digest of who is bound where; 0 for none. */
-export function digestOfBound(bound: readonly (Bound | undefined)[]): number {
+/** Returns a 32-bit digest of the members' bindings, or 0 if there are none. */
+export function digestOfBound(bound: readonly (Binding | undefined)[]): number {
   let digest = 0;
   for (let node = 0; node < bound.length; node += 1) {
     const each = bound[node];
@@ -107,7 +108,7 @@ export function digestOfBound(bound: readonly (Bound | undefined)[]): number {
   return digest;
 }
 
-const WORDS: readonly string[] = ['unknown', 'online', 'offline'];
+const STATUSES: readonly string[] = ['unknown', 'online', 'offline'];
 const CAUSES: readonly string[] = ['observed', 'elected', 'sync', 'repair'];
 
 /** Mixes one integer into a digest. */

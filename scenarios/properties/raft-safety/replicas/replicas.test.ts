@@ -16,7 +16,7 @@ import {
 } from '../../testing/building.ts';
 import { stateOf, write } from '../../testing/election.ts';
 import { raftSafety } from '../raft-safety.ts';
-import { digestOfMachine, digestOfSessions, ReferenceFold } from './reference-fold.ts';
+import { digestOfMachine, digestOfSessions, ReferenceStateMachine } from './reference-fold.ts';
 
 const bench = (): Bench => new Bench(raftSafety(context)).startAll();
 
@@ -27,7 +27,7 @@ const session = (id: number, sequence: number, usedAt: number, previous: number 
   usedAt,
 });
 
-/** All nodes hold these entries from index 2 on, and node 0 has committed them. */
+/** All nodes have these entries from index 2 onwards, and node 0 has committed them. */
 function committed(...entries: ClusterEntry[]): Bench {
   const b = bench();
   for (const node of [0, 1, 2]) write(b, node, ...entries);
@@ -51,20 +51,20 @@ function apply(
 }
 
 describe('state-digest', () => {
-  it('is silent about the state that the log makes', () => {
+  it('passes if the state is the result of applying the log', () => {
     const b = committed(openSession(1), put(1, 1, 7));
     apply(b, 1, 3, [null, 7], [session(2, 1, 3)]);
     expect(b.end().violated).toEqual([]);
     expect(b.exercised.get('state-digest')).toBeGreaterThan(0);
   });
 
-  it('sees another value', () => {
+  it('fails if a key has a different value', () => {
     const b = committed(openSession(1), put(1, 1, 7));
     apply(b, 1, 3, [null, 8], [session(2, 1, 3)]);
     expect(b.violated).toEqual(['state-digest']);
   });
 
-  it('sees a state after a restart that is not the one of its snapshot’s index', () => {
+  it("fails if the state after a restart differs from the state at the snapshot's index", () => {
     const b = committed(openSession(1), put(1, 1, 7));
     const state = stateOf(b, 1);
     b.stop(1).start(1, state.durable, {
@@ -79,27 +79,27 @@ describe('state-digest', () => {
 describe('exactly-once', () => {
   const retried = (): Bench => committed(openSession(1), put(1, 1, 7), put(1, 1, 9, 2, 2), put(1, 1, 7));
 
-  it('is silent when a retry takes no effect', () => {
+  it('passes if a retry has no effect', () => {
     const b = retried();
     apply(b, 1, 5, [null, 9], [session(2, 2, 4, 7)]);
     expect(b.end().violated).toEqual([]);
     expect(b.exercised.get('exactly-once')).toBeGreaterThan(0);
   });
 
-  it('sees a retry take effect', () => {
+  it('fails if a retry takes effect', () => {
     const b = retried();
     apply(b, 1, 4, [null, 9], [session(2, 2, 4, 7)]);
     apply(b, 1, 5, [null, 7], [session(2, 2, 4, 7)]);
     expect(b.violated).toEqual(['exactly-once']);
   });
 
-  it('sees a table of sessions that would let one through', () => {
+  it('fails if the session table would let a retry take effect', () => {
     const b = retried();
     apply(b, 1, 5, [null, 9], []);
     expect(b.violated).toEqual(['exactly-once']);
   });
 
-  it('tells what differs where a session would answer a retry with another result', () => {
+  it('shows the difference if a session would return a different result for a retry', () => {
     const b = retried();
     apply(b, 1, 5, [null, 9], [session(2, 2, 4, 8)]);
     expect(b.violations[0]?.detail).toMatchObject({
@@ -127,20 +127,20 @@ describe('snapshots', () => {
     return b.violated;
   };
 
-  it('are let be when they are the fold of the log', () => {
+  it('pass if they are the result of applying the log', () => {
     expect(taken(good)).toEqual([]);
   });
 
-  it('are seen to hold other values, or another term (snapshot-fold)', () => {
+  it('fail snapshot-fold if they have different values or a different term', () => {
     expect(taken({ ...good, machine: holding(null, 8) })).toEqual(['snapshot-fold']);
     expect(taken({ ...good, term: 2 })).toEqual(['snapshot-fold']);
   });
 
-  it('are seen to lack the sessions (snapshot-sessions)', () => {
+  it('fail snapshot-sessions if they lack the sessions', () => {
     expect(taken({ ...good, sessions: [] })).toEqual(['snapshot-sessions']);
   });
 
-  it('are seen to hold another configuration (snapshot-configuration)', () => {
+  it('fail snapshot-configuration if they have a different configuration', () => {
     expect(taken({ ...good, configuration: { index: 1, members: voters(2), removed: [] } })).toEqual([
       'snapshot-configuration',
     ]);
@@ -149,27 +149,27 @@ describe('snapshots', () => {
     ]);
   });
 
-  it('are seen to have forgotten who was removed (snapshot-configuration)', () => {
+  it('fail snapshot-configuration if they omit the removed members', () => {
     const removed = [{ id: 7, incarnation: 8 }];
     expect(taken({ ...good, configuration: { index: 1, members: voters(3), removed } })).toEqual([
       'snapshot-configuration',
     ]);
   });
 
-  it('are held against the configuration of their own index, not the latest', () => {
+  it('are compared with the configuration at their own index, not the latest one', () => {
     const b = committed(openSession(1), put(1, 1, 7), configure(1, voters(4)));
     b.save(1, { ...stateOf(b, 1).durable, snapshot: good });
     expect(b.violated).toEqual([]);
   });
 
-  it('are seen to give way to an older one (snapshot-fold)', () => {
+  it('fail snapshot-fold if they are replaced by an older one', () => {
     const b = committed(...entries);
     b.save(1, { ...stateOf(b, 1).durable, snapshot: good });
     b.save(1, { ...stateOf(b, 1).durable, snapshot: prepared(1).snapshot });
     expect(b.violated).toEqual(['snapshot-fold']);
   });
 
-  it('are seen to reach beyond what is committed', () => {
+  it('fail if they extend beyond the committed log', () => {
     const b = bench();
     write(b, 0, noop(1), noop(1));
     const state = stateOf(b, 0);
@@ -177,7 +177,7 @@ describe('snapshots', () => {
     expect(b.violated).toContain('state-machine-safety');
   });
 
-  it('may be saved in the very step that commits what they hold', () => {
+  it('may be saved in the same step that commits their entries', () => {
     const b = bench();
     write(b, 0, ...entries);
     write(b, 1, ...entries);
@@ -188,7 +188,7 @@ describe('snapshots', () => {
     expect(b.violated).toEqual([]);
   });
 
-  /** One step of node 0 that commits what is in its log, compacts it, and has applied it with this outcome. */
+  /** Node 0 commits, applies and compacts its log in one step, with this resulting state. */
   const committedAndCompacted = (value: number): Bench => {
     const b = bench();
     write(b, 0, ...entries);
@@ -202,16 +202,16 @@ describe('snapshots', () => {
     return b;
   };
 
-  it('may be all that is left of what the very step has committed: the disks have shown it before', () => {
+  it('may replace entries in the step that commits them, because the disks have shown those entries before', () => {
     const b = committedAndCompacted(7);
     expect(b.end().violated).toEqual([]);
-    // Three members have started, and one has applied.
+    // Three members have started, and one has applied entries.
     expect(b.exercised.get('state-digest')).toBe(4);
     expect(committedAndCompacted(8).violated).toEqual(['state-digest']);
   });
 });
 
-describe('the reference fold', () => {
+describe('the reference state machine', () => {
   type Step = {
     readonly session: number;
     readonly sequence: number;
@@ -219,7 +219,7 @@ describe('the reference fold', () => {
     readonly value: number;
   };
 
-  /** A plain model: values by key, and what each session has done. */
+  /** A simple model: the values by key, and the commands that each session has applied. */
   function model(steps: readonly Step[]): Map<number, number> {
     const values = new Map<number, number>();
     const done = new Map<number, number>();
@@ -240,7 +240,7 @@ describe('the reference fold', () => {
     });
     fc.assert(
       fc.property(fc.array(step), (steps) => {
-        const fold = new ReferenceFold(4);
+        const fold = new ReferenceStateMachine(4);
         fold.begin(prepared(0).snapshot);
         fold.apply(2, openSession(1));
         fold.apply(3, openSession(1));
@@ -256,7 +256,7 @@ describe('the reference fold', () => {
   });
 
   it('drops the session that was used least recently, and no longer knows it', () => {
-    const fold = new ReferenceFold(2);
+    const fold = new ReferenceStateMachine(2);
     fold.begin(prepared(0).snapshot);
     fold.apply(2, openSession(1));
     fold.apply(3, openSession(1));
@@ -268,8 +268,8 @@ describe('the reference fold', () => {
     expect(fold.at(6)?.suppressed).toBe(1);
   });
 
-  it('answers a retry of the last command with its result, and an older one with nothing', () => {
-    const fold = new ReferenceFold(2);
+  it('returns the stored result for a retry of the last command, and nothing for an older one', () => {
+    const fold = new ReferenceStateMachine(2);
     fold.begin(prepared(0).snapshot);
     fold.apply(2, openSession(1));
     fold.apply(3, put(1, 0, 1, 2, 1));
@@ -280,7 +280,7 @@ describe('the reference fold', () => {
     expect(fold.at(6)?.result).toBeUndefined();
   });
 
-  it('has digests that tell states and sessions apart', () => {
+  it('has digests that distinguish different states and sessions', () => {
     const values = fc.array(fc.option(fc.nat(3)), { maxLength: 4 });
     const written = (state: readonly (number | null)[]): string => state.join().replace(/,+$/, '');
     fc.assert(
