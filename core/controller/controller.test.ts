@@ -8,7 +8,7 @@ import type { ControllerDurable, ControllerState } from './state.ts';
 import { blankMembership } from './membership/membership-state.ts';
 import { replicatedMachine } from './replicated/replicated.ts';
 import { raftOptions, settings } from './testing/settings.ts';
-import { discardingOutbox } from './testing/silent.ts';
+import { discardingOutbox } from './testing/discarding-outbox.ts';
 import { BEAT, LEADERLESS, REPAIR } from './timers.ts';
 import { listMembers } from './viewing/index.ts';
 

@@ -4,7 +4,7 @@ import type { Replicated, StatusAudit } from './replicated/replicated.ts';
 import type { StatusMessage } from './status/status-state.ts';
 import type { Input, Micros, NodeId } from '../process/process.ts';
 import type { ConnectRequest, ConnectResponse, HttpRequest, HttpResponse } from './health/health.ts';
-import type { BootstrapNote, BootstrapResponse } from './founding/index.ts';
+import type { BootstrapNote, BootstrapResponse } from './bootstrap/index.ts';
 import type { JoinNote, JoinResponse } from './joining/index.ts';
 import type { OperateNote, OperateResponse } from './operating/index.ts';
 import type { ClusterEvent } from './viewing/cluster-event.ts';

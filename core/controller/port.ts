@@ -12,7 +12,7 @@ import { ComponentEventQueue } from './component-events.ts';
 import type { ComponentRequest, RequestingComponent } from './component-events.ts';
 import type { Contact, DiscoveryOutbox } from './discovery/index.ts';
 import type { EvictionOutbox } from './eviction/index.ts';
-import type { InitialConfiguration, BootstrapDurable, BootstrapOutbox } from './founding/index.ts';
+import type { InitialConfiguration, BootstrapDurable, BootstrapOutbox } from './bootstrap/index.ts';
 import type { GossipOutbox } from './gossip/index.ts';
 import type { BoundRecord, JoinOutbox, JoinDurable } from './joining/index.ts';
 import type { LeaderlessEpisode, LeaderlessOutbox } from './leaderless/leaderless.ts';

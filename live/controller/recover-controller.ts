@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { EMPTY_BOOTSTRAP_DURABLE } from '../../core/controller/founding/index.ts';
+import { EMPTY_BOOTSTRAP_DURABLE } from '../../core/controller/bootstrap/index.ts';
 import { blankJoinDurable, replicatedMachine } from '../../core/controller/index.ts';
 import type { ControllerDurable, Replicated } from '../../core/controller/index.ts';
 import { raft } from '../../core/raft/index.ts';

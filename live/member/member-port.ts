@@ -1,4 +1,4 @@
-import { EMPTY_BOOTSTRAP_DURABLE } from '../../core/controller/founding/index.ts';
+import { EMPTY_BOOTSTRAP_DURABLE } from '../../core/controller/bootstrap/index.ts';
 import type {
   InitialConfiguration,
   BootstrapDurable,
@@ -6,7 +6,7 @@ import type {
   BootstrapNote,
   BootstrapOutbox,
   BootstrapResponse,
-} from '../../core/controller/founding/index.ts';
+} from '../../core/controller/bootstrap/index.ts';
 import type {
   Durable,
   MachineTypes,

@@ -3,12 +3,12 @@ import {
   onBootstrapTimer,
   onBootstrapMessage,
   startBootstrap,
-} from '../../core/controller/founding/index.ts';
+} from '../../core/controller/bootstrap/index.ts';
 import type {
   InitialConfiguration,
   BootstrapContext,
   BootstrapMessage,
-} from '../../core/controller/founding/index.ts';
+} from '../../core/controller/bootstrap/index.ts';
 import { compact, initialDurable, isLeader, raft, wasRemoved } from '../../core/raft/index.ts';
 import type {
   Machine,

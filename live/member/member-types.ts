@@ -4,7 +4,7 @@ import type {
   BootstrapNote,
   BootstrapState,
   InitialMember,
-} from '../../core/controller/founding/index.ts';
+} from '../../core/controller/bootstrap/index.ts';
 import type {
   Durable,
   MachineTypes,

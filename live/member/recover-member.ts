@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { EMPTY_BOOTSTRAP_DURABLE } from '../../core/controller/founding/index.ts';
+import { EMPTY_BOOTSTRAP_DURABLE } from '../../core/controller/bootstrap/index.ts';
 import type { MachineTypes } from '../../core/raft/index.ts';
 import { loadIdentity } from '../identity/identity-files.ts';
 import { nodeNumber } from '../identity/node-number.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { isUndecided } from '../founding/index.ts';
-import { SeededRandom } from '../founding/testing/chance.ts';
+import { isUndecided } from '../bootstrap/index.ts';
+import { SeededRandom } from '../bootstrap/testing/seeded-random.ts';
 import type { Hint } from './index.ts';
 import { addressOf, Deployment, settings } from './testing/deployment.ts';
 

@@ -6,6 +6,6 @@ export type {
   EvictionSettings,
   EvictionState,
 } from './eviction.ts';
-export { recordNewMembers, lastContactTime, recordContact } from './sighting.ts';
+export { recordNewMembers, lastContactTime, recordContact } from './contact-tracking.ts';
 export { CONTACT_RESOLUTION } from './last-contact.ts';
 export type { LastContact } from './last-contact.ts';

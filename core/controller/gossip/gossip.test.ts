@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { SeededRandom } from '../founding/testing/chance.ts';
+import { SeededRandom } from '../bootstrap/testing/seeded-random.ts';
 import { GOSSIP_DEFAULTS } from './index.ts';
 import { GossipNetwork } from './testing/gossip-network.ts';
 

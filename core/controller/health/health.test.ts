@@ -4,7 +4,7 @@ import type { RaftState } from '../../raft/index.ts';
 import { replicatedMachine } from '../replicated/replicated.ts';
 import type { Replicated } from '../replicated/replicated.ts';
 import { raftOptions } from '../testing/settings.ts';
-import { discardingOutbox } from '../testing/silent.ts';
+import { discardingOutbox } from '../testing/discarding-outbox.ts';
 import { handleHttpRequest, healthJson } from './health.ts';
 import type { HttpResponse } from './health.ts';
 

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../process/process.ts';
 import { includes, isBound } from './join-context.ts';
 import type { JoinContext, JoinOutbox, BindingRefusal } from './join-context.ts';
-import type { LeaderJoinState, UnboundMember } from './leading.ts';
+import type { LeaderJoinState, UnboundMember } from './leader-join-state.ts';
 
 /**
  * Starts binding for each committed member without a bound record, including those that an earlier leader added.

@@ -1,6 +1,6 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 import type { MembershipChange, Suffrage } from '../../raft/index.ts';
-import type { ForwardingContext, Redirect } from '../asking/asked.ts';
+import type { ForwardingContext, Redirect } from '../forwarding/forwarding.ts';
 import { KEEP_DATA, LEAVE_OR_RECOVER } from '../data-advice.ts';
 import { isInitialIncarnation } from './incarnation.ts';
 

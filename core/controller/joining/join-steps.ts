@@ -1,6 +1,6 @@
 import type { NodeId } from '../../process/process.ts';
-import { withCachedResponse } from '../asking/asked.ts';
-import type { Requester } from '../asking/asked.ts';
+import { withCachedResponse } from '../forwarding/forwarding.ts';
+import type { Requester } from '../forwarding/forwarding.ts';
 import { KEEP_DATA } from '../data-advice.ts';
 import { includes, memberOf, refusal } from './join-context.ts';
 import type {
@@ -17,8 +17,8 @@ import type {
   ReservationRefusal,
 } from './join-context.ts';
 import { validateLayer } from './join-checks.ts';
-import { withJob } from './leading.ts';
-import type { JoinJob, LeaderJoinState } from './leading.ts';
+import { withJob } from './leader-join-state.ts';
+import type { JoinJob, LeaderJoinState } from './leader-join-state.ts';
 
 /** Sends or resends the request for the current step of a join. */
 export function runStep(job: JoinJob, context: JoinContext, out: JoinOutbox): void {

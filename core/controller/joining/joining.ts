@@ -11,8 +11,8 @@ import {
   withRequest,
   redirect,
   timeoutError,
-} from '../asking/asked.ts';
-import type { ForwardingState } from '../asking/asked.ts';
+} from '../forwarding/forwarding.ts';
+import type { ForwardingState } from '../forwarding/forwarding.ts';
 import { onBound, onNotBound, checkBindingTimeouts, trackUnboundMembers } from './bind-members.ts';
 import {
   advanceJob,
@@ -35,8 +35,8 @@ import type {
   JoinRequest,
   JoinDurable,
 } from './join-context.ts';
-import { nextLeaderDeadline, NOT_LEADING } from './leading.ts';
-import type { LeaderJoinState } from './leading.ts';
+import { nextLeaderDeadline, NOT_LEADING } from './leader-join-state.ts';
+import type { LeaderJoinState } from './leader-join-state.ts';
 import {
   checkDataOf,
   liveReservation,

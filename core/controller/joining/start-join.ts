@@ -1,11 +1,11 @@
-import { cachedResponse } from '../asking/asked.ts';
-import type { Requester } from '../asking/asked.ts';
+import { cachedResponse } from '../forwarding/forwarding.ts';
+import type { Requester } from '../forwarding/forwarding.ts';
 import { respondToRequesters, endJob, endNote, FIRST_STEP, onCheckResponse, runStep } from './join-steps.ts';
 import type { SendOutcome } from './join-steps.ts';
 import { isBound, memberOf, refusal } from './join-context.ts';
 import type { JoinContext, JoinOutbox, JoinParams } from './join-context.ts';
-import { withJob } from './leading.ts';
-import type { JoinJob, LeaderJoinState } from './leading.ts';
+import { withJob } from './leader-join-state.ts';
+import type { JoinJob, LeaderJoinState } from './leader-join-state.ts';
 import { joinNumber } from './target.ts';
 
 const MAX_REQUESTERS = 16;

@@ -5,8 +5,8 @@ import { addressText, blankContacts, contactsOf, parseAddress, seesCluster } fro
 import type { Contact, DiscoveryContext, DiscoverySettings } from '../discovery/index.ts';
 import { lastContactTime } from '../eviction/index.ts';
 import type { EvictionContext } from '../eviction/index.ts';
-import { isInitialMember, isUndecided } from '../founding/index.ts';
-import type { InitialConfiguration, InitialMember, BootstrapContext } from '../founding/index.ts';
+import { isInitialMember, isUndecided } from '../bootstrap/index.ts';
+import type { InitialConfiguration, InitialMember, BootstrapContext } from '../bootstrap/index.ts';
 import { gossipContacts } from '../gossip/index.ts';
 import type { GossipContext } from '../gossip/index.ts';
 import { isReserved } from '../joining/index.ts';

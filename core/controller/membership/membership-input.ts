@@ -1,7 +1,7 @@
 import type { NodeId } from '../../process/process.ts';
 import { leaseUntil, memberWithId } from '../../raft/index.ts';
 import type { RaftState } from '../../raft/index.ts';
-import { NO_FORWARDED_REQUESTS } from '../asking/asked.ts';
+import { NO_FORWARDED_REQUESTS } from '../forwarding/forwarding.ts';
 import type { RequestingComponent } from '../component-events.ts';
 import {
   onDiscoveryTimer,
@@ -19,7 +19,7 @@ import {
   onBootstrapMessage,
   onInit,
   startBootstrap,
-} from '../founding/index.ts';
+} from '../bootstrap/index.ts';
 import { onGossipTimer, onGossipMessage, onIntroduction, startGossip } from '../gossip/index.ts';
 import {
   onChangeResponse,
@@ -30,7 +30,7 @@ import {
   startJoining,
 } from '../joining/index.ts';
 import type { ChangeResponse, JoinRequest } from '../joining/index.ts';
-import { NOT_LEADING } from '../joining/leading.ts';
+import { NOT_LEADING } from '../joining/leader-join-state.ts';
 import type { ControllerMessage } from '../message.ts';
 import {
   NO_OPERATIONS,

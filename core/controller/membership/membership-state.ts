@@ -2,7 +2,7 @@ import type { Micros } from '../../process/process.ts';
 import type { DiscoveryMessage, DiscoveryState } from '../discovery/index.ts';
 import type { EvictionState } from '../eviction/eviction.ts';
 import type { LastContact } from '../eviction/last-contact.ts';
-import type { BootstrapDurable, BootstrapMessage, BootstrapState, InitRequest } from '../founding/index.ts';
+import type { BootstrapDurable, BootstrapMessage, BootstrapState, InitRequest } from '../bootstrap/index.ts';
 import type { GossipMessage, GossipState } from '../gossip/index.ts';
 import { blankJoinDurable } from '../joining/join-context.ts';
 import type { JoiningState, JoinMessage, JoinDurable, JoinRequest } from '../joining/index.ts';

@@ -1,6 +1,6 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 import type { Member, MembershipChange } from '../../raft/index.ts';
-import type { ForwardingContext, ForwardingSettings, Redirect } from '../asking/asked.ts';
+import type { ForwardingContext, ForwardingSettings, Redirect } from '../forwarding/forwarding.ts';
 
 /** An operator's request to change the cluster, other than a join. The verbs are OpenZiti's. */
 export type OperatorVerb =

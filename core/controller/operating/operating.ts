@@ -11,8 +11,8 @@ import {
   withRequest,
   redirect,
   timeoutError,
-} from '../asking/asked.ts';
-import type { ForwardingState } from '../asking/asked.ts';
+} from '../forwarding/forwarding.ts';
+import type { ForwardingState } from '../forwarding/forwarding.ts';
 import { operatorRefusal } from './operate-context.ts';
 import type {
   OperateContext,

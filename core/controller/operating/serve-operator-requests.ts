@@ -1,7 +1,7 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 import type { Member, Refusal } from '../../raft/index.ts';
-import { cachedResponse, EMPTY_RESPONSE_CACHE, withCachedResponse } from '../asking/asked.ts';
-import type { ResponseCache, Requester } from '../asking/asked.ts';
+import { cachedResponse, EMPTY_RESPONSE_CACHE, withCachedResponse } from '../forwarding/forwarding.ts';
+import type { ResponseCache, Requester } from '../forwarding/forwarding.ts';
 import { operatorRefusal } from './operate-context.ts';
 import type {
   OperateContext,

@@ -1,6 +1,11 @@
-import { SeededRandom } from '../../founding/testing/chance.ts';
-import { BootstrapChecker } from '../../founding/testing/founding-witness.ts';
-import { onContactSeen, onBootstrapTimer, onBootstrapMessage, startBootstrap } from '../../founding/index.ts';
+import { SeededRandom } from '../../bootstrap/testing/seeded-random.ts';
+import { BootstrapChecker } from '../../bootstrap/testing/bootstrap-checker.ts';
+import {
+  onContactSeen,
+  onBootstrapTimer,
+  onBootstrapMessage,
+  startBootstrap,
+} from '../../bootstrap/index.ts';
 import type {
   InitialConfiguration,
   BootstrapContext,
@@ -8,7 +13,7 @@ import type {
   BootstrapMessage,
   BootstrapOutbox,
   BootstrapState,
-} from '../../founding/index.ts';
+} from '../../bootstrap/index.ts';
 import {
   blankContacts,
   contactsOf,

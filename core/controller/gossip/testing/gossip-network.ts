@@ -1,5 +1,5 @@
 import type { Contact, DiscoverySettings } from '../../discovery/discovery-port.ts';
-import { SeededRandom } from '../../founding/testing/chance.ts';
+import { SeededRandom } from '../../bootstrap/testing/seeded-random.ts';
 import {
   GOSSIP_DEFAULTS,
   gossipContacts,

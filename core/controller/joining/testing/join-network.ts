@@ -25,7 +25,7 @@ import { blankRaft, applyChange, configurationIn, initialMemberRaft, mayChange }
 import type { FakeEntry, FakeRaft } from './fake-raft.ts';
 import { addressOf, contextOf } from './test-context.ts';
 import type { NodeSetup } from './test-context.ts';
-import { JoinChecker } from './join-watch.ts';
+import { JoinChecker } from './join-checker.ts';
 
 /** A node in the join tests, with its persistent and volatile state. */
 export interface TestNode {

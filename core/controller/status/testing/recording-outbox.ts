@@ -3,7 +3,7 @@ import type { Configuration, RaftState } from '../../../raft/index.ts';
 import { replicatedMachine } from '../../replicated/replicated.ts';
 import type { Replicated, StatusCommand, StatusRecord } from '../../replicated/replicated.ts';
 import { settings } from '../../testing/settings.ts';
-import { discardingOutbox } from '../../testing/silent.ts';
+import { discardingOutbox } from '../../testing/discarding-outbox.ts';
 import type { StatusMessage } from '../status-state.ts';
 import type { StatusContext, StatusOutbox } from '../status.ts';
 

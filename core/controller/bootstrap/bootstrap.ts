@@ -2,7 +2,7 @@ import type { NodeId } from '../../process/process.ts';
 import { KEEP_DATA, LEAVE_OR_RECOVER } from '../data-advice.ts';
 import type { Contact } from '../discovery/discovery-port.ts';
 import { onAccept, onPrepare, mayParticipate } from './acceptor.ts';
-import { applyDecision, persistDecision, onChosen, onChosenAck, announceDecision } from './chosen.ts';
+import { applyDecision, persistDecision, onChosen, onChosenAck, announceDecision } from './decision.ts';
 import type {
   InitialConfiguration,
   BootstrapContext,
@@ -11,9 +11,9 @@ import type {
   InitRefusal,
   InitRequest,
   BootstrapDurable,
-} from './founding-port.ts';
-import { backOff, armBootstrapTimer, EMPTY_BOOTSTRAP_DURABLE, withWait } from './founding-state.ts';
-import type { BootstrapState } from './founding-state.ts';
+} from './bootstrap-port.ts';
+import { backOff, armBootstrapTimer, EMPTY_BOOTSTRAP_DURABLE, withWait } from './bootstrap-state.ts';
+import type { BootstrapState } from './bootstrap-state.ts';
 import { onAccepted, onBallotRejected, onPromise, resendRequests, startAttempt } from './proposer.ts';
 
 /**

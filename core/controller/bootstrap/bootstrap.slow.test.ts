@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { SeededRandom } from './testing/chance.ts';
-import { runRandomSchedule } from './testing/disturbance.ts';
-import { BootstrapNetwork } from './testing/founding-network.ts';
+import { SeededRandom } from './testing/seeded-random.ts';
+import { runRandomSchedule } from './testing/random-schedule.ts';
+import { BootstrapNetwork } from './testing/bootstrap-network.ts';
 
 const SECOND = 1_000_000;
 

@@ -1,14 +1,14 @@
 import type { NodeId } from '../../process/process.ts';
-import { isInitialMember } from './founding-port.ts';
+import { isInitialMember } from './bootstrap-port.ts';
 import type {
   InitialConfiguration,
   BootstrapChosen,
   BootstrapChosenAck,
   BootstrapContext,
   BootstrapOutbox,
-} from './founding-port.ts';
-import { armBootstrapTimer } from './founding-state.ts';
-import type { BootstrapState } from './founding-state.ts';
+} from './bootstrap-port.ts';
+import { armBootstrapTimer } from './bootstrap-state.ts';
+import type { BootstrapState } from './bootstrap-state.ts';
 
 /**
  * Handles the acceptance of this node's proposal by a quorum. Persists the chosen initial configuration, and

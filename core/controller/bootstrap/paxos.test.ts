@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { compareBallots, NO_BALLOT } from './founding-state.ts';
-import type { Ballot, InitialConfiguration, BootstrapMessage } from './founding-port.ts';
-import { addressOf, BootstrapNetwork } from './testing/founding-network.ts';
+import { compareBallots, NO_BALLOT } from './bootstrap-state.ts';
+import type { Ballot, InitialConfiguration, BootstrapMessage } from './bootstrap-port.ts';
+import { addressOf, BootstrapNetwork } from './testing/bootstrap-network.ts';
 
 /** Returns three nodes with a `bootstrapExpect` of three, which know each other and have sent nothing yet. */
 function three(bootstrapExpect = 3, nodes = 3): BootstrapNetwork {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { isUndecided } from './index.ts';
-import { BootstrapNetwork } from './testing/founding-network.ts';
+import { BootstrapNetwork } from './testing/bootstrap-network.ts';
 
 /** Node 0 knows the chosen configuration, but all its announcements of it were lost. */
 function untold(nodes = 3, bootstrapExpect = 3): BootstrapNetwork {

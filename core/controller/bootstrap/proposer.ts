@@ -1,7 +1,7 @@
 import type { NodeId } from '../../process/process.ts';
 import { promise, mayParticipate } from './acceptor.ts';
-import { compareBallots, resetBackoff } from './founding-state.ts';
-import type { PaxosAttempt, BootstrapState } from './founding-state.ts';
+import { compareBallots, resetBackoff } from './bootstrap-state.ts';
+import type { PaxosAttempt, BootstrapState } from './bootstrap-state.ts';
 import type {
   Ballot,
   BootstrapDurable,
@@ -13,8 +13,8 @@ import type {
   BootstrapRejection,
   BootstrapOutbox,
   BootstrapPromise,
-} from './founding-port.ts';
-import { onQuorumAccepted } from './chosen.ts';
+} from './bootstrap-port.ts';
+import { onQuorumAccepted } from './decision.ts';
 
 /** Starts a Paxos round with a ballot higher than any seen. */
 export function startAttempt(

@@ -6,8 +6,8 @@ import {
   onRedirect,
   findRefusedRequest,
   withRequest,
-} from './asked.ts';
-import type { ForwardingState, ForwardingContext } from './asked.ts';
+} from './forwarding.ts';
+import type { ForwardingState, ForwardingContext } from './forwarding.ts';
 
 const settings = { timeout: 10_000, retryInterval: 1000 };
 

@@ -7,7 +7,7 @@ import type {
   BootstrapOutbox,
   Ballot,
   BootstrapDurable,
-} from './founding-port.ts';
+} from './bootstrap-port.ts';
 
 /** A Paxos ballot that is lower than every real one. It is the initial value of `promised`. */
 export const NO_BALLOT: Ballot = { round: 0, node: -1, incarnation: 0 };

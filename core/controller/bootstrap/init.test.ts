@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { BootstrapNetwork } from './testing/founding-network.ts';
+import { BootstrapNetwork } from './testing/bootstrap-network.ts';
 
 describe("the operator's cluster init request", () => {
   it('bootstraps a single-node cluster, and saves it before responding', () => {

@@ -1,5 +1,5 @@
-import { compareBallots } from '../founding-state.ts';
-import type { BootstrapDurable, InitialConfiguration } from '../founding-port.ts';
+import { compareBallots } from '../bootstrap-state.ts';
+import type { BootstrapDurable, InitialConfiguration } from '../bootstrap-port.ts';
 
 /**
  * Observes every save, and throws as soon as two clusters have been, or could have been, bootstrapped. It

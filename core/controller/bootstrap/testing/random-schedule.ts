@@ -1,5 +1,5 @@
-import type { SeededRandom } from './chance.ts';
-import type { BootstrapNetwork } from './founding-network.ts';
+import type { SeededRandom } from './seeded-random.ts';
+import type { BootstrapNetwork } from './bootstrap-network.ts';
 
 /**
  * The actions of a random schedule, each with its minimum and maximum weight. The actual weights are drawn

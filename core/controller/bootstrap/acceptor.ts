@@ -1,6 +1,6 @@
 import type { NodeId } from '../../process/process.ts';
-import { compareBallots, armBootstrapTimer } from './founding-state.ts';
-import type { BootstrapState } from './founding-state.ts';
+import { compareBallots, armBootstrapTimer } from './bootstrap-state.ts';
+import type { BootstrapState } from './bootstrap-state.ts';
 import type {
   Ballot,
   BootstrapDurable,
@@ -8,7 +8,7 @@ import type {
   BootstrapContext,
   BootstrapOutbox,
   BootstrapPrepare,
-} from './founding-port.ts';
+} from './bootstrap-port.ts';
 
 /** Handles a Paxos prepare: persists a promise for its ballot, unless a higher one was promised. */
 export function onPrepare(

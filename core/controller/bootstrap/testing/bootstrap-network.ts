@@ -7,8 +7,8 @@ import type {
   BootstrapResponse,
   BootstrapState,
 } from '../index.ts';
-import { SeededRandom } from './chance.ts';
-import { BootstrapChecker } from './founding-witness.ts';
+import { SeededRandom } from './seeded-random.ts';
+import { BootstrapChecker } from './bootstrap-checker.ts';
 import { newNode } from './test-node.ts';
 import type { InFlight, TestNode } from './test-node.ts';
 
