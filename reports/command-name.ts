@@ -1,12 +1,15 @@
 declare const __LOCKSTEP_COMMAND__: string | undefined;
 
-/** How the command is called from a checkout. */
+/** The command line that starts Lockstep in a checkout of its repository. */
 export const IN_CHECKOUT = 'npm run sim --';
 
-/** How an installed package's command is called. */
+/** The command line that starts Lockstep as an installed package. */
 const INSTALLED = 'npx lockstep';
 
-/** How the command is called here. A bundle knows it; what a test imports is compiled in a package, and a source elsewhere. */
+/**
+ * The command line that starts this copy of Lockstep. The bundler defines it for a bundle. Otherwise the file
+ * extension decides: an installed package has JavaScript, and a checkout has TypeScript.
+ */
 export const COMMAND =
   typeof __LOCKSTEP_COMMAND__ === 'string'
     ? __LOCKSTEP_COMMAND__
@@ -15,15 +18,15 @@ export const COMMAND =
       : IN_CHECKOUT;
 
 /**
- * A text that shows commands as a checkout has them, with the commands as this copy is called. What stands behind a command
- * in a column of its own stays there.
+ * Replaces `npm run sim --` in a text with the command line that starts this copy of Lockstep. A column that
+ * follows the command keeps its alignment.
  */
-export function asCalled(text: string): string {
+export function withActualCommand(text: string): string {
   if (COMMAND === IN_CHECKOUT) return text;
   return text.replace(
     /npm run (?:-s )?sim --(.*?)($| {2,})/gm,
-    (shown: string, words: string, gap: string) => {
-      const called = `${COMMAND}${words}`;
+    (shown: string, args: string, gap: string) => {
+      const called = `${COMMAND}${args}`;
       return gap === '' ? called : called.padEnd(shown.length);
     },
   );

@@ -1,7 +1,7 @@
-import { asCalled } from '../../reports/index.ts';
+import { withActualCommand } from '../../reports/index.ts';
 
 /** Stands below the help of the command. */
-export const EXAMPLES = asCalled(`Examples:
+export const EXAMPLES = withActualCommand(`Examples:
   npm run sim -- init postgres                     create an example service with PostgreSQL
   npm run sim -- --system ./lock.ts --seeds 1..200 test your own protocol (see docs/systems.md) or
                                                    Node service (see docs/programs.md)

@@ -5,7 +5,7 @@ import { checkDocument } from '../../check/report/check-document.ts';
 import { verdictOf } from '../../check/check-report.ts';
 import { CHECK_SUITE, checkSuite } from '../../check/report/check-suite.ts';
 import { checkSummary, checkVerdictLine } from '../../check/report/check-summary.ts';
-import { asCalled, emptySuite } from '../../reports/index.ts';
+import { withActualCommand, emptySuite } from '../../reports/index.ts';
 import { partValue } from '../../runner/backend/seed-share.ts';
 import { durationValue } from '../../runner/host/option-values.ts';
 import { EXIT } from '../exit-code.ts';
@@ -24,7 +24,7 @@ export const CHECK: Subcommand<Request & CheckRequest & JunitOptions> = {
   words: [['[tests...]', 'after --: the test command whose HTTP requests are recorded']],
   options: [['--accept', 'add the findings to check.yaml beside the system, so that only new ones fail']],
   accepts: [...SHOWING, 'system', 'for', 'jobs', 'shard', 'out', 'junit', 'keep'],
-  help: asCalled(`Also accepted: --system (default: ${USUAL_SYSTEM}), --for (default: 2m), --jobs, --shard, --out,
+  help: withActualCommand(`Also accepted: --system (default: ${USUAL_SYSTEM}), --for (default: 2m), --jobs, --shard, --out,
 --junit, --json, --quiet, --verbose (with minor findings), --keep (write the experiment of each
 finding beside the system, as a regression test).
 

@@ -6,7 +6,7 @@ import type { Show } from '../output/show.ts';
 import type { SimulationBackend } from '../../runner/backend/simulation-backend.ts';
 import type { Request, Subcommand } from '../subcommand.ts';
 import { SHOWING } from '../subcommand.ts';
-import { asCalled } from '../../reports/index.ts';
+import { withActualCommand } from '../../reports/index.ts';
 import { pathValue } from '../options/values.ts';
 
 /** Whether a controller's configuration is valid, and its settings. */
@@ -55,7 +55,7 @@ export const CHECK_CONFIG: Subcommand<CheckConfigRequest> = {
   words: [['<file>', "a controller's YAML"]],
   takes: "the controller's configuration: check-config ctrl1.yaml",
   accepts: SHOWING,
-  help: asCalled(`Also accepted: --json, --quiet, --verbose.
+  help: withActualCommand(`Also accepted: --json, --quiet, --verbose.
 
 Example:
   npm run sim -- check-config /etc/ziti/ctrl1.yaml

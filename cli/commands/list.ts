@@ -1,4 +1,4 @@
-import { asCalled, listDocument, listReport } from '../../reports/index.ts';
+import { withActualCommand, listDocument, listReport } from '../../reports/index.ts';
 import type { Listing } from '../../reports/index.ts';
 import { expectMutants } from '../../runner/backend/expect-mutants.ts';
 import type { SimulationBackend } from '../../runner/backend/simulation-backend.ts';
@@ -61,7 +61,7 @@ export const LIST: Subcommand<ListRequest> = {
   about: 'list scenarios, properties and mutants',
   words: [['[subject]', 'scenarios, properties or mutants']],
   accepts: [...SHOWING, 'system'],
-  help: asCalled(`Also accepted: --system (list those of your own system), --json, --quiet (names only),
+  help: withActualCommand(`Also accepted: --system (list those of your own system), --json, --quiet (names only),
 --verbose.
 
 Examples:

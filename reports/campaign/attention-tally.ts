@@ -1,45 +1,50 @@
 import type { Finding, Outage, RunCounts } from '../../sim/index.ts';
 import type { Seed } from '../seed.ts';
 
-/** Something that runs of a campaign have had in common. */
-interface InRuns {
+/**
+ * The number of a campaign's runs that share a finding, and the seed of the run that is shown as its example.
+ */
+interface RunOccurrences {
   readonly runs: number;
   readonly firstSeed: Seed;
 }
 
 /** Requests of one kind that were refused for the same reason. */
-export type RefusalKind = NonNullable<RunCounts['refused']>[number] & InRuns;
+export type RefusalKind = NonNullable<RunCounts['refused']>[number] & RunOccurrences;
 
 /** Nodes that ran at the end without belonging to the system. */
-export type NonMemberKind = NonNullable<RunCounts['nonMembers']>[number] & InRuns;
+export type NonMemberKind = NonNullable<RunCounts['nonMembers']>[number] & RunOccurrences;
 
-/** Runs in which a considerable share of what clients asked for was not served. */
-export type UnservedRuns = NonNullable<RunCounts['unserved']> & InRuns;
+/** The runs in which a considerable share of the client operations was not served. */
+export type UnservedRuns = NonNullable<RunCounts['unserved']> & RunOccurrences;
 
-/** Runs in which no client was served for long, and the longest of these times. */
+/** The runs that had a long outage for all clients, with the longest outage and its seed. */
 export interface OutageRuns {
   readonly runs: number;
   readonly longest: Outage;
   readonly seed: Seed;
 }
 
-/** Findings of one kind: that of the first run, or, where they say how often it happened, of the first in which that was most often. */
-export type RemarkKind = Omit<Finding, 'subjects'> & InRuns;
+/**
+ * All findings of one kind, represented by the first run's finding. If the findings have a count, the first
+ * one with the highest count represents them.
+ */
+export type RemarkKind = Omit<Finding, 'subjects'> & RunOccurrences;
 
-/** What needs attention in the runs of a campaign, by kind, the most frequent first. */
+/** The warnings from all runs of a campaign, grouped by kind, the most frequent first. */
 export interface AttentionSummary {
   readonly refused: readonly RefusalKind[];
   readonly nonMembers: readonly NonMemberKind[];
-  /** Absent: there were none. */
+  /** The runs with many unserved client operations. Absent if there were none. */
   readonly unserved?: UnservedRuns;
   readonly outages?: OutageRuns;
   readonly remarks?: readonly RemarkKind[];
 }
 
-/** Nothing needs attention. */
-export const CALM: AttentionSummary = { refused: [], nonMembers: [] };
+/** The summary of a campaign without warnings. */
+export const NO_ATTENTION: AttentionSummary = { refused: [], nonMembers: [] };
 
-/** What was found in one run. */
+/** Returns the warnings of a single run as a summary that can be merged with others. */
 export function attentionOf(
   firstSeed: Seed,
   findings: readonly Finding[],
@@ -56,53 +61,60 @@ export function attentionOf(
   };
 }
 
-/** Adds up two summaries. `next` is of the runs that come after the others. Its size is bounded by the number of kinds. */
-export function addedUp(before: AttentionSummary, next: AttentionSummary): AttentionSummary {
-  const [unserved] = merged([before.unserved, next.unserved], () => '', sumOf);
-  const [outages] = merged([before.outages, next.outages], () => '', longer);
-  const remarks = merged([...(before.remarks ?? []), ...(next.remarks ?? [])], ({ kind }) => kind, moreOften);
+/**
+ * Merges two summaries, where `next` covers the later runs. The size of the result is bounded by the number
+ * of kinds.
+ */
+export function mergeAttention(before: AttentionSummary, next: AttentionSummary): AttentionSummary {
+  const [unserved] = mergeByKey([before.unserved, next.unserved], () => '', sumOf);
+  const [outages] = mergeByKey([before.outages, next.outages], () => '', mergeOutages);
+  const remarks = mergeByKey(
+    [...(before.remarks ?? []), ...(next.remarks ?? [])],
+    ({ kind }) => kind,
+    mergeRemarks,
+  );
   return {
     ...(unserved && { unserved }),
     ...(outages && { outages }),
     ...(remarks.length > 0 && { remarks }),
-    refused: merged([...before.refused, ...next.refused], refusalKey, sumOf).sort(
-      (a, b) => b.times - a.times || inOrder(refusalKey(a), refusalKey(b)),
+    refused: mergeByKey([...before.refused, ...next.refused], refusalKey, sumOf).sort(
+      (a, b) => b.times - a.times || compareKeys(refusalKey(a), refusalKey(b)),
     ),
-    nonMembers: merged([...before.nonMembers, ...next.nonMembers], ({ status }) => status, sumOf).sort(
-      (a, b) => b.nodes - a.nodes || inOrder(a.status, b.status),
+    nonMembers: mergeByKey([...before.nonMembers, ...next.nonMembers], ({ status }) => status, sumOf).sort(
+      (a, b) => b.nodes - a.nodes || compareKeys(a.status, b.status),
     ),
   };
 }
 
-/** Makes one of those that have the same key. */
-function merged<T>(
+/** Combines the items that have the same key into one, and drops `undefined` items. */
+function mergeByKey<T>(
   all: readonly (T | undefined)[],
   keyOf: (each: T) => string,
-  together: (a: T, b: T) => T,
+  combine: (a: T, b: T) => T,
 ): T[] {
   const byKey = new Map<string, T>();
   for (const each of all) {
     if (each === undefined) continue;
     const known = byKey.get(keyOf(each));
-    byKey.set(keyOf(each), known === undefined ? each : together(known, each));
+    byKey.set(keyOf(each), known === undefined ? each : combine(known, each));
   }
   return [...byKey.values()];
 }
 
-/** What the first one says, with the sums of all numbers. */
-function sumOf<T extends InRuns>(before: T, next: T): T {
+/** Returns `before` with the numeric fields of `next` added to its own. */
+function sumOf<T extends RunOccurrences>(before: T, next: T): T {
   const numbers = Object.entries(next).flatMap(([name, value]: [string, unknown]) =>
     typeof value === 'number' ? [[name, value + Number(before[name as keyof T])] as const] : [],
   );
   return { ...before, ...Object.fromEntries(numbers), firstSeed: before.firstSeed };
 }
 
-function longer(before: OutageRuns, next: OutageRuns): OutageRuns {
+function mergeOutages(before: OutageRuns, next: OutageRuns): OutageRuns {
   const longest = next.longest.length > before.longest.length ? next : before;
   return { ...longest, runs: before.runs + next.runs };
 }
 
-function moreOften(before: RemarkKind, next: RemarkKind): RemarkKind {
+function mergeRemarks(before: RemarkKind, next: RemarkKind): RemarkKind {
   const shown = (next.times ?? 0) > (before.times ?? 0) ? next : before;
   return { ...shown, runs: before.runs + next.runs };
 }
@@ -111,7 +123,10 @@ function refusalKey({ verb, code }: RefusalKind): string {
   return `${verb}/${code}`;
 }
 
-/** The order of what is equally frequent must not depend on which came first: a campaign may be made in parts. */
-function inOrder(a: string, b: string): number {
+/**
+ * Compares two keys to break ties. The order must not depend on which item was seen first, because a campaign
+ * may run in shards.
+ */
+function compareKeys(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }

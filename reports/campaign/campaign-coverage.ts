@@ -1,36 +1,39 @@
 import { count, formatCount } from '../../sim/format/text/number-format.ts';
 import type { PropertyKind, PropertyResult } from '../../sim/index.ts';
 
-/** How much of what a campaign should see it has seen. */
+/** How many of its coverage goals (`sometimes` properties and required properties) a campaign has reached. */
 export interface Coverage {
-  /** How many states it should see, or properties exercise. */
+  /** The number of states to reach and properties to exercise. */
   readonly wanted: number;
-  /** How many of those it has. */
+  /** The number of coverage goals that at least one run reached. */
   readonly seen: number;
-  /** Ids of those that it has not, the required ones first. */
+  /** The ids of the properties that no run exercised, the required ones first. */
   readonly missing: readonly string[];
 }
 
-/** How many of the states that a run or a campaign looks for it has seen. */
+/** The number of `sometimes` properties (states) in a run or campaign, and how many of them were reached. */
 export interface StatesSeen {
   readonly states: number;
   readonly seen: number;
 }
 
-/** The same count for progress, summaries and pages. */
+/**
+ * Counts the `sometimes` properties and those among them that were reached. Progress lines, summaries and
+ * HTML reports share this count.
+ */
 export function statesSeenIn(properties: readonly Pick<CampaignProperty, 'kind' | 'status'>[]): StatesSeen {
   const states = properties.filter(({ kind }) => kind === 'sometimes');
   return { states: states.length, seen: states.filter(({ status }) => status === 'held').length };
 }
 
-/** `15 of 27 states seen`. */
+/** Formats the count of reached states, such as `15 of 27 states seen`. */
 export function formatStates({ states, seen }: StatesSeen): string {
   return `${count(seen)} of ${formatCount(states, 'state')} seen`;
 }
 
 /**
- * What a campaign should see: every *sometimes* property that it checks, and whatever else its scenario, or who asked for
- * it, requires to be exercised.
+ * Returns a campaign's coverage. The goals are every `sometimes` property, and every property that the
+ * scenario or the caller requires to be exercised.
  */
 export function coverageOf(properties: readonly CampaignProperty[]): Coverage {
   const wanted = properties.filter(({ kind, required }) => required || kind === 'sometimes');
@@ -43,16 +46,16 @@ export function coverageOf(properties: readonly CampaignProperty[]): Coverage {
   };
 }
 
-/** How one property fared in a campaign. */
+/** The result of one property over all runs of a campaign. */
 export interface CampaignProperty {
   readonly id: string;
   readonly requirements: readonly string[];
   readonly kind: PropertyKind;
   readonly status: PropertyResult['status'];
-  /** How often its antecedent was true, summed over the runs. */
+  /** How often the property's precondition was true, summed over the runs. */
   readonly exercised: number;
-  /** Runs in which it was exercised. */
+  /** The number of runs that exercised the property. */
   readonly runs: number;
-  /** Whether the scenario asks that a campaign exercise it. */
+  /** Whether the scenario requires a campaign to exercise the property. */
   readonly required: boolean;
 }

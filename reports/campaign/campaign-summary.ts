@@ -7,61 +7,75 @@ import type { Evidence } from './evidence.ts';
 import type { FailureKind, CampaignFailure } from './failure-list.ts';
 import type { Histogram } from './histogram.ts';
 
-/** How a campaign came to its end. Only one that `ended` has made all the runs that it was asked for. */
+/** How a campaign stopped. Only a campaign that `ended` has completed all requested runs. */
 export type CampaignEnd = 'ended' | 'interrupted' | 'broken-off';
 
-/** What a campaign has shown, so far or in the end. */
+/** The results of a campaign, either so far or final. */
 export interface CampaignSummary {
   readonly scenario: string;
-  /** The scenario that ran under that name instead; absent: none. */
+  /** The name of the scenario that ran in place of the requested one, if any. */
   readonly substitute?: string;
   readonly seeds: { readonly from: number; readonly to: number; readonly done: number };
-  /** Whether all of `seeds` were wanted; false where time alone bounds the campaign. */
+  /**
+   * Whether the user requested the whole range in `seeds`. It is false if only a time limit bounds the
+   * campaign.
+   */
   readonly ranged: boolean;
   readonly end: CampaignEnd;
   /**
-   * `vacuous`: nothing was violated, but a property that the scenario requires was never exercised, or nothing was tested at all. Only a campaign
-   * that ended is judged so: one that did not might still have exercised it. `interrupted`: it was stopped before its
-   * first run, so there is nothing to judge.
+   * The campaign's verdict. `vacuous`: no property was violated, but a required property was never exercised,
+   * or nothing was tested at all. Only a completed campaign can be vacuous, because further runs might have
+   * exercised the property. `interrupted`: the campaign was stopped before its first run.
    */
   readonly verdict: 'passed' | 'violated' | 'vacuous' | 'interrupted';
-  /** Why nothing was tested, in sentences; empty: something was. */
+  /** Sentences that explain why the campaign tested nothing. Empty if it tested something. */
   readonly vacuous: readonly string[];
-  /** What was tried in the runs, and what came of it. */
+  /** The requests, connections and program starts that the runs attempted, with their outcomes. */
   readonly evidence: Evidence;
   readonly hash: string;
   readonly events: number;
   readonly virtualMs: number;
-  /** Real time from first to last run, whatever else was done between them included. */
+  /**
+   * The wall-clock time from the first run to the last in milliseconds, including other work between the
+   * runs.
+   */
   readonly realMs: number;
   readonly eventsPerSecond: number;
   readonly virtualPerReal: number;
   readonly properties: readonly CampaignProperty[];
   readonly checklist: Checklist;
-  /** Null if it includes runs of an older release, which did not count that. */
+  /**
+   * The injected faults of all runs. Null if some runs come from an older release, which did not count them.
+   */
   readonly injected: Injected | null;
   readonly sentences: ReadonlyMap<string, string>;
-  /** The first ten thousand, in order of seed. */
+  /** The first 10,000 failures, in seed order. */
   readonly failures: readonly CampaignFailure[];
-  /** How many there are in all. */
+  /** The total number of failed runs. */
   readonly failed: number;
-  /** How they fall into kinds, in the order in which these were first seen. */
+  /** The failures grouped by kind, in order of first occurrence. */
   readonly kinds: readonly FailureKind[];
   readonly measures: Readonly<Record<string, Measure>>;
-  /** By measure, for the rows of the checklist that have a measure and a limit. */
+  /** Histograms by measure name, for the checklist rows that have a measure and a limit. */
   readonly histograms: ReadonlyMap<string, Histogram>;
-  /** Faults and requests of the scenario that could not happen, and the runs that had such. */
+  /**
+   * The number of the scenario's faults and requests that had to be skipped, and the number of runs that
+   * skipped any.
+   */
   readonly skipped: { readonly items: number; readonly runs: number };
-  /** What operators would have to look at, by kind. */
+  /** The warnings that an operator would have to investigate, grouped by kind. */
   readonly attention: AttentionSummary;
-  /** Whether all of that is an expected effect of faults that the seeds generated. */
+  /** Whether all warnings in `attention` are expected effects of generated faults. */
   readonly isRoutine: boolean;
   readonly coverage: Coverage;
-  /** Whether it was to end as soon as all was seen. */
+  /** Whether the campaign was set to stop as soon as all coverage goals were reached. */
   readonly untilCovered: boolean;
-  /** Whether it was to end with the first run that fails: how often runs fail is not known then. Absent: it was not. */
+  /**
+   * Whether the campaign was set to stop at the first failure, in which case the failure rate is unknown.
+   * Default: false.
+   */
   readonly untilFailure?: boolean;
-  /** Path of its page; absent: none was asked for. */
+  /** The path of the campaign's HTML report, if one was requested. */
   readonly page?: string;
 }
 
@@ -69,7 +83,7 @@ export interface CampaignSummary {
 export interface CampaignProgress {
   readonly virtualMs: number;
   readonly failures: number;
-  /** By property, in the order in which they failed first. */
+  /** The number of failures of each property, in order of first failure. */
   readonly failuresBy: readonly (readonly [property: string, failures: number])[];
   readonly statesSeen: StatesSeen;
 }

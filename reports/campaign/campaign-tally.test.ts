@@ -15,8 +15,8 @@ const run: TalliedRun = {
   files: {},
 };
 
-describe('a campaign adds up', () => {
-  it('nothing, before its first run', () => {
+describe('the tally of a campaign', () => {
+  it('is empty before the first run', () => {
     const summary = new CampaignTally(frame).summary(0);
     expect(summary).toMatchObject({
       seeds: { from: 5, to: 9, done: 0 },
@@ -27,7 +27,7 @@ describe('a campaign adds up', () => {
     expect(new Set(summary.properties.map(({ status }) => status))).toEqual(new Set(['not-exercised']));
   });
 
-  it('events, virtual time, exercises and the runs that had them', () => {
+  it('sums events, virtual time and checks, and counts the runs that exercised each property', () => {
     const tally = new CampaignTally(frame);
     tally.add(run);
     tally.add({ ...run, seed: 6 });
@@ -42,7 +42,7 @@ describe('a campaign adds up', () => {
     expect(summary.properties[1]).toMatchObject({ exercised: 0, runs: 0, status: 'not-exercised' });
   });
 
-  it('runs that have tested nothing while others have', () => {
+  it('counts the runs that tested nothing when other runs tested something', () => {
     const tried = (succeeded: number): NonNullable<TalliedRun['attempts']> => [
       {
         kind: 'requests',
@@ -69,7 +69,7 @@ describe('a campaign adds up', () => {
     );
   });
 
-  it('failures: a property that was violated once is violated, whatever comes after', () => {
+  it('keeps a property violated once a run has violated it', () => {
     const tally = new CampaignTally(frame);
     tally.add({ ...run, result: violatedResult });
     tally.add({ ...run, seed: 6 });
@@ -91,7 +91,7 @@ describe('a campaign adds up', () => {
     ]);
   });
 
-  it('measures of all runs together, not summaries of summaries', () => {
+  it('computes measures from the observations of all runs, not from per-run summaries', () => {
     const tally = new CampaignTally(frame);
     const result = { ...passedResult, measures: {} };
     tally.add({ ...run, result, observations: new Map([['a', [1, 2, 3]]]) });
@@ -109,7 +109,7 @@ describe('a campaign adds up', () => {
     });
   });
 
-  it('shares of all runs together, weighted by their observations', () => {
+  it('weights the ratios of all runs by their number of observations', () => {
     const tally = new CampaignTally(frame);
     const ran = (right: number, n: number): TalliedRun => {
       return { ...run, result: { ...passedResult, measures: { accuracy: { n, right, share: right / n } } } };
@@ -119,7 +119,7 @@ describe('a campaign adds up', () => {
     expect(tally.summary(1).measures).toEqual({ accuracy: { n: 100, right: 99, share: 0.99 } });
   });
 
-  it('up to the last seed done, where no last seed was given', () => {
+  it('ends the seed range at the last completed seed if no last seed was given', () => {
     const tally = new CampaignTally({ ...frame, to: null });
     expect(tally.summary(1).seeds).toEqual({ from: 5, to: 5, done: 0 });
     tally.add(run);
@@ -127,7 +127,7 @@ describe('a campaign adds up', () => {
     expect(tally.summary(1).seeds).toEqual({ from: 5, to: 6, done: 2 });
   });
 
-  it('at any time, and goes on', () => {
+  it('can be summarised at any time, and then continues to count', () => {
     const tally = new CampaignTally(frame);
     tally.add(run);
     const { hash } = tally.summary(1);
@@ -136,7 +136,7 @@ describe('a campaign adds up', () => {
     expect(tally.summary(1).hash).not.toBe(hash);
   });
 
-  it('in parts, between which it is written down', () => {
+  it('gives the same result when it is saved and restored between runs', () => {
     const runs = [1, 2, 3, 4].map((seed): TalliedRun => {
       const result = {
         ...(seed % 2 === 0 ? passedResult : violatedResult),
@@ -156,7 +156,7 @@ describe('a campaign adds up', () => {
     }
   });
 
-  it('remarks: of each kind the first, or the one that says that it happened most often', () => {
+  it('keeps the first remark of each kind, or the one with the highest count', () => {
     const remarksOf = (seeds: readonly number[]): CampaignTally => {
       const tally = new CampaignTally(frame);
       for (const seed of seeds) {
@@ -179,7 +179,7 @@ describe('a campaign adds up', () => {
     expect(sum.summary(1).attention).toEqual(whole.summary(1).attention);
   });
 
-  it('in parts that are added up apart from each other', () => {
+  it('gives the same result when shards are tallied separately and then merged', () => {
     const findings = [{ kind: 'no-leader', subjects: [], text: 'no leader for 2 min' }];
     const refused = { verb: 'join', code: 'NO_LEADER' };
     const runs = Array.from({ length: 9 }, (_, i): TalliedRun => {

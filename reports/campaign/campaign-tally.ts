@@ -9,7 +9,7 @@ import { runInjected } from '../checklist/run-checklist.ts';
 import type { FailureFiles } from '../run/run-report.ts';
 import type { Seed } from '../seed.ts';
 import type { AttentionSummary } from './attention-tally.ts';
-import { CALM, addedUp, attentionOf } from './attention-tally.ts';
+import { NO_ATTENTION, mergeAttention, attentionOf } from './attention-tally.ts';
 import type { Coverage, CampaignProperty } from './campaign-coverage.ts';
 import { coverageOf, statesSeenIn } from './campaign-coverage.ts';
 import type { CampaignEnd, CampaignProgress, CampaignSummary } from './campaign-summary.ts';
@@ -22,38 +22,44 @@ import type { PooledState } from './pooled-measure.ts';
 import { PooledMeasure } from './pooled-measure.ts';
 import { substituteOf } from '../text/scenario-title.ts';
 
-/** What a campaign keeps of one run. */
+/** The data of one run that is added to a campaign's tally. */
 export interface TalliedRun extends RunEvidence {
   readonly seed: Seed;
   readonly result: RunResult;
   /** Every single observation of each measure, so that percentiles are those of all runs together. */
   readonly observations: ReadonlyMap<string, readonly number[]>;
   readonly faults: number;
-  /** Faults and requests of the scenario that could not happen in it. */
+  /** The number of the scenario's faults and requests that were skipped in this run. */
   readonly skipped: number;
   readonly files: FailureFiles;
 }
 
-/** What is known of a campaign before its first run. */
-export interface CampaignFrame {
+/** The settings of a campaign, which are known before its first run. */
+export interface CampaignSettings {
   readonly scenario: string;
-  /** The scenario that ran under that name instead; absent: none. */
+  /** The name of the scenario that ran in place of the requested one, if any. */
   readonly substitute?: string;
   readonly from: number;
-  /** Last seed, or null where only time bounds the campaign. */
+  /** The last seed, or null if only a time limit bounds the campaign. */
   readonly to: number | null;
   readonly properties: readonly PropertyInfo[];
   /** Ids of the properties that a campaign must have exercised. */
   readonly required: readonly string[];
-  /** Whether it is one part of a campaign, which need not have seen everything; absent: it is all of it. */
+  /**
+   * Whether this is one shard of a campaign, which need not reach every coverage goal by itself. Default:
+   * false.
+   */
   readonly isPart?: boolean;
-  /** Whether it ends as soon as all is seen that it should see (see {@link coverageOf}); absent: it does not. */
+  /**
+   * Whether the campaign stops as soon as all coverage goals are reached (see {@link coverageOf}). Default:
+   * false.
+   */
   readonly untilCovered?: boolean;
-  /** Whether it ends with the first run that fails; absent: it does not. */
+  /** Whether the campaign stops at the first failed run. Default: false. */
   readonly untilFailure?: boolean;
 }
 
-/** What is kept of the runs so far, as plain data that can be written down; it does not grow with their number. */
+/** The serialisable state of a campaign's tally. Its size does not grow with the number of runs. */
 export interface CampaignState {
   readonly done: number;
   readonly hash: string;
@@ -65,24 +71,24 @@ export interface CampaignState {
   readonly measures: readonly (readonly [string, PooledState])[];
   readonly shares: readonly (readonly [string, { readonly right: number; readonly n: number }])[];
   readonly failures: FailureListState;
-  /** Absent in older records. */
+  /** The warnings of the runs so far. Records of older releases lack this field. */
   readonly attention?: AttentionSummary;
   readonly evidence?: Evidence;
   readonly injected?: Injected;
-  /** Runs whose findings are all expected effects of generated faults. */
+  /** The number of runs whose findings are all expected effects of generated faults. */
   readonly routineRuns?: number;
 }
 
-/** How one property fared so far. */
+/** The counts of one property over the runs so far. */
 interface PropertyTally {
   readonly exercised: number;
   readonly runs: number;
   readonly violated: boolean;
 }
 
-const UNTRIED: PropertyTally = { exercised: 0, runs: 0, violated: false };
+const NOT_EXERCISED: PropertyTally = { exercised: 0, runs: 0, violated: false };
 
-/** What was found in a run, also that it has passed without a test. */
+/** Returns a run's findings, preceded by an extra one if the run passed without testing anything. */
 function findingsOf(run: TalliedRun): readonly Finding[] {
   const { findings = [], result } = run;
   const [reason] = result.violation === null ? nothingTested(evidenceOf(run)) : [];
@@ -91,16 +97,16 @@ function findingsOf(run: TalliedRun): readonly Finding[] {
   return [{ kind: NOTHING_TESTED, subjects: [], text }, ...findings];
 }
 
-/** Adds up runs, in order of seed, and summarises them at any time. */
+/** Accumulates the results of a campaign's runs in seed order, and can summarise them at any time. */
 export class CampaignTally {
-  private readonly frame: CampaignFrame;
-  /** Each run's hash goes into the next link of a chain, which can be taken up again at any link. */
+  private readonly frame: CampaignSettings;
+  /** A hash chain over the hashes of the runs. A resumed campaign can continue it from any link. */
   private hash = '';
   private readonly byProperty = new Map<string, PropertyTally>();
   private readonly observations = new Map<string, PooledMeasure>();
   private readonly shares = new Map<string, { readonly right: number; readonly n: number }>();
   private failed = new FailureList();
-  private attention = CALM;
+  private attention = NO_ATTENTION;
   private readonly evidence = new EvidenceTally();
   private injected: Injected | null = { faults: {} };
   private routineRuns = 0;
@@ -110,13 +116,13 @@ export class CampaignTally {
   private skippedItems = 0;
   private skippedRuns = 0;
 
-  constructor(frame: CampaignFrame) {
+  constructor(frame: CampaignSettings) {
     this.frame = frame;
-    for (const { id } of frame.properties) this.byProperty.set(id, UNTRIED);
+    for (const { id } of frame.properties) this.byProperty.set(id, NOT_EXERCISED);
   }
 
-  /** Goes on where another tally of the same campaign was. */
-  static from(frame: CampaignFrame, state: CampaignState): CampaignTally {
+  /** Restores a tally from the saved state of the same campaign. */
+  static from(frame: CampaignSettings, state: CampaignState): CampaignTally {
     const tally = new CampaignTally(frame);
     const { done, hash, events, virtualMicros, skippedItems, skippedRuns } = state;
     Object.assign(tally, { done, hash, events, virtualMicros, skippedItems, skippedRuns });
@@ -132,13 +138,14 @@ export class CampaignTally {
   }
 
   /**
-   * Counts the runs that come next, which another tally has added up, as if each had been added here. `hashes`: of those runs,
-   * in order. `adopted`: what a failure of theirs is to be here.
+   * Merges the state of another tally, which covers the next runs, as if each run had been added here.
+   * `hashes` are the hashes of those runs, in order. `adopt` converts each of their failures before it is
+   * stored.
    */
   append(
     state: CampaignState,
     hashes: readonly string[],
-    adopted: (failure: CampaignFailure) => CampaignFailure,
+    adopt: (failure: CampaignFailure) => CampaignFailure,
   ): void {
     for (const hash of hashes) this.link(hash);
     this.done += state.done;
@@ -147,23 +154,23 @@ export class CampaignTally {
     this.skippedItems += state.skippedItems;
     this.skippedRuns += state.skippedRuns;
     for (const [id, { exercised, runs, violated }] of state.properties) {
-      const before = this.byProperty.get(id) ?? UNTRIED;
+      const before = this.byProperty.get(id) ?? NOT_EXERCISED;
       this.byProperty.set(id, {
         exercised: before.exercised + exercised,
         runs: before.runs + runs,
         violated: before.violated || violated,
       });
     }
-    for (const [name, pooled] of state.measures) this.pooled(name).append(pooled);
+    for (const [name, pooled] of state.measures) this.pooledMeasureOf(name).append(pooled);
     for (const [name, { right, n }] of state.shares) this.addShare(name, right, n);
-    this.failed.append(state.failures, adopted);
-    this.inject(state.injected);
+    this.failed.append(state.failures, adopt);
+    this.countInjected(state.injected);
     this.routineRuns += state.routineRuns ?? 0;
-    if (state.attention !== undefined) this.attention = addedUp(this.attention, state.attention);
+    if (state.attention !== undefined) this.attention = mergeAttention(this.attention, state.attention);
     if (state.evidence !== undefined) this.evidence.append(state.evidence);
   }
 
-  /** What has to be kept, to go on later. */
+  /** Returns the state from which {@link CampaignTally.from} restores the tally. */
   state(): CampaignState {
     const { done, hash, events, virtualMicros, skippedItems, skippedRuns } = this;
     return {
@@ -189,17 +196,17 @@ export class CampaignTally {
     return this.done;
   }
 
-  /** Runs so far that violated a property. */
+  /** The number of runs so far that violated a property. */
   get failures(): number {
     return this.failed.count;
   }
 
-  /** What has been seen so far of what should be. */
+  /** The coverage that the runs so far have reached. */
   get coverage(): Coverage {
     return coverageOf(this.properties());
   }
 
-  /** The progress so far, while other runs are under way. */
+  /** The figures for the progress line of a running campaign. */
   get progress(): CampaignProgress {
     return {
       virtualMs: this.virtualMicros / 1000,
@@ -214,7 +221,10 @@ export class CampaignTally {
     return this.failed.of(property);
   }
 
-  /** How many kinds of failures a property has so far, if there was none of this violation's kind among them; else null. */
+  /**
+   * Returns the number of failure kinds that the violated property has so far, if this violation is of a new
+   * kind. Otherwise returns null.
+   */
   newKindOf(violation: Violation): number | null {
     return this.failed.isNew(violation) ? this.failed.kindsOf(violation.property) : null;
   }
@@ -223,9 +233,9 @@ export class CampaignTally {
   add(run: TalliedRun): void {
     const { seed, result, observations, faults, skipped, files } = run;
     this.done += 1;
-    this.attention = addedUp(this.attention, attentionOf(seed, findingsOf(run), run.counts));
+    this.attention = mergeAttention(this.attention, attentionOf(seed, findingsOf(run), run.counts));
     this.evidence.add(run);
-    this.inject(runInjected(run));
+    this.countInjected(runInjected(run));
     if (run.isRoutine === true) this.routineRuns += 1;
     this.skippedItems += skipped;
     if (skipped > 0) this.skippedRuns += 1;
@@ -233,14 +243,14 @@ export class CampaignTally {
     this.virtualMicros += result.virtualMicros;
     this.link(result.hash);
     for (const { id, exercised, status } of result.properties) {
-      const before = this.byProperty.get(id) ?? UNTRIED;
+      const before = this.byProperty.get(id) ?? NOT_EXERCISED;
       this.byProperty.set(id, {
         exercised: before.exercised + exercised,
         runs: before.runs + (exercised > 0 ? 1 : 0),
         violated: before.violated || status === 'violated',
       });
     }
-    for (const [name, values] of observations) this.pooled(name).add(values);
+    for (const [name, values] of observations) this.pooledMeasureOf(name).add(values);
     for (const [name, measure] of Object.entries(result.measures)) {
       if (isShare(measure)) this.addShare(name, measure.right, measure.n);
     }
@@ -251,7 +261,7 @@ export class CampaignTally {
     this.failed.add(chain === undefined ? failure : { ...failure, chain });
   }
 
-  /** What is known by now, at the campaign's end or wherever it was cut short. `realMs` is the time since its start. */
+  /** Summarises the runs so far. `realMs` is the wall-clock time since the campaign started. */
   summary(realMs: number, end: CampaignEnd = 'ended'): CampaignSummary {
     const properties = this.properties();
     const { evidence } = this.evidence;
@@ -344,7 +354,7 @@ export class CampaignTally {
     );
   }
 
-  private inject(more: Injected | undefined): void {
+  private countInjected(more: Injected | undefined): void {
     this.injected = this.injected === null || more === undefined ? null : addInjected(this.injected, more);
   }
 
@@ -352,7 +362,7 @@ export class CampaignTally {
     this.hash = createHash('sha256').update(this.hash).update(runHash).digest('hex');
   }
 
-  private pooled(name: string): PooledMeasure {
+  private pooledMeasureOf(name: string): PooledMeasure {
     const pooled = this.observations.get(name) ?? new PooledMeasure();
     this.observations.set(name, pooled);
     return pooled;

@@ -1,7 +1,10 @@
 import type { RunSize } from '../run/shrunk-report.ts';
 import type { CampaignFailure } from './failure-list.ts';
 
-/** The failure that explains most: the one that was shrunk to the least. Undefined: there is none. */
+/**
+ * Returns the failure with the smallest shrunk run, which is the easiest to understand, or undefined if there
+ * are no failures.
+ */
 export function clearestFailure(failures: readonly CampaignFailure[]): CampaignFailure | undefined {
   const [first, ...others] = failures;
   if (first === undefined) return undefined;

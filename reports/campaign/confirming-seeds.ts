@@ -1,6 +1,7 @@
 /**
- * How many seeds in a row must pass until it is 95 % certain that a failure is gone which was seen in some of the runs. If it were
- * still there, as many would all pass by chance in one of twenty cases: (1 − k/n)^(3n/k) is below e⁻³.
+ * Returns how many consecutive seeds must pass for 95 % confidence that a bug is fixed, given that it failed
+ * k of n runs. If the bug remained, that many seeds would all pass with a probability below 1/20, because (1
+ * − k/n)^(3n/k) < e⁻³.
  */
 export function seedsToConfirm(failures: number, runs: number): number {
   return Math.ceil((3 * runs) / failures);

@@ -1,28 +1,31 @@
 import { AttemptCounter } from '../../sim/index.ts';
 import type { AttemptKind, Attempts, ProgramRecord, RunFindings } from '../../sim/index.ts';
 
-/** What became of the program of one node in all runs. */
+/** The starts and exits of one node's program, summed over all runs. */
 export interface ProgramEvidence extends ProgramRecord {
-  /** The runs in which it has started. */
+  /** The number of runs in which the program started. */
   readonly runs: number;
-  /** Those in which each start came to an end by an error. */
+  /** The number of runs in which every start of the program ended with an error. */
   readonly endedRuns: number;
 }
 
-/** What the runs so far have tried, and what came of it. */
+/**
+ * The requests, connections and program starts that the runs attempted, with their outcomes. It shows whether
+ * the runs tested anything.
+ */
 export interface Evidence {
-  /** Of each kind; one of which nothing was tried is missing. */
+  /** The attempts by kind. A kind that was never attempted has no entry. */
   readonly attempts: readonly Attempts[];
   readonly programs: readonly ProgramEvidence[];
 }
 
-/** What an observer has found in any run, as plain data. */
+/** The observer's findings about one run that a campaign needs, as plain data. */
 export type RunEvidence = Pick<
   RunFindings,
   'attempts' | 'programs' | 'findings' | 'counts' | 'service' | 'isRoutine' | 'latency' | 'duration'
 >;
 
-/** What is known of that, without anything else that an object has. */
+/** Copies only the {@link RunEvidence} fields of an object, omitting those that are not set. */
 export function evidenceIn(run: RunEvidence): RunEvidence {
   const { attempts, programs, findings, counts, service, isRoutine, latency, duration } = run;
   return {
@@ -37,7 +40,7 @@ export function evidenceIn(run: RunEvidence): RunEvidence {
   };
 }
 
-/** As fields of a document: what is empty is left out. */
+/** Returns the evidence as fields of a JSON document, omitting empty lists. */
 export function evidenceFields({ attempts, programs }: Evidence): Partial<Evidence> {
   return {
     ...(attempts.length === 0 ? {} : { attempts }),
@@ -45,19 +48,19 @@ export function evidenceFields({ attempts, programs }: Evidence): Partial<Eviden
   };
 }
 
-/** That of a single run. */
+/** Returns the evidence of a single run. */
 export function evidenceOf(run: RunEvidence): Evidence {
   const tally = new EvidenceTally();
   tally.add(run);
   return tally.evidence;
 }
 
-/** Whether each start came to an end, but for one that was under way as the run was over. */
+/** Whether the program exited after every start, except for one that was still running when the run ended. */
 function endsAtEachStart({ starts, ends, lastError }: ProgramRecord): boolean {
   return lastError !== null && (ends >= starts || (ends > 1 && ends === starts - 1));
 }
 
-/** Adds up what runs have tried. */
+/** Accumulates the attempts and program starts of several runs. */
 export class EvidenceTally {
   private readonly attempts = new Map<AttemptKind, AttemptCounter>();
   private readonly programs = new Map<string, ProgramEvidence>();
@@ -74,7 +77,7 @@ export class EvidenceTally {
     });
   }
 
-  /** Adds what another tally has of the runs that come next. */
+  /** Merges the evidence of the next runs, which another tally has accumulated. */
   append({ attempts, programs }: Evidence): void {
     for (const each of attempts) {
       const counter = this.attempts.get(each.kind) ?? new AttemptCounter(each.kind);

@@ -8,14 +8,14 @@ function sumOf(values: readonly number[]): number {
   return sum.value();
 }
 
-it('is exact, whatever the order', () => {
+it('computes the exact sum of floating-point numbers in any order', () => {
   expect(sumOf([0.1, 0.1, 0.1, 0.1, 0.1, 0.1, 0.1, 0.1, 0.1, 0.1])).toBe(1);
   expect(sumOf([1e16, 1, -1e16])).toBe(1);
   expect(sumOf([1, 2 ** -53, 2 ** -106])).toBe(1 + 2 ** -52);
   expect(sumOf([])).toBe(0);
 });
 
-it('agrees with integers, and does not depend on the order', () => {
+it('agrees with integer arithmetic, and does not depend on the order of the terms', () => {
   const value = fc.integer({ min: -(2 ** 52), max: 2 ** 52 });
   fc.assert(
     fc.property(fc.array(value), fc.integer({ min: 1, max: 40 }), (values, power) => {

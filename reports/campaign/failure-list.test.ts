@@ -13,7 +13,7 @@ const failure = (seed: number, message: string, property = 'one-leader-per-term'
 });
 
 describe('the failures of a campaign', () => {
-  it('are of one kind if names and numbers alone tell them apart', () => {
+  it('are of the same kind if they differ only in names and numbers', () => {
     const list = new FailureList();
     list.add(failure(1, 'Term 7 has two leaders: ctrl1 and ctrl3.'));
     list.add(failure(4, 'Term 12 has two leaders: ctrl2 and ctrl5.'));
@@ -31,7 +31,7 @@ describe('the failures of a campaign', () => {
     expect(list.isNew(failure(1, 'Term 99 has three leaders.').violation)).toBe(true);
   });
 
-  it('are kept as far as there is room, and counted all', () => {
+  it('are all counted, but stored only up to a limit', () => {
     const list = new FailureList();
     for (let seed = 1; seed <= 10_005; seed++) {
       const word = [...String(seed)].map((digit) => 'abcdefghij'[Number(digit)]).join('');

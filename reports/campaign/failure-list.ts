@@ -5,23 +5,28 @@ import type { RunFiles } from '../run/run-report.ts';
 import type { ShrunkReport } from '../run/shrunk-report.ts';
 import type { Seed } from '../seed.ts';
 
-/** Failures that are kept; the others are only counted, which bounds the memory of a campaign. */
+/**
+ * The maximum number of stored failures. Further failures are only counted, which bounds a campaign's memory.
+ */
 const MAX_KEPT = 10_000;
 
-/** Kinds of failures that are distinguished. */
+/** The maximum number of distinct failure kinds. */
 const MAX_KINDS = 1_000;
 
-/** Failures that are alike: of the same property, at the same kind of place, in the same words. */
+/**
+ * A group of similar failures: they have the same property, the same kind of location and the same message
+ * pattern.
+ */
 export interface FailureKind {
-  /** What they have in common, in words. */
+  /** The text that identifies the group. */
   readonly signature: string;
   readonly property: string;
-  /** How many there are. */
+  /** The number of failures of this kind. */
   readonly failures: number;
   readonly first: CampaignFailure;
 }
 
-/** What is kept of the failures of a campaign, as plain data. */
+/** The serialisable state of a {@link FailureList}. */
 export interface FailureListState {
   readonly count: number;
   readonly kept: readonly CampaignFailure[];
@@ -29,14 +34,14 @@ export interface FailureListState {
   readonly kinds: readonly FailureKind[];
 }
 
-/** The failures of a campaign, in order of seed, and how they fall into kinds; in bounded memory. */
+/** Stores a campaign's failures in seed order and groups them by kind, in bounded memory. */
 export class FailureList {
   private total = 0;
   private readonly kept: CampaignFailure[] = [];
   private readonly byProperty = new Map<string, number>();
   private readonly bySignature = new Map<string, FailureKind>();
 
-  /** Goes on from what was kept before. */
+  /** Restores a list from its saved state. */
   static from({ count, kept, byProperty, kinds }: FailureListState): FailureList {
     const list = new FailureList();
     list.total = count;
@@ -46,7 +51,7 @@ export class FailureList {
     return list;
   }
 
-  /** How many there are, kept or not. */
+  /** The total number of failures, including those that were not stored. */
   get count(): number {
     return this.total;
   }
@@ -56,7 +61,7 @@ export class FailureList {
     return this.byProperty.get(property) ?? 0;
   }
 
-  /** How often each has failed of the properties that have, in the order in which they did first. */
+  /** Returns the number of failures of each property that has failed, in order of first failure. */
   counts(): readonly (readonly [property: string, failures: number])[] {
     return [...this.byProperty];
   }
@@ -66,7 +71,7 @@ export class FailureList {
     return this.kinds().filter((kind) => kind.property === property).length;
   }
 
-  /** Whether there was none of this kind so far. */
+  /** Whether the list has no failure of this violation's kind yet. */
   isNew(violation: CampaignFailure['violation']): boolean {
     return !this.bySignature.has(signatureOf(violation));
   }
@@ -81,7 +86,7 @@ export class FailureList {
     return [...this.kept];
   }
 
-  /** Adds the next. */
+  /** Adds the next failure. */
   add(failure: CampaignFailure): void {
     const { property } = failure.violation;
     this.total += 1;
@@ -94,14 +99,17 @@ export class FailureList {
       this.bySignature.set(signature, { signature, property, failures: 1, first: failure });
   }
 
-  /** Adds the failures that another list has of the runs that come next; `adopted`: what each is to be here. */
+  /**
+   * Merges the failures of the next runs from another list's state. `adopt` converts each failure before it
+   * is stored.
+   */
   append(
     { count, kept, byProperty, kinds }: FailureListState,
-    adopted: (failure: CampaignFailure) => CampaignFailure,
+    adopt: (failure: CampaignFailure) => CampaignFailure,
   ): void {
     const [timesBefore, kindsBefore] = [new Map(this.byProperty), new Map(this.bySignature)];
-    for (const failure of kept) this.add(adopted(failure));
-    // Those beyond the first ten thousand were only counted.
+    for (const failure of kept) this.add(adopt(failure));
+    // The other list only counted its failures beyond `MAX_KEPT`.
     this.total += count - kept.length;
     for (const [property, times] of byProperty)
       this.byProperty.set(property, (timesBefore.get(property) ?? 0) + times);
@@ -114,7 +122,7 @@ export class FailureList {
     }
   }
 
-  /** What has to be kept, to go on later. */
+  /** Returns the state from which {@link FailureList.from} restores the list. */
   state(): FailureListState {
     return { count: this.total, kept: this.all(), byProperty: [...this.byProperty], kinds: this.kinds() };
   }
@@ -124,15 +132,18 @@ export class FailureList {
 export interface CampaignFailure {
   readonly seed: Seed;
   readonly violation: Violation;
-  /** Events up to the violation. */
+  /** The number of events up to the violation. */
   readonly events: number;
-  /** Faults in the run's plan. */
+  /** The number of faults in the run's plan. */
   readonly faults: number;
-  /** Faults and requests that could not happen in it. */
+  /** The number of faults and requests that were skipped in the run. */
   readonly skipped: number;
   readonly files: RunFiles;
-  /** The way from a fault to the violation; absent where its files were not written, and in older records. */
+  /**
+   * The causal chain from a fault to the violation. Absent if the failure's files were not written, and in
+   * records of older releases.
+   */
   readonly chain?: readonly ChainStep[];
-  /** What shrinking has made of it; absent: it was not tried, or has led to nothing. */
+  /** The result of shrinking the failure. Absent if shrinking was not attempted or did not succeed. */
   readonly shrunk?: ShrunkReport;
 }

@@ -1,6 +1,6 @@
 /** Observations counted in bins of equal width. A bin includes its upper edge, so a value equal to a limit is within it. */
 export interface Histogram {
-  /** Lower edge of the first bin, which includes it; 0 unless there are negative values. */
+  /** The lower edge of the first bin, inclusive. It is 0 unless there are negative values. */
   readonly from: number;
   readonly binWidth: number;
   readonly counts: readonly number[];
@@ -8,7 +8,7 @@ export interface Histogram {
 
 const MAX_BINS = 40;
 
-/** Share of the range that stays free beyond the limit. */
+/** The fraction of the range that is added as a margin beyond the limit. */
 const MARGIN = 0.1;
 
 /** The histogram of values with their frequencies. Its range includes 0 and the limit. */
@@ -26,7 +26,10 @@ export function histogramOf(
   return { from, binWidth, counts };
 }
 
-/** The smallest of 1, 2 and 5 times a power of ten that is at least `min`; 1 if that is not positive. */
+/**
+ * Returns the smallest number of the form 1, 2 or 5 times a power of ten that is at least `min`, or 1 if
+ * `min` is not positive.
+ */
 export function roundStep(min: number): number {
   if (min <= 0) return 1;
   const power = 10 ** Math.floor(Math.log10(min));

@@ -2,9 +2,9 @@ import { expect, it } from 'vitest';
 import { AttemptCounter } from '../../sim/index.ts';
 import type { Attempts } from '../../sim/index.ts';
 import { EvidenceTally, evidenceOf } from './evidence.ts';
-import { neverSucceeded } from './never-succeeded.ts';
+import { describeNeverSucceeded } from './never-succeeded.ts';
 
-/** `succeeded` and `refused`: how often, by what was asked for. */
+/** `succeeded` and `refused` map each request to its count. */
 function requests(succeeded: Record<string, number>, refused: Record<string, number>): readonly Attempts[] {
   const counter = new AttemptCounter('requests');
   for (const [what, times] of Object.entries(succeeded)) {
@@ -18,31 +18,32 @@ function requests(succeeded: Record<string, number>, refused: Record<string, num
   return counter.attempts === null ? [] : [counter.attempts];
 }
 
-const inVain = (attempts: readonly Attempts[]): readonly string[] => neverSucceeded(evidenceOf({ attempts }));
+const inVain = (attempts: readonly Attempts[]): readonly string[] =>
+  describeNeverSucceeded(evidenceOf({ attempts }));
 
-it('names what was refused each time while something else succeeded', () => {
+it('names a request that always failed while other requests succeeded', () => {
   expect(inVain(requests({ 'GET /': 9, 'POST /a': 1 }, { 'POST /a': 30, 'POST /b': 30 }))).toEqual([
     'POST /b never succeeded: 30 × 409 (sold)',
   ]);
 });
 
-it('says nothing of bad luck, nor where nothing succeeded at all', () => {
+it('reports nothing if there were few attempts, or if no request succeeded at all', () => {
   expect(inVain(requests({ 'GET /': 9 }, { 'POST /a': 2 }))).toEqual([]);
   expect(inVain(requests({}, { 'POST /a': 30 }))).toEqual([]);
 });
 
-it('names the most frequent, and counts the others', () => {
+it('names the most frequent requests that never succeeded, and counts the others', () => {
   const refused = { 'POST /a': 3, 'POST /b': 6, 'POST /c': 5, 'POST /d': 4, 'POST /e': 3 };
   const [first, , , more] = inVain(requests({ 'GET /': 1 }, refused));
   expect([first, more]).toEqual(['POST /b never succeeded: 6 × 409 (sold)', 'nor did 2 other requests']);
 });
 
-it('looks at all runs together, if each of them tells the requests apart', () => {
+it('combines all runs, provided that each run counts its requests separately', () => {
   const tally = new EvidenceTally();
   tally.add({ attempts: requests({ 'GET /': 1 }, { 'POST /a': 3, 'POST /b': 3 }) });
   tally.add({ attempts: requests({ 'POST /a': 1 }, {}) });
-  expect(neverSucceeded(tally.evidence)).toEqual(['POST /b never succeeded: 3 × 409 (sold)']);
+  expect(describeNeverSucceeded(tally.evidence)).toEqual(['POST /b never succeeded: 3 × 409 (sold)']);
   // An older record counts them all together: POST /b may have succeeded there.
   tally.add({ attempts: [{ kind: 'requests', tried: 1, succeeded: 1, failures: [] }] });
-  expect(neverSucceeded(tally.evidence)).toEqual([]);
+  expect(describeNeverSucceeded(tally.evidence)).toEqual([]);
 });

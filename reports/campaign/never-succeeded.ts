@@ -2,37 +2,38 @@ import type { AlikeAttempts } from '../../sim/index.ts';
 import { count, formatCount } from '../../sim/format/text/number-format.ts';
 import type { Evidence } from './evidence.ts';
 
-/** Fewer attempts than these fail by bad luck, as in a partition. */
-const FEW = 3;
+/** With fewer attempts than this, all of them can fail by chance, for example during a partition. */
+const MIN_ATTEMPTS = 3;
 
-/** Most that are named, and reasons of each. */
-const NAMED = 3;
-const REASONS = 2;
+/** The maximum number of requests that are named, and of failure reasons for each. */
+const MAX_NAMED = 3;
+const MAX_REASONS = 2;
 
-/** Answers that tell no more than their status. */
-const SAYS_NOTHING: ReadonlySet<string> = new Set(['', '""', '{}', '[]', 'null']);
+/** Response bodies that add no information to the status code. */
+const EMPTY_BODIES: ReadonlySet<string> = new Set(['', '""', '{}', '[]', 'null']);
 
 /**
- * What was asked for again and again and never succeeded while other things did, in sentences. It can be meant so, as where a thing
- * that does not exist is asked for: so this is no verdict. Where nothing has succeeded, `nothingTested` says so.
+ * Returns sentences about the requests that were attempted repeatedly and never succeeded, although others
+ * did. This can be intended, as with a request for a missing resource, so it does not affect the verdict.
+ * `nothingTested` covers the case in which nothing succeeded.
  */
-export function neverSucceeded({ attempts }: Evidence): readonly string[] {
-  const inVain = attempts
+export function describeNeverSucceeded({ attempts }: Evidence): readonly string[] {
+  const alwaysFailed = attempts
     .filter(({ succeeded }) => succeeded > 0)
     .flatMap(({ alike = [] }) => alike)
-    .filter(({ tried, succeeded }) => succeeded === 0 && tried >= FEW)
+    .filter(({ tried, succeeded }) => succeeded === 0 && tried >= MIN_ATTEMPTS)
     .sort((a, b) => b.tried - a.tried);
-  const more = inVain.length - NAMED;
+  const more = alwaysFailed.length - MAX_NAMED;
   return [
-    ...inVain.slice(0, NAMED).map(inWords),
+    ...alwaysFailed.slice(0, MAX_NAMED).map(formatAttempts),
     ...(more > 0 ? [`nor did ${formatCount(more, 'other request')}`] : []),
   ];
 }
 
-function inWords({ what, failures }: AlikeAttempts): string {
-  const reasons = failures.slice(0, REASONS).map(({ reason, first, times }, i) => {
-    const told = i > 0 || SAYS_NOTHING.has(first) || first === reason ? '' : ` (${first})`;
-    return `${count(times)} × ${reason}${told}`;
+function formatAttempts({ what, failures }: AlikeAttempts): string {
+  const reasons = failures.slice(0, MAX_REASONS).map(({ reason, first, times }, i) => {
+    const detail = i > 0 || EMPTY_BODIES.has(first) || first === reason ? '' : ` (${first})`;
+    return `${count(times)} × ${reason}${detail}`;
   });
   return `${what} never succeeded: ${reasons.join(', ')}`;
 }

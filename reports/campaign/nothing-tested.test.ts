@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { AttemptCounter } from '../../sim/index.ts';
 import type { AttemptKind, Attempts } from '../../sim/index.ts';
 import { EvidenceTally, evidenceOf } from './evidence.ts';
-import { NOTHING_TESTED, notToldBefore, nothingTested } from './nothing-tested.ts';
+import { NOTHING_TESTED, withoutRepeatedRemarks, nothingTested } from './nothing-tested.ts';
 
 function attempts(kind: AttemptKind, succeeded: number, failed: number): Attempts {
   const counter = new AttemptCounter(kind);
@@ -15,13 +15,13 @@ const program = (starts: number, ends: number) => {
   return { node: 'app', starts, ends, lastError: { message: 'Error: no', place: null } };
 };
 
-it('names the exit of a program before its effects, which could push it out of a summary', () => {
+it("lists a program's exit before its consequences, so that a summary does not cut it off", () => {
   const remarks = ['server-error', 'unanswered', 'program-ended', NOTHING_TESTED].map((kind) => ({
     kind,
     text: '',
   }));
   const evidence = evidenceOf({ attempts: [attempts('requests', 1, 0)] });
-  expect(notToldBefore(remarks, evidence).map(({ kind }) => kind)).toEqual([
+  expect(withoutRepeatedRemarks(remarks, evidence).map(({ kind }) => kind)).toEqual([
     NOTHING_TESTED,
     'program-ended',
     'server-error',
@@ -29,7 +29,7 @@ it('names the exit of a program before its effects, which could push it out of a
   ]);
 });
 
-describe('runs have tested nothing', () => {
+describe('runs count as having tested nothing', () => {
   it('if all requests, or all connections, have failed', () => {
     for (const kind of ['requests', 'connections', 'operations'] as const) {
       expect(nothingTested(evidenceOf({ attempts: [attempts(kind, 0, 50)] }))).toHaveLength(1);
@@ -37,12 +37,12 @@ describe('runs have tested nothing', () => {
     }
   });
 
-  it('with a word of bad luck where little was tried', () => {
+  it('with a hint that it may be chance if there were few attempts', () => {
     const [, luck] = nothingTested(evidenceOf({ attempts: [attempts('requests', 0, 3)] }));
     expect(luck).toContain('may be chance');
   });
 
-  it('if there is nothing to try, and a program ends at each start', () => {
+  it('if there is no workload and a program exits after every start', () => {
     expect(nothingTested(evidenceOf({ programs: [program(1, 1)] }))).toHaveLength(1);
     // The last one had not ended yet.
     expect(nothingTested(evidenceOf({ programs: [program(30, 29)] }))).toHaveLength(1);
@@ -52,7 +52,7 @@ describe('runs have tested nothing', () => {
     expect(nothingTested(evidenceOf({ programs: [program(1, 1)], attempts: working }))).toEqual([]);
   });
 
-  it('only if that is true of all of them, however they are added up', () => {
+  it('only if none of them tested anything, in whichever way they are merged', () => {
     const [first, second, whole] = [new EvidenceTally(), new EvidenceTally(), new EvidenceTally()];
     const runs = [
       { attempts: [attempts('requests', 0, 30)], programs: [program(3, 3)] },
@@ -69,7 +69,7 @@ describe('runs have tested nothing', () => {
     expect(nothingTested(first.evidence)).toEqual([]);
   });
 
-  it('and reasons in any words do not fill the memory', () => {
+  it('and the number of distinct failure reasons that are stored is bounded', () => {
     const counter = new AttemptCounter('requests');
     for (let i = 0; i < 1000; i += 1) counter.fail(`reason ${i}`);
     expect(counter.attempts?.failures).toHaveLength(21);

@@ -2,13 +2,13 @@ import type { AttemptKind, Attempts, Finding } from '../../sim/index.ts';
 import { count, formatCount } from '../../sim/format/text/number-format.ts';
 import type { Evidence, ProgramEvidence } from './evidence.ts';
 
-/** Fewer attempts than these can fail by bad luck, as in a partition. */
-const FEW = 20;
+/** With fewer attempts than this, all of them can fail by chance, for example during a partition. */
+const MIN_ATTEMPTS = 20;
 
-/** Most reasons that are named. */
-const REASONS = 3;
+/** The maximum number of failure reasons that are named. */
+const MAX_REASONS = 3;
 
-/** The kind of the remark on single runs that have tested nothing, while others have. */
+/** The kind of the finding for a single run that tested nothing, in a campaign whose other runs did. */
 export const NOTHING_TESTED = 'nothing-tested';
 
 const NONE: Readonly<Record<AttemptKind, (tried: number) => string>> = {
@@ -18,56 +18,65 @@ const NONE: Readonly<Record<AttemptKind, (tried: number) => string>> = {
 };
 
 /**
- * Why runs that violate nothing have tested nothing, in sentences; empty: they have tested something. A property that holds shows
- * nothing where all fails that clients, the plan or the programs try. Where there is nothing to try, programs at least have to run.
+ * Returns sentences that explain why passing runs tested nothing, or an empty list if they tested something.
+ * A property that holds proves nothing if every attempt by clients, the plan or the programs failed. If there
+ * is no workload, the programs must at least keep running.
  */
 export function nothingTested({ attempts, programs }: Evidence): readonly string[] {
   const ended = programs.filter(neverRuns).flatMap(formatEnd);
   const hasNeverStarted = programs.some(
     (program) => neverRuns(program) && program.neverStarted !== undefined,
   );
-  const inVain = attempts.filter(({ succeeded }) => succeeded === 0);
-  // That a program fails matters alone where nothing else was tried.
-  if (inVain.length === 0) return attempts.length === 0 || hasNeverStarted ? ended : unauthorized(attempts);
-  const [first] = inVain;
+  const alwaysFailed = attempts.filter(({ succeeded }) => succeeded === 0);
+  // A program that keeps exiting makes the runs vacuous only if nothing else was attempted, or if it never
+  // started.
+  if (alwaysFailed.length === 0)
+    return attempts.length === 0 || hasNeverStarted ? ended : describeUnauthorized(attempts);
+  const [first] = alwaysFailed;
   if (first === undefined) return [];
-  const luck = canBeBadLuck({ attempts, programs })
+  const luck = mayBeChance({ attempts, programs })
     ? ['few attempts, so this may be chance: try more seeds']
     : [];
-  return [inWords(first), ...ended, ...remedies(inVain), ...luck];
+  return [formatAttempts(first), ...ended, ...loopbackHints(alwaysFailed), ...luck];
 }
 
-/** Whether more runs can show something where these have tested nothing: too little was tried in them. */
-export function canBeBadLuck({ attempts, programs }: Evidence): boolean {
+/**
+ * Whether the runs made so few attempts that their total failure may be chance, so that more seeds could
+ * help.
+ */
+export function mayBeChance({ attempts, programs }: Evidence): boolean {
   if (programs.some(({ neverStarted }) => neverStarted !== undefined)) return false;
   const [first] = attempts.filter(({ succeeded }) => succeeded === 0);
-  return first !== undefined && first.tried < FEW;
+  return first !== undefined && first.tried < MIN_ATTEMPTS;
 }
 
-/** The remarks of runs without those that say what `nothingTested` says of them already; first, that some have tested nothing, then exits. */
-export function notToldBefore<R extends Pick<Finding, 'kind' | 'text'>>(
+/**
+ * Returns the remarks that do not repeat what `nothingTested` reports. If the runs tested something, it
+ * returns all remarks, beginning with those about runs that tested nothing and about program exits.
+ */
+export function withoutRepeatedRemarks<R extends Pick<Finding, 'kind' | 'text'>>(
   remarks: readonly R[],
   evidence: Evidence,
 ): readonly R[] {
   const rank = ({ kind }: R): number => (kind === NOTHING_TESTED ? 0 : kind === 'program-ended' ? 1 : 2);
   if (nothingTested(evidence).length === 0) return remarks.toSorted((a, b) => rank(a) - rank(b));
-  const told = evidence.programs.filter(neverRuns).map(({ node }) => `${node} `);
+  const reportedNodes = evidence.programs.filter(neverRuns).map(({ node }) => `${node} `);
   return remarks.filter(
     ({ kind, text }) =>
       kind !== NOTHING_TESTED &&
       kind !== 'unanswered' &&
-      (kind !== 'program-ended' || !told.some((name) => text.startsWith(name))),
+      (kind !== 'program-ended' || !reportedNodes.some((name) => text.startsWith(name))),
   );
 }
 
-/** Whether a program has ended at each start in all runs. */
+/** Whether a program exited after every start in every run. */
 export function neverRuns({ runs, endedRuns }: ProgramEvidence): boolean {
   return endedRuns === runs;
 }
 
-function inWords({ kind, tried, failures }: Attempts): string {
+function formatAttempts({ kind, tried, failures }: Attempts): string {
   const reasons = failures
-    .slice(0, REASONS)
+    .slice(0, MAX_REASONS)
     .map(
       ({ reason, first, times }, i) =>
         `${count(times)} × ${reason}${i > 0 || first === reason ? '' : ` (${first})`}`,
@@ -76,8 +85,11 @@ function inWords({ kind, tried, failures }: Attempts): string {
   return `${NONE[kind](tried)}: ${reasons.join(', ')}${more > 0 ? ` and ${formatCount(more, 'other reason')}` : ''}`;
 }
 
-/** Requests that have got status 401 are protected. If none of them ever succeeded, what lies behind the login was not tested. */
-function unauthorized(attempts: readonly Attempts[]): readonly string[] {
+/**
+ * Explains that nothing behind the login was tested, if no protected request ever succeeded. A request counts
+ * as protected if it got status 401.
+ */
+function describeUnauthorized(attempts: readonly Attempts[]): readonly string[] {
   const { alike = [], hasAuthenticated } = attempts.find(({ kind }) => kind === 'requests') ?? {};
   const refused = alike.filter(({ failures }) => failures.some(({ reason }) => reason === '401'));
   const [first] = refused;
@@ -101,9 +113,12 @@ function formatEnd({ node, starts, lastError, neverStarted }: ProgramEvidence): 
   ];
 }
 
-/** A machine of its own has an address of its own: programs that shared one are apart here. */
-function remedies(inVain: readonly Attempts[]): readonly string[] {
-  const isOwn = inVain.some(({ failures }) =>
+/**
+ * Returns a hint if connections to 127.0.0.1 were refused: programs that usually share a host each have their
+ * own address in a simulation.
+ */
+function loopbackHints(alwaysFailed: readonly Attempts[]): readonly string[] {
+  const isOwn = alwaysFailed.some(({ failures }) =>
     failures.some(({ first }) => /ECONNREFUSED 127\.0\.0\.1/.test(first)),
   );
   return isOwn

@@ -11,7 +11,7 @@ function pooled(...values: readonly number[]): PooledMeasure {
 }
 
 describe('a pooled measure', () => {
-  it('comes to the same as all observations at once', () => {
+  it('gives the same summary as all observations taken at once', () => {
     const milliseconds = fc.integer({ min: -1e9, max: 1e9 });
     fc.assert(
       fc.property(fc.array(fc.array(milliseconds, { maxLength: 40 }), { maxLength: 8 }), (runs) => {
@@ -23,14 +23,14 @@ describe('a pooled measure', () => {
     );
   });
 
-  it('goes on from what was written down as if nothing had happened', () => {
-    // JSON knows no zero below zero.
+  it('continues from its saved state with the same result', () => {
+    // JSON has no negative zero.
     const value = fc.double({ noNaN: true, min: -1e12, max: 1e12 }).map((each) => each + 0);
     const values = fc.array(value);
     fc.assert(
       fc.property(values, values, (first, second) => {
         const written = JSON.stringify(pooled(...first).state());
-        // Where nothing was observed there is neither a least nor a greatest.
+        // Without observations there is no minimum and no maximum.
         if (first.length === 0) return;
         const resumed = PooledMeasure.from(JSON.parse(written) as PooledState);
         resumed.add(second);
@@ -40,7 +40,7 @@ describe('a pooled measure', () => {
     );
   });
 
-  it('keeps within its memory, and is exact but for percentiles, which are a little low', () => {
+  it('uses bounded memory, and stays exact except for slightly low percentiles', () => {
     const measure = new PooledMeasure();
     const all: number[] = [];
     for (let run = 0; run < 200; run++) {

@@ -2,17 +2,20 @@ import type { Summary } from '../../sim/index.ts';
 import { histogramOf } from './histogram.ts';
 import type { Histogram } from './histogram.ts';
 
-/** Different values that are distinguished, which bounds the memory of a campaign. */
+/** The maximum number of distinct values that are counted, which bounds a campaign's memory. */
 const MAX_VALUES = 32_768;
 
-/** The finest grid that values are put on, once they are too many: about a microsecond, where they are milliseconds. */
+/**
+ * The smallest cell width that is used once there are too many distinct values. For values in milliseconds,
+ * it is about a microsecond.
+ */
 const FINEST_GRID = 2 ** -10;
 
-/** What is kept of a measure, as plain data. */
+/** The serialisable state of a {@link PooledMeasure}. */
 export interface PooledState {
   readonly n: number;
   readonly sum: number;
-  /** What the sum consists of, exactly; absent in older records. */
+  /** The partial sums whose exact total is the sum. Records of older releases lack this field. */
   readonly sumParts?: readonly number[];
   readonly min: number;
   readonly max: number;
@@ -23,11 +26,12 @@ export interface PooledState {
 }
 
 /**
- * The observations of a measure over all runs of a campaign, in bounded memory. Number, least, greatest and mean are exact
- * always, and percentiles as long as there are no more than 32,768 different values. After that values are counted in cells
- * of equal width, as narrow as that bound allows, and a percentile is the lower edge of its cell: too low by less than a
- * cell, which is at most an 8,192nd of the span from the least to the greatest. Measures can be pooled in parts: the order of the
- * observations makes no difference.
+ * Accumulates the observations of one measure over all runs of a campaign, in bounded memory.
+ *
+ * The count, minimum, maximum and mean are always exact. Percentiles are exact up to 32,768 distinct values.
+ * Beyond that, values are counted in cells of equal width, as narrow as the bound allows, and a percentile is
+ * the lower edge of its cell. It is then too low by less than one cell, which is at most 1/8,192 of the
+ * range. The result does not depend on the order of the observations, so shards can be merged.
  */
 export class PooledMeasure {
   private n = 0;
@@ -37,7 +41,7 @@ export class PooledMeasure {
   private grid = 0;
   private counts = new Map<number, number>();
 
-  /** Goes on from what was kept before. */
+  /** Restores a measure from its saved state. */
   static from({ n, sum, sumParts = [sum], min, max, grid, counts }: PooledState): PooledMeasure {
     const pooled = new PooledMeasure();
     Object.assign(pooled, { n, min, max, grid, counts: new Map(counts) });
@@ -57,7 +61,7 @@ export class PooledMeasure {
     }
   }
 
-  /** Adds the observations that another one has pooled. */
+  /** Merges the observations from another measure's state. */
   append({ n, sum, sumParts = [sum], min, max, grid, counts }: PooledState): void {
     this.n += n;
     for (const part of sumParts) this.sum.add(part);
@@ -68,7 +72,7 @@ export class PooledMeasure {
     this.coarsen();
   }
 
-  /** What the observations come to; null if there are none. */
+  /** Returns the count, minimum, median, p99, maximum and mean, or null if there are no observations. */
   summary(): Summary | null {
     const { n, min, max } = this;
     if (n === 0) return null;
@@ -88,13 +92,13 @@ export class PooledMeasure {
     return histogramOf([...this.counts], limit);
   }
 
-  /** What has to be kept, to go on later. */
+  /** Returns the state from which {@link PooledMeasure.from} restores the measure. */
   state(): PooledState {
     const { n, sum, min, max, grid } = this;
     return { n, sum: sum.value(), sumParts: sum.parts(), min, max, grid, counts: [...this.counts] };
   }
 
-  /** Nearest rank, as for the observations of a single run. */
+  /** Returns a percentile by the nearest-rank method, which single runs also use. */
   private percentile(cells: readonly (readonly [number, number])[], percent: number): number {
     const rank = Math.max(Math.ceil((this.n * percent) / 100), 1);
     let below = 0;
@@ -111,8 +115,8 @@ export class PooledMeasure {
   }
 
   /**
-   * Widens the cells until there are few enough, and at least to `grid`. How wide they become follows from the observations alone,
-   * not from their order.
+   * Doubles the cell width until it is at least `grid` and there are few enough cells. The final width
+   * depends only on the observations, not on their order.
    */
   private coarsen(grid = 0): void {
     while (this.grid < grid || this.counts.size > MAX_VALUES) {
@@ -125,11 +129,12 @@ export class PooledMeasure {
 }
 
 /**
- * The sum of numbers without any rounding until the end, so that it does not depend on their order: what is lost in each addition
- * is kept as another part (Shewchuk, "Adaptive precision floating-point arithmetic", 1997).
+ * Sums floating-point numbers without intermediate rounding, so that the result does not depend on their
+ * order. The rounding error of each addition is kept as a separate partial sum (Shewchuk, "Adaptive precision
+ * floating-point arithmetic", 1997).
  */
 export class ExactSum {
-  /** Their exact sum is the sum; ascending, and no two overlap. */
+  /** The non-overlapping partial sums in ascending magnitude. Their exact total is the sum. */
   private kept: number[] = [];
 
   add(value: number): void {
@@ -145,7 +150,7 @@ export class ExactSum {
     this.kept = kept;
   }
 
-  /** The number that is nearest to the sum. */
+  /** Returns the exact sum, rounded to the nearest floating-point number. */
   value(): number {
     const rest = [...this.kept];
     let sum = rest.pop() ?? 0;
@@ -162,7 +167,7 @@ export class ExactSum {
     return lost * next > 0 && further - sum === 2 * lost ? further : sum;
   }
 
-  /** To be added, one by one, to another sum. */
+  /** Returns the partial sums. Adding each of them to another `ExactSum` merges the two. */
   parts(): readonly number[] {
     return this.kept;
   }

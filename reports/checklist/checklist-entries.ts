@@ -8,10 +8,13 @@ export interface ChecklistEntry {
   readonly text: string;
 }
 
-/** The sign in front of an entry. */
+/** The symbol in front of a checklist entry, by status. */
 export const STATUS_MARKS = { held: '✓', violated: '✗', 'not-exercised': '–' } as const;
 
-/** The rows of a checklist, then the counts of the other properties. `hint`: the text beside those that held. */
+/**
+ * Returns the rows of a checklist, followed by the counts of the other properties. `hint` is shown beside the
+ * count of those that held.
+ */
 export function checklistEntries(
   { rows, others: { held, notExercised } }: Checklist,
   hint: string,

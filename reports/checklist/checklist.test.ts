@@ -28,7 +28,7 @@ const INFOS = withHeadlines(
 const MEASURES = { waitMs: summarise([10, 2_130]) ?? expect.unreachable() };
 const ALL = Object.fromEntries(INFOS.map(({ id }) => [id, 1]));
 
-/** `exercised` has the properties that were checked. */
+/** `exercised` lists the properties that were checked. */
 function checklist(
   exercised: Record<string, number>,
   { measures = MEASURES, violations = [] }: Partial<CheckedResults> = {},
@@ -68,7 +68,7 @@ describe('the checklist', () => {
     expect(rows[0]?.figure).toBe(figure);
   });
 
-  it('never shows as held what was not exercised, whatever its related properties did', () => {
+  it('never shows an unexercised headline as held, even if its related properties held', () => {
     expect(statuses({ ...ALL, 'one-owner': 0 })).toEqual(['lock: not-exercised', 'waits: held']);
     expect(statuses(ALL, { measures: {} })).toEqual(['lock: held', 'waits: not-exercised']);
   });
@@ -80,13 +80,13 @@ describe('the checklist', () => {
     expect(statuses({ 'one-grant': 1 })).toEqual(['one-grant: held']);
   });
 
-  it('lists every property of a system that has few, but for the built-in ones', () => {
+  it('lists every property except the built-in ones if a system has only a few', () => {
     const few = { 'no-crash': 1, 'no-storm': 1, 'rule-0': 4, 'rule-1': 0 };
     expect(statuses(few)).toEqual(['rule-0: held', 'rule-1: not-exercised']);
     expect(checklist(few).others).toEqual({ held: 2, notExercised: 0 });
   });
 
-  it('fails a headline for a related property, and for a rule that protects one', () => {
+  it('marks a headline as violated if a related property or an invariant that protects it is violated', () => {
     const violations = [
       { property: 'one-grant' },
       { property: 'rule-3', protects: 'in-time' },

@@ -6,17 +6,17 @@ import { formatFigure } from './format-figure.ts';
 /** The properties of a run or a campaign as a test runner lists tests: the important ones by name, the others as a count. */
 export interface Checklist {
   readonly rows: readonly ChecklistRow[];
-  /** Properties without a row of their own; states that are only to be seen (`sometimes`) do not count. */
+  /** The counts of the properties that have no row of their own, excluding `sometimes` properties. */
   readonly others: { readonly held: number; readonly notExercised: number };
 }
 
-/** A headline, or a single property under its id. */
+/** One row of a checklist: either a headline, which groups related properties, or a single property. */
 export interface ChecklistRow {
   readonly title: string;
-  /** Id of the property; of a headline, its main one. */
+  /** The id of the row's property. For a headline, it is the id of the main property. */
   readonly property: string;
   readonly status: PropertyResult['status'];
-  /** What was checked, in a few words; empty unless the row has held. */
+  /** A short summary of what was checked, such as `12 checks`. Empty unless the status is `held`. */
   readonly figure: string;
   /** Ids of the violated properties, each with the number of runs that violated it. */
   readonly violations: readonly { readonly property: string; readonly runs: number }[];
@@ -30,18 +30,18 @@ export interface CheckedResults {
   readonly infos: readonly PropertyInfo[];
   readonly results: readonly Pick<PropertyResult, 'id' | 'kind' | 'status' | 'exercised'>[];
   readonly measures: Readonly<Record<string, Measure>>;
-  /** One for each failed run. */
+  /** The violation of each failed run. */
   readonly violations: readonly Pick<Violation, 'property' | 'protects'>[];
 }
 
 type Result = CheckedResults['results'][number];
 
-/** If there are no more rows than these with every property listed, every one is. */
+/** The checklist lists every property individually if that takes at most this many rows. */
 const MAX_ROWS = 8;
 
 const DEFAULT_FIGURE = '{checks} check(s)';
 
-/** Makes the checklist of a run or a campaign. */
+/** Builds the checklist of a run or a campaign. */
 export function checklistOf(checked: CheckedResults): Checklist {
   const headlines = headlineRows(checked);
   const titles = new Set(headlines.map(({ title }) => title));
@@ -66,7 +66,7 @@ export function checklistOf(checked: CheckedResults): Checklist {
   return { rows, others: { held: countOf('held'), notExercised: countOf('not-exercised') } };
 }
 
-/** The title of the headline that a violation fails; undefined if there is none. */
+/** Returns the title of the checklist headline that a violation belongs to, or undefined if there is none. */
 export function headlineOf(
   { property, protects }: Pick<Violation, 'property' | 'protects'>,
   infos: readonly PropertyInfo[],
@@ -93,7 +93,7 @@ function headlineRows({ infos, results, measures, violations }: CheckedResults):
         title,
         property: result.id,
         figure: '',
-        violations: tallied(violations.filter((violation) => headlineOf(violation, infos) === title)),
+        violations: countByProperty(violations.filter((violation) => headlineOf(violation, infos) === title)),
         ...(measure !== undefined && { measure }),
         ...(limit !== undefined && { limit }),
       };
@@ -119,12 +119,12 @@ function propertyRow(
 ): ChecklistRow {
   const checks =
     kind === 'sometimes' ? `seen ${formatCount(exercised, 'time')}` : formatCount(exercised, 'check');
-  const violations = tallied(all.filter(({ property }) => property === id));
+  const violations = countByProperty(all.filter(({ property }) => property === id));
   return { title: id, property: id, status, figure: status === 'held' ? checks : '', violations };
 }
 
-/** Violations by property, the most frequent first. */
-function tallied(violations: CheckedResults['violations']): ChecklistRow['violations'] {
+/** Counts violations by property, the most frequent first. */
+function countByProperty(violations: CheckedResults['violations']): ChecklistRow['violations'] {
   const runs = new Map<string, number>();
   for (const { property } of violations) runs.set(property, (runs.get(property) ?? 0) + 1);
   return [...runs].map(([property, times]) => ({ property, runs: times })).sort((a, b) => b.runs - a.runs);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { addInjected, formatInjected } from './injected.ts';
 
-describe('what was injected', () => {
+describe('the summary of injected faults', () => {
   it.each([
     [
       { latency: [50_000, 200_000], faults: { isolate: 2, partition: 1 } },
@@ -11,7 +11,7 @@ describe('what was injected', () => {
     [{ latency: [1_000, 1_000], faults: { pause: 1 } }, 'latency 1 ms, 1 pause'],
     [{ faults: { crash: 1, cut: 2, flap: 1, pause: 3, slow: 1 } }, '1 crash, 7 others'],
     [{ faults: { clog: 1, cut: 2, flap: 1, pause: 3, slow: 1 } }, '8 faults'],
-  ] as const)('is written in one line: %j', (injected, text) => {
+  ] as const)('is formatted as one line: %j', (injected, text) => {
     expect(formatInjected(injected)).toBe(text);
   });
 

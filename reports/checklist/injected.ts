@@ -3,31 +3,38 @@ import type { MicrosRange } from '../../sim/index.ts';
 import { formatCount, durationOfMicros } from '../../sim/format/text/number-format.ts';
 import { faultsCounted } from '../text/fault-count.ts';
 
-/** What the simulator did to a run, or to all runs of a campaign. */
+/**
+ * The faults and network conditions that the simulator injected into a run, or into all runs of a campaign.
+ */
 export interface Injected {
-  /** The lowest and highest one-way latency of the network without a fault; absent: not known. */
+  /** The minimum and maximum one-way network latency without faults, if known. */
   readonly latency?: MicrosRange;
-  /** The shortest and longest time with faults, of the runs that passed and had a recovery; absent: there were none. */
+  /**
+   * The shortest and longest fault phase among the passing runs that had a recovery phase. Absent if there
+   * were no such runs.
+   */
   readonly duration?: MicrosRange;
-  /** The same for the recovery that followed, including any time that a property needed for its verdict. */
+  /**
+   * The shortest and longest recovery phase, including any extra time that a property needed for its verdict.
+   */
   readonly recovery?: MicrosRange;
   /** Number of faults by kind. */
   readonly faults: Readonly<Record<string, number>>;
 }
 
-/** With more kinds of fault than these, only {@link MAIN_KINDS} are named. */
+/** If there are more fault kinds than this, only {@link MAIN_KINDS} are named. */
 const MAX_KINDS = 4;
 const MAIN_KINDS: readonly string[] = ['partition', 'isolate', 'crash'];
 
-/** Adds up two runs or campaigns. */
+/** Merges the injected faults and conditions of two runs or campaigns. */
 export function addInjected(a: Injected, b: Injected): Injected {
   const kinds = [...new Set([...Object.keys(a.faults), ...Object.keys(b.faults)])].sort();
   const faults = Object.fromEntries(
     kinds.map((kind) => [kind, (a.faults[kind] ?? 0) + (b.faults[kind] ?? 0)]),
   );
-  const latency = widened(a.latency, b.latency);
-  const duration = widened(a.duration, b.duration);
-  const recovery = widened(a.recovery, b.recovery);
+  const latency = mergeRanges(a.latency, b.latency);
+  const duration = mergeRanges(a.duration, b.duration);
+  const recovery = mergeRanges(a.recovery, b.recovery);
   return {
     ...(latency && { latency }),
     ...(duration && { duration }),
@@ -36,17 +43,23 @@ export function addInjected(a: Injected, b: Injected): Injected {
   };
 }
 
-function widened(a: MicrosRange | undefined, b: MicrosRange | undefined): MicrosRange | undefined {
+function mergeRanges(a: MicrosRange | undefined, b: MicrosRange | undefined): MicrosRange | undefined {
   return a && b ? [Math.min(a[0], b[0]), Math.max(a[1], b[1])] : (a ?? b);
 }
 
-/** Why a run lasts longer than its `duration`: `duration 1 min, then 3 min of recovery without faults`. Null if it does not. */
+/**
+ * Explains why a run lasts longer than its `duration`, such as `duration 1 min, then 3 min of recovery
+ * without faults`. Returns null if there was no recovery phase.
+ */
 export function formatPhases({ duration, recovery }: Injected): string | null {
   if (duration === undefined || recovery === undefined) return null;
   return `duration ${formatRange(duration)}, then ${formatRange(recovery)} of recovery without faults`;
 }
 
-/** `latency 50–200 ms, 3 partitions, 2 isolations`. With more than `maxKinds` kinds, only the main ones are named. */
+/**
+ * Formats the injected faults as one line, such as `latency 50–200 ms, 3 partitions, 2 isolations`. With more
+ * than `maxKinds` kinds, only the main ones are named.
+ */
 export function formatInjected({ latency, faults }: Injected, maxKinds = MAX_KINDS): string {
   const all = Object.entries(faults).filter(([kind, times]) => times > 0 && !isRepair(kind));
   const named = all.filter(([kind]) => all.length <= maxKinds || MAIN_KINDS.includes(kind));
@@ -64,7 +77,7 @@ function isRepair(kind: string): boolean {
   return isFaultKey(kind) && FAULTS[kind].isRepair === true;
 }
 
-/** A unit that both ends share is written once. */
+/** Formats a range of durations, writing a unit that both ends share only once. */
 function formatRange([min, max]: MicrosRange): string {
   const [low, high] = [durationOfMicros(min), durationOfMicros(max)];
   if (low === high) return low;

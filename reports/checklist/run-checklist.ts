@@ -28,7 +28,7 @@ export function runChecklist({
   });
 }
 
-/** What was injected into a single run. */
+/** Returns the faults and network conditions that were injected into a single run. */
 export function runInjected({
   latency,
   duration = Infinity,

@@ -9,7 +9,7 @@ import { MAX_CHARACTERS, mermaidDiagram } from './mermaid-diagram.ts';
 import { perfettoTrace } from './perfetto-trace.ts';
 import { shivizLog } from './shiviz-log.ts';
 
-/** Means something to HTML, to Mermaid, to ShiViz and to JSON. */
+/** A text with characters that are special in HTML, Mermaid, ShiViz and JSON. */
 const HOSTILE = 'a b\n{"x":1} end; %% #35; <img src=x>';
 
 interface Types {
@@ -37,7 +37,7 @@ const system = defineSystem({
   properties: [always<number>('true', () => true)],
 });
 
-/** A run with so many requests, and a crash in the middle. */
+/** Returns a run with the given number of requests and a crash in the middle. */
 function runOf(requestCount: number): DecodedRun {
   const requests = Array.from({ length: requestCount }, (_, at) => {
     return { at: SECOND + at * 1_000, node: HOSTILE, body: `${HOSTILE} ${at}` };
@@ -72,7 +72,7 @@ function runOf(requestCount: number): DecodedRun {
 }
 
 describe('a run in the format of another tool', () => {
-  it('has a flow for each message in Perfetto, with a slice at both ends and a number of its own', () => {
+  it('has a Perfetto flow for each message, with a unique id and a slice at both ends', () => {
     interface Entry {
       readonly ph: string;
       readonly id?: number;
@@ -109,7 +109,7 @@ describe('a run in the format of another tool', () => {
       const times = JSON.parse(clock) as Readonly<Record<string, number>>;
       expect(times[host]).toBe((own.get(host) ?? 0) + 1);
       own.set(host, times[host] ?? 0);
-      // Nothing is known of another host but what has happened there.
+      // A clock never runs ahead of the events that have happened at another host.
       for (const [other, time] of Object.entries(times))
         expect(time).toBeLessThanOrEqual(own.get(other) ?? 0);
       if (Object.keys(times).length > 1) heard += 1;
@@ -117,7 +117,7 @@ describe('a run in the format of another tool', () => {
     expect(heard).toBeGreaterThan(2);
   });
 
-  it('is a diagram in Mermaid that no name and no value gets out of', () => {
+  it('escapes all names and values in a Mermaid diagram', () => {
     const diagram = mermaidDiagram(runOf(3));
     const line =
       /^(?:sequenceDiagram| {2}participant n\d as [^#;\n<>{}%]*(?:#\d+;[^#;\n<>{}%]*)*| {2}(?:Note over n\d(?:,n\d)?|n\d->>n\d): [^#;\n<>{}%]*(?:#\d+;[^#;\n<>{}%]*)*)$/;
@@ -126,7 +126,7 @@ describe('a run in the format of another tool', () => {
     expect(diagram).toContain('n0->>n1: ');
   });
 
-  it('has the end of a long run in Mermaid, which draws no long diagrams', () => {
+  it('keeps only the end of a long run in a Mermaid diagram, whose size is limited', () => {
     const diagram = mermaidDiagram(runOf(2_000));
     expect(diagram.length).toBeLessThanOrEqual(MAX_CHARACTERS);
     expect(diagram.length).toBeGreaterThan(MAX_CHARACTERS * 0.8);

@@ -12,16 +12,19 @@ const ROLES = 2;
 const MIN_DURATION = 1;
 
 /**
- * A run for ui.perfetto.dev: each node is a process with its events and its roles, each message a flow between the event that
- * sent it and the one that received it, and each fault a slice of its own.
+ * Formats a run as a trace for ui.perfetto.dev. Each node is a process with tracks for its events and roles,
+ * each message is a flow from the sending event to the receiving one, and each fault is a slice.
  */
 export function perfettoTrace(run: DecodedRun): string {
-  const traceEvents = [...names(run), ...faults(run), ...roles(run), ...events(run)];
+  const traceEvents = [...nameEvents(run), ...faults(run), ...roleSlices(run), ...events(run)];
   return `${JSON.stringify({ displayTimeUnit: 'ms', traceEvents })}\n`;
 }
 
-/** Process 0 has the faults; each node is the process after its position. */
-function* names({ nodes }: DecodedRun): Generator<ChromeEvent> {
+/**
+ * Yields the metadata events that name processes and threads. Process 0 holds the faults, and the node at
+ * index i is process i + 1.
+ */
+function* nameEvents({ nodes }: DecodedRun): Generator<ChromeEvent> {
   const named = (what: string, pid: number, tid: number, name: string): ChromeEvent => ({
     ph: 'M',
     name: what,
@@ -37,17 +40,20 @@ function* names({ nodes }: DecodedRun): Generator<ChromeEvent> {
   }
 }
 
-/** Faults can overlap, which slices of one thread cannot: they are asynchronous ones. */
-function* faults({ faults: struck, times, eventCount }: DecodedRun): Generator<ChromeEvent> {
+/**
+ * Yields the faults as asynchronous slices, because faults can overlap and the ordinary slices of a thread
+ * cannot.
+ */
+function* faults({ faults: injected, times, eventCount }: DecodedRun): Generator<ChromeEvent> {
   const end = times[eventCount] ?? 0;
-  for (const { event, from, until, words } of struck) {
+  for (const { event, from, until, words } of injected) {
     const common = { cat: 'fault', name: words, id: event, pid: 0, tid: FAULTS };
     yield { ...common, ph: 'b', ts: from };
     yield { ...common, ph: 'e', ts: Math.max(from + MIN_DURATION, until ?? end) };
   }
 }
 
-function* roles(run: DecodedRun): Generator<ChromeEvent> {
+function* roleSlices(run: DecodedRun): Generator<ChromeEvent> {
   const { nodes, times, eventCount } = run;
   for (const node of nodes.keys()) {
     const value = colourOf(run, node);
@@ -68,7 +74,7 @@ function* events(run: DecodedRun): Generator<ChromeEvent> {
     const args = { event: n, ...(effects.length === 0 ? {} : { effects: effects.join('; ') }) };
     yield { ph: 'X', cat: kind, name: text, pid: node + 1, tid: EVENTS, ts: at, dur: MIN_DURATION, args };
     if (from < 0 || cause === 0 || run.nodeOf[cause] !== from) continue;
-    // The number of the event that receives the message is that of no other flow.
+    // The number of the receiving event is a unique id for the flow.
     const flow = { cat: 'message', name: 'message', id: n };
     yield { ...flow, ph: 's', pid: from + 1, tid: EVENTS, ts: run.times[cause] ?? 0 };
     yield { ...flow, ph: 'f', bp: 'e', pid: node + 1, tid: EVENTS, ts: at };

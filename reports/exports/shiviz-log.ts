@@ -1,6 +1,6 @@
 import type { DecodedRun } from '../page/decoded-run.ts';
 
-/** The host of what happens to no node. */
+/** The ShiViz host name for events that belong to no node. */
 const WORLD = 'faults';
 
 /**
@@ -10,7 +10,7 @@ const WORLD = 'faults';
 export function shivizLog(run: DecodedRun): string {
   const hosts = hostNames(run);
   const clocks = hosts.map(() => new Map<string, number>());
-  // What a message carries is the clock of its sender when it was sent.
+  // A message carries its sender's vector clock at the time of sending.
   const sent = new Map<number, ReadonlyMap<string, number>>();
   const senders = new Set<number>();
   for (let n = 1; n <= run.eventCount; n += 1) if (isMessage(run, n)) senders.add(run.causes[n] ?? 0);
@@ -26,8 +26,11 @@ export function shivizLog(run: DecodedRun): string {
     }
     clock.set(host, (clock.get(host) ?? 0) + 1);
     if (senders.has(n)) sent.set(n, new Map(clock));
-    const words = [text, ...effects].join('; ').replace(/\s+/g, ' ').trim();
-    lines.push(words === '' ? '-' : words, `${host} ${JSON.stringify(Object.fromEntries(clock))}`);
+    const description = [text, ...effects].join('; ').replace(/\s+/g, ' ').trim();
+    lines.push(
+      description === '' ? '-' : description,
+      `${host} ${JSON.stringify(Object.fromEntries(clock))}`,
+    );
   }
   return `${lines.join('\n')}\n`;
 }
@@ -37,7 +40,10 @@ function isMessage({ causes, fromOf, nodeOf }: DecodedRun, n: number): boolean {
   return cause > 0 && from >= 0 && from !== nodeOf[n] && nodeOf[cause] === from;
 }
 
-/** The nodes' names, and last the one for what happens to no node. ShiViz ends a host's name at the first space. */
+/**
+ * Returns a unique host name for each node, followed by the one for events without a node. Spaces are
+ * replaced, because ShiViz ends a host name at the first space.
+ */
 function hostNames({ nodes }: DecodedRun): readonly string[] {
   const names: string[] = [];
   for (const name of [...nodes.map((node) => node.name), WORLD]) {

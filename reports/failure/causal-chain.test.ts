@@ -7,7 +7,7 @@ import { chainSteps } from './chain-steps.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Events with the numbers of their places, from 1 on. */
+/** Numbers the events by their position, starting at 1. */
 const numbered = (events: readonly (readonly [t: number, e: string, fields: Fields])[]): TraceEvent[] =>
   events.map(([t, e, fields], i) => ({ n: i + 1, t, e, ...fields }));
 
@@ -32,7 +32,7 @@ function chainTo(
   return causalChain(events, violation).map(({ n }) => n);
 }
 
-it('shows the faults that were in force where time alone has shown that something does not happen', () => {
+it('shows the faults that were active when a liveness property timed out', () => {
   const crash = (node: string, seconds: number): Fields => fault({ kind: 'crash', node, for: seconds });
   const events = numbered([
     [1, 'fault', crash('a', 2)],
@@ -45,7 +45,7 @@ it('shows the faults that were in force where time alone has shown that somethin
 });
 
 describe('the chain from a fault to a violation', () => {
-  it('has the step in which a crash struck that had waited for it, and what was sent before', () => {
+  it('includes the step that triggered a deferred crash, and the messages sent before it', () => {
     const crash: Fault = { kind: 'crash', node: 'keeper', when: { on: 'save', n: 1 }, for: 5 };
     const events = numbered([
       [0, 'start', { node: 'keeper', disk: 'blank' }],
@@ -60,7 +60,7 @@ describe('the chain from a fault to a violation', () => {
     expect(steps[1]).toBe('timer decide fires; sends commit to a; goes down');
   });
 
-  it('goes from a node that lost its disk over what it answered to who received that', () => {
+  it('leads from a node that lost its disk through its response to the receiver', () => {
     const events = numbered([
       [0, 'start', { node: 'keeper', disk: 'blank' }],
       [5, 'timer', { node: 'a', timer: 'ask', effects: [send('keeper', 'ask')] }],
@@ -85,7 +85,7 @@ describe('the chain from a fault to a violation', () => {
     expect(chainTo('keeper', events, 20)).toEqual([1, 3]);
   });
 
-  it('has the sending of a message that a pause has made late, and no fault that struck nothing', () => {
+  it('includes the sending of a message that a pause delayed, but no fault without an effect', () => {
     const events = numbered([
       [5, 'fault', fault({ kind: 'pause', node: 'b', for: 50 })],
       [10, 'timer', { node: 'a', timer: 'x', effects: [send('b', { m: 1 }), send('b', { m: 2 })] }],
@@ -108,7 +108,7 @@ describe('the chain from a fault to a violation', () => {
       { kind: 'partition', groups: [['leader'], ['a']], oneWay: true },
       false,
     ],
-  ])('explains by %s why a timer has fired that messages had put off', (_, what, isCause) => {
+  ])('uses %s to explain why a timer fired that messages used to reset', (_, what, isCause) => {
     const beat = (t: number): [number, string, Fields] => {
       const effects = [{ timer: 'election', due: t + 30 }];
       return [t, 'deliver', { node: 'a', from: 'leader', sentAt: t - 1, message: 'beat', effects }];
@@ -125,7 +125,7 @@ describe('the chain from a fault to a violation', () => {
     expect(chainTo('b', events)).toEqual(isCause ? [3, 4, 5, 6] : [2, 4, 5, 6]);
   });
 
-  it('goes from a timer to the message that it waited for and that was lost, and to the request before it', () => {
+  it('leads from a timer to the lost message that it waited for, and to the preceding request', () => {
     const lost = { ...send('b', 'outcome'), fate: 'lost' };
     const events = numbered([
       [1, 'timer', { node: 'client', timer: 'begin', effects: [send('a', 'begin')] }],
@@ -145,7 +145,7 @@ describe('the chain from a fault to a violation', () => {
     ).toBe('receives yes from b; sends outcome to b (lost)');
   });
 
-  it('has the last round of a loop, the request with which it began, and no answer to something else that was lost', () => {
+  it('includes the last iteration of a loop and its initial request, but no unrelated lost response', () => {
     const asks = (round: number): Fields => send('queue', `ask ${round}`);
     const answered = (round: number, t: number): [number, string, Fields][] => [
       [
@@ -181,7 +181,7 @@ describe('the chain from a fault to a violation', () => {
     expect(chainTo('a', events)).toEqual([1, 11, 12, 13]);
   });
 
-  it('leads to each witness, and has the changes of a file over which nodes are in conflict', () => {
+  it('leads to each witness event, and includes the conflicting changes to a file', () => {
     const did = (kind: string, how: 'reads' | 'changes') => ({ did: { kind }, [how]: ['/lock'] });
     const events = numbered([
       [1, 'request', { node: 'a', from: null, body: 'work', effects: [send('nas', 'take')] }],
@@ -217,7 +217,7 @@ describe('the chain from a fault to a violation', () => {
     expect(causalChain(events, violation, [3]).map(({ n }) => n)).toEqual([1, 2, 3, 5, 6, 7, 8]);
   });
 
-  it('has who changed a file, however often others have looked at it since', () => {
+  it('includes the write to a file, however often others have read it since', () => {
     const uses = (how: 'reads' | 'changes'): Fields => ({
       node: 'nas',
       from: null,
@@ -234,7 +234,7 @@ describe('the chain from a fault to a violation', () => {
     expect(chainTo('nas', events)).toEqual([1, 2, 3, 42, 43]);
   });
 
-  it('goes by what had to be sent again to the fault that struck the other of two nodes in conflict', () => {
+  it('follows a retransmission to the fault that affected the other of two conflicting nodes', () => {
     const lost = { ...send('keeper', 'ask'), fate: 'cut' };
     const events = numbered([
       [5, 'fault', fault({ kind: 'isolate', node: 'keeper', for: 5 })],
@@ -250,7 +250,7 @@ describe('the chain from a fault to a violation', () => {
     expect(steps).toEqual(['receives yes from keeper', 'receives request go from the workload']);
   });
 
-  it('ends with the event that violated the property, wherever it was', () => {
+  it('ends with the event that violated the property, at whichever node it occurred', () => {
     const events = numbered([
       [1, 'timer', { node: 'a', timer: 'x', effects: [send('client', 'written')] }],
       [1, 'start', { node: 'b', disk: 'blank' }],
@@ -259,7 +259,7 @@ describe('the chain from a fault to a violation', () => {
     expect(chainTo('b', events)).toEqual([1, 3]);
   });
 
-  it('ends with the last change of a state where time alone has shown that something does not come true', () => {
+  it('ends with the last state change if a liveness property timed out', () => {
     const events = numbered([
       [5, 'fault', fault({ kind: 'crash', node: 'a', for: 5 }, { down: 'a', reason: null })],
       [10, 'start', { node: 'a', disk: 'durable', effects: [{ note: 'alone' }] }],

@@ -5,15 +5,16 @@ import { endedBetween } from './ended-between.ts';
 import { injectedFaults } from './injected-faults.ts';
 import { effectsOf, isNoted, isOfPlan, nodeOf, shapeOf } from './trace-fields.ts';
 
-/** A fault that is further away than this explains nothing. */
-const FARTHEST = 20;
+/** The maximum causal distance at which a fault still counts as an explanation. */
+const MAX_DISTANCE = 20;
 
-/** Most events of a chain that no fault began. */
+/** The maximum number of events in a chain that does not begin with a fault. */
 const MAX_WITHOUT_FAULT = 10;
 
 /**
- * The shortest chains of causes from a fault to the violation, and to each of its witnesses, oldest first. Where no fault led there,
- * they begin with the message, request or timer that did. `witnesses`: numbers of the events that the property has to see.
+ * Returns the events on the shortest causal chains from a fault to the violation and to each witness, oldest
+ * first. If no fault led there, a chain begins with the message, request or timer that did. `witnesses` are
+ * the numbers of the events without which the property is not violated.
  */
 export function causalChain(
   events: readonly TraceEvent[],
@@ -27,18 +28,23 @@ export function causalChain(
   const seen = positionsOf(events, witnesses).filter((at) => at !== end);
   const chain =
     seen.length > 0
-      ? [...seen, end].flatMap((at) => fromFault(events, causes, at) ?? fromTrigger(events, causes, at))
-      : withoutWitnesses(events, violation, causes, end);
-  const told = [...chain, ...diskLossAfter(events, violation, end), ...shown];
-  const others = conflictsOver(events, told, end);
-  const asked = others.flatMap((at) => requestBehind(events, causes, at) ?? []);
-  const ended = endedBetween(events, told);
-  return [...new Set([...told, ...others, ...asked, ...ended])]
+      ? [...seen, end].flatMap(
+          (at) => chainFromFault(events, causes, at) ?? chainFromTrigger(events, causes, at),
+        )
+      : chainWithoutWitnesses(events, violation, causes, end);
+  const selected = [...chain, ...diskLossAfter(events, violation, end), ...shown];
+  const others = conflictsOver(events, selected, end);
+  const requests = others.flatMap((at) => requestBehind(events, causes, at) ?? []);
+  const ended = endedBetween(events, selected);
+  return [...new Set([...selected, ...others, ...requests, ...ended])]
     .sort((a, b) => a - b)
     .flatMap((at) => events[at] ?? []);
 }
 
-/** The faults that were in force while something happened, or in vain did not: where nothing ended it, they explain the most. */
+/**
+ * Returns the positions of the faults that were active during the events at the given positions. They are the
+ * best explanation if no single event caused the violation.
+ */
 function faultsDuring(events: readonly TraceEvent[], shown: readonly number[]): readonly number[] {
   const times = shown.flatMap((at) => events[at]?.t ?? []);
   return injectedFaults(events)
@@ -46,13 +52,16 @@ function faultsDuring(events: readonly TraceEvent[], shown: readonly number[]): 
     .map(({ at }) => at);
 }
 
-/** The request of the plan that led to an event by messages and timers; null: none has. */
+/**
+ * Returns the position of the plan's request that led to an event through messages and timers, or null if
+ * there is none.
+ */
 function requestBehind(events: readonly TraceEvent[], causes: Causes, from: number): number | null {
   let at: number | null = from;
   while (at !== null) {
     const event = events[at];
     if (event !== undefined && isOfPlan(event)) return at;
-    at = causes.occasion(at) ?? causes.trigger(at);
+    at = causes.timerOrigin(at) ?? causes.trigger(at);
   }
   return null;
 }
@@ -62,22 +71,28 @@ function positionsOf(events: readonly TraceEvent[], numbers: readonly number[]):
   return wanted.size === 0 ? [] : [...events.keys()].filter((at) => wanted.has(events[at]?.n ?? -1));
 }
 
-/** Of what cannot be tried again, the last message that each node had is the best guess. */
-function withoutWitnesses(
+/**
+ * Returns the chain for a violation without witnesses, as when the run cannot be repeated. The last message
+ * that each node received is then the best guess.
+ */
+function chainWithoutWitnesses(
   events: readonly TraceEvent[],
   violation: Violation,
   causes: Causes,
   end: number,
 ): readonly number[] {
-  const conflicting = lastHeardBy(events, violation, end);
+  const conflicting = lastReceivedByOthers(events, violation, end);
   return (
-    fromFault(events, causes, end) ??
-    fromAnother(events, causes, conflicting, end) ??
-    [end, ...conflicting].flatMap((at) => fromTrigger(events, causes, at))
+    chainFromFault(events, causes, end) ??
+    chainFromOtherNode(events, causes, conflicting, end) ??
+    [end, ...conflicting].flatMap((at) => chainFromTrigger(events, causes, at))
   );
 }
 
-/** Where the violating node lost its disk after all that it did, that has its place at the end. */
+/**
+ * Returns the position of the fault that wiped or corrupted the violating node's disk after its last event,
+ * if there is one.
+ */
 function diskLossAfter(
   events: readonly TraceEvent[],
   { node, event: last }: Violation,
@@ -93,8 +108,11 @@ function diskLossAfter(
   return loss === undefined ? [] : [loss.at];
 }
 
-/** The last message of each other node that the violation names: two nodes may be in conflict. */
-function lastHeardBy(
+/**
+ * Returns the position of the last message received by each other node that the violation names, because two
+ * nodes may be in conflict.
+ */
+function lastReceivedByOthers(
   events: readonly TraceEvent[],
   { node, others }: Violation,
   end: number,
@@ -109,23 +127,27 @@ function lastHeardBy(
   });
 }
 
-/** The way from a fault that struck the first of two nodes in conflict, and the violation. */
-function fromAnother(
+/**
+ * Returns the chain from a fault that affected the other of two conflicting nodes, followed by the violation.
+ * Returns null if there is no such fault.
+ */
+function chainFromOtherNode(
   events: readonly TraceEvent[],
   causes: Causes,
   conflicting: readonly number[],
   end: number,
 ): readonly number[] | null {
   for (const heard of conflicting) {
-    const chain = fromFault(events, causes, heard);
+    const chain = chainFromFault(events, causes, heard);
     if (chain !== null) return [...chain, end];
   }
   return null;
 }
 
 /**
- * The event with which the account ends: the one that violated the property, or else the last one at a node that the violation
- * names. Where time alone has shown that something does not come true, it is the last one that changed a node's state.
+ * Returns the position of the chain's last event: the event that violated the property, or else the last
+ * event at a node that the violation names. If a liveness property timed out, it is the last event that
+ * changed a node's state.
  */
 function endOf(events: readonly TraceEvent[], violation: Violation): number | null {
   const { node, others, atMicros, event: last } = violation;
@@ -142,16 +164,26 @@ function endOf(events: readonly TraceEvent[], violation: Violation): number | nu
   return end === -1 ? null : end;
 }
 
-/** How the search came to an event: from the later one that it caused. */
-interface Step {
+/**
+ * How the backward search reached an event: its distance from the violation, and the later event that it
+ * caused.
+ */
+interface SearchStep {
   readonly distance: number;
   readonly effect?: number;
   readonly via?: number;
 }
 
-/** Dijkstra's search, from the violation backwards, to the nearest fault. */
-function fromFault(events: readonly TraceEvent[], causes: Causes, end: number): readonly number[] | null {
-  const steps = new Map<number, Step>([[end, { distance: 0 }]]);
+/**
+ * Returns the chain from the nearest fault to the event at `end`, found by Dijkstra's algorithm backwards
+ * along the causes. Returns null if no fault is near enough.
+ */
+function chainFromFault(
+  events: readonly TraceEvent[],
+  causes: Causes,
+  end: number,
+): readonly number[] | null {
+  const steps = new Map<number, SearchStep>([[end, { distance: 0 }]]);
   const open = new Set([end]);
   const distanceOf = (at: number): number => steps.get(at)?.distance ?? Infinity;
   while (open.size > 0) {
@@ -160,7 +192,7 @@ function fromFault(events: readonly TraceEvent[], causes: Causes, end: number): 
     open.delete(nearest);
     for (const { at, distance, via } of causes.of(nearest)) {
       const total = distanceOf(nearest) + distance;
-      if (total > FARTHEST || total >= distanceOf(at)) continue;
+      if (total > MAX_DISTANCE || total >= distanceOf(at)) continue;
       steps.set(at, { distance: total, effect: nearest, ...(via === undefined ? {} : { via }) });
       open.add(at);
     }
@@ -168,7 +200,7 @@ function fromFault(events: readonly TraceEvent[], causes: Causes, end: number): 
   return null;
 }
 
-function chainFrom(fault: number, steps: ReadonlyMap<number, Step>): readonly number[] {
+function chainFrom(fault: number, steps: ReadonlyMap<number, SearchStep>): readonly number[] {
   const chain = new Set<number>();
   for (let at: number | undefined = fault; at !== undefined; at = steps.get(at)?.effect) {
     chain.add(at);
@@ -179,17 +211,17 @@ function chainFrom(fault: number, steps: ReadonlyMap<number, Step>): readonly nu
 }
 
 /**
- * From message to message; a timer leads to what it is about, and to the message that it waited for and that was lost. Of what happens
- * in rounds, such as asking for the next job, the last is told. The request of the plan with which all began is told however long ago
- * it was.
+ * Returns the chain of messages that led to the event at `end`. A timer leads to the event that set it, and
+ * to the lost message that it waited for. Of a repeated exchange, such as polling for jobs, only the last
+ * round is included. The plan's request that began the chain is always included.
  */
-function fromTrigger(events: readonly TraceEvent[], causes: Causes, end: number): readonly number[] {
+function chainFromTrigger(events: readonly TraceEvent[], causes: Causes, end: number): readonly number[] {
   const chain = new Set<number>();
   const shapes = new Set<string>();
-  const tell = (at: number): void => {
+  const include = (at: number): void => {
     const event = events[at];
     if (event === undefined) return;
-    // A timer is known by what is done when it fires.
+    // A timer is identified by the effects of its firing.
     const done = event.e === 'deliver' ? '' : JSON.stringify(effectsOf(event)).replace(/\d+/g, '#');
     const shape = `${shapeOf(event)} ${done}`;
     if (isOfPlan(event) || (chain.size < MAX_WITHOUT_FAULT && !shapes.has(shape))) chain.add(at);
@@ -197,15 +229,15 @@ function fromTrigger(events: readonly TraceEvent[], causes: Causes, end: number)
   };
   let at: number | null = end;
   while (at !== null) {
-    tell(at);
-    const occasion: number | null = causes.occasion(at);
+    include(at);
+    const occasion: number | null = causes.timerOrigin(at);
     const lost: number | null = occasion === null ? null : causes.lostBetween(occasion, at);
     if (occasion !== null && lost !== null) {
-      // What the save began with belongs to it.
-      for (const each of [occasion, causes.began(occasion)]) if (each !== null) tell(each);
+      // Include the event that started the save as well.
+      for (const each of [occasion, causes.saveStart(occasion)]) if (each !== null) include(each);
     }
     at = lost ?? occasion ?? causes.trigger(at);
-    // That nodes were started at all explains nothing.
+    // The initial start of a node explains nothing.
     if (at !== null && causes.isFirstStart(at)) at = null;
   }
   return [...chain].sort((a, b) => a - b);

@@ -6,30 +6,35 @@ import { isSame } from './same-thing.ts';
 import type { Effect } from './trace-fields.ts';
 import { effectsOf, isLost, isNoted, lostBy, nodeOf, senderOf, sinceOf, usesOf } from './trace-fields.ts';
 
-/** An earlier event without which a later one would not have been what it was. */
+/** An earlier event that influenced a later one. */
 export interface Cause {
-  /** Position in the list of events. */
+  /** The position of the earlier event in the list of events. */
   readonly at: number;
-  /** The less it explains, the greater: the chain in the report has the least sum. */
+  /**
+   * The weight of this causal edge: a weaker explanation has a greater distance. The reported chain has the
+   * smallest total.
+   */
   readonly distance: number;
-  /** Position of an event between the two that belongs to the account. */
+  /** The position of an event between the cause and its effect that the chain must also show. */
   readonly via?: number;
 }
 
-/** What a message, or a fault that struck the node itself, leaves unexplained. */
+/** The causal distance of a direct cause: a message, or a fault at the node itself. */
 const NEAR = 1;
 
-/** What the state of a node leaves unexplained, at least; a disk that was lost explains more. */
+/** The minimum causal distance of an earlier state change of the node. A start with a lost disk is closer. */
 const STATE = 4;
 
-/** Finds the causes of events: the message received, the save that ended, the state of the node, the fault. */
+/**
+ * Finds the causes of a trace's events: a sent message, a started save, an earlier state change or a fault.
+ */
 export class Causes {
   private readonly events: readonly TraceEvent[];
   private readonly faults: readonly InjectedFault[];
   /** Positions of the events of each node. */
   private readonly byNode = new Map<string, number[]>();
   private readonly numbers: readonly number[];
-  /** Position of the event with which the account ends. */
+  /** The position of the last event of the causal chain. */
   private readonly end: number;
 
   constructor(events: readonly TraceEvent[], end: number) {
@@ -46,16 +51,17 @@ export class Causes {
     }
   }
 
-  /** What caused the event at this position. */
+  /** Returns the direct causes of the event at this position. */
   of(at: number): readonly Cause[] {
     const event = this.events[at];
     const node = event === undefined ? null : nodeOf(event);
     if (event === undefined || node === null) return [];
     const trigger = this.trigger(at);
     const fault = this.fault(event, node, at);
-    const between = trigger ?? (fault === undefined ? null : this.struckLater(event, node, at, fault.at));
+    const between =
+      trigger ?? (fault === undefined ? null : this.deferredCrashStep(event, node, at, fault.at));
     return [
-      // The end of a save, and code that goes on after a wait, explain themselves.
+      // The completion of a save, and code that resumes after a wait, add no distance.
       ...(trigger === null
         ? []
         : [{ at: trigger, distance: event.e === 'deliver' || event.e === 'request' ? NEAR : 0 }]),
@@ -63,11 +69,14 @@ export class Causes {
       ...(fault === undefined
         ? []
         : [{ at: fault.at, distance: NEAR, ...(between === null ? {} : { via: between }) }]),
-      ...(event.e === 'start' ? [] : this.states(node, at)),
+      ...(event.e === 'start' ? [] : this.stateCauses(node, at)),
     ];
   }
 
-  /** The event that led to this one: the sending of the message, or the begin of the save; null if there is none. */
+  /**
+   * Returns the position of the event that triggered this one by sending the message, starting the save or
+   * setting the timer. Returns null if there is none.
+   */
   trigger(at: number): number | null {
     const event = this.events[at];
     const node = event === undefined ? null : nodeOf(event);
@@ -75,7 +84,7 @@ export class Causes {
     switch (event.e) {
       case 'deliver':
       case 'request':
-        return this.sending(event, node, at);
+        return this.sendEventOf(event, node, at);
       case 'durable':
         return this.last(node, at, (effect) => typeof effect['save'] === 'number' && effect['save'] > 0);
       case 'timer': {
@@ -87,7 +96,7 @@ export class Causes {
     }
   }
 
-  /** The latest changes before an event to what it reads. */
+  /** Returns the positions of the latest earlier writes to each resource that an event reads. */
   lastChanges(event: TraceEvent, node: string, at: number): readonly number[] {
     return usesOf(event, 'reads').flatMap((use) => {
       for (const [earlier, change] of use.isShared ? this.allBackwards(at) : this.backwards(node, at))
@@ -96,7 +105,7 @@ export class Causes {
     });
   }
 
-  /** The position of the event with this number; null: it is not among them. */
+  /** Returns the position of the event with this number, or null if the list does not contain it. */
   private positionOf(n: number): number | null {
     const at = firstNotBelow(this.numbers, n);
     return this.events[at]?.n === n ? at : null;
@@ -108,38 +117,48 @@ export class Causes {
     return event?.e === 'start' && event.t === 0;
   }
 
-  /** The message or request for which a node does what it does in an event; null: none, or the event is that itself. */
-  servedBy(n: number, asksNothing: (message: unknown) => boolean): TraceEvent | null {
+  /**
+   * Returns the message or request that a node is handling in event `n`, skipping the messages for which
+   * `isNotRequest` is true. Returns null if there is none other than the event itself.
+   */
+  servedBy(n: number, isNotRequest: (message: unknown) => boolean): TraceEvent | null {
     let at = this.positionOf(n);
     const node = nodeOf(this.events[at ?? -1] ?? { n, t: 0, e: '' });
     while (at !== null) {
       const event = this.events[at];
       if (event === undefined || event.e === 'start') return null;
-      const isAsked = event.e === 'deliver' || event.e === 'request';
-      if (isAsked && event.n !== n && nodeOf(event) === node && !asksNothing(event['message'])) return event;
+      const isIncoming = event.e === 'deliver' || event.e === 'request';
+      if (isIncoming && event.n !== n && nodeOf(event) === node && !isNotRequest(event['message']))
+        return event;
       at = this.trigger(at);
     }
     return null;
   }
 
   /**
-   * What a timer is about: the message or request with which it was set; where it sets itself again and again, the one that
-   * the node has last saved something for. Null for every other event, and where there is none.
+   * Returns the position of the message or request whose handler set a timer. For a timer that re-arms
+   * itself, it is the last one for which the node saved something. Returns null if there is none, or if the
+   * event is not a timer.
    */
-  occasion(at: number): number | null {
+  timerOrigin(at: number): number | null {
     const event = this.events[at];
     const node = event === undefined ? null : nodeOf(event);
     if (event?.e !== 'timer' || node === null) return null;
     const since = sinceOf(event);
     if (since !== null) return this.positionOf(since);
-    const isAsked = ({ e }: TraceEvent): boolean => e !== 'timer' && e !== 'start';
-    const armed = this.last(node, at, (effect, each) => effect['timer'] === event['timer'] && isAsked(each));
-    return armed ?? this.last(node, at, (effect, each) => 'save' in effect && isAsked(each));
+    const isIncoming = ({ e }: TraceEvent): boolean => e !== 'timer' && e !== 'start';
+    const armed = this.last(
+      node,
+      at,
+      (effect, each) => effect['timer'] === event['timer'] && isIncoming(each),
+    );
+    return armed ?? this.last(node, at, (effect, each) => 'save' in effect && isIncoming(each));
   }
 
   /**
-   * The latest event between two that sent the node of the second a message which was lost; null for none. Where it is known what has
-   * set a timer, as in programs, the timer can only have waited for what that led to.
+   * Returns the position of the latest event between `from` and `to` that sent a lost message to the node of
+   * `to`, or null. If the trace records which event set the timer, as it does for programs, only consequences
+   * of `from` count.
    */
   lostBetween(from: number, to: number): number | null {
     const timer = this.events[to] ?? { n: 0, t: 0, e: '' };
@@ -158,20 +177,29 @@ export class Causes {
     return at === from;
   }
 
-  /** The event that began the save which this one ends; null for every other event. */
-  began(at: number): number | null {
+  /**
+   * Returns the position of the event that started the save which this event completes, or null for any other
+   * event.
+   */
+  saveStart(at: number): number | null {
     return this.events[at]?.e === 'durable' ? this.trigger(at) : null;
   }
 
-  /** In the middle of what a node went down before this start, where the crash had waited for that; else null. */
-  private struckLater(event: TraceEvent, node: string, before: number, armed: number): number | null {
+  /**
+   * Returns the position of the step in which a deferred crash took the node down before this restart, or
+   * null if the crash was not deferred.
+   */
+  private deferredCrashStep(event: TraceEvent, node: string, before: number, armed: number): number | null {
     if (event.e !== 'start') return null;
     const at = this.last(node, before, (effect) => effect['down'] === node);
     return at !== null && at > armed ? at : null;
   }
 
-  /** The event that sent a message; requests do not say when they were sent. */
-  private sending(event: TraceEvent, node: string, at: number): number | null {
+  /**
+   * Returns the position of the event that sent a message, or null. Requests have no send time, so they are
+   * matched by content alone.
+   */
+  private sendEventOf(event: TraceEvent, node: string, at: number): number | null {
     const from = senderOf(event);
     const message = event['message'] ?? event['body'];
     const sentAt = event['sentAt'] ?? null;
@@ -183,7 +211,7 @@ export class Causes {
         });
   }
 
-  /** The latest earlier event of a node with such an effect. */
+  /** Returns the position of a node's latest earlier event that has a matching effect, or null. */
   private last(
     node: string,
     before: number,
@@ -205,7 +233,7 @@ export class Causes {
     }
   }
 
-  /** The same for the events of all nodes. */
+  /** Yields the events of all nodes before a position, the latest first. */
   private *allBackwards(before: number): Generator<[at: number, event: TraceEvent]> {
     for (let at = before - 1; at >= 0; at--) {
       const event = this.events[at];
@@ -213,35 +241,40 @@ export class Causes {
     }
   }
 
-  /** The latest fault that made it happen, or happen so late. */
+  /** Returns the latest fault that caused or delayed an event. */
   private fault(event: TraceEvent, node: string, before: number): InjectedFault | undefined {
-    const struck = this.faults.filter(({ at }) => at < before);
+    const earlierFaults = this.faults.filter(({ at }) => at < before);
     switch (event.e) {
       case 'start': {
         const first = this.firstDownWith(node, before);
-        return struck.findLast(({ fault }) => {
+        return earlierFaults.findLast(({ fault }) => {
           if (fault.kind === 'start' || fault.kind === 'restart') return fault.node === node;
           return stops(fault, first);
         });
       }
       case 'resume':
-        return struck.findLast(({ fault }) => fault.kind === 'pause' && fault.node === node);
+        return earlierFaults.findLast(({ fault }) => fault.kind === 'pause' && fault.node === node);
       case 'deliver': {
         const from = senderOf(event) ?? '';
         const sentAt = Number(event['sentAt']);
-        return struck.findLast(({ fault, until }) => until > sentAt && delays(fault, from, node));
+        return earlierFaults.findLast(({ fault, until }) => until > sentAt && delays(fault, from, node));
       }
       case 'timer':
         return (
-          this.loss(struck, event, node, before) ??
-          (isNoted(event) || before === this.end ? this.silence(struck, event, node, before) : undefined)
+          this.faultBehindRetry(earlierFaults, event, node, before) ??
+          (isNoted(event) || before === this.end
+            ? this.faultBehindTimeout(earlierFaults, event, node, before)
+            : undefined)
         );
       default:
         return undefined;
     }
   }
 
-  /** The node that a fault has struck when this one last went down: itself, or another one of its machine. */
+  /**
+   * Returns the node that the fault targeted when this node last went down: either the node itself or another
+   * node on its machine.
+   */
   private firstDownWith(node: string, before: number): string {
     for (const [, event] of this.allBackwards(before)) {
       const down = effectsOf(event).flatMap((effect) =>
@@ -252,9 +285,9 @@ export class Causes {
     return node;
   }
 
-  /** Why something is sent again: the fault that has lost it before. */
-  private loss(
-    struck: readonly InjectedFault[],
+  /** Returns the fault that explains a retransmission, because it dropped the earlier copy of the message. */
+  private faultBehindRetry(
+    earlierFaults: readonly InjectedFault[],
     event: TraceEvent,
     node: string,
     before: number,
@@ -269,7 +302,7 @@ export class Causes {
       );
       const at = lost === null ? undefined : this.events[lost]?.t;
       if (at === undefined) continue;
-      const fault = struck.findLast(
+      const fault = earlierFaults.findLast(
         (each) => each.from <= at && at < each.until && silences(each.fault, node, send),
       );
       if (fault !== undefined) return fault;
@@ -277,9 +310,12 @@ export class Causes {
     return undefined;
   }
 
-  /** Why a timer has fired that messages had put off: the fault that has kept them away since. */
-  private silence(
-    struck: readonly InjectedFault[],
+  /**
+   * Returns the fault that explains why a timer fired although messages used to reset it: the fault that has
+   * blocked those messages since.
+   */
+  private faultBehindTimeout(
+    earlierFaults: readonly InjectedFault[],
     timer: TraceEvent,
     node: string,
     before: number,
@@ -292,10 +328,10 @@ export class Causes {
     );
     const armedBy = arming === null ? null : senderOf(this.events[arming] ?? timer);
     const senders = armedBy !== null && heard.has(armedBy) ? [armedBy] : [...heard.keys()];
-    return struck.findLast(({ fault, from }) =>
+    return earlierFaults.findLast(({ fault, from }) =>
       senders.some((sender) => {
         const last = heard.get(sender) ?? Infinity;
-        // Who was not heard regularly before has not fallen silent.
+        // A sender has only fallen silent if its messages arrived regularly before the fault.
         return last <= from && from - last <= timer.t - from && silences(fault, sender, node);
       }),
     );
@@ -311,8 +347,11 @@ export class Causes {
     return heard;
   }
 
-  /** The latest events that made the state of the node: something that it noted, and its start. */
-  private states(node: string, before: number): readonly Cause[] {
+  /**
+   * Returns the latest events that determined a node's state: the last one that logged a note, and the node's
+   * start.
+   */
+  private stateCauses(node: string, before: number): readonly Cause[] {
     const found: Cause[] = [];
     let steps = 0;
     let noted: number | undefined;
@@ -330,7 +369,7 @@ export class Causes {
   }
 }
 
-/** Index of the first of the ascending numbers that is not below the bound. */
+/** Returns the index of the first number that is at least `bound`, by binary search in an ascending list. */
 function firstNotBelow(numbers: readonly number[], bound: number): number {
   let [low, high] = [0, numbers.length];
   while (low < high) {

@@ -8,7 +8,7 @@ const wordsOf = (...chain: TraceEvent[]): string[] =>
 
 const vote = { kind: 'vote', term: 3 };
 
-it('tells a save and what waited for it as one step, and what the last step sends', () => {
+it('shows a save and the effects that waited for it as one step, and shows what the last step sends', () => {
   expect(
     wordsOf(
       { n: 1, t: 5, e: 'fault', fault: { kind: 'crash', node: 'c' }, effects: [{ down: 'c', reason: null }] },
@@ -24,7 +24,7 @@ it('tells a save and what waited for it as one step, and what the last step send
   ]);
 });
 
-it('tells what a node sends where what made it do so is not part of the chain, and how late it arrives', () => {
+it("shows a send whose trigger is not in the chain, and the message's delay", () => {
   const effects = [
     { send: 'c', message: vote, fate: 'sent' },
     { send: 'b', message: vote, fate: 'sent' },
@@ -42,7 +42,7 @@ it('tells what a node sends where what made it do so is not part of the chain, a
   ]);
 });
 
-it('says where a node has not saved yet what it tells others, and which steps others do not tell', () => {
+it('marks a message that is sent before its state is saved, and the steps that only one node shows', () => {
   const chain: TraceEvent[] = [
     { n: 1, t: 1, e: 'deliver', node: 'a', from: 'z', sentAt: 0, message: 'one', effects: [{ save: 9 }] },
     { n: 2, t: 2, e: 'timer', node: 'b', timer: 't', effects: [{ send: 'c', message: vote, fate: 'sent' }] },
@@ -55,7 +55,7 @@ it('says where a node has not saved yet what it tells others, and which steps ot
   expect(steps.map(({ isAction }) => isAction === true)).toEqual([true, false, true, true]);
 });
 
-it('tells what is changed, and what is read if something in the chain has changed it', () => {
+it('shows every write, and shows a read only if a step in the chain wrote the value', () => {
   const did = (kind: string, file: string): object => ({ did: { kind, file } });
   const words = {
     ...plainVocabulary,
@@ -73,7 +73,7 @@ it('tells what is changed, and what is read if something in the chain has change
   ]);
 });
 
-it('keeps with an action that has failed the last change of what it uses by each sender', () => {
+it("keeps each sender's last write to the resources that a failed action uses", () => {
   const change = (n: number, from: string, what: string, did = 'done'): TraceEvent => {
     return { n, t: n, e: 'deliver', node: 'db', from, message: 'do', effects: [{ did, changes: [what] }] };
   };

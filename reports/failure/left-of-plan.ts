@@ -73,7 +73,7 @@ function originsOf(events: readonly TraceEvent[], chain: readonly TraceEvent[]):
     let at: number | null = events.indexOf(event);
     while (at !== null && !found.has(at)) {
       found.add(at);
-      at = causes.occasion(at) ?? causes.trigger(at);
+      at = causes.timerOrigin(at) ?? causes.trigger(at);
     }
   }
   return found;

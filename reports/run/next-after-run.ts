@@ -1,5 +1,5 @@
 import { evidenceOf } from '../campaign/evidence.ts';
-import { canBeBadLuck, nothingTested } from '../campaign/nothing-tested.ts';
+import { mayBeChance, nothingTested } from '../campaign/nothing-tested.ts';
 import { campaignCommand, pageCommand } from '../rerun.ts';
 import type { Rerun } from '../rerun.ts';
 import type { RunReport } from './run-report.ts';
@@ -13,7 +13,7 @@ const NEXT_SEEDS = 200;
  */
 export function nextAfterRun(report: RunReport, rerun: Rerun): string | undefined {
   const evidence = evidenceOf(report);
-  if (nothingTested(evidence).length === 0 || canBeBadLuck(evidence))
+  if (nothingTested(evidence).length === 0 || mayBeChance(evidence))
     return campaignCommand(1, NEXT_SEEDS, rerun);
   return report.files.page === undefined ? (pageCommand(report.seed, rerun) ?? undefined) : undefined;
 }

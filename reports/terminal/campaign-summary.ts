@@ -3,7 +3,7 @@ import type { CampaignSummary } from '../campaign/campaign-summary.ts';
 import type { CampaignFailure } from '../campaign/failure-list.ts';
 import { formatStates, statesSeenIn } from '../campaign/campaign-coverage.ts';
 import { clearestFailure } from '../campaign/clearest-failure.ts';
-import { NOTHING_TESTED, notToldBefore, canBeBadLuck } from '../campaign/nothing-tested.ts';
+import { NOTHING_TESTED, withoutRepeatedRemarks, mayBeChance } from '../campaign/nothing-tested.ts';
 import {
   campaignCommand,
   confirmingCommand,
@@ -190,7 +190,7 @@ function failureLines(
 
 /** The findings that the summary lists: not those that another line has, nor the expected effects of generated faults. */
 function untold({ attention, evidence, isRoutine }: CampaignSummary): CampaignSummary['attention'] {
-  const remarks = notToldBefore(attention.remarks ?? [], evidence);
+  const remarks = withoutRepeatedRemarks(attention.remarks ?? [], evidence);
   if (!isRoutine) return { ...attention, remarks };
   return { refused: [], nonMembers: [], remarks: remarks.filter(({ kind }) => kind === NOTHING_TESTED) };
 }
@@ -202,7 +202,7 @@ function untold({ attention, evidence, isRoutine }: CampaignSummary): CampaignSu
 function nextCampaign(summary: CampaignSummary, rerun: Rerun): string | null {
   const { seeds, end, failed, verdict, vacuous, evidence } = summary;
   if (failed > 0 || end !== 'ended' || seeds.done === 0) return null;
-  const isLuck = vacuous.length > 0 ? canBeBadLuck(evidence) : seeds.done < RUNS_TO_JUDGE;
+  const isLuck = vacuous.length > 0 ? mayBeChance(evidence) : seeds.done < RUNS_TO_JUDGE;
   if (verdict === 'vacuous' && !isLuck) return pageCommand(seeds.from, rerun);
   const first = seeds.from + seeds.done;
   return campaignCommand(first, first + seeds.done - 1, rerun);

@@ -3,7 +3,7 @@ import type { Measure } from '../../sim/index.ts';
 import { ANSWERS_WITH, NOT_MADE } from '../../sim/format/text/measure-name.ts';
 import { count } from '../../sim/format/text/number-format.ts';
 import type { Evidence } from '../campaign/evidence.ts';
-import { neverSucceeded } from '../campaign/never-succeeded.ts';
+import { describeNeverSucceeded } from '../campaign/never-succeeded.ts';
 import { folded, hanging } from './columns.ts';
 import { SUMMARY_WIDTH } from './summary-facts.ts';
 
@@ -23,6 +23,6 @@ export function answerLines(measures: Readonly<Record<string, Measure>>, evidenc
   if (kinds.length === 0) return [];
   return [
     ...folded(kinds.map(({ kind, times }) => `${count(times)} × ${kind}`).join(', '), SUMMARY_WIDTH),
-    ...neverSucceeded(evidence).flatMap((sentence) => hanging(sentence, SUMMARY_WIDTH)),
+    ...describeNeverSucceeded(evidence).flatMap((sentence) => hanging(sentence, SUMMARY_WIDTH)),
   ];
 }

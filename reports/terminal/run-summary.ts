@@ -1,5 +1,5 @@
 import { evidenceOf } from '../campaign/evidence.ts';
-import { notToldBefore, nothingTested } from '../campaign/nothing-tested.ts';
+import { withoutRepeatedRemarks, nothingTested } from '../campaign/nothing-tested.ts';
 import type { RunReport } from '../run/run-report.ts';
 import { runChecklist, runInjected } from '../checklist/run-checklist.ts';
 import { answerLines } from './response-lines.ts';
@@ -58,7 +58,8 @@ export function runSummary(report: RunReport, paint: Paint): string[] {
   );
   // If nothing was tested, a finding is often the cause, such as a refused addon.
   const room = vacuous.length > 0 ? Infinity : MAX_LINES - head.length - before.length - after.length;
-  const findings = account?.summary ?? mostUsefulFirst(notToldBefore(report.findings ?? [], evidence));
+  const findings =
+    account?.summary ?? mostUsefulFirst(withoutRepeatedRemarks(report.findings ?? [], evidence));
   const found = summaryFacts(
     [['warnings', isRoutine === true ? [] : findingLines(findings, room)]],
     paint.dim,

@@ -8,7 +8,7 @@ import {
   plainPaint,
   substituteOf,
 } from '../../reports/index.ts';
-import type { CampaignFrame, CampaignSummary, Rerun } from '../../reports/index.ts';
+import type { CampaignSettings, CampaignSummary, Rerun } from '../../reports/index.ts';
 import { GatheredInputs } from '../backend/external-inputs.ts';
 import type { CampaignRequest } from '../backend/run-request.ts';
 import type { ScenarioChanges, SimulationBackend } from '../backend/simulation-backend.ts';
@@ -80,7 +80,7 @@ async function executed(
   if (scenario.stale !== undefined && request.gate === undefined) host.progress.notes(STALE_CAMPAIGN_NOTE);
   expectWritable(resolve(host.directory, request.out));
   const { from, to, shard } = request;
-  const frame: CampaignFrame = {
+  const frame: CampaignSettings = {
     scenario: scenario.name,
     ...substituteOf(scenario),
     from,

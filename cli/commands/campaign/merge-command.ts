@@ -1,4 +1,4 @@
-import { asCalled, campaignDocument, campaignSuite } from '../../../reports/index.ts';
+import { withActualCommand, campaignDocument, campaignSuite } from '../../../reports/index.ts';
 import { mergeShards } from '../../../runner/campaign/shards/merge-shards.ts';
 import type { MergeRequest, MergedCampaign } from '../../../runner/campaign/shards/merge-shards.ts';
 import { MAX_LINES_BYTES } from '../../../runner/files/input-file.ts';
@@ -50,7 +50,7 @@ export const MERGE: Subcommand<Request & MergeRequest & JunitOptions> = {
   words: [['<file...>', 'the shard files, or a folder that contains them']],
   takes: 'the files that --shard has written: merge reports/out/*-of-16.json',
   accepts: [...SHOWING, 'junit', 'report', 'out'],
-  help: asCalled(`Also accepted: --report (HTML report of the whole campaign), --out, --junit, --json, --quiet, --verbose.
+  help: withActualCommand(`Also accepted: --report (HTML report of the whole campaign), --out, --junit, --json, --quiet, --verbose.
 
 Example:
   npm run sim -- --seeds 1..1600 --shard 3/16      on the third of sixteen machines

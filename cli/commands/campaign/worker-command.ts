@@ -1,4 +1,4 @@
-import { asCalled } from '../../../reports/index.ts';
+import { withActualCommand } from '../../../reports/index.ts';
 import { expectBundledWith } from '../../../runner/backend/expect-mutants.ts';
 import { queueAddress } from '../../../runner/backend/queue-address.ts';
 import { work } from '../../../runner/campaign/queue/work.ts';
@@ -13,7 +13,7 @@ export const WORKER: Subcommand<Request & WorkerRequest & { readonly mutant: str
   name: 'worker',
   about: 'execute runs for campaigns started with --queue',
   accepts: ['queue', 'jobs', 'mutant', 'quiet'],
-  help: asCalled(`Also accepted: --queue (required), --jobs (default: all processors), --mutant, --quiet.
+  help: withActualCommand(`Also accepted: --queue (required), --jobs (default: all processors), --mutant, --quiet.
 
 Example:
   npm run sim -- --seeds 1..1000000 --queue redis://server:6379     on one machine

@@ -1,4 +1,4 @@
-import { asCalled, explanationDocument, explanationReport } from '../../../reports/index.ts';
+import { withActualCommand, explanationDocument, explanationReport } from '../../../reports/index.ts';
 import type { Explanation } from '../../../reports/index.ts';
 import { openSystemOf } from '../../../runner/backend/expect-mutants.ts';
 import type { SimulationBackend } from '../../../runner/backend/simulation-backend.ts';
@@ -73,7 +73,7 @@ export const EXPLAIN: Subcommand<ExplainRequest> = {
     'out',
     'report',
   ],
-  help: asCalled(`Also accepted: --seed, --scenario, --system, --nodes, --duration, --config, --mutant and --upgrade-from,
+  help: withActualCommand(`Also accepted: --seed, --scenario, --system, --nodes, --duration, --config, --mutant and --upgrade-from,
 as for a run; --for or --explain-for (time limit; default: 30s), --report (write the HTML report
 of the run, with the explanation), --out, --json, --quiet.
 

@@ -1,4 +1,4 @@
-import { asCalled, searchDocument, searchSummary } from '../../../reports/index.ts';
+import { withActualCommand, searchDocument, searchSummary } from '../../../reports/index.ts';
 import { explore, searchVerdict } from '../../../runner/explore/explore.ts';
 import type { ExploreRequest } from '../../../runner/explore/explore.ts';
 import { defaultMemory, memoryValue } from '../../../runner/explore/search-memory.ts';
@@ -42,7 +42,7 @@ export const EXPLORE: Subcommand<Request & ExploreRequest> = {
     ['--no-reduction', 'disable symmetry and partial-order reduction'],
   ],
   accepts: [...SHOWING, 'system', 'scenario', 'seed', 'properties', 'mutant', 'for', 'jobs', 'out'],
-  help: asCalled(`Also accepted: --system, --scenario, --for (default: 60s), --jobs, --seed (of the walks; default: 1),
+  help: withActualCommand(`Also accepted: --system, --scenario, --for (default: 60s), --jobs, --seed (of the walks; default: 1),
 --properties, --mutant, --out, --json, --quiet. A system can have other defaults: see docs/explore.md.
 
 --scenario takes a scenario file of your own system, or one of these, for the Raft core:

@@ -1,4 +1,4 @@
-import { COMMAND, asCalled, formatCount, duration, shellWord } from '../../../reports/index.ts';
+import { COMMAND, withActualCommand, formatCount, duration, shellWord } from '../../../reports/index.ts';
 import { MAX_LINES_BYTES } from '../../../runner/files/input-file.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
 import { interruptible } from '../../../runner/host/interrupt.ts';
@@ -156,7 +156,7 @@ export const CHECK_HISTORY: Subcommand<CheckHistoryRequest> = {
     ['--steps <N>', 'max steps of the search (default: 50,000,000)'],
   ],
   accepts: SHOWING,
-  help: asCalled(`Also accepted: --json, --quiet, --verbose.
+  help: withActualCommand(`Also accepted: --json, --quiet, --verbose.
 
 Example:
   npm run sim -- check-history history.jsonl --model cas-register

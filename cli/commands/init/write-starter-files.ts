@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { setUpService } from '../../../check/setup/set-up-service.ts';
-import { asCalled } from '../../../reports/index.ts';
+import { withActualCommand } from '../../../reports/index.ts';
 import { writeFileWhole } from '../../../runner/files/output-file.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
 import { isInstalled, packageManagerOf } from '../../../runner/host/package-manager.ts';
@@ -88,7 +88,7 @@ export function init(
   const next = [
     ...(needs === undefined || isInstalled(needs, directory) ? [] : [['first', `${manager.add} ${needs}`]]),
     ...missingForTest(directory, `${manager.add} ${manager.name === 'npm' ? '--save-dev' : '-D'}`),
-    ['find the bug', asCalled(`npm run sim -- --system ${system} --seeds 1..${seeds}`)],
+    ['find the bug', withActualCommand(`npm run sim -- --system ${system} --seeds 1..${seeds}`)],
     ['in a test', `${manager.exec} vitest run lockstep`],
   ];
   show.lines([
@@ -123,7 +123,7 @@ async function initService(show: Show, host: CommandHost): Promise<ExitCode> {
       port,
       missing: guess?.missing ?? [],
     });
-  else show.notes(['', `Next: ${asCalled('npm run sim -- check')} -- TEST COMMAND`]);
+  else show.notes(['', `Next: ${withActualCommand('npm run sim -- check')} -- TEST COMMAND`]);
   return EXIT.passed;
 }
 

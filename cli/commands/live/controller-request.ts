@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { askOwnController, writeNewFile } from '../../../live/index.ts';
-import { asCalled } from '../../../reports/index.ts';
+import { withActualCommand } from '../../../reports/index.ts';
 import { CommandError, messageOf, reasonOf } from '../../../runner/host/command-error.ts';
 import { nearestWord } from '../../../sim/format/yaml/nearest-word.ts';
 import type { CommandHost } from '../../command-host.ts';
@@ -147,7 +147,7 @@ export const CTL: Subcommand<CtlRequest> = {
     ['--yes', 'with recover and restore: skip the confirmation'],
   ],
   accepts: [...SHOWING, 'config'],
-  help: asCalled(`It needs --config: the YAML of a controller that runs on this machine. Also accepted: --json, --quiet.
+  help: withActualCommand(`It needs --config: the YAML of a controller that runs on this machine. Also accepted: --json, --quiet.
 
 Examples:
   npm run sim -- ctl list --config ctrl1.yml

@@ -1,7 +1,7 @@
 import { join, resolve } from 'node:path';
 import { MergedTrace, RecordingError, RecordingReplay, readRecording } from '../../../live/index.ts';
 import type { StepDifference } from '../../../live/index.ts';
-import { COMMAND, asCalled, shellWord } from '../../../reports/index.ts';
+import { COMMAND, withActualCommand, shellWord } from '../../../reports/index.ts';
 import { OutputFile } from '../../../runner/files/output-file.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
 import { interruptible } from '../../../runner/host/interrupt.ts';
@@ -159,7 +159,7 @@ export const REPLAY_RECORDING: Subcommand<ReplayRecordingRequest> = {
   words: [['<file...>', 'files written by controller --record']],
   takes: 'files written by controller --record: replay-recording ctrl1.jsonl',
   accepts: [...SHOWING, 'trace', 'out'],
-  help: asCalled(`Also accepted: --trace (one trace of all of them, for the command show), --out, --json, --quiet.
+  help: withActualCommand(`Also accepted: --trace (one trace of all of them, for the command show), --out, --json, --quiet.
 
 Example:
   npm run sim -- controller --config ctrl1.yml --record ctrl1.jsonl

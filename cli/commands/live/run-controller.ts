@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { PrometheusMonitor, RunningController, StartError, StateFileError } from '../../../live/index.ts';
-import { asCalled } from '../../../reports/index.ts';
+import { withActualCommand } from '../../../reports/index.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
 import { interruptible } from '../../../runner/host/interrupt.ts';
 import type { CommandHost } from '../../command-host.ts';
@@ -68,7 +68,7 @@ export const CONTROLLER: Subcommand<ControllerRequest> = {
   about: 'run one controller of a cluster on this machine, until Ctrl-C',
   options: [['--record <FILE>', 'record each of its steps, for replay-recording']],
   accepts: ['config'],
-  help: asCalled(`It needs --config: the controller's YAML, which is OpenZiti's.
+  help: withActualCommand(`It needs --config: the controller's YAML, which is OpenZiti's.
 
 Example:
   npm run sim -- controller --config ctrl1.yml

@@ -1,7 +1,13 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { COMMAND, asCalled, mutantsDocument, mutantsReport, mutantsSuite } from '../../../reports/index.ts';
+import {
+  COMMAND,
+  withActualCommand,
+  mutantsDocument,
+  mutantsReport,
+  mutantsSuite,
+} from '../../../reports/index.ts';
 import type { JunitSuite, MutantFinding, MutantsSummary } from '../../../reports/index.ts';
 import { expectMutants } from '../../../runner/backend/expect-mutants.ts';
 import type { Mutant } from '../../../runner/backend/mutant-catalogue.ts';
@@ -189,7 +195,7 @@ export const MUTANTS: Subcommand<MutantsRequest> = {
     ['--shrink', 'shrink the first failure of each (up to a minute per bug)'],
   ],
   accepts: [...SHOWING, 'system', 'junit', 'seeds', 'jobs'],
-  help: asCalled(`Also accepted: --system (the bugs of your own system), --seeds (default: 1..200), --jobs
+  help: withActualCommand(`Also accepted: --system (the bugs of your own system), --seeds (default: 1..200), --jobs
 (default: all processors), --junit, --json, --quiet, --verbose.
 
 Examples:

@@ -1,4 +1,4 @@
-import { asCalled, emptySuite, runSuite, runSuiteName } from '../../../reports/index.ts';
+import { withActualCommand, emptySuite, runSuite, runSuiteName } from '../../../reports/index.ts';
 import type { TraceRequest } from '../../../runner/backend/run-request.ts';
 import { MAX_LINES_BYTES } from '../../../runner/files/input-file.ts';
 import { replayTrace } from '../../../runner/replay/replay-trace.ts';
@@ -17,7 +17,7 @@ export const REPLAY: Subcommand<Request & TraceRequest & JunitOptions> = {
   words: [['<file>', 'the trace.jsonl of a run']],
   takes: 'the trace to replay: replay reports/out/…/trace.jsonl',
   accepts: [...SHOWING, 'junit', 'mutant'],
-  help: asCalled(`Also accepted: --mutant (the one that the trace was written with), --junit, --json, --quiet,
+  help: withActualCommand(`Also accepted: --mutant (the one that the trace was written with), --junit, --json, --quiet,
 --verbose.
 
 Example:

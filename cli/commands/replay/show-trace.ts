@@ -1,4 +1,4 @@
-import { asCalled, windowLines } from '../../../reports/index.ts';
+import { withActualCommand, windowLines } from '../../../reports/index.ts';
 import { openTrace } from '../../../runner/backend/expect-mutants.ts';
 import type { SimulationBackend } from '../../../runner/backend/simulation-backend.ts';
 import { MAX_LINES_BYTES } from '../../../runner/files/input-file.ts';
@@ -78,7 +78,7 @@ export const SHOW: Subcommand<ShowTraceRequest> = {
     ['--node <NAME,NAME>', 'print only events of these nodes (with --text)'],
   ],
   accepts: [...SHOWING, 'mutant'],
-  help: asCalled(`Also accepted: --mutant (the one that the trace was written with), --json, --quiet.
+  help: withActualCommand(`Also accepted: --mutant (the one that the trace was written with), --json, --quiet.
 
 Examples:
   npm run sim -- show reports/out/chaos-17/trace.jsonl

@@ -1,4 +1,4 @@
-import { asCalled, decisiveEventReport } from '../../../reports/index.ts';
+import { withActualCommand, decisiveEventReport } from '../../../reports/index.ts';
 import type { TraceAnalysis } from '../../../runner/backend/run-request.ts';
 import { findDecisiveEvent } from '../../../runner/explain/decisive-event.ts';
 import { MAX_LINES_BYTES } from '../../../runner/files/input-file.ts';
@@ -18,7 +18,7 @@ export const WHY: Subcommand<Request & TraceAnalysis> = {
   words: [['<file>', 'the trace.jsonl of a failed run']],
   takes: 'the trace of a failed run: why reports/out/…/shrunk/trace.jsonl',
   accepts: [...SHOWING, 'mutant', 'for', 'report'],
-  help: asCalled(`Also accepted: --for (time limit; default: 60s), --report (write an HTML report that shows
+  help: withActualCommand(`Also accepted: --for (time limit; default: 60s), --report (write an HTML report that shows
 the result along the run), --mutant (the one that the trace was written with), --json, --quiet.
 
 Examples:

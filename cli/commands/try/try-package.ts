@@ -1,6 +1,6 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { asCalled } from '../../../reports/index.ts';
+import { withActualCommand } from '../../../reports/index.ts';
 import type { SimulationBackend } from '../../../runner/backend/simulation-backend.ts';
 import { writeFileWhole } from '../../../runner/files/output-file.ts';
 import { CommandError, messageOf } from '../../../runner/host/command-error.ts';
@@ -64,7 +64,7 @@ async function tryPackage(
   );
   const { kind, outcome } = found;
   if ('error' in outcome) {
-    const again = asCalled(`npm run sim -- --system ${system} --seeds ${DEFAULT_SEEDS}`);
+    const again = withActualCommand(`npm run sim -- --system ${system} --seeds ${DEFAULT_SEEDS}`);
     const [reason] = messageOf(outcome.error).split('\n', 1);
     throw new CommandError(
       'system',
@@ -156,7 +156,7 @@ function writeNew(files: Readonly<Record<string, string>>, { directory }: Comman
   if (taken !== undefined)
     throw new CommandError('output', `try does not overwrite files, and found ${taken.path}`, {
       notes: [
-        asCalled(
+        withActualCommand(
           `Remove it, or run the existing system: npm run sim -- --system ${all.at(-1)?.path ?? ''} --seeds ${DEFAULT_SEEDS}`,
         ),
       ],
@@ -178,7 +178,7 @@ export const TRY: Subcommand<TryRequest> = {
     ],
   ],
   accepts: [...SHOWING, 'seeds', 'jobs', 'out', 'shrink', 'shrinkFor'],
-  help: asCalled(`Also accepted: --seeds (default: ${DEFAULT_SEEDS}), --jobs, --out, --no-shrink and --shrink-for, as for a campaign;
+  help: withActualCommand(`Also accepted: --seeds (default: ${DEFAULT_SEEDS}), --jobs, --out, --no-shrink and --shrink-for, as for a campaign;
 --json, --quiet, --verbose.
 
 Examples:

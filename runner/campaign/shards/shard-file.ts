@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { runDirectory, substituteOf } from '../../../reports/index.ts';
-import type { CampaignFrame, Rerun, SlowSeed } from '../../../reports/index.ts';
+import type { CampaignSettings, Rerun, SlowSeed } from '../../../reports/index.ts';
 import type { CampaignRequest, GateIdentity } from '../../backend/run-request.ts';
 import type { OpenScenario } from '../../backend/simulation-backend.ts';
 import { MAX_LINES_BYTES, readInputFile } from '../../files/input-file.ts';
@@ -20,7 +20,7 @@ export interface ShardContent extends CampaignProgressFile {
   /** The gate that made the runs; absent: the command did. */
   readonly gate?: GateIdentity;
   /** The whole campaign. */
-  readonly frame: CampaignFrame;
+  readonly frame: CampaignSettings;
   /** What, beside the seed, makes one of the runs again. */
   readonly rerun: Rerun;
   readonly hashes: readonly string[];
