@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { MILLISECOND } from './clock/micros.ts';
-import { say } from './testing/scripted-process.ts';
+import { payloadOf } from './testing/scripted-process.ts';
 import type { Script } from './testing/scripted-process.ts';
 import { runScripted } from './testing/scripted-run.ts';
 import { traceLine } from './values/trace-line.ts';
@@ -12,19 +12,19 @@ const pingPong: Script = {
   timers: ['ping'],
   start(self, out, { disk }) {
     if (self === 0) out.setTimer(0, 4 * MILLISECOND, 4 * MILLISECOND);
-    if (self === 2) out.send(1, say('word', 7));
+    if (self === 2) out.send(1, payloadOf('word', 7));
     if (disk.kind === 'durable') out.note(`found ${disk.durable.n}`);
   },
-  input(input, out, { self, heard }) {
+  input(input, out, { self, received }) {
     if (input.kind === 'timer') {
-      out.send(1, say('ping', heard.length));
+      out.send(1, payloadOf('ping', received.length));
       out.setTimer(0, 4 * MILLISECOND, 4 * MILLISECOND);
     }
-    if (input.kind === 'request') out.respond(input.id, say('word', input.body.n + 1));
+    if (input.kind === 'request') out.respond(input.id, payloadOf('word', input.body.n + 1));
     if (input.kind === 'receive' && self === 1) {
-      out.save(say('image', input.message.n));
+      out.save(payloadOf('image', input.message.n));
       out.note(`saved ${input.message.n}`);
-      out.send(0, say('pong', input.message.n));
+      out.send(0, payloadOf('pong', input.message.n));
     }
   },
 };

@@ -4,7 +4,7 @@ import { MILLISECOND, SECOND } from '../clock/micros.ts';
 import type { Fault } from '../plan/fault-plan.ts';
 import type { RegisterTypes } from '../testing/replicated-register.ts';
 import { repair, sabotage } from '../testing/sabotage.ts';
-import { say } from '../testing/scripted-process.ts';
+import { payloadOf } from '../testing/scripted-process.ts';
 import type { Script } from '../testing/scripted-process.ts';
 import { specOf } from '../testing/scripted-run.ts';
 import type { ScriptedRun } from '../testing/scripted-run.ts';
@@ -43,8 +43,8 @@ const busy: Script = {
   },
   input(input, out, state) {
     if (input.kind !== 'timer') return;
-    out.save(say('image', state.heard.length));
-    out.send((state.self + 1) % 3, say('word', 1));
+    out.save(payloadOf('image', state.received.length));
+    out.send((state.self + 1) % 3, payloadOf('word', 1));
     out.setTimer(0, 10 * MILLISECOND, 10 * MILLISECOND);
   },
 };
@@ -236,7 +236,7 @@ describe('the trackers of world-fidelity', () => {
         start: (_self, out, { disk }) => {
           if (disk.kind !== 'blank') return;
           out.setTimer(0, 300_000, 300_000);
-          out.save(say('image'));
+          out.save(payloadOf('image'));
         },
       };
       sabotage<object, [Node, string | null], void>(
@@ -266,7 +266,7 @@ describe('the trackers of world-fidelity', () => {
           out.setTimer(0, 1_000, 1_000);
         },
       };
-      expect(saidOf({ script, requests: [{ at: 9_000, node: 'a', body: say('go') }] })).toBe(
+      expect(saidOf({ script, requests: [{ at: 9_000, node: 'a', body: payloadOf('go') }] })).toBe(
         'A timer never fired.',
       );
     });

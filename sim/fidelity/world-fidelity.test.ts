@@ -1,10 +1,10 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { NodeClock } from '../clock/node-clock.ts';
 import { Stream } from '../random/stream.ts';
-import { talk } from '../testing/conversation.ts';
+import { chatterScript } from '../testing/conversation.ts';
 import { registerRun } from '../testing/register-run.ts';
 import type { RegisterTypes } from '../testing/replicated-register.ts';
-import { say } from '../testing/scripted-process.ts';
+import { payloadOf } from '../testing/scripted-process.ts';
 import { specOf } from '../testing/scripted-run.ts';
 import { repair, sabotage } from '../testing/sabotage.ts';
 import { EventDispatcher } from '../world/events/event-dispatcher.ts';
@@ -87,7 +87,7 @@ describe('world-fidelity', () => {
         worldStateOf(self).hooks.stop(machine.index, reason);
       },
     );
-    const spec = specOf({ script: talk, faults: [[500_000, { kind: 'crash', node: 'a' }]] });
+    const spec = specOf({ script: chatterScript, faults: [[500_000, { kind: 'crash', node: 'a' }]] });
     const { violation } = run({ ...spec, families: [worldFidelity(spec.profile)] });
     expect(violation?.message).toBe('A node that is down took a step.');
   });
@@ -107,12 +107,12 @@ describe('world-fidelity', () => {
       script: {
         input(input, out) {
           if (input.kind !== 'request') return;
-          out.send(1, say('word', 1));
-          out.send(1, say('word', 2));
+          out.send(1, payloadOf('word', 1));
+          out.send(1, payloadOf('word', 2));
         },
       },
       faults: [[1, { kind: 'crash', node: 'a', when: { on: 'send', n: 1 } }]],
-      requests: [{ at: 2, node: 'a', body: say('go') }],
+      requests: [{ at: 2, node: 'a', body: payloadOf('go') }],
     });
     const { violation } = run({ ...spec, families: [worldFidelity(spec.profile)] });
     expect(violation?.message).toBe('Something left a node that is down: a message.');
@@ -134,7 +134,7 @@ describe('world-fidelity', () => {
       return saveDone(event);
     });
     const spec = specOf({
-      script: { start: (self, out) => void (self === 0 ? out.save(say('image')) : undefined) },
+      script: { start: (self, out) => void (self === 0 ? out.save(payloadOf('image')) : undefined) },
       diskLatency: [10_000, 10_000],
       faults: [[5_000, { kind: 'crash', node: 'a' }]],
     });

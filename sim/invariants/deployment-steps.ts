@@ -1,6 +1,6 @@
 import type { ProcessTypes } from '../process/process.ts';
 import type { PropertyFamily } from '../property/property.ts';
-import { complaintAboutFunction } from '../world/spec/pure-process.ts';
+import { validateProcessFunction } from '../world/spec/pure-process.ts';
 
 /** The steps of a deployment, in order. Each is a node name, or a list of nodes that change in any order. */
 export type DeploymentSteps = readonly (string | readonly string[])[];
@@ -29,8 +29,8 @@ export function validateNextVersion(name: string, node: Readonly<Record<string, 
     return `'${name}' runs a program, which names its next version itself: program('./server.ts', { next: './next/server.ts' })`;
   if (!Array.isArray(next?.['timers'])) return `next of '${name}' must be a process: { timers, start, step }`;
   return (
-    complaintAboutFunction(`${name}.next`, 'start', next['start']) ??
-    complaintAboutFunction(`${name}.next`, 'step', next['step'])
+    validateProcessFunction(`${name}.next`, 'start', next['start']) ??
+    validateProcessFunction(`${name}.next`, 'step', next['step'])
   );
 }
 

@@ -1,7 +1,7 @@
 import type { Micros } from '../clock/micros.ts';
 import type { Monitor } from '../property/property.ts';
 import type { ProcessTypes } from '../process/process.ts';
-import { fewest } from '../values/needed-parts.ts';
+import { minimalSublist } from '../values/needed-parts.ts';
 import type { WorldView } from '../property/world-view.ts';
 
 /** A request of the plan with its response. */
@@ -39,7 +39,7 @@ export class ResponseLog {
    * report.
    */
   evidence(isViolated: (responses: readonly AnsweredRequest[]) => boolean): readonly number[] {
-    return fewest(this.all, isViolated).flatMap((each) => this.events.get(each) ?? []);
+    return minimalSublist(this.all, isViolated).flatMap((each) => this.events.get(each) ?? []);
   }
 
   /**

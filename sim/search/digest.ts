@@ -1,5 +1,5 @@
 import { keysAsWritten } from '../values/as-written.ts';
-import { refuseChanges } from '../values/deep-freeze.ts';
+import { disableMutators } from '../values/deep-freeze.ts';
 import { ReadTrap } from './assumptions.ts';
 import { SearchError } from './search-error.ts';
 
@@ -83,7 +83,7 @@ export class DigestCache {
       for (const digest of this.fresh) {
         const { value } = digest;
         this.objects.set(value, digest);
-        if (value instanceof Map || value instanceof Set) refuseChanges(value);
+        if (value instanceof Map || value instanceof Set) disableMutators(value);
         else if (Array.isArray(value) || (typeof value === 'object' && !(Symbol.iterator in value)))
           Object.freeze(value);
       }

@@ -15,7 +15,10 @@ const PROFILE: WorldProfile = {
 
 const CHAOS = 30 * SECOND;
 
-/** A run of the register under crashes, partitions, pauses and slow disks drawn from the seed. */
+/**
+ * Returns a run of the replicated register with crashes, partitions, pauses and slow disks that are drawn
+ * from the seed.
+ */
 export function registerRun(seed: number | string, bug: RegisterBug = 'none'): RunSpec<RegisterTypes> {
   return {
     seed,

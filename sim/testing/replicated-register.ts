@@ -5,17 +5,17 @@ import { digestOfText } from '../values/rolling-hash.ts';
 import type { System } from '../world/spec/system.ts';
 
 /*
- * A register kept by a primary and its backups, to show that the simulator serves other protocols than the one it
- * came with. Node 0 is the primary, the other members are backups, one client writes 1, 2, 3, … one after the other. A
- * write is answered when the primary and all backups have it on disk.
+ * A primary-backup register, which shows that the simulator is not specific to Raft. Node 0 is the primary,
+ * and the other members are backups. One client writes 1, 2, 3, … in sequence. A write is acknowledged once
+ * the primary and all backups have it on disk.
  */
 
-/** The register as saved: its value, which is the number of the write too. */
+/** The register's durable image. Its value is also the sequence number of the write. */
 interface Register {
   readonly value: number;
 }
 
-/** What a client asks for, and the response to it. */
+/** A client's write request. */
 interface Write {
   readonly kind: 'write';
   readonly value: number;
@@ -35,7 +35,10 @@ type Message =
 interface State {
   readonly self: NodeIndex;
   readonly value: number;
-  /** At the primary: the request that waits for the backups, and who of them has answered, as bits. */
+  /**
+   * At the primary, the id of the request that waits for the backups. `stored` is a bit set of those that
+   * have acknowledged it.
+   */
   readonly request: number | null;
   readonly stored: number;
 }
@@ -50,14 +53,14 @@ export interface RegisterTypes {
   readonly Note: never;
 }
 
-/** What can be wrong with it: a backup that says `stored` before it is true. */
+/** The bug to plant in the register: a backup that acknowledges a write before it is durable. */
 export type RegisterBug = 'none' | 'backup-answers-before-its-save';
 
 const RETRY = 400 * MILLISECOND;
 const TIMERS = ['retry'];
 const KINDS = ['replicate', 'stored', 'written', 'write'];
 
-/** The register as a system: `members` of them, and one client. */
+/** Returns the register as a system with the given number of members and one client. */
 export function registerSystem(members: number, bug: RegisterBug): System<RegisterTypes> {
   const primary = primaryOf(members);
   const backup = backupWith(bug);
@@ -82,7 +85,9 @@ export function registerSystem(members: number, bug: RegisterBug): System<Regist
   };
 }
 
-/** What a register promises: a value that was acknowledged stays on every disk. */
+/**
+ * The register's properties: an acknowledged value is on every disk, and writes resume after the recovery.
+ */
 export const durability: PropertyFamily<RegisterTypes> = {
   name: 'durability',
   properties: [
@@ -133,7 +138,7 @@ export const durability: PropertyFamily<RegisterTypes> = {
   },
 };
 
-function started(self: NodeIndex, disk: Disk<RegisterTypes>): State {
+function initialState(self: NodeIndex, disk: Disk<RegisterTypes>): State {
   return { self, value: disk.kind === 'durable' ? disk.durable.value : 0, request: null, stored: 0 };
 }
 
@@ -144,12 +149,12 @@ function primaryOf(members: number): Process<RegisterTypes> {
   };
   return {
     timers: TIMERS,
-    start: (self, disk) => started(self, disk),
+    start: (self, disk) => initialState(self, disk),
     step(state, input, _now, out) {
       if (input.kind === 'request') {
         const { value } = input.body;
         if (value < state.value) return state;
-        // Also for a value that it has already: the client asks again because the answer was lost.
+        // Replicate a known value too: the client retries because the response was lost.
         if (value > state.value) out.save({ value });
         replicate(value, out);
         return { ...state, value, request: input.id, stored: 0 };
@@ -167,21 +172,21 @@ function primaryOf(members: number): Process<RegisterTypes> {
 function backupWith(bug: RegisterBug): Process<RegisterTypes> {
   return {
     timers: TIMERS,
-    start: (self, disk) => started(self, disk),
+    start: (self, disk) => initialState(self, disk),
     step(state, input, _now, out) {
       if (input.kind !== 'receive' || input.message.kind !== 'replicate') return state;
       const { value } = input.message;
-      const answer = { kind: 'stored', value } as const;
+      const ack = { kind: 'stored', value } as const;
       if (value <= state.value) {
-        out.send(0, answer);
+        out.send(0, ack);
         return state;
       }
       if (bug === 'backup-answers-before-its-save') {
-        out.send(0, answer);
+        out.send(0, ack);
         out.save({ value });
       } else {
         out.save({ value });
-        out.send(0, answer);
+        out.send(0, ack);
       }
       return { ...state, value };
     },
@@ -191,16 +196,16 @@ function backupWith(bug: RegisterBug): Process<RegisterTypes> {
 const client: Process<RegisterTypes> = {
   timers: TIMERS,
   start(self, disk, _incarnation, _now, out) {
-    return asked({ ...started(self, disk), value: 1 }, out);
+    return sendWrite({ ...initialState(self, disk), value: 1 }, out);
   },
   step(state, input: Input<RegisterTypes>, _now, out) {
-    if (input.kind === 'timer') return asked(state, out);
+    if (input.kind === 'timer') return sendWrite(state, out);
     if (input.kind !== 'receive' || input.message.value !== state.value) return state;
-    return asked({ ...state, value: state.value + 1 }, out);
+    return sendWrite({ ...state, value: state.value + 1 }, out);
   },
 };
 
-function asked(state: State, out: Outbox<RegisterTypes>): State {
+function sendWrite(state: State, out: Outbox<RegisterTypes>): State {
   out.send(0, { kind: 'write', value: state.value });
   out.setTimer(0, RETRY, RETRY);
   return state;

@@ -1,9 +1,9 @@
-/** Puts back what was sabotaged. */
+/** The functions that undo each sabotage. */
 const repairs: (() => void)[] = [];
 
 /**
- * Replaces a method of a class of the simulator's own, to plant a fault in it: the replacement gets the object, the
- * method as it was, and the arguments. {@link repair} puts everything back.
+ * Replaces a method of one of the simulator's classes, to plant a bug in it. The replacement receives the
+ * object, the original method and the arguments. {@link repair} restores all methods.
  */
 export function sabotage<Self extends object, Args extends unknown[], Result>(
   prototype: object,

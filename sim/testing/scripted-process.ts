@@ -1,32 +1,35 @@
 import type { Disk, Input, NodeIndex, Outbox, Process } from '../process/process.ts';
 
-/** What scripted nodes say to each other: a word, perhaps with a number. */
-export interface Word {
+/** The payload of scripted nodes: a text, with an optional number. */
+export interface ScriptPayload {
   readonly word: string;
   readonly n: number;
 }
 
-/** The types of scripted processes: everything they deal in is a {@link Word}. */
+/**
+ * The types of scripted processes, whose images, messages, requests and responses are all a
+ * {@link ScriptPayload}.
+ */
 export interface ScriptTypes {
   readonly State: ScriptState;
-  readonly Durable: Word;
-  readonly Message: Word;
-  readonly Request: Word;
-  readonly Response: Word;
+  readonly Durable: ScriptPayload;
+  readonly Message: ScriptPayload;
+  readonly Request: ScriptPayload;
+  readonly Response: ScriptPayload;
   readonly Note: string;
 }
 
-/** What a scripted node remembers. */
+/** The state of a scripted node. */
 interface ScriptState {
   readonly self: NodeIndex;
   readonly incarnation: number;
-  /** What its disk held when it started. */
+  /** The content of the node's disk at its start. */
   readonly disk: Disk<ScriptTypes>;
-  /** Every input since the start, newest last. */
-  readonly heard: readonly Word[];
+  /** The messages and requests that the node has received since its start, oldest first. */
+  readonly received: readonly ScriptPayload[];
 }
 
-/** What a scripted node does: both are optional, and do nothing if absent. */
+/** The behaviour of a scripted node. Both functions are optional. */
 export interface Script {
   readonly timers?: readonly string[];
   readonly start?: (self: NodeIndex, out: Outbox<ScriptTypes>, state: ScriptState, now: number) => void;
@@ -38,17 +41,17 @@ export interface Script {
   ) => void;
 }
 
-/** A word to say. */
-export function say(word: string, n = 0): Word {
+/** Creates a payload for a scripted node. */
+export function payloadOf(word: string, n = 0): ScriptPayload {
   return { word, n };
 }
 
-/** A process that does what the test's script says. */
-export function scripted(script: Script): Process<ScriptTypes> {
+/** Returns a process that runs a test's script. */
+export function scriptedProcess(script: Script): Process<ScriptTypes> {
   return {
     timers: script.timers ?? [],
     start(self, disk, incarnation, now, out) {
-      const state: ScriptState = { self, incarnation, disk, heard: [] };
+      const state: ScriptState = { self, incarnation, disk, received: [] };
       script.start?.(self, out, state, now);
       return state;
     },
@@ -56,7 +59,7 @@ export function scripted(script: Script): Process<ScriptTypes> {
       script.input?.(input, out, state, now);
       if (input.kind === 'timer') return state;
       const word = input.kind === 'receive' ? input.message : input.body;
-      return { ...state, heard: [...state.heard, word] };
+      return { ...state, received: [...state.received, word] };
     },
   };
 }

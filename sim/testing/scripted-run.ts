@@ -8,12 +8,15 @@ import { createWorld } from '../world/run.ts';
 import type { NetworkProfile, System } from '../world/spec/system.ts';
 import type { World } from '../world/world.ts';
 import type { WorldView } from '../property/world-view.ts';
-import { scripted } from './scripted-process.ts';
-import type { Script, ScriptTypes, Word } from './scripted-process.ts';
+import { scriptedProcess } from './scripted-process.ts';
+import type { Script, ScriptTypes, ScriptPayload } from './scripted-process.ts';
 
-/** A small run with scripted nodes: by default nothing happens, and everything takes no time. */
+/**
+ * The options of a small run with scripted nodes. By default it has no faults or requests, a latency of 1 ms,
+ * and instant saves.
+ */
 export interface ScriptedRun {
-  /** Names of the members, `a` to `c` if absent, and of clients, none if absent. */
+  /** The names of the members. Default: `a`, `b` and `c`. There are no clients or services by default. */
   readonly members?: readonly string[];
   readonly clients?: readonly string[];
   readonly services?: readonly string[];
@@ -23,25 +26,25 @@ export interface ScriptedRun {
   readonly diskLatency?: readonly [number, number];
   readonly driftPpm?: number;
   readonly disk?: Disk<ScriptTypes>;
-  /** Names of nodes that are off at first. */
+  /** The names of the nodes that are initially powered off. */
   readonly off?: readonly string[];
   readonly faults?: readonly (readonly [at: number, fault: Fault])[];
   readonly requests?: readonly TimedRequest[];
-  /** Length of the chaos, a second if absent, and of the recovery, none if absent. */
+  /** The duration of the chaos phase. Default: one second. There is no recovery by default. */
   readonly chaos?: number;
   readonly recovery?: number;
   readonly families?: readonly PropertyFamily<ScriptTypes>[];
   readonly properties?: readonly string[];
   readonly resolve?: (symbol: NodeRef, view: WorldView<ScriptTypes>) => readonly NodeIndex[];
-  readonly sizeOf?: (word: Word) => number;
+  readonly sizeOf?: (word: ScriptPayload) => number;
   readonly stall?: number;
   readonly eventsPerSecond?: number;
   readonly progress?: (view: WorldView<ScriptTypes>) => number;
   readonly pending?: (view: WorldView<ScriptTypes>) => string | null;
 }
 
-/** The kinds of word that have random streams of their own; any other word is of the last kind. */
-const WORD_KINDS = ['ping', 'pong', 'word'];
+/** The message kinds, each with its own random streams. Any other payload counts as the last kind. */
+const MESSAGE_KINDS = ['ping', 'pong', 'word'];
 
 /** The events and the result of a scripted run. */
 export interface ScriptedRunResult {
@@ -49,11 +52,11 @@ export interface ScriptedRunResult {
   readonly result: RunResult;
 }
 
-/** The spec of a scripted run. */
+/** Returns the spec of a scripted run. */
 export function specOf(setup: ScriptedRun): RunSpec<ScriptTypes> {
   const members = setup.members ?? ['a', 'b', 'c'];
   const clients = setup.clients ?? [];
-  const process = scripted(setup.script ?? {});
+  const process = scriptedProcess(setup.script ?? {});
   const names = [...members, ...clients, ...(setup.services ?? [])];
   const system: System<ScriptTypes> = {
     nodes: names.map((name, at) => ({
@@ -63,16 +66,16 @@ export function specOf(setup: ScriptedRun): RunSpec<ScriptTypes> {
       disk: setup.disk ?? { kind: 'blank' },
       autostart: setup.off?.includes(name) !== true,
     })),
-    messageKinds: WORD_KINDS,
+    messageKinds: MESSAGE_KINDS,
     kindOf({ word }) {
-      const kind = WORD_KINDS.indexOf(word);
-      return kind < 0 ? WORD_KINDS.length - 1 : kind;
+      const kind = MESSAGE_KINDS.indexOf(word);
+      return kind < 0 ? MESSAGE_KINDS.length - 1 : kind;
     },
     digestOf: ({ word, n }) => digestOfText(word) + n,
     resolve: setup.resolve ?? (() => []),
     translate(node, body) {
       const at = names.indexOf(node);
-      return at < 0 || !isWord(body) ? null : { node: at, body };
+      return at < 0 || !isScriptPayload(body) ? null : { node: at, body };
     },
     ...(setup.sizeOf === undefined ? {} : { sizeOf: setup.sizeOf }),
     ...(setup.progress === undefined ? {} : { progress: setup.progress }),
@@ -125,21 +128,21 @@ export function startScripted(setup: ScriptedRun, events: TraceEvent[] = []): Wo
   });
 }
 
-/** When each message with that word was handed to a node: `[time, node, from, n]`. */
+/** Returns each delivery of a message with the given text, as `[time, node, from, n]`. */
 export function deliveries(
   run: ScriptedRunResult,
   word: string,
 ): readonly (readonly [number, unknown, unknown, number])[] {
   return run.events.flatMap((event) => {
-    const said = event['message'];
-    return event.e === 'deliver' && isWord(said) && said.word === word
-      ? [[event.t, event['node'], event['from'], said.n] as const]
+    const message = event['message'];
+    return event.e === 'deliver' && isScriptPayload(message) && message.word === word
+      ? [[event.t, event['node'], event['from'], message.n] as const]
       : [];
   });
 }
 
-/** The events of one kind, as `[time, node]`. */
-export function happenings(run: ScriptedRunResult, kind: string): readonly (readonly [number, unknown])[] {
+/** Returns the events of one kind, as `[time, node]`. */
+export function eventsOfKind(run: ScriptedRunResult, kind: string): readonly (readonly [number, unknown])[] {
   return run.events.filter((event) => event.e === kind).map((event) => [event.t, event['node']] as const);
 }
 
@@ -147,6 +150,6 @@ function timed([at, fault]: readonly [number, Fault]): TimedFault {
   return { at, fault };
 }
 
-function isWord(value: unknown): value is Word {
+function isScriptPayload(value: unknown): value is ScriptPayload {
   return typeof value === 'object' && value !== null && 'word' in value && 'n' in value;
 }

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { findJsonFault } from './json-syntax.ts';
+import { findJsonSyntaxError } from './json-syntax.ts';
 
-describe('a fault in JSON', () => {
+describe('a JSON syntax error', () => {
   it.each([
     ['{"a":1', 7, '"," or "}"', 'the end of the line'],
     ['{"a" 1}', 6, '":"', '"1}"'],
@@ -12,16 +12,16 @@ describe('a fault in JSON', () => {
     ['{"a":tru}', 6, 'a JSON value', '"tru}"'],
     ['', 1, 'a JSON value', 'the end of the line'],
     ['{} x', 4, 'the end of the line', '"x"'],
-  ])('in %s is found at its column', (text, column, expected, found) => {
-    expect(findJsonFault(text)).toEqual({ column, expected, found });
+  ])('in %s is reported at its column', (text, column, expected, found) => {
+    expect(findJsonSyntaxError(text)).toEqual({ column, expected, found });
   });
 
-  it('is also what nests too deeply', () => {
-    expect(findJsonFault('['.repeat(1_000_000))?.expected).toBe('values nested at most 1100 deep');
-    expect(findJsonFault(`${'['.repeat(1_100)}${']'.repeat(1_100)}`)).toBeNull();
+  it('is reported for excessive nesting', () => {
+    expect(findJsonSyntaxError('['.repeat(1_000_000))?.expected).toBe('values nested at most 1100 deep');
+    expect(findJsonSyntaxError(`${'['.repeat(1_100)}${']'.repeat(1_100)}`)).toBeNull();
   });
 
-  it('is found exactly where the engine finds one', () => {
+  it('is found exactly if JSON.parse throws', () => {
     const json = fc.json().map((text) => text.slice(0, 200));
     const damaged = fc
       .tuple(json, fc.nat({ max: 200 }), fc.constantFrom('', '"', '}', ',', '\\', 'x', '1'))
@@ -34,7 +34,7 @@ describe('a fault in JSON', () => {
         } catch {
           refused = true;
         }
-        expect(findJsonFault(text) !== null).toBe(refused);
+        expect(findJsonSyntaxError(text) !== null).toBe(refused);
       }),
       { numRuns: 1_000, seed: 1 },
     );

@@ -1,18 +1,18 @@
 import { lookAlikeIn } from './look-alikes.ts';
 
-/** Where a text stops being JSON (columns count from 1), what was expected there, and what was found. */
-interface JsonFault {
+/** A JSON syntax error: its column (from 1), the expected token, and the text that was found. */
+interface JsonSyntaxProblem {
   readonly column: number;
   readonly expected: string;
   readonly found: string;
 }
 
 /**
- * Finds where a text stops being JSON; null when it is JSON. Engines say so in different words and not always with a
- * position, so the text is read once more by these rules when the engine has refused it.
+ * Finds the first syntax error in a JSON text, or returns null if it is valid. The messages of `JSON.parse`
+ * differ between engines and may lack a position, so a rejected text is parsed again here.
  */
-export function findJsonFault(text: string): JsonFault | null {
-  const reader = new Reader(text);
+export function findJsonSyntaxError(text: string): JsonSyntaxProblem | null {
+  const reader = new JsonScanner(text);
   try {
     reader.space();
     reader.value();
@@ -20,24 +20,26 @@ export function findJsonFault(text: string): JsonFault | null {
     if (!reader.atEnd()) reader.fail('the end of the line');
     return null;
   } catch (error) {
-    if (error instanceof Refusal) return error.fault;
+    if (error instanceof JsonSyntaxError) return error.problem;
     throw error;
   }
 }
 
-/** Deeper than anything that a trace holds, and shallow enough to be read by calling oneself. */
-const DEEPEST = 1100;
+/**
+ * The maximum nesting depth. It exceeds anything in a trace, and is shallow enough for a recursive parser.
+ */
+const MAX_DEPTH = 1100;
 
-class Refusal extends Error {
-  readonly fault: JsonFault;
+class JsonSyntaxError extends Error {
+  readonly problem: JsonSyntaxProblem;
 
-  constructor(fault: JsonFault) {
-    super(fault.expected);
-    this.fault = fault;
+  constructor(problem: JsonSyntaxProblem) {
+    super(problem.expected);
+    this.problem = problem;
   }
 }
 
-class Reader {
+class JsonScanner {
   private readonly text: string;
   private at = 0;
   private depth = 0;
@@ -55,7 +57,7 @@ class Reader {
       ? 'the end of the line'
       : (lookAlikeIn(this.text.charAt(this.at))?.name ??
         JSON.stringify(this.text.slice(this.at, this.at + 10)));
-    throw new Refusal({ column: this.at + 1, expected, found });
+    throw new JsonSyntaxError({ column: this.at + 1, expected, found });
   }
 
   space(): void {
@@ -78,14 +80,14 @@ class Reader {
       });
     } else if (next === '"') {
       if (!this.skip(STRING)) this.fail('a string that ends with a double quote');
-    } else if (!this.skip(WORD)) {
+    } else if (!this.skip(LITERAL)) {
       this.fail('a JSON value');
     }
   }
 
   private list(open: string, close: string, item: () => void): void {
     this.depth += 1;
-    if (this.depth > DEEPEST) this.fail(`values nested at most ${DEEPEST} deep`);
+    if (this.depth > MAX_DEPTH) this.fail(`values nested at most ${MAX_DEPTH} deep`);
     this.items(open, close, item);
     this.depth -= 1;
   }
@@ -119,4 +121,4 @@ class Reader {
 }
 
 const STRING = /"(?:[^"\\\u0000-\u001f]|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4}))*"/y;
-const WORD = /-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?(?:[eE][+-]?[0-9]+)?|true|false|null/y;
+const LITERAL = /-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?(?:[eE][+-]?[0-9]+)?|true|false|null/y;

@@ -1,6 +1,9 @@
 import { TraceError } from './trace-error.ts';
 
-/** Takes the fields of one line of a trace, each checked, each fault with its line and column. */
+/**
+ * Reads and validates the fields of one line of a trace. An invalid field throws a {@link TraceError} with
+ * its line and column.
+ */
 export class LineReader {
   readonly fields: Readonly<Record<string, unknown>>;
   private readonly line: string;
@@ -22,7 +25,7 @@ export class LineReader {
     return typeof value === 'string' ? value : this.fail(name, 'a string');
   }
 
-  /** A non-negative integer. */
+  /** Returns a field that must be a non-negative integer. */
   count(name: string): number {
     const value = this.fields[name];
     return typeof value === 'number' && Number.isSafeInteger(value) && value >= 0
@@ -30,13 +33,13 @@ export class LineReader {
       : this.fail(name, 'a non-negative integer');
   }
 
-  /** An object, or null where that is allowed. */
+  /** Returns a field that must be an object. */
   record(name: string): Readonly<Record<string, unknown>> {
     const value = this.fields[name];
     return isRecord(value) ? value : this.fail(name, 'an object');
   }
 
-  /** Refuses a field for what it is. */
+  /** Throws a {@link TraceError} that describes an invalid field. */
   fail(name: string, expected: string): never {
     const at = this.line.search(new RegExp(`"${name}"\\s*:`));
     const found = this.has(name) ? JSON.stringify(this.fields[name]) : 'no such field';
@@ -44,7 +47,7 @@ export class LineReader {
   }
 }
 
-/** Whether a value is an object with fields. */
+/** Whether a value is an object other than an array. */
 export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

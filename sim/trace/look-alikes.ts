@@ -1,4 +1,7 @@
-/** Characters that editors, chats and web pages put in the place of plain ones: what they are, and the plain one. */
+/**
+ * The characters that editors, chats and web pages substitute for ASCII ones, each with its name and its
+ * replacement.
+ */
 const LOOK_ALIKES: readonly (readonly [characters: string, name: string, plain: string])[] = [
   ['\u00a0\u2007\u202f', 'a no-break space', 'a space'],
   ['\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2008\u2009\u200a\u3000', 'an unusual space', 'a space'],
@@ -11,17 +14,19 @@ const LOOK_ALIKES: readonly (readonly [characters: string, name: string, plain: 
   ['\uff0c', 'a wide comma', ','],
 ];
 
-/** A character that looks like a plain one. */
+/** A Unicode character that looks like an ASCII character. */
 export interface LookAlike {
-  /** Where it stands in the text. */
+  /** The character's offset in the text. */
   readonly offset: number;
-  /** `a no-break space (U+00A0)` */
+  /** The character's name and code point, such as `a no-break space (U+00A0)`. */
   readonly name: string;
-  /** What to write instead. */
+  /** The text to write instead. */
   readonly plain: string;
 }
 
-/** The first such character of a text; null if it has none. */
+/**
+ * Returns the first character of a text that only looks like an ASCII character, or null if there is none.
+ */
 export function lookAlikeIn(text: string): LookAlike | null {
   for (let offset = 0; offset < text.length; offset += 1) {
     const code = text.charCodeAt(offset);

@@ -8,33 +8,33 @@ import { toPortable } from '../values/portable-json.ts';
 import { traceLine } from '../values/trace-line.ts';
 import type { Violation } from '../property/violation.ts';
 
-/** Where a run stopped following its trace. */
+/** The first difference between a replay and its trace. */
 export interface Divergence {
   /** The line of the trace, counted from 1. */
   readonly line: number;
-  /** What the trace says, as text; `the end of the run` where it has no more events. */
+  /** The recorded text, or `the end of the run` if the trace has no more events. */
   readonly expected: string;
-  /** What happened this time. */
+  /** The text that the replay produced instead. */
   readonly seen: string;
 }
 
-/** The outcome of running a trace's header again. */
+/** The outcome of replaying a trace. */
 export interface Replay {
-  /** The first difference; null when every line was reproduced, footer included. */
+  /** The first difference, or null if every line was reproduced, including the footer. */
   readonly divergence: Divergence | null;
-  /** The verdict of today, from a run to the very end, whether it followed the trace or not. */
+  /** The result with the current code. The replay runs to its end even if it diverges. */
   readonly result: RunResult;
 }
 
-/** A replay under way, for a caller who carries it out event by event. */
+/** A replay in progress, which the caller executes event by event. */
 export interface ReplayInProgress<T extends ProcessTypes> {
-  /** To be stepped until it is over. */
+  /** The world, which the caller steps until the run is over. */
   readonly world: World<T>;
-  /** What has come of it, once it is over. */
+  /** Returns the outcome, after the run is over. */
   readonly finish: () => Replay;
 }
 
-/** Runs the header of a trace again and compares line by line: {@link beginReplay}, from start to end. */
+/** Replays a trace from its header, and compares the run with it line by line. See {@link beginReplay}. */
 export function replayTrace<T extends ProcessTypes>(
   trace: Trace,
   specOf: (header: TraceHeader) => RunSpec<T>,
@@ -45,15 +45,16 @@ export function replayTrace<T extends ProcessTypes>(
 }
 
 /**
- * Sets up the run of a trace's header, to be compared with it line by line. `specOf` builds the run from the header
- * (scenario, seed, plan, configuration); its own trace sink, if it sets one, receives every event too.
+ * Sets up the replay of a trace, which is compared with it line by line. `specOf` builds the run from the
+ * header's scenario, seed, plan and configuration. If that spec has a trace sink, the sink receives every
+ * event too.
  */
 export function beginReplay<T extends ProcessTypes>(
   trace: Trace,
   specOf: (header: TraceHeader) => RunSpec<T>,
 ): ReplayInProgress<T> {
   const spec = specOf(trace.header);
-  const comparison = new Comparison(trace);
+  const comparison = new TraceComparison(trace);
   const world = createWorld<T>({
     ...spec,
     trace: {
@@ -72,7 +73,7 @@ export function beginReplay<T extends ProcessTypes>(
   };
 }
 
-class Comparison {
+class TraceComparison {
   private readonly trace: Trace;
   private next = 0;
   private divergence: Divergence | null = null;
@@ -98,7 +99,7 @@ class Comparison {
       this.divergence = { line, expected: 'the end of the run', seen: traceLine(record) };
     } else if (
       traceLine(recorded) !== traceLine(record) &&
-      traceLine(known(recorded)) !== traceLine(known(record))
+      traceLine(comparableFields(recorded)) !== traceLine(comparableFields(record))
     ) {
       this.divergence = { line, expected: traceLine(recorded), seen: traceLine(record) };
     }
@@ -130,8 +131,11 @@ const EVENT_FIELDS: ReadonlySet<string> = new Set([
   ...['timer', 'why', 'position', 'fault', 'down', 'request'],
 ]);
 
-/** An event without the fields that a later version, or a tool, has added, and without what is told to the trace alone. */
-function known(event: TraceEvent): object {
+/**
+ * Returns the part of an event that a replay compares. It omits local actions, and fields that a later
+ * version or a tool has added.
+ */
+function comparableFields(event: TraceEvent): object {
   const fields = Object.entries(event)
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .flatMap(([name, value]): readonly (readonly [string, unknown])[] => {
@@ -151,11 +155,14 @@ function textOf(value: unknown): string {
   return JSON.stringify(toPortable(value));
 }
 
-/** A violation without what an earlier version did not tell of it. */
+/**
+ * Returns a violation without the fields that the recorded one lacks, because earlier versions did not write
+ * them.
+ */
 function asRecorded(violation: Violation, recorded: Violation | null): Violation {
-  const { cause, remedy, pattern, protects, since, ...told } = violation;
+  const { cause, remedy, pattern, protects, since, ...common } = violation;
   return {
-    ...told,
+    ...common,
     ...(cause === undefined || recorded?.cause === undefined ? {} : { cause }),
     ...(remedy === undefined || recorded?.remedy === undefined ? {} : { remedy }),
     ...(pattern === undefined || recorded?.pattern === undefined ? {} : { pattern }),

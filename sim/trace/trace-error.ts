@@ -1,4 +1,7 @@
-/** A text is not a trace that can be read: where, what was expected there, and what was found. Lines and columns count from 1. */
+/**
+ * Thrown for a text that is not a valid trace. It has the position of the error, and what was expected and
+ * found there. Lines and columns count from 1.
+ */
 export class TraceError extends Error {
   readonly line: number;
   readonly column: number;

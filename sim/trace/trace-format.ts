@@ -6,17 +6,17 @@ import type { Violation } from '../property/violation.ts';
 /** The version of the trace format that is written, and the only one that is read. */
 export const TRACE_SCHEMA = 1;
 
-/** The first line of a trace: everything that the run follows from. */
+/** The first line of a trace: everything that determines the run. */
 export interface TraceHeader {
   readonly schema: typeof TRACE_SCHEMA;
-  /** The version of Lockstep that wrote it. */
+  /** The version of Lockstep that wrote the trace. */
   readonly lockstep: string;
   readonly scenario: string;
-  /** The scenario that ran under that name instead; absent: none. */
+  /** The scenario that actually ran under that name, if it was a different one. */
   readonly substitute?: string;
   readonly seed: number | string;
   readonly plan: FaultPlan;
-  /** Other data that the run follows from: opaque here, and passed back on replay. */
+  /** Further data that determines the run. It is opaque to the simulator, and is passed back on replay. */
   readonly configuration: unknown;
   /** A digest of the code that ran, so that a replay can detect a change. */
   readonly codeDigest: string;
@@ -26,41 +26,43 @@ export interface TraceHeader {
 export interface TraceFooter {
   readonly verdict: RunResult['verdict'];
   readonly events: number;
-  /** 16 hexadecimal digits. */
+  /** The hash of the run's events, as 16 hexadecimal digits. */
   readonly hash: string;
   readonly measures: Readonly<Record<string, Measure>>;
   readonly violation: Violation | null;
-  /** Digest of the header's line: a header that was edited no longer has it. 16 hexadecimal digits. */
+  /** The digest of the header line, as 16 hexadecimal digits. It reveals an edited header. */
   readonly headerDigest: string;
 }
 
-/** The text of a trace by its lines, which may be far too long to be held as one text. */
+/** Line-by-line access to the text of a trace, which may be too long for one string. */
 export interface TraceText {
   readonly lineCount: number;
-  /** A line without its line break, counted from 0. */
+  /** Returns the line at a zero-based index, without its line break. */
   line(index: number): string;
 }
 
-/** The events of a trace in order, each read from its line when it is asked for: together they may fill the memory. */
+/**
+ * The events of a trace, in order. Each is parsed on demand, because together they may not fit into memory.
+ */
 export interface TraceEvents {
   readonly count: number;
-  /** The event at an index from 0 up, which stands on line `index + 2`; undefined beyond the last. */
+  /** Returns the event at a zero-based index, which is on line `index + 2`, or undefined beyond the last. */
   at(index: number): TraceEvent | undefined;
 }
 
-/** A trace as read. */
+/** A parsed trace. */
 export interface Trace {
   readonly header: TraceHeader;
   readonly events: TraceEvents;
   readonly footer: TraceFooter;
-  /** Digest of the header's line as it was found: 16 hexadecimal digits. */
+  /** The digest of the header line as it is in the file, as 16 hexadecimal digits. */
   readonly headerDigest: string;
 }
 
-/** What a footer says of a run's result. */
+/** The fields of a run's result that a trace's footer stores. */
 export type TracedResult = Pick<RunResult, 'verdict' | 'events' | 'hash' | 'measures' | 'violation'>;
 
-/** What a run's result puts in the footer. */
+/** Builds the footer of a trace from a run's result. */
 export function footerOf(result: TracedResult, headerDigest: string): TraceFooter {
   const { verdict, events, hash, measures, violation } = result;
   // Clues depend on who observes the run, so a replay does not compare them.

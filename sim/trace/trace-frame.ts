@@ -6,13 +6,13 @@ import { TRACE_SCHEMA } from './trace-format.ts';
 import type { TraceFooter, TraceHeader } from './trace-format.ts';
 import type { Violation } from '../property/violation.ts';
 
-/** What the two kinds of measure consist of. */
+/** The fields of the two kinds of measure: a summary and a share. */
 const MEASURE_FIELDS = [
   ['n', 'min', 'p50', 'p99', 'max', 'mean'],
   ['n', 'right', 'share'],
 ];
 
-/** Reads the first line of a trace. */
+/** Parses the header, which is the first line of a trace. */
 export function readHeader(line: LineReader): TraceHeader {
   if (!line.has('lockstep')) line.fail('lockstep', 'present: the first line of a trace says what wrote it');
   if (line.fields['schema'] !== TRACE_SCHEMA)
@@ -35,7 +35,7 @@ export function readHeader(line: LineReader): TraceHeader {
   };
 }
 
-/** Reads the last line of a trace. */
+/** Parses the footer, which is the last line of a trace. */
 export function readFooter(line: LineReader): TraceFooter {
   const verdict = line.fields['verdict'];
   if (verdict !== 'passed' && verdict !== 'violated') line.fail('verdict', '"passed" or "violated"');
@@ -53,7 +53,7 @@ export function readFooter(line: LineReader): TraceFooter {
   };
 }
 
-/** Whether it has the outer shape of a plan; what is in it is for the run to check. */
+/** Whether a value has the structure of a plan. The run itself validates the content. */
 function isPlan(value: unknown): value is FaultPlan {
   if (!isRecord(value) || !areTimed(value['faults'], 'fault') || !areTimed(value['requests'], 'node')) {
     return false;

@@ -1,7 +1,7 @@
 import type { Sliced } from '../slices/sliced.ts';
 import { atOnce } from '../slices/sliced.ts';
 import type { TraceEvent } from '../world/spec/run-spec.ts';
-import { findJsonFault } from './json-syntax.ts';
+import { findJsonSyntaxError } from './json-syntax.ts';
 import { fromPortable } from '../values/portable-json.ts';
 import type { Json } from '../values/portable-json.ts';
 import { TraceError } from './trace-error.ts';
@@ -11,21 +11,22 @@ import { readFooter, readHeader } from './trace-frame.ts';
 import { digestOfLine, traceLine } from '../values/trace-line.ts';
 
 /**
- * Reads a trace. Throws a {@link TraceError} if the text is none, is of another version, or breaks off. Whether what
- * it says is true is for {@link replayTrace} to find out.
+ * Parses a trace. It does not check the events against the code; {@link replayTrace} does that.
+ *
+ * @throws {TraceError} if the text is not a trace, has another version, or is truncated
  */
 export function parseTrace(source: string | TraceText): Trace {
   return atOnce(parseInSlices(source));
 }
 
-/** Lines read without a pause: some hundredths of a second. */
+/** The number of lines that are parsed in one slice, which takes a few tens of milliseconds. */
 const SLICE_LINES = 4_096;
 
-/** {@link parseTrace} in pieces, for a caller who has other things to do meanwhile. */
+/** Runs {@link parseTrace} in slices, so that the caller can do other work in between. */
 export function* parseInSlices(source: string | TraceText): Sliced<Trace> {
   const text = typeof source === 'string' ? linesOf(source) : source;
   let lineCount = text.lineCount;
-  // A last line break is no line; neither are empty lines after it.
+  // Ignore a final line break, and any empty lines after it.
   while (lineCount > 0 && text.line(lineCount - 1).trim() === '') lineCount -= 1;
   if (lineCount === 0) throw new TraceError(1, 1, 'the header of a trace', 'an empty file');
   const opening = readerOf(text.line(0), 1, 'the header of a trace, a JSON object');
@@ -66,9 +67,9 @@ function readerOf(line: string, number: number, what: string): LineReader {
   try {
     json = JSON.parse(line) as Json;
   } catch {
-    const fault = findJsonFault(line);
-    if (fault === null) throw new TraceError(number, 1, what, 'something that cannot be read');
-    throw new TraceError(number, fault.column, `${what}: ${fault.expected}`, fault.found);
+    const problem = findJsonSyntaxError(line);
+    if (problem === null) throw new TraceError(number, 1, what, 'something that cannot be read');
+    throw new TraceError(number, problem.column, `${what}: ${problem.expected}`, problem.found);
   }
   if (json === null || typeof json !== 'object' || Array.isArray(json)) {
     throw new TraceError(number, 1, what, line.slice(0, 20));

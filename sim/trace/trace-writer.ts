@@ -4,8 +4,8 @@ import type { TraceHeader, TracedResult } from './trace-format.ts';
 import { digestOfLine, traceLine } from '../values/trace-line.ts';
 
 /**
- * Writes a trace as JSON Lines: one line at a time, without its line break, to a function of the caller's. Make it
- * before the run, give it to the run as its sink, and call {@link TraceWriter.finish} with the result.
+ * Writes a trace as JSON Lines, by passing each line without its line break to a callback. Create it before
+ * the run, use it as the run's trace sink, and call {@link TraceWriter.finish} with the result.
  */
 export class TraceWriter implements TraceSink {
   private readonly line: (text: string) => void;

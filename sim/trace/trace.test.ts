@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { registerRun } from '../testing/register-run.ts';
-import { say } from '../testing/scripted-process.ts';
+import { payloadOf } from '../testing/scripted-process.ts';
 import { specOf } from '../testing/scripted-run.ts';
 import type { ProcessTypes } from '../process/process.ts';
 import type { Reporter } from '../property/property.ts';
@@ -78,7 +78,7 @@ describe('a trace', () => {
     expect(trace.footer.measures).toEqual(result.measures);
   });
 
-  it('changes nothing about the run', () => {
+  it('does not affect the run', () => {
     expect(run(registerRun(3, BUG)).hash).toBe(written.result.hash);
   });
 
@@ -105,7 +105,7 @@ describe('a trace', () => {
     expect(replayRegister(changed).divergence?.line).toBe(4);
   });
 
-  it('is reproduced although it does not name the cause of its violation', () => {
+  it('is reproduced even if it lacks the cause of its violation', () => {
     const detail = {
       node: null,
       message: 'It is over.',
@@ -133,7 +133,7 @@ describe('a trace', () => {
     }
   });
 
-  it('is reproduced with what a program has told the trace alone', () => {
+  it("is reproduced regardless of a program's local actions", () => {
     const told = written.lines.map((line) =>
       line.replace('"effects":[', '"effects":[{"did":{"kind":"read"},"reads":["/a"]},{"since":1},'),
     );
@@ -141,7 +141,7 @@ describe('a trace', () => {
     expect(replayRegister(told).divergence).toBe(null);
   });
 
-  it('whose event was edited diverges at that very line, and still gets the verdict of today', () => {
+  it('with an edited event diverges at that line, and still yields the current verdict', () => {
     fc.assert(
       fc.property(fc.integer({ min: 2, max: written.lines.length - 1 }), (line) => {
         const { divergence, result } = replayRegister(
@@ -156,7 +156,7 @@ describe('a trace', () => {
     );
   });
 
-  it('of which an event is missing, or has one too many, diverges there', () => {
+  it('with a missing or extra event diverges there', () => {
     const { lines } = written;
     expect(replayRegister([...lines.slice(0, 10), ...lines.slice(11)]).divergence?.line).toBe(11);
     const last = lines[lines.length - 2] ?? '';
@@ -186,10 +186,10 @@ describe('a trace', () => {
     expect(divergence?.expected).toContain(`"${field}"`);
   });
 
-  it('survives payloads that JSON has no words for', () => {
+  it('preserves payloads that JSON cannot represent', () => {
     const odd = [NaN, Infinity, -Infinity, -0, undefined];
     const spec = specOf({
-      requests: odd.map((n, at) => ({ at: at + 1, node: 'a', body: { ...say('odd'), n } })),
+      requests: odd.map((n, at) => ({ at: at + 1, node: 'a', body: { ...payloadOf('odd'), n } })),
       script: {
         input: (input, out) => void (input.kind === 'request' ? out.send(1, input.body) : undefined),
       },
@@ -206,8 +206,8 @@ describe('a trace', () => {
   });
 });
 
-describe('what is not a trace is refused with line, column and what was expected', () => {
-  it('when it breaks off in the middle of a line', () => {
+describe('an invalid trace is rejected with its line, column and expected content', () => {
+  it('when it is truncated within a line', () => {
     const text = written.lines.join('\n');
     const half = text.slice(0, Math.floor(text.length / 2));
     const line = half.split('\n').length;
@@ -217,13 +217,13 @@ describe('what is not a trace is refused with line, column and what was expected
     expect(fault.message).toContain('was the file truncated?');
   });
 
-  it('when it breaks off between two lines', () => {
+  it('when it is truncated between two lines', () => {
     const fault = faultIn(written.lines.slice(0, 20).join('\n') + '\n');
     expect([fault.line, fault.column]).toEqual([21, 1]);
     expect(fault.message).toContain('expected another event, or the footer with the verdict');
   });
 
-  it('wherever it breaks off', () => {
+  it('wherever it is truncated', () => {
     const text = written.lines.join('\n');
     fc.assert(
       fc.property(fc.integer({ min: 0, max: text.length - 2 }), (length) => {

@@ -9,12 +9,12 @@ export function isPlainObject(value: object): boolean {
   );
 }
 
-/** Like `instanceof Map`. */
+/** Like `instanceof Map`, but also true for a Map of another realm. */
 export function isMap(value: object): value is Map<unknown, unknown> {
   return value instanceof Map || Reflect.get(value, Symbol.toStringTag) === 'Map';
 }
 
-/** Like `instanceof Set`. */
+/** Like `instanceof Set`, but also true for a Set of another realm. */
 export function isSet(value: object): value is Set<unknown> {
   return value instanceof Set || Reflect.get(value, Symbol.toStringTag) === 'Set';
 }

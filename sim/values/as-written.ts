@@ -1,17 +1,17 @@
 /**
- * The entries of an object that a user has written out, in the order of the source. An object would list names that look
- * like integers first, whatever their place: see {@link looksLikeInteger}.
+ * Returns the entries of a user's object literal in source order. Integer-like keys would be listed first
+ * regardless of their position: see {@link looksLikeInteger}.
  */
 export function entriesAsWritten<V>(table: Readonly<Record<string, V>>): readonly (readonly [string, V])[] {
   return Object.entries(table);
 }
 
-/** Its keys alone, likewise. */
+/** Returns the keys of a user's object literal in source order, like {@link entriesAsWritten}. */
 export function keysAsWritten(table: object): readonly string[] {
   return Object.keys(table);
 }
 
-/** Whether a name would not keep its place among the others. */
+/** Whether a key looks like an integer, so that JavaScript would move it before an object's other keys. */
 export function looksLikeInteger(name: string): boolean {
   return /^\d+$/.test(name);
 }

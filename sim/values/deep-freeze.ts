@@ -1,31 +1,32 @@
 import { isMap, isSet } from './any-realm.ts';
 
 /**
- * Freezes values with all that they hold, so that writing to them throws. What it has frozen before is left out: a state
- * that shares most of its structure with the one before costs little.
+ * Deeply freezes values, so that writing to them throws. Objects that it has already frozen are skipped, so a
+ * state that shares most of its structure with the previous one is cheap.
  *
- * Maps and Sets refuse to be changed, too. Typed arrays, buffers and dates cannot be frozen. Value objects, which have
- * `equals` and `hashCode` as those of Immutable.js, never change, but may remember what they have computed.
+ * Maps and Sets are made immutable too. Typed arrays, buffers and dates cannot be frozen. Value objects with
+ * `equals` and `hashCode`, such as those of Immutable.js, are skipped: they are immutable, but may cache
+ * computed results.
  */
 export class DeepFreeze {
   private readonly frozen = new WeakSet<object>();
 
   of<V>(value: V): V {
     if (!isObject(value) || this.frozen.has(value)) return value;
-    const left: object[] = [value];
-    for (let next = left.pop(); next !== undefined; next = left.pop()) {
+    const pending: object[] = [value];
+    for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
       if (this.frozen.has(next)) continue;
       this.frozen.add(next);
       if (ArrayBuffer.isView(next) || isValueObject(next)) continue;
-      for (const part of partsOf(next)) if (isObject(part)) left.push(part);
-      if (isMap(next) || isSet(next)) refuseChanges(next);
+      for (const part of partsOf(next)) if (isObject(part)) pending.push(part);
+      if (isMap(next) || isSet(next)) disableMutators(next);
       Object.freeze(next);
     }
     return value;
   }
 }
 
-/** Whether an error is that of a write to something frozen. */
+/** Whether an error was caused by a write to a frozen value. */
 export function isFrozenWrite(error: unknown): error is TypeError {
   return (
     error instanceof TypeError &&
@@ -51,8 +52,10 @@ function partsOf(value: object): Iterable<unknown> {
     .map((key): unknown => Reflect.get(value, key));
 }
 
-/** Object.freeze leaves the entries of a collection as they are. */
-export function refuseChanges(collection: Map<unknown, unknown> | Set<unknown>): void {
+/**
+ * Makes the mutating methods of a Map or Set throw, because `Object.freeze` does not protect their entries.
+ */
+export function disableMutators(collection: Map<unknown, unknown> | Set<unknown>): void {
   const name = isMap(collection) ? 'Map' : 'Set';
   const refuse = (): never => {
     throw new TypeError(`Cannot change a ${name} that is in use`);

@@ -12,7 +12,7 @@ const hasTwice = (state: unknown): boolean => {
   return charges.some((key, at) => charges.indexOf(key) < at);
 };
 
-it('finds the two places at which a list has the same, whatever else there is', () => {
+it('finds the two equal items of a list, whatever else it contains', () => {
   fc.assert(
     fc.property(
       fc.uniqueArray(fc.string(), { minLength: 1, maxLength: 40 }),
@@ -34,7 +34,7 @@ it('finds the two places at which a list has the same, whatever else there is', 
   );
 });
 
-it('goes into objects, as far as their parts can be told apart', () => {
+it('descends into objects, down to their smallest distinguishable parts', () => {
   const state = { at: { work: true, since: 3 }, jobs: { a: { owner: 'ann' }, b: {} } };
   const isAnns = (tried: unknown): boolean => (tried as typeof state).jobs.a.owner === 'ann';
   const safely = (tried: unknown): boolean => {

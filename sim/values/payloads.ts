@@ -1,12 +1,18 @@
 import { toPortable } from './portable-json.ts';
 import { digestOfText } from './rolling-hash.ts';
 
-/** More kinds than these share one random stream on each link. */
+/** The maximum number of message kinds. All further kinds share one random stream on each link. */
 const MAX_KINDS = 100;
 
-/** The kinds of message of a run: those that are known beforehand, and the others as they occur, by their `kind`. */
+/**
+ * Assigns an index to each message kind of a run: first to the declared kinds, and then to the others as they
+ * occur.
+ */
 export class PayloadKinds {
-  /** As long from the start as it will ever be: the world counts on it. */
+  /**
+   * The name of each kind by index. The list has its final length from the start, because the world relies on
+   * that.
+   */
   readonly names: readonly string[];
   private readonly found: string[];
   private readonly positions = new Map<string, number>();
@@ -18,7 +24,7 @@ export class PayloadKinds {
     known.forEach((name, at) => this.positions.set(name, at));
   }
 
-  /** The position of a payload's kind in {@link names}. */
+  /** Returns the index of a payload's kind in {@link names}. */
   of(payload: unknown): number {
     const name = kindOfPayload(payload);
     const known = this.positions.get(name);
@@ -30,13 +36,13 @@ export class PayloadKinds {
   }
 }
 
-/** What a payload calls itself. */
+/** Returns a payload's `kind` field, or `message` if it has none. */
 export function kindOfPayload(payload: unknown): string {
   if (typeof payload !== 'object' || payload === null || !('kind' in payload)) return 'message';
   return typeof payload.kind === 'string' ? payload.kind : 'message';
 }
 
-/** An integer that depends on all that a payload says, and on nothing else: not on the order of its keys. */
+/** Returns a 32-bit digest of a payload's whole content. It does not depend on the order of keys. */
 export function digestOfPayload(payload: unknown): number {
   return digestOfText(JSON.stringify(toPortable(payload)));
 }

@@ -1,20 +1,20 @@
 import { isPlainObject } from './any-realm.ts';
 import { entriesAsWritten } from './as-written.ts';
 
-/** Where a value holds something that JSON cannot, and what that is. */
-interface NoJson {
-  /** As code has it: `.requests[0].body`; empty for the value itself. */
+/** The location and the type of a value that JSON cannot represent. */
+interface NonJsonValue {
+  /** The path in JavaScript syntax, such as `.requests[0].body`. It is empty for the root. */
   readonly path: string;
   readonly found: string;
 }
 
-/** The first thing in a value that JSON cannot hold; null if there is none. */
-export function findNoJson(value: unknown, path = ''): NoJson | null {
+/** Finds the first part of a value that JSON cannot represent, or returns null if there is none. */
+export function findNonJson(value: unknown, path = ''): NonJsonValue | null {
   if (value === null || typeof value === 'string' || typeof value === 'boolean') return null;
   if (typeof value === 'number') return Number.isFinite(value) ? null : { path, found: String(value) };
   if (Array.isArray(value)) {
     for (const [at, item] of (value as readonly unknown[]).entries()) {
-      const found = findNoJson(item, `${path}[${at}]`);
+      const found = findNonJson(item, `${path}[${at}]`);
       if (found !== null) return found;
     }
     return null;
@@ -26,7 +26,7 @@ export function findNoJson(value: unknown, path = ''): NoJson | null {
   } | null;
   if (!isPlainObject(value)) return { path, found: `a ${prototype?.constructor?.name ?? 'class'}` };
   for (const [key, part] of entriesAsWritten<unknown>({ ...value })) {
-    const found = findNoJson(part, `${path}.${key}`);
+    const found = findNonJson(part, `${path}.${key}`);
     if (found !== null) return found;
   }
   return null;

@@ -8,7 +8,7 @@ function throughText(value: unknown): unknown {
 }
 
 describe('portable JSON', () => {
-  it('brings every value back as it was, whatever JSON itself can say', () => {
+  it('round-trips every value, including those that JSON cannot represent', () => {
     fc.assert(
       fc.property(
         fc.anything({
@@ -26,12 +26,12 @@ describe('portable JSON', () => {
     );
   });
 
-  it.each([NaN, Infinity, -Infinity, -0, 0, undefined, null, 2n ** 80n])('brings back %s', (value) => {
+  it.each([NaN, Infinity, -Infinity, -0, 0, undefined, null, 2n ** 80n])('round-trips %s', (value) => {
     expect(throughText(value)).toBe(value);
     expect(throughText([{ in: value }])).toStrictEqual([{ in: value }]);
   });
 
-  it('tells a value from an ordinary object that looks like how it is written', () => {
+  it('distinguishes an encoded value from an ordinary object that looks like its encoding', () => {
     const likeness = { $: 'NaN' };
     expect(throughText(likeness)).toEqual(likeness);
     expect(throughText({ $$: { $of: 1 }, ['__proto__']: 1 })).toEqual({ $$: { $of: 1 }, ['__proto__']: 1 });
@@ -56,7 +56,7 @@ describe('portable JSON', () => {
     );
   });
 
-  it('refuses what refers to itself, and marks that stand for nothing', () => {
+  it('rejects cycles and unknown markers', () => {
     const loop: { self?: unknown } = {};
     loop.self = loop;
     expect(() => toPortable(loop)).toThrow('refers to itself');
@@ -64,7 +64,7 @@ describe('portable JSON', () => {
     expect(() => fromPortable({ $: 'Map', of: 5 })).toThrow('a list was expected');
   });
 
-  it('refuses to read what nests too deeply', () => {
+  it('rejects excessive nesting when decoding', () => {
     const nested = JSON.parse(`${'['.repeat(5_000)}${']'.repeat(5_000)}`) as Json;
     expect(() => fromPortable(nested)).toThrow('nested too deeply');
   });

@@ -1,32 +1,34 @@
 import { isMap, isSet } from './any-realm.ts';
 
-/** What JSON can say. */
+/** A JSON value. */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
-/** Deeper than any payload; a value that goes on beyond it refers to itself. */
-const DEPTH_MAX = 500;
+/** The maximum nesting depth. It exceeds that of any payload, so a deeper value is assumed to be cyclic. */
+const MAX_DEPTH = 500;
 
 const MARK = '$';
 
 /**
- * Turns any value into JSON: what JSON cannot express becomes an object with the key `$` (`{"$":"NaN"}`, `Infinity`,
- * `-Infinity`, `-0`, `undefined`, `bigint`, `Map`, `Set`, typed arrays), and an ordinary key that begins with `$` gets
- * another one in front. `toJSON` methods are honoured; functions become undefined; objects of a class keep their fields
- * only. Keys are sorted: equal values, equal JSON texts.
+ * Encodes any value as JSON. A value that JSON cannot represent (`NaN`, `Infinity`, `-Infinity`, `-0`,
+ * `undefined`, a `bigint`, `Map`, `Set` or typed array) becomes an object with the key `$`, such as
+ * `{"$":"NaN"}`. An ordinary key that starts with `$` is escaped with another.
+ *
+ * `toJSON` methods are honoured, functions become undefined, and class instances keep only their fields. Keys
+ * are sorted, so equal values give equal JSON texts.
  */
 export function toPortable(value: unknown): Json {
   return encode(value, 0);
 }
 
-/** Undoes {@link toPortable}. Throws an error on a `$` that it does not know. */
+/** Decodes the output of {@link toPortable}. Throws an error for an unknown `$` marker. */
 export function fromPortable(json: Json): unknown {
   return decode(json, 0);
 }
 
 function decode(json: Json, depth: number): unknown {
   if (json === null || typeof json !== 'object') return json;
-  // What is written nests less deeply, even if each value is marked.
-  if (depth > 2 * DEPTH_MAX) throw new Error('a value that is nested too deeply');
+  // Encoded values never nest this deeply, even if every level has a marker.
+  if (depth > 2 * MAX_DEPTH) throw new Error('a value that is nested too deeply');
   if (isList(json)) return json.map((item) => decode(item, depth + 1));
   if (MARK in json) return decodeMarked(json, depth + 1);
   const object: Record<string, unknown> = {};
@@ -37,7 +39,7 @@ function decode(json: Json, depth: number): unknown {
 }
 
 function encode(value: unknown, depth: number): Json {
-  if (depth > DEPTH_MAX) throw new Error('a value in a trace refers to itself, or is nested too deeply');
+  if (depth > MAX_DEPTH) throw new Error('a value in a trace refers to itself, or is nested too deeply');
   if (value === null || typeof value === 'string' || typeof value === 'boolean') return value;
   if (typeof value === 'number') {
     return Number.isFinite(value) && !Object.is(value, -0) ? value : { [MARK]: numberName(value) };
@@ -48,8 +50,8 @@ function encode(value: unknown, depth: number): Json {
 
 function encodeObject(value: object, depth: number): Json {
   if ('toJSON' in value && typeof value.toJSON === 'function') {
-    const told: unknown = Reflect.apply(value.toJSON, value, []);
-    return encode(told, depth);
+    const json: unknown = Reflect.apply(value.toJSON, value, []);
+    return encode(json, depth);
   }
   // Not `map`: that would skip the holes of a sparse list.
   if (Array.isArray(value)) return Array.from(value, (item: unknown) => encode(item, depth));
@@ -85,8 +87,8 @@ function numberName(value: number): string {
   return Object.is(value, -0) ? '-0' : String(value);
 }
 
-/** What a `$` alone stands for. */
-const WORDS: ReadonlyMap<Json | undefined, unknown> = new Map<Json | undefined, unknown>([
+/** The values that are encoded as a `$` marker without content. */
+const CONSTANTS: ReadonlyMap<Json | undefined, unknown> = new Map<Json | undefined, unknown>([
   ['NaN', NaN],
   ['Infinity', Infinity],
   ['-Infinity', -Infinity],
@@ -96,7 +98,7 @@ const WORDS: ReadonlyMap<Json | undefined, unknown> = new Map<Json | undefined, 
 
 function decodeMarked(json: { readonly [key: string]: Json }, depth: number): unknown {
   const mark = json[MARK];
-  if (WORDS.has(mark)) return WORDS.get(mark);
+  if (CONSTANTS.has(mark)) return CONSTANTS.get(mark);
   const of = json['of'] ?? null;
   if (mark === 'bigint' && typeof of === 'string' && /^-?[0-9]+$/.test(of)) return BigInt(of);
   if (mark === 'Set') return new Set(listOf(of).map((item) => decode(item, depth)));
@@ -122,7 +124,7 @@ function listOf(json: Json): readonly Json[] {
   return json;
 }
 
-/** Sets a field of its own even where the key is `__proto__`. */
+/** Sets an own property, even if the key is `__proto__`. */
 function define<A>(object: Record<string, A>, key: string, value: A): void {
   if (key === '__proto__') {
     Object.defineProperty(object, key, { value, enumerable: true, configurable: true, writable: true });

@@ -23,7 +23,7 @@ describe('the rolling hash', () => {
     );
   });
 
-  it('changes about half of its bits with any bit of what is mixed in', () => {
+  it('flips about half of its bits when any input bit changes', () => {
     const bits = (text: string): string => BigInt(`0x${text}`).toString(2).padStart(64, '0');
     let changed = 0;
     for (let at = 0; at < 32; at += 1) {
@@ -33,7 +33,7 @@ describe('the rolling hash', () => {
     expect(Math.abs(changed / 32 - 32)).toBeLessThan(4);
   });
 
-  it('mixes three at once as one after the other', () => {
+  it('gives the same result for mixThree as for three calls of mix', () => {
     fc.assert(
       fc.property(word, word, word, word, (first, ...three) => {
         const hash = new RollingHash();
@@ -50,7 +50,7 @@ describe('the rolling hash', () => {
     expect(new Set(texts.map(digestOfText)).size).toBe(texts.length);
   });
 
-  it('of a text can be had from its parts', () => {
+  it('of a text can be computed incrementally from its parts', () => {
     const isSame = (a: string, b: string): boolean =>
       continuedDigest(digestOfText(a), b) === digestOfText(a + b);
     fc.assert(fc.property(fc.string(), fc.string(), isSame), { seed: 1 });

@@ -3,14 +3,14 @@ const B = 0xc2b2ae35;
 const FNV_PRIME = 0x01000193;
 
 /**
- * A 64-bit hash over a sequence of integers, rolled forward number by number. Two lanes of 32 bits with different
- * multipliers: integer arithmetic only, so it is the same in every engine.
+ * An incremental 64-bit hash of a sequence of integers. It has two 32-bit lanes with different multipliers,
+ * and uses only integer arithmetic, so it is the same in every engine.
  */
 export class RollingHash {
   // A typed array, because a 32-bit integer in a field is boxed by engines with 31-bit small integers.
   private readonly lanes = new Int32Array([0x9e3779b9, 0x7f4a7c15]);
 
-  /** Mixes in one 32-bit integer (of a larger one, the lowest 32 bits). */
+  /** Mixes in one integer. Only its lowest 32 bits are used. */
   mix(word: number): void {
     const lanes = this.lanes;
     let a = (lanes[0] ?? 0) ^ word;
@@ -21,7 +21,7 @@ export class RollingHash {
     lanes[1] = b ^ (b >>> 13) ^ (a << 7);
   }
 
-  /** Mixes in three, one after the other: what every event has. */
+  /** Mixes in three integers in order. This is the fast path for the three values of every event. */
   mixThree(first: number, second: number, third: number): void {
     const lanes = this.lanes;
     let a = lanes[0] ?? 0;
@@ -37,7 +37,7 @@ export class RollingHash {
     lanes[1] = b;
   }
 
-  /** 16 hexadecimal digits. */
+  /** Returns the hash as 16 hexadecimal digits. */
   digest(): string {
     return hex(this.lanes[0] ?? 0) + hex(this.lanes[1] ?? 0);
   }
@@ -47,19 +47,21 @@ function hex(lane: number): string {
   return (lane >>> 0).toString(16).padStart(8, '0');
 }
 
-/** A 32-bit integer that depends on every character of a text (FNV-1a over its UTF-16 units). */
+/** Returns a 32-bit digest of a text: FNV-1a over its UTF-16 code units. */
 export function digestOfText(text: string): number {
   return continuedDigest(0x811c9dc5, text);
 }
 
-/** The digest of two texts as if they were one. `before`: that of the first. */
+/**
+ * Extends the digest `before` with a further text. The result equals the digest of the concatenated texts.
+ */
 export function continuedDigest(before: number, text: string): number {
   let hash = before;
   for (let i = 0; i < text.length; i += 1) hash = Math.imul(hash ^ text.charCodeAt(i), FNV_PRIME);
   return hash;
 }
 
-/** The same for one character, given by its code. */
+/** Extends the digest `before` with one character, given by its code. */
 export function digestWith(before: number, code: number): number {
   return Math.imul(before ^ code, FNV_PRIME);
 }

@@ -1,8 +1,8 @@
 import { RollingHash } from './rolling-hash.ts';
 import { toPortable } from './portable-json.ts';
 
-/** The fields that people look for first, in the order in which a line shows them; the others follow by name. */
-const FIRST = [
+/** The fields that come first in a trace line, in this order. The others follow alphabetically. */
+const LEADING_FIELDS = [
   'schema',
   'lockstep',
   'scenario',
@@ -17,7 +17,7 @@ const FIRST = [
   'hash',
 ];
 
-/** One line of a trace, without the line break. Records that say the same give the same line. */
+/** Serializes a record as one line of a trace, without the line break. Equal records give the same line. */
 export function traceLine(record: object): string {
   const json = toPortable(record);
   const fields = new Map(
@@ -27,11 +27,11 @@ export function traceLine(record: object): string {
 }
 
 function rank(field: string): number {
-  const at = FIRST.indexOf(field);
-  return at < 0 ? FIRST.length : at;
+  const at = LEADING_FIELDS.indexOf(field);
+  return at < 0 ? LEADING_FIELDS.length : at;
 }
 
-/** 16 hexadecimal digits that depend on every character. */
+/** Returns a 64-bit digest of a line, as 16 hexadecimal digits. */
 export function digestOfLine(line: string): string {
   const hash = new RollingHash();
   for (let i = 0; i < line.length; i += 1) hash.mix(line.charCodeAt(i));

@@ -13,55 +13,66 @@ import { isSettling } from '../world/spec/settling-process.ts';
 
 /** A step that a node has taken. */
 export interface SeenStep {
-  /** The same in every run in which this happens to the node at this time. */
+  /** Identifies the step across runs, by its node, time and input. */
   readonly key: string;
-  /** The number of its event. */
+  /** The number of the step's event in the original run. */
   readonly event: number;
 }
 
 /**
- * Repeats a run in which only some steps of its nodes happen. All else is as it was: what is sent takes as long as it did, and timers
- * fire when they did. So a follower that gets no heartbeat does not take its leader for dead.
+ * Reruns a run with only a subset of its nodes' steps. Everything else is pinned: messages take as long as
+ * they did, and timers fire when they did. A follower whose heartbeats are omitted therefore does not suspect
+ * its leader.
  */
 export class ChosenSteps<T extends ProcessTypes> {
-  /** The steps of the whole run, which has to be made first. */
+  /** The steps of the complete run, which must be executed first. */
   readonly seen: SeenStep[] = [];
   private readonly draws: RepeatedDraws;
-  /** When each timer has fired, by the clock of its node: by node, and its position there. */
+  /** The local times at which each timer fired, keyed by node and timer index. */
   private readonly firings = new Map<string, Micros[]>();
 
   constructor(seed: number | string) {
     this.draws = new RepeatedDraws(seed);
   }
 
-  /** The run as it was. Null: it has programs, whose steps cannot be left out. */
+  /**
+   * Creates the world for the complete run, which records the steps. Returns null if the system has programs,
+   * whose steps cannot be omitted.
+   */
   whole(spec: RunSpec<T>): World<T> | null {
     if (spec.system.nodes.some(({ process }) => isSettling(process))) return null;
-    return this.made({ ...spec, watch: this.arrivals(spec.system) }, (process, node, keyOf, view) => ({
-      timers: process.timers,
-      start: (...given) => process.start(...given),
-      step: (state, input, now, out) => {
-        this.seen.push({ key: keyOf(input), event: view()?.events ?? 0 });
-        if (input.kind === 'timer') {
-          const timer = `${node} ${input.timer}`;
-          const known = this.firings.get(timer) ?? [];
-          this.firings.set(timer, known);
-          known.push(now);
-        }
-        return process.step(state, input, now, out);
-      },
-    }));
+    return this.createWrappedWorld(
+      { ...spec, watch: this.arrivals(spec.system) },
+      (process, node, keyOf, view) => ({
+        timers: process.timers,
+        start: (...given) => process.start(...given),
+        step: (state, input, now, out) => {
+          this.seen.push({ key: keyOf(input), event: view()?.events ?? 0 });
+          if (input.kind === 'timer') {
+            const timer = `${node} ${input.timer}`;
+            const known = this.firings.get(timer) ?? [];
+            this.firings.set(timer, known);
+            known.push(now);
+          }
+          return process.step(state, input, now, out);
+        },
+      }),
+    );
   }
 
-  /** The run with the steps of these keys alone. `happened`: receives those that have come about, as what led to them was there. */
+  /**
+   * Creates a world in which only the steps with the given keys are executed. `happened` collects the keys of
+   * those that occur, which requires that their inputs still arrive.
+   */
   some(spec: RunSpec<T>, keys: ReadonlySet<string>, happened: Set<string>): World<T> {
     const { network } = spec.profile;
-    // What was held up behind something else comes as late without it.
+    // Make every latency a range, so that it is drawn and can be pinned. A message that was queued behind
+    // another then keeps its delay.
     const drawn = ([min, max]: MicrosRange): MicrosRange => [min, max + 1];
     const { latency, clientLatency = latency } = network;
     const free = { ...network, latency: drawn(latency), clientLatency: drawn(clientLatency) };
     const profile = { ...spec.profile, network: { ...free, order: 'any' as const } };
-    return this.made({ ...spec, profile }, (process, node, keyOf) => {
+    return this.createWrappedWorld({ ...spec, profile }, (process, node, keyOf) => {
       const fired = process.timers.map(() => 0);
       const arm = (timer: number, now: Micros, out: Outbox<T>): void => {
         const known = this.firings.get(`${node} ${timer}`) ?? [];
@@ -89,7 +100,7 @@ export class ChosenSteps<T extends ProcessTypes> {
     });
   }
 
-  /** Remembers how long each message was under way, until its node has taken it. */
+  /** Returns a watch that records each message's delay, up to the step that handles it. */
   private arrivals(system: System<T>): Watch<T> {
     const times = new Map<string, number>();
     return (view) => {
@@ -107,7 +118,7 @@ export class ChosenSteps<T extends ProcessTypes> {
     };
   }
 
-  private made(spec: RunSpec<T>, changed: Changed<T>): World<T> {
+  private createWrappedWorld(spec: RunSpec<T>, wrap: ProcessWrapper<T>): World<T> {
     const { system } = spec;
     let view: WorldView<T> | null = null;
     const times = new Map<string, number>();
@@ -120,7 +131,7 @@ export class ChosenSteps<T extends ProcessTypes> {
     };
     const nodes = system.nodes.map((node, index) => ({
       ...node,
-      process: changed(
+      process: wrap(
         node.process,
         index,
         (input) => keyOf(index, input),
@@ -136,14 +147,14 @@ export class ChosenSteps<T extends ProcessTypes> {
   }
 }
 
-type Changed<T extends ProcessTypes> = (
+type ProcessWrapper<T extends ProcessTypes> = (
   process: Process<T>,
   node: NodeIndex,
   keyOf: (input: Input<T>) => string,
   view: () => WorldView<T> | null,
 ) => Process<T>;
 
-/** The outbox, but for what is done about timers. */
+/** Returns an outbox that ignores `setTimer` and `clearTimer`. */
 function withoutTimers<T extends ProcessTypes>(out: Outbox<T>): Outbox<T> {
   return Object.create(out, {
     setTimer: { value: () => undefined },

@@ -10,7 +10,7 @@ function found(count: number, isEnough: (items: readonly number[]) => boolean): 
   return [round.value, rounds];
 }
 
-it('finds what is needed among many others, in few rounds', () => {
+it('finds the needed items among many others in few rounds', () => {
   fc.assert(
     fc.property(fc.uniqueArray(fc.nat(999), { maxLength: 8 }), (needed) => {
       const [left, rounds] = found(1_000, (items) => needed.every((item) => items.includes(item)));
@@ -21,7 +21,7 @@ it('finds what is needed among many others, in few rounds', () => {
   );
 });
 
-it('leaves out what only led to something that is not needed', () => {
+it('removes items that only unneeded items depend on', () => {
   // Each item but the last needs the one before it.
   const isWhole = (items: readonly number[]): boolean =>
     items.includes(9) && items.every((item) => item === 9 || item === 0 || items.includes(item - 1));

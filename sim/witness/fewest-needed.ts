@@ -1,13 +1,13 @@
 /**
- * Looks for as few of the items as are enough, in their order. Yields what to try, and is told whether it is enough. None of the items
- * that are left can be left out alone.
+ * Searches for a minimal sublist of the items. The generator yields each sublist to try, and receives whether
+ * it is sufficient. No single item can be removed from the result.
  */
 export function* fewestNeeded<I>(items: readonly I[]): Generator<readonly I[], readonly I[], boolean> {
   let needed = items;
   let size = needed.length;
   while (size >= 1) {
     const before = needed.length;
-    // From the end: what only leads to something that is not needed is not needed either.
+    // Work from the end, because an item that only leads to a removed one can then be removed too.
     for (let end = needed.length; end > 0; end -= size) {
       const fewer = [...needed.slice(0, Math.max(0, end - size)), ...needed.slice(end)];
       if (yield fewer) needed = fewer;

@@ -3,26 +3,26 @@ import type { Monitor, PropertyFamily, Reporter, ViolationDetail, Watch } from '
 import { partAt } from '../values/needed-parts.ts';
 import type { StatePath } from '../values/needed-parts.ts';
 import type { WorldView } from '../property/world-view.ts';
-import type { Veil } from './witness-search.ts';
+import type { EventMask } from './witness-search.ts';
 import type { Violation } from '../property/violation.ts';
 
-/** The states of nodes after each event that changed one, for monitors that see an earlier one. */
+/** Records every state of every node in a run, so that monitors can be shown an earlier one. */
 export class StateLog<T extends ProcessTypes> {
   private readonly changes = new Map<NodeIndex, { event: number; state: T['State'] | undefined }[]>();
 
-  /** To be given to the world before the trials. */
+  /** The watch that records the states. Attach it to the world before the trials. */
   readonly watch: Watch<T> = (view) => {
     const note = (node: NodeIndex, state: T['State'] | undefined): void => {
       const known = this.changes.get(node) ?? [];
       this.changes.set(node, known);
-      // Repeated runs are the same: the first has told all.
+      // Repeated runs are identical, so only the first one adds states.
       if ((known.at(-1)?.event ?? 0) < view.events) known.push({ event: view.events, state });
       else if (known.at(-1)?.event === view.events) known.splice(-1, 1, { event: view.events, state });
     };
     return { onStep: (node, _before, after) => note(node, after), onStop: (node) => note(node, undefined) };
   };
 
-  /** The last event that has changed this part of a node's state; 0: none. */
+  /** Returns the number of the last event that changed this part of a node's state, or 0 if none did. */
   lastChange(node: NodeIndex, path: StatePath): number {
     const changes = this.changes.get(node) ?? [];
     const textAt = (at: number): string => JSON.stringify(partAt(changes[at]?.state, path)) ?? '';
@@ -30,55 +30,61 @@ export class StateLog<T extends ProcessTypes> {
     return changes[last]?.event ?? 0;
   }
 
-  /** The state that a node had before an event. */
+  /** Returns the state that a node had before an event. */
   before(node: NodeIndex, event: number): T['State'] | undefined {
     return this.changes.get(node)?.findLast((change) => change.event < event)?.state;
   }
 }
 
-/** What a monitor sees of a run through a veil. What happens in the last event is always seen, but not what came before it. */
-class Sight<T extends ProcessTypes> {
-  /** The world without what is hidden. */
+/**
+ * The view of a run with the events of a {@link EventMask} hidden. The last event is always visible, even for a
+ * hidden node.
+ */
+class MaskedView<T extends ProcessTypes> {
+  /** The world view, in which a hidden node keeps its last visible state. */
   readonly view: WorldView<T>;
   private readonly whole: WorldView<T>;
-  private readonly veil: Veil;
+  private readonly mask: EventMask;
   private readonly last: number;
   private readonly seenAtLast = new Set<NodeIndex>();
 
-  constructor(whole: WorldView<T>, veil: Veil, last: number, log: StateLog<T>) {
+  constructor(whole: WorldView<T>, mask: EventMask, last: number, log: StateLog<T>) {
     this.whole = whole;
-    this.veil = veil;
+    this.mask = mask;
     this.last = last;
     const state = (node: NodeIndex): T['State'] | undefined => {
-      const from = veil.get(node);
+      const from = mask.get(node);
       const isHidden = from !== undefined && whole.events >= from && !this.seenAtLast.has(node);
       return isHidden ? log.before(node, from) : whole.state(node);
     };
     this.view = Object.create(whole, { state: { value: state } }) as WorldView<T>;
   }
 
-  /** The nodes to which something happened in the last event. */
+  /** The nodes that were involved in the last event. */
   get atLast(): Iterable<NodeIndex> {
     return this.seenAtLast;
   }
 
-  /** Whether the monitor learns of what happens to a node now. */
-  has(node: NodeIndex): boolean {
+  /** Whether the node's current event is visible to the monitor. */
+  isVisible(node: NodeIndex): boolean {
     const { events } = this.whole;
     if (events === this.last) this.seenAtLast.add(node);
-    return events === this.last || events < (this.veil.get(node) ?? Infinity);
+    return events === this.last || events < (this.mask.get(node) ?? Infinity);
   }
 }
 
-/** Lets the monitor of a property see a run in part, and finds out whether it is violated as in the whole run. */
+/**
+ * Shows a property's monitor only part of a run, and checks whether it reports the same violation as for the
+ * whole run.
+ */
 export class VeiledTrial<T extends ProcessTypes> {
-  /** Whether the property was violated at the same event in the same words. */
+  /** Whether the property was violated at the same event, with the same texts. */
   isSame = false;
-  /** The events that have made the parts of the last node's state from which the violation follows. */
+  /** The events that last changed the parts of the last node's state on which the violation depends. */
   makers: readonly number[] = [];
   readonly watch: Watch<T>;
 
-  constructor(family: PropertyFamily<T>, violation: Violation, veil: Veil, log: StateLog<T>) {
+  constructor(family: PropertyFamily<T>, violation: Violation, mask: EventMask, log: StateLog<T>) {
     this.watch = (view, { wakeAt }) => {
       const report: Reporter = {
         exercise() {},
@@ -89,14 +95,14 @@ export class VeiledTrial<T extends ProcessTypes> {
           if (property !== violation.property || view.events !== violation.event) return;
           if (this.isSame || !isSameDetail(detail, violation)) return;
           this.isSame = true;
-          if (veil.size > 0) return;
-          this.makers = [...sight.atLast].flatMap((node) =>
+          if (mask.size > 0) return;
+          this.makers = [...masked.atLast].flatMap((node) =>
             (detail.partsOf?.(node) ?? []).map((path) => log.lastChange(node, path)),
           );
         },
       };
-      const sight = new Sight(view, veil, violation.event, log);
-      return veiled(family.monitor(sight.view, report, new Set([violation.property])), sight);
+      const masked = new MaskedView(view, mask, violation.event, log);
+      return maskMonitor(family.monitor(masked.view, report, new Set([violation.property])), masked);
     };
   }
 }
@@ -105,7 +111,10 @@ function isSameDetail(detail: ViolationDetail, violation: Violation): boolean {
   return (['message', 'expected', 'seen'] as const).every((part) => detail[part] === violation[part]);
 }
 
-/** The hooks of a monitor, and which of the arguments is the node that something happens to; null for what happens to the world. */
+/**
+ * For each monitor hook, the index of the argument that is the affected node, or null if the hook concerns
+ * the whole world.
+ */
 const HOOKS = {
   onStep: 0,
   onSaving: 0,
@@ -132,18 +141,21 @@ const HOOKS = {
   number | null
 >;
 
-/** The monitor without what happens to hidden nodes. One that this confuses so much that it throws has seen too little. */
-function veiled<T extends ProcessTypes>(monitor: Monitor<T>, sight: Sight<T>): Monitor<T> {
-  let isConfused = false;
+/**
+ * Wraps a monitor so that it receives no events of hidden nodes. If it throws because of the missing events,
+ * it is disabled, and so reports no violation.
+ */
+function maskMonitor<T extends ProcessTypes>(monitor: Monitor<T>, masked: MaskedView<T>): Monitor<T> {
+  let hasThrown = false;
   const hooks = Object.entries(HOOKS).flatMap(([name, about]) => {
     const hook: unknown = Reflect.get(monitor, name);
     if (typeof hook !== 'function') return [];
     const call = (...given: readonly unknown[]): void => {
-      if (isConfused || (about !== null && !sight.has(given[about] as NodeIndex))) return;
+      if (hasThrown || (about !== null && !masked.isVisible(given[about] as NodeIndex))) return;
       try {
         Reflect.apply(hook, monitor, given);
       } catch {
-        isConfused = true;
+        hasThrown = true;
       }
     };
     return [[name, call] as const];
@@ -151,7 +163,7 @@ function veiled<T extends ProcessTypes>(monitor: Monitor<T>, sight: Sight<T>): M
   const lists = (['stepsOf', 'sendsOf', 'deliversOf'] as const).flatMap((name) =>
     monitor[name] === undefined ? [] : [[name, monitor[name]] as const],
   );
-  const parts = monitor.parts?.map((part) => veiled(part, sight));
+  const parts = monitor.parts?.map((part) => maskMonitor(part, masked));
   const overtime = monitor.overtime?.bind(monitor);
   return {
     ...Object.fromEntries<unknown>([...lists, ...hooks]),

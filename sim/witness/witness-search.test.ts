@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { witnessSearch } from './witness-search.ts';
-import type { Veil } from './witness-search.ts';
+import type { EventMask } from './witness-search.ts';
 
-/** Searches with a violation that needs what `isSame` says, and returns the witnesses and how often it was asked. */
+/** Runs a search with the oracle `isSame`. Returns the witnesses and the number of rounds. */
 function found(
   nodeCount: number,
   last: number,
-  isSame: (veil: Veil) => boolean,
+  isSame: (veil: EventMask) => boolean,
 ): [readonly number[], number] {
   const search = witnessSearch(nodeCount, last);
   let round = search.next();
@@ -38,7 +38,7 @@ it('finds the last event of each node that the violation needs, in few runs', ()
   );
 });
 
-it('needs one of two nodes that have shown the same', () => {
-  const isSame = (veil: Veil): boolean => (veil.get(0) ?? Infinity) > 4 || (veil.get(1) ?? Infinity) > 8;
+it('needs only one of two nodes that provide the same evidence', () => {
+  const isSame = (veil: EventMask): boolean => (veil.get(0) ?? Infinity) > 4 || (veil.get(1) ?? Infinity) > 8;
   expect(found(3, 20, isSame)[0]).toEqual([8]);
 });

@@ -1,51 +1,51 @@
 import type { NodeIndex } from '../process/process.ts';
 
-/** What a property is kept from seeing: of each of these nodes all events from this number on. */
-export type Veil = ReadonlyMap<NodeIndex, number>;
+/** The events that are hidden from a property. It maps each node to the number of its first hidden event. */
+export type EventMask = ReadonlyMap<NodeIndex, number>;
 
-/** So many veils are tried at a time: another monitor costs less than another run. */
-const TRIED_AT_ONCE = 64;
+/** The number of veils that are tried in one run, because an extra monitor is cheaper than an extra run. */
+const MASKS_PER_RUN = 64;
 
-/** Where the witness of a node is looked for. */
-interface Range {
+/** The range of events in which a node's witness is searched for. */
+interface WitnessRange {
   readonly node: NodeIndex;
-  /** Hidden from this event on, the node leaves another violation, or none. */
+  /** If the node is hidden from this event on, the violation changes or disappears. */
   readonly needed: number;
-  /** Hidden from this event on, it leaves the same violation. */
+  /** If the node is hidden from this event on, the violation stays the same. */
   readonly spare: number;
 }
 
 /**
- * Looks for the witnesses of a violation: of each node, the last event that a property has to see to be violated as it was. What
- * the node does later, such as sending heartbeats, makes no difference.
+ * Searches for the witnesses of a violation: for each node, the last event that the property must see to
+ * report the same violation. The node's later events, such as heartbeats, make no difference.
  *
- * Yields what to hide, several possibilities at a time, and is told for which of them the violation stays the same. `last`: the
- * number of the last event of the run. Returns the numbers of the witnesses, in order.
+ * The generator yields batches of veils, and receives for each veil whether the violation stays the same.
+ * `last` is the number of the run's last event. It returns the witnesses' event numbers in order.
  */
 export function* witnessSearch(
   nodeCount: number,
   last: number,
-): Generator<readonly Veil[], readonly number[], readonly boolean[]> {
+): Generator<readonly EventMask[], readonly number[], readonly boolean[]> {
   const nodes = Array.from({ length: nodeCount }, (_, node) => node);
   const isSpare = yield nodes.map((node) => new Map([[node, 0]]));
   const hidden = yield* hiddenTogether(nodes.filter((node) => isSpare[node] === true));
   const witnesses: number[] = [];
-  let open: readonly Range[] = nodes
+  let open: readonly WitnessRange[] = nodes
     .filter((node) => !hidden.has(node))
     .map((node) => ({ node, needed: 0, spare: last + 1 }));
   while (open.length > 0) {
-    const tried = open.map((range) => placesIn(range, Math.ceil(TRIED_AT_ONCE / open.length)));
+    const tried = open.map((range) => probesIn(range, Math.ceil(MASKS_PER_RUN / open.length)));
     const isSame = yield open.flatMap(({ node }, at) =>
       (tried[at] ?? []).map((from) => new Map([...hidden, [node, from]])),
     );
-    let answers = 0;
-    const narrowed = open.map((range, at): Range => {
-      const places = tried[at] ?? [];
-      const lastNeeded = isSame.slice(answers, (answers += places.length)).lastIndexOf(false);
+    let consumed = 0;
+    const narrowed = open.map((range, at): WitnessRange => {
+      const probes = tried[at] ?? [];
+      const lastNeeded = isSame.slice(consumed, (consumed += probes.length)).lastIndexOf(false);
       return {
         node: range.node,
-        needed: places[lastNeeded] ?? range.needed,
-        spare: places[lastNeeded + 1] ?? range.spare,
+        needed: probes[lastNeeded] ?? range.needed,
+        spare: probes[lastNeeded + 1] ?? range.spare,
       };
     });
     for (const { needed, spare } of narrowed) if (spare - needed === 1) witnesses.push(needed);
@@ -54,26 +54,31 @@ export function* witnessSearch(
   return [...new Set(witnesses)].filter((event) => event > 0).sort((a, b) => a - b);
 }
 
-/** Of nodes that can be hidden one at a time, as many as can be hidden together. */
-function* hiddenTogether(spare: readonly NodeIndex[]): Generator<readonly Veil[], Veil, readonly boolean[]> {
-  let hidden: Veil = new Map();
+/**
+ * Takes nodes that can each be hidden alone, and greedily finds a maximal set of them that can be hidden
+ * together.
+ */
+function* hiddenTogether(
+  spare: readonly NodeIndex[],
+): Generator<readonly EventMask[], EventMask, readonly boolean[]> {
+  let hidden: EventMask = new Map();
   let left = spare;
   while (left.length > 0) {
-    const veils = left.map(
+    const masks = left.map(
       (_, at) => new Map([...hidden, ...left.slice(0, at + 1).map((node) => [node, 0] as const)]),
     );
-    const isSame = yield veils;
+    const isSame = yield masks;
     const needed = isSame.indexOf(false);
-    if (needed === -1) return veils.at(-1) ?? hidden;
-    hidden = veils[needed - 1] ?? hidden;
+    if (needed === -1) return masks.at(-1) ?? hidden;
+    hidden = masks[needed - 1] ?? hidden;
     left = left.slice(needed + 1);
   }
   return hidden;
 }
 
-/** The numbers between the two ends of a range, or some of them at equal distances. */
-function placesIn({ needed, spare }: Range, most: number): readonly number[] {
+/** Returns at most `max` evenly spaced event numbers inside a range. */
+function probesIn({ needed, spare }: WitnessRange, max: number): readonly number[] {
   const between = spare - needed - 1;
-  const count = Math.min(most, between);
+  const count = Math.min(max, between);
   return Array.from({ length: count }, (_, at) => needed + Math.ceil(((at + 1) * between) / count));
 }

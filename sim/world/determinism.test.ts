@@ -2,16 +2,16 @@ import { describe, expect, it } from 'vitest';
 import { SECOND } from '../clock/micros.ts';
 import { durability } from '../testing/replicated-register.ts';
 import { registerRun } from '../testing/register-run.ts';
-import { say } from '../testing/scripted-process.ts';
+import { payloadOf } from '../testing/scripted-process.ts';
 import { runScripted } from '../testing/scripted-run.ts';
 import { createWorld, run } from './run.ts';
 
 describe('a run', () => {
-  it('is the same, event by event, whenever it is run', () => {
+  it('produces the same events every time', () => {
     for (const seed of [1, 2, 'three']) expect(run(registerRun(seed))).toEqual(run(registerRun(seed)));
   });
 
-  it('has another hash for every seed', () => {
+  it('has a different hash for every seed', () => {
     const hashes = Array.from({ length: 100 }, (_, seed) => run(registerRun(seed)).hash);
     expect(new Set(hashes).size).toBe(100);
     for (const hash of hashes) expect(hash).toMatch(/^[0-9a-f]{16}$/);
@@ -44,7 +44,7 @@ describe('a run', () => {
     expect([wakeful.hash, wakeful.events]).toEqual([hash, events]);
   });
 
-  it('has another hash where one message, request or timer differs', () => {
+  it('has a different hash if one message, request or timer differs', () => {
     const hashOf = (said: number, asked: number, timer: number): string =>
       runScripted({
         script: {
@@ -53,17 +53,17 @@ describe('a run', () => {
             out.setTimer(timer, 5_000, 5_000);
           },
           input(input, out) {
-            if (input.kind === 'request') out.send(1, say('word', said));
+            if (input.kind === 'request') out.send(1, payloadOf('word', said));
           },
         },
-        requests: [{ at: 1_000, node: 'a', body: say('go', asked) }],
+        requests: [{ at: 1_000, node: 'a', body: payloadOf('go', asked) }],
       }).result.hash;
     const hashes = [hashOf(1, 1, 0), hashOf(2, 1, 0), hashOf(1, 2, 0), hashOf(1, 1, 1)];
     expect(new Set(hashes).size).toBe(4);
     expect(hashOf(1, 1, 0)).toBe(hashes[0]);
   });
 
-  it('is the same alone and after others, incarnations included', () => {
+  it('is the same alone and after other runs, including its incarnations', () => {
     const restarts = { faults: [[5_000, { kind: 'crash', node: 'a', for: 1_000 }]] } as const;
     const alone = runScripted({ ...restarts, seed: 7 }).events;
     expect(alone.filter(({ e }) => e === 'start')).toHaveLength(4);
@@ -71,7 +71,7 @@ describe('a run', () => {
     expect(runScripted({ ...restarts, seed: 7 }).events).toEqual(alone);
   });
 
-  it('wakes its monitors at every hour of it', () => {
+  it('wakes its monitors in every hour of a long run', () => {
     const woken: number[] = [];
     const hour = 3_600 * SECOND;
     runScripted({
@@ -94,7 +94,7 @@ describe('a run', () => {
     expect(woken).toEqual(Array.from({ length: 180 }, (_, minute) => minute * 60 * SECOND));
   });
 
-  it('can be carried out step by step', () => {
+  it('can be executed step by step', () => {
     const world = createWorld(registerRun(3));
     let steps = 0;
     while (world.step()) steps += 1;
@@ -103,7 +103,7 @@ describe('a run', () => {
     expect(world.step()).toBe(false);
   });
 
-  it('stops when its trace has enough', () => {
+  it('stops when its trace sink returns false', () => {
     let told = 0;
     const result = run({
       ...registerRun(1),
@@ -117,15 +117,16 @@ describe('a run', () => {
     expect([told, result.events, result.verdict]).toEqual([10, 10, 'passed']);
   });
 
-  it('says what it still waits for at the end', () => {
+  it('reports what it is still waiting for at the end', () => {
     expect(runScripted({ pending: (view) => `${view.nodeCount} nodes to agree` }).result.waitingFor).toBe(
       '3 nodes to agree',
     );
     expect(runScripted({}).result.waitingFor).toBe(null);
   });
 
-  it('does not depend on what a random stream of no concern draws', () => {
-    // Another member that no node talks to has its own clock, disk and incarnation, and shifts nothing.
+  it('does not depend on the draws of an unrelated random stream', () => {
+    // An additional member that no node talks to has its own clock, disk and incarnation, and shifts no other
+    // draw.
     const spec = registerRun(5);
     const { nodes } = spec.system;
     const [, backup] = nodes;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ScriptTypes } from '../testing/scripted-process.ts';
-import { say } from '../testing/scripted-process.ts';
+import { payloadOf } from '../testing/scripted-process.ts';
 import { runScripted } from '../testing/scripted-run.ts';
 import type { ScriptedRun } from '../testing/scripted-run.ts';
 import { counterOf } from '../property/property.ts';
@@ -19,18 +19,18 @@ function family(ids: readonly string[], monitor: MonitorOf): PropertyFamily<Scri
 
 const wrong = { node: 0, others: [1], message: 'It is wrong.', expected: 'right', seen: 'wrong' };
 
-/** Node `a` says a word to `b` at 0; so something happens at 0 and at 1 ms. */
+/** Node `a` sends a message to `b` at time 0, so there are events at 0 and at 1 ms. */
 const oneWord: ScriptedRun = {
   script: {
     start(self, out) {
-      if (self === 0) out.send(1, say('word'));
+      if (self === 0) out.send(1, payloadOf('word'));
     },
   },
   chaos: 5_000,
 };
 
 describe('the properties of a run', () => {
-  it('are asked why they are violated only where that counts', () => {
+  it('compute their expensive details only for the violation that counts', () => {
     let asked = 0;
     const more = (): { pattern: string } => {
       asked += 1;
@@ -49,7 +49,7 @@ describe('the properties of a run', () => {
     expect([result.violation?.pattern, asked]).toEqual(['wrong', 1]);
   });
 
-  it('are held, violated or not exercised, with how often each was exercised', () => {
+  it('are reported as held, violated or not exercised, with their exercise counts', () => {
     const { result } = runScripted({
       ...oneWord,
       families: [
@@ -70,7 +70,7 @@ describe('the properties of a run', () => {
     expect(result.verdict).toBe('passed');
   });
 
-  it('are counted by their counters, too, whether they are selected or not', () => {
+  it('can be exercised through counters, whether they are selected or not', () => {
     const counting: MonitorOf = (_view, report) => {
       const plain = { ...report };
       delete plain.counter;
@@ -88,7 +88,7 @@ describe('the properties of a run', () => {
     expect(() => runScripted({ families: [family(['tested'], counting)] })).toThrow('no family has: other');
   });
 
-  it('end the run with the first violation, after the event it was seen in', () => {
+  it('end the run at the first violation, after the current event', () => {
     let ended = false;
     const { result } = runScripted({
       ...oneWord,
@@ -137,7 +137,7 @@ describe('the properties of a run', () => {
     expect(result.violation).toMatchObject({ property: 'late', node: null, atMicros: 5_000 });
   });
 
-  it('are checked as far as they are selected; what the others report is ignored', () => {
+  it('are checked only if they are selected, and reports of the others are ignored', () => {
     const families = [
       family(['wanted', 'unwanted'], (_view, report) => ({
         onDeliver: () => {
@@ -158,7 +158,7 @@ describe('the properties of a run', () => {
     ]);
   });
 
-  it('must have ids of their own, and be known where they are named', () => {
+  it('must have unique ids, and must exist if they are selected or reported', () => {
     const quiet: MonitorOf = () => ({});
     const twice = [family(['one'], quiet), family(['one'], quiet)];
     expect(() => runScripted({ families: twice })).toThrow('two properties have the same id: one');
@@ -187,7 +187,7 @@ describe('the properties of a run', () => {
     expect(result.measures).toEqual({ node: { n: 3, min: 0, p50: 1, p99: 2, max: 2, mean: 1 } });
   });
 
-  it('share: each name gets its right observations out of all, and none where nothing was observed', () => {
+  it('share: each name gets its ratio of successes, or no entry without observations', () => {
     const { result } = runScripted({
       ...oneWord,
       families: [
@@ -222,7 +222,7 @@ describe('a wake-up', () => {
     return times;
   }
 
-  it('comes at each time asked for, in order, up to the end of the run', () => {
+  it('occurs at each requested time, in order, up to the end of the run', () => {
     expect(
       woken((_view, report) => {
         for (const at of [3_000, 2_000, 5_000, 6_000, 2_500]) report.wakeAt(at);
@@ -230,7 +230,7 @@ describe('a wake-up', () => {
     ).toEqual([2_000, 2_500, 3_000, 5_000]);
   });
 
-  it('comes now when asked for a time that has passed', () => {
+  it('occurs immediately if the requested time has passed', () => {
     expect(
       woken((_view, report) => {
         report.wakeAt(10);
@@ -238,13 +238,13 @@ describe('a wake-up', () => {
     ).toEqual([1_000]);
   });
 
-  it('comes after all events of its time, and only to the monitor that asked', () => {
+  it('follows all events of its time, and goes only to the requesting monitor', () => {
     const order: string[] = [];
     runScripted({
       script: {
         start(self, out) {
-          if (self === 0) out.send(1, say('word', 1));
-          if (self === 0) out.send(1, say('word', 2));
+          if (self === 0) out.send(1, payloadOf('word', 1));
+          if (self === 0) out.send(1, payloadOf('word', 2));
         },
       },
       families: [
@@ -280,14 +280,14 @@ describe('a wake-up', () => {
 });
 
 describe('no-crash', () => {
-  it('is violated by a process that throws, with its message: the harness itself goes on', () => {
+  it('is violated by a process that throws, with its message, and the simulator survives', () => {
     const { result } = runScripted({
       script: {
         input() {
           throw new Error('the log has a hole');
         },
       },
-      requests: [{ at: 100, node: 'b', body: say('ask') }],
+      requests: [{ at: 100, node: 'b', body: payloadOf('ask') }],
     });
     expect(result.violation).toMatchObject({
       property: 'no-crash',
@@ -297,9 +297,9 @@ describe('no-crash', () => {
     });
   });
 
-  it('is violated by a process that throws as it starts, or that asks for what cannot be', () => {
+  it('is violated by a process that throws at its start, or that requests an invalid effect', () => {
     const saying = (to: number): ScriptedRun => ({
-      script: { start: (_self, out) => void out.send(to, say('word')) },
+      script: { start: (_self, out) => void out.send(to, payloadOf('word')) },
     });
     expect(runScripted(saying(7)).result.violation?.message).toMatch(
       /^send: there is no node 7; available: 0 \(a\), 1 \(b\)/,

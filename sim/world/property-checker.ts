@@ -34,15 +34,21 @@ class Tally implements Counter {
   }
 }
 
-/** At most this many wake-ups in a row without time passing: more is a monitor that keeps asking for now. */
+/**
+ * The maximum number of wake-ups at one instant. More indicate a monitor that keeps requesting the current
+ * time.
+ */
 const WAKES_PER_INSTANT = 1_000_000;
 
-/** Keeps the properties of a run: which are checked, how often each was exercised, what was measured, what was violated. */
+/**
+ * Runs the monitors of a run, and records its results: how often each property was exercised, the measures,
+ * and the first violation.
+ */
 export class PropertyChecker<T extends ProcessTypes> {
   readonly monitors: readonly Monitor<T>[];
   private readonly view: WorldView<T>;
   private readonly tallies = new Map<string, Tally>();
-  /** These are counted like the others, and never reported. */
+  /** The tallies of the unselected properties, which are counted but never reported. */
   private readonly unselected = new Map<string, Tally>();
   private readonly observations = new Map<string, number[]>();
   private readonly shares = new Map<string, { right: number; n: number }>();
@@ -52,8 +58,8 @@ export class PropertyChecker<T extends ProcessTypes> {
   neverStarted: string | null = null;
 
   /**
-   * `selected`: ids of the properties to check; undefined: all. An id that no family has is an error. `watch` makes
-   * monitors that receive everything, too, and check nothing.
+   * `selected` lists the ids of the properties to check, or is undefined for all. An unknown id is an error.
+   * `watch` creates further monitors that receive all events and check nothing.
    */
   constructor(
     families: readonly PropertyFamily<T>[],
@@ -98,17 +104,17 @@ export class PropertyChecker<T extends ProcessTypes> {
     return this.found !== null || this.neverStarted !== null;
   }
 
-  /** The end of the run that the monitors need, at the earliest this one. */
+  /** Returns the time until which the monitors need the run to continue, which is at least `end`. */
   overtime(end: Micros): Micros {
     return Math.max(end, ...this.monitors.map((monitor) => monitor.overtime?.(end) ?? end));
   }
 
-  /** True time of the next wake-up that a monitor has asked for; infinite when there is none. */
+  /** The true time of the next requested wake-up, or Infinity if there is none. */
   get nextWake(): Micros {
     return this.wakes.next;
   }
 
-  /** Wakes the monitors that asked for the next wake-up. */
+  /** Wakes all monitors that requested the next wake-up time. */
   wake(): void {
     const at = this.wakes.next;
     for (let woken = 0; this.wakes.next <= at && this.found === null; woken += 1) {
@@ -117,17 +123,17 @@ export class PropertyChecker<T extends ProcessTypes> {
     }
   }
 
-  /** A node has been started: from now on it may do whatever every run forbids. */
+  /** Records a node's start, which exercises the built-in properties. */
   nodeStarted(): void {
     for (const { id } of BUILT_IN) this.tallyOf(id).add();
   }
 
-  /** A process threw an error out of a step. */
+  /** Reports a violation of `no-crash` for an error that a process threw. */
   nodeCrashed(node: NodeIndex, error: unknown): void {
     const message = error instanceof Error ? error.message : String(error);
     const { places, remedy, source } = error instanceof LocatedError ? error : {};
     const pattern = source === undefined ? undefined : patternOfError(message, source);
-    this.violated(NO_CRASH.id, {
+    this.recordViolation(NO_CRASH.id, {
       node,
       message,
       expected: 'every step returns',
@@ -138,12 +144,12 @@ export class PropertyChecker<T extends ProcessTypes> {
     });
   }
 
-  /** The system handled more events in a second of virtual time than it may. */
+  /** Reports a violation of `no-storm`. */
   eventLimitExceeded(detail: ViolationDetail): void {
-    this.violated(NO_STORM.id, detail);
+    this.recordViolation(NO_STORM.id, detail);
   }
 
-  /** How each property that was checked fared, in the order of the families. */
+  /** Returns the result of each checked property, in the order of the families. */
   results(): PropertyResult[] {
     const results: PropertyResult[] = [];
     for (const { info, exercised } of this.tallies.values()) {
@@ -154,12 +160,15 @@ export class PropertyChecker<T extends ProcessTypes> {
     return results;
   }
 
-  /** Every single observation, by the name of its measure; shares are not among them, their counts say all. */
+  /**
+   * The individual observations of each measure, by name. Shares are not included, because only their counts
+   * are kept.
+   */
   get observed(): ReadonlyMap<string, readonly number[]> {
     return this.observations;
   }
 
-  /** What was measured, by name, in alphabetical order. */
+  /** Returns the summary of each measure, sorted by name. */
   measures(): Record<string, Measure> {
     const measures: Record<string, Measure> = {};
     for (const name of [...this.observations.keys(), ...this.shares.keys()].sort()) {
@@ -173,10 +182,10 @@ export class PropertyChecker<T extends ProcessTypes> {
     return measures;
   }
 
-  private violated(property: string, found: ViolationDetail): void {
+  private recordViolation(property: string, found: ViolationDetail): void {
     if (this.found !== null || this.unselected.has(property)) return;
     const { info } = this.tallyOf(property);
-    // A monitor can report a violation while it is created, before there is a list of them.
+    // A monitor can report a violation while it is being created, before this list is assigned.
     const monitors = this.monitors as readonly Monitor<T>[] | undefined;
     const observed = monitors?.flatMap((monitor) => monitor.clues?.(info, found.node) ?? []) ?? [];
     const clues = [...(found.clues ?? []), ...observed];
@@ -220,7 +229,7 @@ export class PropertyChecker<T extends ProcessTypes> {
       },
       counter: (property) => this.tallyOf(property),
       violate: (property, detail) => {
-        this.violated(property, detail);
+        this.recordViolation(property, detail);
       },
       measure: (name, value) => {
         const values = this.observations.get(name);

@@ -16,7 +16,10 @@ export function run<T extends ProcessTypes>(spec: RunSpec<T>): RunResult {
   return world.result();
 }
 
-/** Sets up a run that the caller executes event by event. `random`: what it draws from instead of the streams of its seed. */
+/**
+ * Sets up a run that the caller executes event by event. `random` replaces the random streams of the spec's
+ * seed.
+ */
 export function createWorld<T extends ProcessTypes>(spec: RunSpec<T>, random?: Streams): World<T> {
   return new World<T>(spec, random);
 }

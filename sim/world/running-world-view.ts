@@ -5,7 +5,7 @@ import type { Network } from './network/network.ts';
 import type { WorldState } from './state/world-state.ts';
 import type { LinkView, VersionState, WorldView } from '../property/world-view.ts';
 
-/** {@link WorldView} over a running world. */
+/** The {@link WorldView} of a running world. */
 export class RunningWorldView<T extends ProcessTypes> implements WorldView<T> {
   private readonly world: WorldState<T>;
   private readonly network: Network<T>;

@@ -9,8 +9,8 @@ import { Additions } from './events/additions.ts';
 import { Agenda } from './events/agenda.ts';
 import type { KeptPlan } from './events/agenda.ts';
 import { EffectExecutor } from './events/effect-executor.ts';
-import { EventDispatcher, PROGRAMS_TAKE_TIME } from './events/event-dispatcher.ts';
-import { GivenOrder, NO_CHANCE } from './events/given-order.ts';
+import { EventDispatcher, PROGRAMS_ARE_ASYNC } from './events/event-dispatcher.ts';
+import { GivenOrder, FIXED_PROFILE } from './events/given-order.ts';
 import { FaultInjector } from './faults/fault-injector.ts';
 import { FaultResolver } from './faults/fault-resolver.ts';
 import { LinkFaults } from './faults/link-faults.ts';
@@ -73,7 +73,7 @@ export class World<T extends ProcessTypes> {
     checkSpec(spec);
     this.spec = spec;
     const order = spec.order === undefined ? undefined : new GivenOrder<T>(spec.order);
-    const profile = order === undefined ? spec.profile : NO_CHANCE;
+    const profile = order === undefined ? spec.profile : FIXED_PROFILE;
     this.order = order;
     this.end = order === undefined ? spec.span.chaos + spec.span.recovery : Infinity;
     const recorder = spec.trace === undefined ? null : new EventRecorder<T>(spec.trace);
@@ -146,7 +146,7 @@ export class World<T extends ProcessTypes> {
   /** Handles one event. Returns false, having done nothing, when the run is over. */
   step(): boolean {
     const { world, checker } = this;
-    if (this.dispatcher.isUnsettled) throw new Error(PROGRAMS_TAKE_TIME);
+    if (this.dispatcher.isUnsettled) throw new Error(PROGRAMS_ARE_ASYNC);
     while (!this.over) {
       if (!this.dispatcher.takeWaiting()) {
         const event = world.queue.pop();
@@ -255,8 +255,8 @@ export class World<T extends ProcessTypes> {
     this.world.pool.release(event);
     const planned = this.agenda.fault(position);
     if (planned === undefined) return false;
-    if (this.injector.mustWait(planned) && this.agenda.putOff(position, this.spec.span.chaos)) return false;
-    this.injector.strike(planned, position);
+    if (this.injector.mustWait(planned) && this.agenda.postpone(position, this.spec.span.chaos)) return false;
+    this.injector.inject(planned, position);
     return true;
   }
 
@@ -299,7 +299,7 @@ export class World<T extends ProcessTypes> {
     while (this.stallWatch.dueAt < next) {
       const at = this.stallWatch.dueAt;
       if (!this.wakeUntil(at)) return true;
-      if (this.stallWatch.look()) {
+      if (this.stallWatch.check()) {
         this.stalled = true;
         this.finish(at);
         return true;
@@ -318,7 +318,7 @@ export class World<T extends ProcessTypes> {
   }
 
   private lookForStorm(): void {
-    const storm = this.stormWatch.look();
+    const storm = this.stormWatch.check();
     if (storm !== null) this.checker.eventLimitExceeded(storm);
   }
 
@@ -333,7 +333,7 @@ export class World<T extends ProcessTypes> {
   private schedule(): void {
     const { world, spec } = this;
     spec.system.nodes.forEach((node, index) => {
-      if (node.autostart && this.order?.starts(node.name) !== true)
+      if (node.autostart && this.order?.startsExplicitly(node.name) !== true)
         this.power.scheduleStart(world.machine(index), 0);
     });
     if (this.order === undefined) this.agenda.schedule(spec.span.chaos, this.end);

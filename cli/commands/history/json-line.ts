@@ -1,4 +1,4 @@
-import { findJsonFault } from '../../../sim/trace/json-syntax.ts';
+import { findJsonSyntaxError } from '../../../sim/trace/json-syntax.ts';
 import { isRecord } from '../../../sim/trace/line-reader.ts';
 import type { Excerpt } from './history-fault.ts';
 import { HistoryFault, placeIn, placeOfContent } from './history-fault.ts';
@@ -26,7 +26,7 @@ function parsed(line: Excerpt): unknown {
   try {
     return JSON.parse(line.text) as unknown;
   } catch {
-    const fault = findJsonFault(line.text);
+    const fault = findJsonSyntaxError(line.text);
     const place = placeIn(line, (fault?.column ?? 1) - 1);
     throw new HistoryFault(place, fault?.found ?? 'invalid JSON', fault?.expected ?? 'a JSON object');
   }

@@ -2,7 +2,7 @@ import { validateSettings } from '../../input/settings.ts';
 import { REQUESTS_DELIVERED } from '../../invariants/delivery.ts';
 import { validateDeployment, validateNextVersion } from '../../invariants/deployment-steps.ts';
 import type { ProcessTypes } from '../../process/process.ts';
-import { complaintAboutFunction } from '../../world/spec/pure-process.ts';
+import { validateProcessFunction } from '../../world/spec/pure-process.ts';
 import type { SystemWords } from '../../property/system-words.ts';
 import { BUILT_IN } from '../../property/built-in.ts';
 import type { PropertyFamily, PropertyInfo } from '../../property/property.ts';
@@ -10,7 +10,7 @@ import { complaintAboutBounds, isCount } from '../../search/search-subject.ts';
 import { objectiveProperties } from '../../service/objectives.ts';
 import type { StatedObjectives } from '../../service/objectives.ts';
 import { entriesAsWritten, looksLikeInteger } from '../../values/as-written.ts';
-import { findNoJson } from '../../values/plain-json.ts';
+import { findNonJson } from '../../values/plain-json.ts';
 import { FAULT_OPTIONS } from '../../input/drawn-faults.ts';
 import { headlineFormError } from './check-headlines.ts';
 import type { SystemDefinition, SystemTemplate } from './system-definition.ts';
@@ -99,7 +99,7 @@ function validateDefinition(definition: ResolvedDefinition): string | null {
     const process: unknown = 'process' in given ? given['process'] : given;
     if (!isRecord(process)) return `the node '${name}' has no process`;
     for (const part of ['start', 'step'] as const) {
-      const error = complaintAboutFunction(name, part, process[part]);
+      const error = validateProcessFunction(name, part, process[part]);
       if (error !== null) return error;
     }
     if (!Array.isArray(process['timers']))
@@ -210,7 +210,7 @@ function validateRequests(
     if (!nodes.includes(name))
       return `requests names '${name}', and there is no such node; available: ${nodes.join(', ')}`;
     if (!Array.isArray(bodies)) return `requests.${name} must be a list of requests for the node`;
-    const invalid = bodies.findIndex((body) => findNoJson(body) !== null);
+    const invalid = bodies.findIndex((body) => findNonJson(body) !== null);
     if (invalid >= 0) return `requests.${name}[${invalid}] must be plain JSON, because traces store it`;
   }
   return null;

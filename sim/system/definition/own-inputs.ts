@@ -6,7 +6,7 @@ import type { ProcessTypes } from '../../process/process.ts';
 import { streams } from '../../random/streams.ts';
 import { entriesAsWritten } from '../../values/as-written.ts';
 import { DeepFreeze } from '../../values/deep-freeze.ts';
-import { findNoJson } from '../../values/plain-json.ts';
+import { findNonJson } from '../../values/plain-json.ts';
 import { SpecError, checkSpec } from '../../world/spec/spec-check.ts';
 import type { System } from '../../world/spec/system.ts';
 import type { SystemDefinition } from './system-definition.ts';
@@ -89,7 +89,7 @@ function validateParts(returned: unknown, { span, settings }: SystemInput): stri
     if (name === 'settings' && settings !== undefined) continue;
     if (!PARTS.some((known) => known === name))
       return `returns '${name}', which is not part of an input: there are ${PARTS.join(', ')}`;
-    const invalid = findNoJson(part, name);
+    const invalid = findNonJson(part, name);
     if (invalid !== null)
       return `must return plain JSON, because traces store it: ${invalid.path} is ${invalid.found}`;
     if (name === 'faults' && !isListOf(part, (item) => isRecord(item) && isRecord(item['fault'])))

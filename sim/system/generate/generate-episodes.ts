@@ -6,7 +6,7 @@ import type { Stream } from '../../random/stream.ts';
 import { streams } from '../../random/streams.ts';
 import type { FaultOption } from '../../input/drawn-faults.ts';
 import { overInTime } from './generate-fault.ts';
-import { durationForPrograms, momentForPrograms, signalForPrograms } from './program-faults.ts';
+import { durationForPrograms, triggerForPrograms, signalForPrograms } from './program-faults.ts';
 import type { ProgramHabits } from '../../input/calibration.ts';
 
 /** The nodes and kinds of fault that episodes can use. */
@@ -144,7 +144,7 @@ function faultOf(kind: EpisodeFault, node: string, behavior: ProgramHabits, stre
     case 'crash':
     case 'kill': {
       const signal = kind === 'kill' ? 'SIGKILL' : signalForPrograms(stream);
-      const { when } = momentForPrograms(stream, node, behavior);
+      const { when } = triggerForPrograms(stream, node, behavior);
       return {
         kind: 'crash',
         node,

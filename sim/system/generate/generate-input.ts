@@ -10,11 +10,11 @@ import type { FaultTargets } from './generate-fault.ts';
 import { lateCallbacks } from './program-faults.ts';
 import type { SystemInput } from '../../input/system-input.ts';
 
-/** What a generated run may consist of. */
+/** The nodes, faults, requests and phases from which a run's input is generated. */
 interface InputChoices extends FaultTargets {
   /** The kinds of fault to choose from. */
   readonly faults: readonly FaultOption[];
-  /** What each node may be asked for, by its name. */
+  /** The request bodies that each node can receive, keyed by its name. */
   readonly requests: Readonly<Record<string, readonly unknown[]>>;
   readonly span: RunSpan;
 }
@@ -22,12 +22,15 @@ interface InputChoices extends FaultTargets {
 const MAX_FAULTS = 20;
 const MAX_REQUESTS = 40;
 /**
- * The time from one request to the next to a program: they come all the time, as those of users do. Most bugs need some that
- * overlap with a fault.
+ * The mean intervals between requests to programs, in milliseconds. Requests arrive steadily, like users'
+ * traffic, because most bugs need a request that overlaps a fault.
  */
 const STEADY_INTERVALS = [100, 300, 1000];
 
-/** How often a kind is drawn, where it is not once: most bugs of protocols need a restart, or a node that is cut off. */
+/**
+ * The relative weights of the kinds of fault; the default is 1. Most protocol bugs need a restart or an
+ * isolated node.
+ */
 const WEIGHTS: Readonly<Partial<Record<FaultOption, number>>> = {
   crash: 4,
   kill: 4,
@@ -36,7 +39,10 @@ const WEIGHTS: Readonly<Partial<Record<FaultOption, number>>> = {
   pause: 2,
 };
 
-/** The same for programs: what they get wrong shows when a service that they wait for is cut off. */
+/**
+ * The relative weights for programs, whose bugs mostly appear when a service that they wait for is
+ * unreachable.
+ */
 const WEIGHTS_FOR_PROGRAMS: typeof WEIGHTS = {
   crash: 6,
   kill: 6,
@@ -47,31 +53,32 @@ const WEIGHTS_FOR_PROGRAMS: typeof WEIGHTS = {
 };
 
 /**
- * What a seed decides of a run: the network, the disks, the clocks, faults for the nodes that there are, and requests. It
- * knows no protocol. Each concern has a random stream of its own, so that a change to one leaves the others as they were.
+ * Generates the input of a run from a seed: the network, disks, clocks, faults and requests. It is
+ * independent of any protocol. Each concern has its own random stream, so that a change to one does not
+ * affect the others.
  */
 export function generateInput(seed: number | string, choices: InputChoices): SystemInput {
   const random = streams(seed);
   const { span } = choices;
   return {
     seed,
-    profile: profileFrom(
+    profile: drawProfile(
       random.stream('generate/network'),
       random.stream('generate/disk'),
       random.stream('generate/clocks'),
     ),
     plan: {
-      faults: faultsFrom(random.stream('generate/faults'), choices),
+      faults: drawFaults(random.stream('generate/faults'), choices),
       requests: [
-        ...requestsFrom(random.stream('generate/requests'), choices),
-        ...lateRequestsFrom(random.stream('generate/late-requests'), choices),
+        ...drawRequests(random.stream('generate/requests'), choices),
+        ...drawRecoveryRequests(random.stream('generate/late-requests'), choices),
       ],
     },
     span,
   };
 }
 
-function profileFrom(network: Stream, disk: Stream, clocks: Stream): WorldProfile {
+function drawProfile(network: Stream, disk: Stream, clocks: Stream): WorldProfile {
   return {
     network: {
       latency: [MILLISECOND, network.pick([5, 50, 200]) * MILLISECOND],
@@ -84,12 +91,15 @@ function profileFrom(network: Stream, disk: Stream, clocks: Stream): WorldProfil
   };
 }
 
-/** Each kind is wholly absent from half of the runs: what one fault hides, another run without it shows. */
-function faultsFrom(stream: Stream, choices: InputChoices): readonly TimedFault[] {
+/**
+ * Draws the faults of a run. Each kind is omitted from half of all runs (swarm testing), because one fault
+ * can mask a bug that another exposes.
+ */
+function drawFaults(stream: Stream, choices: InputChoices): readonly TimedFault[] {
   const { programs } = choices;
   const weights = programs === null ? WEIGHTS : WEIGHTS_FOR_PROGRAMS;
   const drawn = choices.faults.filter(() => stream.chance(0.5));
-  // Requests to programs overlap in every run: one without faults shows little that others do not.
+  // Requests to programs overlap in every run, so a run without faults adds little.
   const some = programs !== null && drawn.length === 0 && stream.chance(0.75) ? choices.faults : drawn;
   const kinds = some.map((kind) => [kind, weights[kind] ?? 1] as const);
   const count = stream.int(0, MAX_FAULTS);
@@ -97,22 +107,25 @@ function faultsFrom(stream: Stream, choices: InputChoices): readonly TimedFault[
   const isLate = programs !== null && choices.faults.includes('pause') && stream.chance(0.2);
   const faults: TimedFault[] = isLate ? [...lateCallbacks(stream, choices.nodes, choices.span.chaos)] : [];
   for (let i = 0; i < count; i += 1) {
-    const at = timeFrom(stream, choices.span.chaos);
+    const at = drawTime(stream, choices.span.chaos);
     const fault = generateFault(stream.weighted(kinds), choices, stream);
     if (fault !== null) faults.push({ at, fault: overInTime(fault, choices.span.chaos - at) });
   }
   return faults.toSorted((a, b) => a.at - b.at);
 }
 
-/** At least one where there is anything to ask for. */
-function requestsFrom(stream: Stream, choices: InputChoices): readonly TimedRequest[] {
+/** Draws the requests of the chaos phase. There is at least one if the system declares any. */
+function drawRequests(stream: Stream, choices: InputChoices): readonly TimedRequest[] {
   const { chaos } = choices.span;
   if (choices.programs !== null) return steadyRequests(stream, choices, chaos);
   return chaos === 0 ? [] : someRequests(stream, choices, () => stream.int(1, MAX_REQUESTS), chaos);
 }
 
-/** Programs are asked on when the faults are over, to see that they work again; half of that time is left for the answers. */
-function lateRequestsFrom(stream: Stream, choices: InputChoices): readonly TimedRequest[] {
+/**
+ * Draws requests to programs for the first half of the recovery, to check that they work again. The second
+ * half is left for the responses.
+ */
+function drawRecoveryRequests(stream: Stream, choices: InputChoices): readonly TimedRequest[] {
   const { chaos, recovery } = choices.span;
   if (choices.programs === null) return [];
   return steadyRequests(stream, choices, recovery / 2).map((request) => ({
@@ -133,15 +146,15 @@ function someRequests(
   count: () => number,
   end: Micros,
 ): readonly TimedRequest[] {
-  const asked = nodes.flatMap((node) => (requests[node] ?? []).map((body) => ({ node, body })));
-  if (asked.length === 0) return [];
+  const candidates = nodes.flatMap((node) => (requests[node] ?? []).map((body) => ({ node, body })));
+  if (candidates.length === 0) return [];
   return Array.from({ length: count() }, () => ({
-    at: timeFrom(stream, end),
-    ...stream.pick(asked),
+    at: drawTime(stream, end),
+    ...stream.pick(candidates),
   })).toSorted((a, b) => a.at - b.at);
 }
 
-/** A whole number of milliseconds before the end, if it is not over sooner. */
-function timeFrom(stream: Stream, end: Micros): Micros {
+/** Draws a time before `end`, in whole milliseconds. */
+function drawTime(stream: Stream, end: Micros): Micros {
   return stream.int(0, Math.max(0, Math.ceil(end / MILLISECOND) - 1)) * MILLISECOND;
 }

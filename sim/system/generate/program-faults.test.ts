@@ -7,7 +7,7 @@ import { generateInput } from './generate-input.ts';
 
 const NODES = ['server', 'ann', 'bob'];
 
-/** The faults of many seeds. */
+/** Returns the faults that many seeds generate. */
 function faultsFor(habits: ProgramHabits): readonly TimedFault[] {
   return Array.from({ length: 200 }, (_, seed) =>
     generateInput(seed, {
@@ -22,7 +22,7 @@ function faultsFor(habits: ProgramHabits): readonly TimedFault[] {
   ).flatMap(({ plan }) => plan.faults);
 }
 
-/** Share of the faults for which something is true. */
+/** Returns the fraction of faults that satisfy a predicate. */
 function share(faults: readonly Fault[], isSo: (fault: Fault) => boolean): number {
   return faults.filter(isSo).length / faults.length;
 }
@@ -32,7 +32,7 @@ describe('faults for ordinary programs', () => {
   const unknown = faultsFor({ delays: [], syncing: [] }).map(({ fault }) => fault);
   const crashes = waiting.filter((fault) => fault.kind === 'crash');
 
-  it('last a little shorter and longer than the programs wait', () => {
+  it("last slightly shorter or longer than the programs' timeouts", () => {
     const lasts = (least: number, most: number) => (fault: Fault) => {
       const time = 'for' in fault ? (fault.for ?? 0) : 0;
       return time > least * SECOND && time < most * SECOND;
@@ -44,7 +44,7 @@ describe('faults for ordinary programs', () => {
     expect(share(cuts(unknown), lasts(8, 18.1))).toBeLessThan(share(cuts(waiting), lasts(8, 18.1)) / 1.5);
   });
 
-  it('strike after a node has told others something, or while it syncs a file, if it does', () => {
+  it('are triggered after a node has sent data, or while it syncs a file', () => {
     const on = (moment: string) => (fault: Fault) =>
       fault.kind === 'crash' && fault.when !== undefined && fault.when.on === moment;
     expect(share(crashes, on('send'))).toBeGreaterThan(0.4);
@@ -53,7 +53,7 @@ describe('faults for ordinary programs', () => {
     expect(unknown.some(on('save'))).toBe(false);
   });
 
-  it('send signals, too', () => {
+  it('include signals', () => {
     expect(share(crashes, (fault) => fault.kind === 'crash' && fault.signal === 'SIGTERM')).toBeGreaterThan(
       0.05,
     );
@@ -62,13 +62,13 @@ describe('faults for ordinary programs', () => {
     );
   });
 
-  it('hold up the callbacks of one node all the time, in some runs', () => {
+  it('repeatedly delay the callbacks of one node in some runs', () => {
     const pauses = share(waiting, (fault) => fault.kind === 'pause' && fault.for <= SECOND / 2);
     expect(pauses).toBeGreaterThan(0.1);
   });
 });
 
-it('programs are asked on for a while after the last fault, and other processes are not', () => {
+it('programs get requests for a while after the last fault, but pure processes do not', () => {
   const late = (programs: ProgramHabits | null): readonly number[] =>
     generateInput(1, {
       nodes: NODES,

@@ -6,21 +6,24 @@ import type { ProgramHabits } from '../../input/calibration.ts';
 
 const MAX_DURATION = 30 * SECOND;
 
-/** How long a fault lasts: often a little shorter or longer than a program waits, for each shows other bugs. */
+/**
+ * Draws the duration of a fault for programs. It is often slightly shorter or longer than one of their
+ * timeouts, because each case exposes different bugs.
+ */
 export function durationForPrograms(stream: Stream, { delays }: ProgramHabits): Micros {
   if (delays.length > 0 && stream.chance(0.5)) {
     const percent = stream.chance(0.5) ? stream.int(30, 95) : stream.int(105, 300);
-    const lasts = Math.round((stream.pick(delays) * percent) / 100 / MILLISECOND) * MILLISECOND;
-    return Math.min(MAX_DURATION, Math.max(MILLISECOND, lasts));
+    const duration = Math.round((stream.pick(delays) * percent) / 100 / MILLISECOND) * MILLISECOND;
+    return Math.min(MAX_DURATION, Math.max(MILLISECOND, duration));
   }
   return stream.int(10, 80) * 100 * MILLISECOND;
 }
 
 /**
- * When a fault strikes a program: at once, right after it has told others something or has changed a file, or between a write
- * and its sync. Programs are most likely wrong about what they have already told others.
+ * Draws the trigger of a fault for a program: none, right after it has sent data or changed a file, or
+ * between a write and its sync. Bugs are most likely when a program has already told others about a change.
  */
-export function momentForPrograms(
+export function triggerForPrograms(
   stream: Stream,
   node: string,
   { syncing, changing = [], silent = [] }: ProgramHabits,
@@ -30,16 +33,19 @@ export function momentForPrograms(
   if (changing.includes(node) && stream.chance(0.4))
     return { when: { on: 'save', of: 'change', n: stream.int(1, 8) } };
   if (stream.chance(0.4) || silent.includes(node)) return {};
-  // Acknowledgements are sent, too, but tell nobody anything.
+  // Wait for data only, because TCP acknowledgements carry no information.
   return { when: { on: 'send', n: stream.int(1, 10), message: 'data' } };
 }
 
-/** A program is also ended by a signal, which it may handle, and its machine starts it again. */
+/**
+ * Draws the signal that terminates a program, or undefined for a power loss. The program may handle the
+ * signal, and is then restarted.
+ */
 export function signalForPrograms(stream: Stream): (Fault & { readonly kind: 'crash' })['signal'] {
   return stream.chance(0.25) ? stream.pick(['SIGTERM', 'SIGKILL'] as const) : undefined;
 }
 
-/** One node whose callbacks come late all the time, as on a machine that has too much to do. */
+/** Draws many short pauses of one node, so that its callbacks run late, as on an overloaded machine. */
 export function lateCallbacks(
   stream: Stream,
   nodes: readonly string[],

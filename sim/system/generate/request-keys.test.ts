@@ -4,7 +4,7 @@ import type { Process, ProcessTypes } from '../../index.ts';
 
 const properties = [always('all is well', () => true)];
 
-it('makes the same run of requests whose keys stand in another order, as in a trace', () => {
+it('produces the same run if the keys of a request are reordered, as they are in a trace', () => {
   interface Teller extends ProcessTypes {
     readonly State: object;
     readonly Message: string;

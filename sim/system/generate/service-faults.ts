@@ -5,7 +5,7 @@ import type { ProcessTypes } from '../../process/process.ts';
 import type { SettlingProcess } from '../../world/spec/settling-process.ts';
 import type { FaultOption } from '../../input/drawn-faults.ts';
 
-/** What the faults of a service are drawn from. */
+/** The nodes, kinds of fault and requests from which a service's faults are drawn. */
 export interface ServiceChoices {
   /** The nodes that serve others, databases included. */
   readonly servers: readonly string[];
@@ -13,13 +13,16 @@ export interface ServiceChoices {
   /** The system's general kinds of fault, and those for services. */
   readonly general: readonly FaultOption[];
   readonly kinds: readonly FaultOption[];
-  /** Null if the system is no service. */
+  /** The service's calibration, or null if the system is not a service. */
   readonly calibration: Calibration | null;
   /** The requests of the system's own workload, which can be repeated. */
   readonly repeatable: readonly Omit<TimedRequest, 'at'>[];
 }
 
-/** Adds the faults that take knowledge of programs and their servers. The programs bring it, since the simulator has none. */
+/**
+ * A generator of the faults that require knowledge of programs and their servers. The programs supply it,
+ * because the simulator has no such knowledge.
+ */
 export interface ServiceFaultGenerator {
   /** Adds faults of single connections. It is called before the plan is delayed until the service is ready. */
   withConnectionFaults(input: SystemInput, choices: ServiceChoices): SystemInput;
@@ -27,7 +30,7 @@ export interface ServiceFaultGenerator {
   withStartupFaults(input: SystemInput, choices: ServiceChoices): SystemInput;
 }
 
-/** A process that brings a {@link ServiceFaultGenerator}. */
+/** A process that supplies a {@link ServiceFaultGenerator}. */
 export interface WithServiceFaults {
   readonly serviceFaults: ServiceFaultGenerator;
 }
@@ -37,7 +40,7 @@ const NO_FAULTS: ServiceFaultGenerator = {
   withStartupFaults: (input) => input,
 };
 
-/** The generator of the first program that has one; otherwise one that adds nothing. */
+/** Returns the fault generator of the first program that has one, or a generator that adds nothing. */
 export function serviceFaultsOf(
   programs: readonly (SettlingProcess<ProcessTypes> & Partial<WithServiceFaults>)[],
 ): ServiceFaultGenerator {

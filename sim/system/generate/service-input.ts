@@ -8,17 +8,19 @@ import { streams } from '../../random/streams.ts';
 import type { WorldProfile } from '../../world/spec/system.ts';
 import type { ConfiguredSystem } from '../definition/configured-system.ts';
 
-/** The slowest network and disks that a service gets without a fault. It is calibrated on these. */
+/**
+ * The slowest network and disks that a service gets without a fault. The calibration run uses this profile.
+ */
 export const SLOWEST_DATA_CENTER: WorldProfile = {
   network: { latency: [100, 2 * MILLISECOND], loss: 0, duplicate: 0, order: 'fifo' },
   disk: { latency: [0, 5 * MILLISECOND] },
   clocks: { driftPpm: 0 },
 };
 
-/** A burst is served within half of a request's default timeout, even one request at a time. */
+/** The maximum time to serve one burst sequentially, which is half of a request's default timeout. */
 const MAX_BURST_TIME = 2.5 * SECOND;
 
-/** The input with the network of a data center, and with a load that the service keeps up with. */
+/** Returns the input with the network of a data center, and with a load that the service can sustain. */
 export function asService(
   input: SystemInput,
   { names, requests }: ConfiguredSystem,
@@ -27,12 +29,12 @@ export function asService(
   const random = streams(input.seed);
   const hardware = random.stream('generate/data-center');
   const { chaos, recovery } = input.span;
-  const asked = names.flatMap((node) => (requests[node] ?? []).map((body) => ({ node, body })));
+  const candidates = names.flatMap((node) => (requests[node] ?? []).map((body) => ({ node, body })));
   const load = random.stream('generate/load');
   const within = (from: Micros, length: Micros): readonly TimedRequest[] =>
-    asked.length === 0
+    candidates.length === 0
       ? []
-      : burstTimes(load, length, serviceTime).map((at) => ({ at: from + at, ...load.pick(asked) }));
+      : burstTimes(load, length, serviceTime).map((at) => ({ at: from + at, ...load.pick(candidates) }));
   return {
     ...input,
     profile: {
@@ -40,22 +42,26 @@ export function asService(
       disk: { latency: [0, hardware.pick([0, 1, 5]) * MILLISECOND] },
       clocks: input.profile.clocks,
     },
-    // Requests go on for half of the recovery, to see that the service works again.
+    // Requests continue for half of the recovery, to check that the service works again.
     plan: { ...input.plan, requests: [...within(0, chaos), ...within(chaos, Math.floor(recovery / 2))] },
   };
 }
 
-/** The size of the largest burst that the service can take. Two requests always overlap. */
+/**
+ * Returns the size of the largest burst of requests that the service can handle. It is at least 2, so that
+ * requests can overlap.
+ */
 export function maxBurst(serviceTime: Micros): number {
   return Math.max(2, Math.floor(MAX_BURST_TIME / Math.max(1, serviceTime)));
 }
 
-/** Times of requests in bursts, each followed by twice the time that it takes to serve. */
+/** Draws request times in bursts. Each burst is followed by a pause of at least twice its service time. */
 function burstTimes(stream: Stream, length: Micros, serviceTime: Micros): readonly Micros[] {
   const meanPause = stream.pick([400, 1000, 2500]) * MILLISECOND;
   const times: Micros[] = [];
   for (let at = 0; at < length;) {
-    // Many races happen only once, as for the last item in stock or a table that is created on demand.
+    // Many races can occur only once, such as that for the last item in stock or for a table that is created
+    // on demand.
     const isFirst = at === 0;
     const wanted = isFirst
       ? stream.int(2, 4)
@@ -73,7 +79,7 @@ function burstTimes(stream: Stream, length: Micros, serviceTime: Micros): readon
   return times.filter((at) => at < length).sort((a, b) => a - b);
 }
 
-/** The input with its whole plan delayed until the service is ready. */
+/** Returns the input with its whole plan delayed until the service is ready. */
 export function afterStartup(input: SystemInput, { start, serviceTime, starts }: Calibration): SystemInput {
   const { plan, span } = input;
   const later = <A extends { readonly at: Micros }>(item: A): A => ({ ...item, at: item.at + start });

@@ -11,10 +11,10 @@ import type { NodeSpec } from '../spec/system.ts';
 import { CLIENT_REQUEST } from '../state/world-event.ts';
 import type { WorldState } from '../state/world-state.ts';
 
-/** What {@link Additions} work with. */
+/** The dependencies of {@link Additions}. */
 export interface AdditionsParts<T extends ProcessTypes> {
   readonly world: WorldState<T>;
-  /** The nodes of the world, and their names as processes know them. */
+  /** The nodes of the world. `names` is the list of their names that processes see. */
   readonly machines: Machine<T>[];
   readonly names: string[];
   readonly network: Network<T>;
@@ -24,8 +24,8 @@ export interface AdditionsParts<T extends ProcessTypes> {
 }
 
 /**
- * What is added to a run while it goes on, for tests that decide as they go. Everything happens now, after what is due already, and
- * is an event like those of the plan.
+ * Adds nodes, faults and requests to a run in progress, for scripted tests. Each takes effect at the current
+ * time, after the events that are already due, and is an ordinary event like those of the plan.
  */
 export class Additions<T extends ProcessTypes> {
   private readonly parts: AdditionsParts<T>;
@@ -34,7 +34,10 @@ export class Additions<T extends ProcessTypes> {
     this.parts = parts;
   }
 
-  /** Powers on a node that has not been there. Faults that act on all links of another node act on those to this one, too. */
+  /**
+   * Adds a new node and powers it on. Active faults that affect all links of another node also affect its
+   * links to the new one.
+   */
   node(spec: NodeSpec<T>): NodeIndex {
     const { world, machines, names, network, links, power } = this.parts;
     const machine = machineOf(spec, machines, world.profile, world.streams);
@@ -46,14 +49,18 @@ export class Additions<T extends ProcessTypes> {
     return machine.index;
   }
 
-  /** @throws {SpecError} if the fault cannot be meant */
+  /**
+   * Injects a fault now.
+   *
+   * @throws {SpecError} if the fault is invalid
+   */
   fault(fault: Fault): void {
     const { world, names, agenda } = this.parts;
     checkFault('fault', fault, { names: new Set(names), messageKinds: world.system.messageKinds });
     agenda.add(fault);
   }
 
-  /** Asks a node for something, as the plan would. */
+  /** Sends a request to a node, as the plan would. */
   request(node: NodeIndex, body: T['Request']): void {
     const { pool, queue, now } = this.parts.world;
     const event = pool.take(now, CLIENT_REQUEST, node);

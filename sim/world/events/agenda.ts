@@ -1,18 +1,18 @@
 import type { Micros } from '../../clock/micros.ts';
 import type { Fault, FaultPlan, TimedFault, TimedRequest } from '../../plan/fault-plan.ts';
 import type { ProcessTypes } from '../../process/process.ts';
-import { TURN_MICROS } from '../faults/deployment.ts';
+import { DEPLOY_RETRY_INTERVAL } from '../faults/deployment.ts';
 import type { WorldState } from '../state/world-state.ts';
 import { FAULT, PLAN_REQUEST, RECOVERY } from '../state/world-event.ts';
 
-/** Positions in a plan of what is to go on. */
+/** The indexes of the faults and requests of a plan that a branch keeps. */
 export interface KeptPlan {
   readonly faults: ReadonlySet<number>;
-  /** Absent: all. */
+  /** The indexes of the kept requests. Default: all. */
   readonly requests?: ReadonlySet<number>;
 }
 
-/** The faults and requests of a run: those of its plan, and faults that are added while it goes on. */
+/** The faults and requests of a run: those of its plan, and the faults that are added while it runs. */
 export class Agenda<T extends ProcessTypes> {
   private readonly world: WorldState<T>;
   private readonly faults: (TimedFault | null)[];
@@ -24,7 +24,10 @@ export class Agenda<T extends ProcessTypes> {
     this.requests = [...requests];
   }
 
-  /** Puts the recovery and the plan into the queue, as far as it can happen: no fault strikes once the chaos is over. */
+  /**
+   * Queues the start of the recovery and the items of the plan. Faults after the chaos phase, and requests
+   * after `end`, are omitted.
+   */
   schedule(chaos: Micros, end: Micros): void {
     const { queue, pool } = this.world;
     queue.push(pool.take(chaos, RECOVERY, 0));
@@ -36,20 +39,20 @@ export class Agenda<T extends ProcessTypes> {
     });
   }
 
-  /** Has a fault strike now, after what is due already. */
+  /** Queues a fault for the current time, after the events that are already due. */
   add(fault: Fault): void {
     const at = this.world.now;
     this.push(at, FAULT, this.faults.push({ at, fault }) - 1);
   }
 
-  /** Puts a fault off a little. False: the chaos is over by then. */
-  putOff(position: number, chaos: Micros): boolean {
-    const at = this.world.now + TURN_MICROS;
+  /** Requeues a fault for slightly later. Returns false, and drops it, if the chaos phase is over by then. */
+  postpone(position: number, chaos: Micros): boolean {
+    const at = this.world.now + DEPLOY_RETRY_INTERVAL;
     if (at < chaos) this.push(at, FAULT, position);
     return at < chaos;
   }
 
-  /** From now on, nothing happens that was planned so far, but for what is kept. */
+  /** Cancels all planned faults and requests except for the kept ones. */
   keepOnly({ faults, requests }: KeptPlan): void {
     for (const position of this.faults.keys()) if (!faults.has(position)) this.faults[position] = null;
     if (requests === undefined) return;

@@ -13,7 +13,7 @@ import {
   SAVE_ENDS,
   SEND,
   SET_TIMER,
-  TELL,
+  LOCAL_ACTION,
   WAKE,
 } from '../state/effects.ts';
 import type { EffectList, EffectListPool, RecordingOutbox } from '../state/effects.ts';
@@ -29,7 +29,7 @@ import { DURABLE } from '../state/world-event.ts';
 import type { WorldEvent } from '../state/world-event.ts';
 import { faultKey } from '../../faults/descriptor/fault-key.ts';
 
-/** What an {@link EffectExecutor} works with. */
+/** The dependencies of an {@link EffectExecutor}. */
 export interface EffectExecutorParts<T extends ProcessTypes> {
   readonly world: WorldState<T>;
   readonly network: Network<T>;
@@ -40,7 +40,7 @@ export interface EffectExecutorParts<T extends ProcessTypes> {
   readonly isolate: (fault: ArmableFault) => void;
 }
 
-/** Performs the effects of steps, in order, and holds back what follows a save until that is durable. */
+/** Performs the effects of steps in order, and holds back those after a save until the save is durable. */
 export class EffectExecutor<T extends ProcessTypes> {
   private readonly world: WorldState<T>;
   private readonly network: Network<T>;
@@ -60,8 +60,11 @@ export class EffectExecutor<T extends ProcessTypes> {
     this.isolate = isolate;
   }
 
-  /** The process has returned from a step: its state is released now, or once its saves are durable. */
-  stepped(machine: Machine<T>, state: T['State'], input: Input<T> | null): void {
+  /**
+   * Handles the result of a step. Its state is released to monitors immediately, or once its saves are
+   * durable.
+   */
+  completeStep(machine: Machine<T>, state: T['State'], input: Input<T> | null): void {
     const { list } = this.outbox;
     machine.state = state;
     if (list.saves === 0) {
@@ -76,7 +79,7 @@ export class EffectExecutor<T extends ProcessTypes> {
     }
   }
 
-  /** The save under way is durable. Returns whether it still was under way. */
+  /** Completes the save in progress. Returns false if the event is stale. */
   saveDone(event: WorldEvent<T>): boolean {
     const { world } = this;
     const machine = world.machine(event.node);
@@ -90,26 +93,26 @@ export class EffectExecutor<T extends ProcessTypes> {
     machine.saving = null;
     machine.savingSince = -1;
     this.becameDurable(machine, image);
-    // Only now is a disk that a fault made slow as fast as before.
+    // A disk counts as recovered from a slow-disk fault only when its last slow save completes.
     const recovered = machine.savingSlowly && machine.diskSlow.length === 0;
     machine.savingSlowly = false;
-    if (machine.up && !machine.paused) this.goOn(machine);
+    if (machine.up && !machine.paused) this.performHeld(machine);
     if (recovered) world.conditionsChanged();
     return true;
   }
 
-  /** Ends a pause: the node goes on where it was. */
+  /** Ends a pause, and continues the node's held effects or queued inputs. */
   resume(machine: Machine<T>): void {
     machine.paused = false;
     if (machine.held !== null && machine.saving === null) {
-      this.goOn(machine);
+      this.performHeld(machine);
     } else {
-      this.readyList.settle(machine);
+      this.readyList.update(machine);
     }
   }
 
-  /** Goes on with what a save held up. */
-  private goOn(machine: Machine<T>): void {
+  /** Performs the effects that were held back by a save. */
+  private performHeld(machine: Machine<T>): void {
     const list = machine.held;
     if (list === null) return;
     const input = machine.heldInput;
@@ -120,10 +123,10 @@ export class EffectExecutor<T extends ProcessTypes> {
     if (saves === 0) this.release(machine, input);
     this.perform(machine, list, machine.heldAt, saves, input);
     if (machine.held !== list) this.lists.release(list);
-    if (machine.run === run) this.readyList.settle(machine);
+    if (machine.run === run) this.readyList.update(machine);
   }
 
-  /** Performs effects from a position on, until they are done, a save takes time, or the node goes down. */
+  /** Performs effects from the index `start` on, until all are done, a save blocks, or the node goes down. */
   private perform(
     machine: Machine<T>,
     list: EffectList<T>,
@@ -182,15 +185,15 @@ export class EffectExecutor<T extends ProcessTypes> {
           this.keep(machine, target, body);
           break;
         case CHANGED:
-          if (machine.armed.length > 0) this.strikeArmed(machine, 'change', -1);
+          if (machine.armed.length > 0) this.triggerArmed(machine, 'change', -1);
           break;
         case PHASE:
-          this.strikeInPhase(world.machine(target));
+          this.triggerInPhase(world.machine(target));
           break;
         case WAKE:
           if (world.machine(target).up) armTimer(world, world.machine(target), 0, 0, 0);
           break;
-        case TELL:
+        case LOCAL_ACTION:
           recorder?.effect(body as ToldAction & Readonly<Record<string, unknown>>);
           break;
         case HALT:
@@ -217,12 +220,12 @@ export class EffectExecutor<T extends ProcessTypes> {
     machine.busy = true;
   }
 
-  /** Returns how long the save takes; or the node is down afterwards. */
+  /** Starts a save, and returns its latency. An armed fault or a full disk may take the node down instead. */
   private beginSave(machine: Machine<T>, image: T['Durable']): number {
     const { world } = this;
     world.counts.saves += 1;
-    if (machine.armed.length > 0 && this.strikeArmed(machine, 'save', -1)) return 0;
-    // A program learns of a full disk when it writes, and goes on.
+    if (machine.armed.length > 0 && this.triggerArmed(machine, 'save', -1)) return 0;
+    // A program gets an error from its write instead, and keeps running.
     if (machine.diskFull > 0 && machine.program === null) {
       world.counts.crashes += 1;
       machine.downForRoom = true;
@@ -237,20 +240,22 @@ export class EffectExecutor<T extends ProcessTypes> {
     return latency;
   }
 
-  /** The process has changed its durable image itself. */
+  /**
+   * Applies {@link HostOutbox.keep}: replaces the durable image of all nodes on the host, without blocking.
+   */
   private keep(machine: Machine<T>, moment: number, image: T['Durable']): void {
     for (const each of machine.host.nodes) each.disk = { kind: 'durable', durable: image };
     if (moment === SAVE_BEGINS) this.world.counts.saves += 1;
     if (machine.armed.length === 0) return;
-    if (moment === SAVE_BEGINS) this.strikeArmed(machine, 'save', -1);
-    else if (moment === SAVE_ENDS) this.strikeArmed(machine, 'saved', -1);
+    if (moment === SAVE_BEGINS) this.triggerArmed(machine, 'save', -1);
+    else if (moment === SAVE_ENDS) this.triggerArmed(machine, 'saved', -1);
   }
 
   private becameDurable(machine: Machine<T>, image: T['Durable']): void {
     const before = durableOf(machine.disk);
     machine.disk = { kind: 'durable', durable: image };
     this.world.hooks.durable(machine.index, before, image);
-    if (machine.armed.length > 0) this.strikeArmed(machine, 'saved', -1);
+    if (machine.armed.length > 0) this.triggerArmed(machine, 'saved', -1);
   }
 
   private release(machine: Machine<T>, input: Input<T> | null): void {
@@ -268,12 +273,12 @@ export class EffectExecutor<T extends ProcessTypes> {
       const { fate } = this.network;
       world.recorder.effect({ send: world.recorder.name(to), message: payload, fate });
     }
-    if (machine.armed.length > 0) this.strikeArmed(machine, 'send', kind);
+    if (machine.armed.length > 0) this.triggerArmed(machine, 'send', kind);
   }
 
   private respond(machine: Machine<T>, id: number, body: T['Response']): void {
     const { world } = this;
-    const origin = machine.requests.get(id) ?? this.takenOver(machine, id);
+    const origin = machine.requests.get(id) ?? this.takeOverRequest(machine, id);
     if (origin === undefined) return;
     machine.requests.delete(id);
     world.counts.responses += 1;
@@ -282,21 +287,27 @@ export class EffectExecutor<T extends ProcessTypes> {
     if (origin >= 0) this.send(machine, origin, body);
   }
 
-  /** Who has made a request that another node was asked, if it is still open; it is not from now on. */
-  private takenOver(machine: Machine<T>, id: number): NodeIndex | undefined {
+  /**
+   * Takes over a pending request that another node received, and returns its origin. Returns undefined if it
+   * is not pending.
+   */
+  private takeOverRequest(machine: Machine<T>, id: number): NodeIndex | undefined {
     const { machines, orphans } = this.world;
-    const asked = machines.find(({ requests }) => requests.has(id));
-    const origin = asked?.requests.get(id);
-    if (asked?.requests.delete(id) === true) return origin;
+    const receiver = machines.find(({ requests }) => requests.has(id));
+    const origin = receiver?.requests.get(id);
+    if (receiver?.requests.delete(id) === true) return origin;
     const orphan = orphans.get(id);
-    // A node has lost its own requests with its memory.
+    // A restarted node cannot respond to its own earlier requests, because it lost them in the crash.
     if (orphan === undefined || orphan.node === machine.index) return undefined;
     orphans.delete(id);
     return orphan.origin;
   }
 
-  /** Completes the faults whose phase a database has reached. It has ended connections itself; a kill is still to be sent. */
-  private strikeInPhase(machine: Machine<T>): void {
+  /**
+   * Completes the faults whose session phase has been reached. The database has already closed connections
+   * itself, but a kill must still be sent.
+   */
+  private triggerInPhase(machine: Machine<T>): void {
     const { world } = this;
     const due = machine.armed.filter(({ left }) => left === 0);
     machine.armed = machine.armed.filter(({ left }) => left > 0);
@@ -309,13 +320,16 @@ export class EffectExecutor<T extends ProcessTypes> {
     }
   }
 
-  /** Lets armed faults see what the node does. Returns whether one of them brought it down. */
-  private strikeArmed(machine: Machine<T>, on: ArmedFault['on'], kind: number): boolean {
-    const struck = machine.armed.filter((armed) => hits(armed, on, kind));
-    if (struck.length === 0) return false;
-    machine.armed = machine.armed.filter((armed) => !struck.includes(armed));
+  /**
+   * Counts an event for the node's armed faults, and injects those that it triggers. Returns whether one took
+   * the node down.
+   */
+  private triggerArmed(machine: Machine<T>, on: ArmedFault['on'], kind: number): boolean {
+    const triggered = machine.armed.filter((armed) => countsDown(armed, on, kind));
+    if (triggered.length === 0) return false;
+    machine.armed = machine.armed.filter((armed) => !triggered.includes(armed));
     const { world } = this;
-    for (const { fault, isTaken = false } of struck) {
+    for (const { fault, isTaken = false } of triggered) {
       if (fault.kind !== 'crash') {
         this.isolate(fault);
         continue;
@@ -327,15 +341,15 @@ export class EffectExecutor<T extends ProcessTypes> {
       }
       this.power.crash(machine, fault.for);
       world.hooks.fault(fault, false);
-      // The node is down: no other armed fault can strike it.
+      // The node is down, so no other armed fault can affect it.
       return true;
     }
     return false;
   }
 }
 
-/** Counts what an armed fault waits for; true when it is time. */
-function hits(armed: ArmedFault, on: ArmedFault['on'], kind: number): boolean {
+/** Counts an event for an armed fault, and returns whether the fault is now triggered. */
+function countsDown(armed: ArmedFault, on: ArmedFault['on'], kind: number): boolean {
   if (armed.on !== on || (armed.messageKind >= 0 && armed.messageKind !== kind)) return false;
   armed.left -= 1;
   return armed.left <= 0;

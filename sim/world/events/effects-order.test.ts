@@ -2,20 +2,20 @@ import { describe, expect, it } from 'vitest';
 import { MILLISECOND, SECOND } from '../../clock/micros.ts';
 import type { StrikePoint } from '../../plan/fault-plan.ts';
 import type { Monitor, PropertyFamily } from '../../property/property.ts';
-import { say } from '../../testing/scripted-process.ts';
+import { payloadOf } from '../../testing/scripted-process.ts';
 import type { Script, ScriptTypes } from '../../testing/scripted-process.ts';
-import { deliveries, happenings, runScripted, startScripted } from '../../testing/scripted-run.ts';
+import { deliveries, eventsOfKind, runScripted, startScripted } from '../../testing/scripted-run.ts';
 import type { ScriptedRun } from '../../testing/scripted-run.ts';
 
-/** Node `a` says 1, saves, says 2, saves, says 3; the others listen. */
+/** Node `a` sends 1, saves, sends 2, saves, and sends 3. The other nodes only receive. */
 const threeWords: Script = {
   start(self, out) {
     if (self !== 0) return;
-    out.send(1, say('word', 1));
-    out.save(say('image', 1));
-    out.send(1, say('word', 2));
-    out.save(say('image', 2));
-    out.send(1, say('word', 3));
+    out.send(1, payloadOf('word', 1));
+    out.save(payloadOf('image', 1));
+    out.send(1, payloadOf('word', 2));
+    out.save(payloadOf('image', 2));
+    out.send(1, payloadOf('word', 3));
   },
 };
 
@@ -26,7 +26,7 @@ function said(setup: ScriptedRun): number[] {
 }
 
 describe('the effects of a step', () => {
-  it('are released in order, each after the saves before it, one save after the other', () => {
+  it('are released in order, each after the preceding saves, which run sequentially', () => {
     expect(deliveries(runScripted(tenMillis), 'word')).toEqual([
       [1 * MILLISECOND, 'b', 'a', 1],
       [11 * MILLISECOND, 'b', 'a', 2],
@@ -34,12 +34,12 @@ describe('the effects of a step', () => {
     ]);
   });
 
-  it('are all released at once where a disk takes no time, and the saves are durable', () => {
+  it('are all released at once if saves take no time, and the saves are durable', () => {
     const world = startScripted({ script: threeWords });
     world.step();
     expect([world.view.now, world.view.durable(0), world.view.state(0)?.self]).toEqual([
       0,
-      say('image', 2),
+      payloadOf('image', 2),
       0,
     ]);
     expect(said({ script: threeWords })).toEqual([1, 2, 3]);
@@ -58,11 +58,11 @@ describe('the effects of a step', () => {
         script: {
           input: (input, out) => {
             if (input.kind !== 'request') return;
-            threeWords.start?.(0, out, { self: 0, incarnation: 0, disk: { kind: 'blank' }, heard: [] }, 0);
+            threeWords.start?.(0, out, { self: 0, incarnation: 0, disk: { kind: 'blank' }, received: [] }, 0);
           },
         },
         diskLatency,
-        requests: [{ at: 2, node: 'a', body: say('go') }],
+        requests: [{ at: 2, node: 'a', body: payloadOf('go') }],
         faults: [[1, { kind: 'crash', node: 'a', when }]],
       };
       const words = said(setup).filter((n) => n > 0);
@@ -79,23 +79,23 @@ describe('the effects of a step', () => {
     ['has its first save durable: what follows it is cut', { on: 'saved', n: 1 }, [1]],
     ['has sent: that is in flight, and lost', { on: 'send', n: 1 }, []],
     ['has sent for the last time', { on: 'send', n: 3, message: 'word' }, [1, 2]],
-  ])('go on in a node that is isolated as it %s', (_name, when, heard) => {
+  ])('continue in a node that is isolated as it %s', (_name, when, heard) => {
     const setup: ScriptedRun = {
       ...tenMillis,
       script: {
         input: (input, out) => {
           if (input.kind !== 'request') return;
-          threeWords.start?.(0, out, { self: 0, incarnation: 0, disk: { kind: 'blank' }, heard: [] }, 0);
+          threeWords.start?.(0, out, { self: 0, incarnation: 0, disk: { kind: 'blank' }, received: [] }, 0);
         },
       },
       network: { latency: [MILLISECOND, MILLISECOND] },
       requests: [
-        { at: 2, node: 'a', body: say('go') },
-        { at: SECOND / 2, node: 'a', body: say('go') },
+        { at: 2, node: 'a', body: payloadOf('go') },
+        { at: SECOND / 2, node: 'a', body: payloadOf('go') },
       ],
       faults: [[1, { kind: 'isolate', node: 'a', when, for: SECOND / 4 }]],
     };
-    // The second request finds the links restored, and the fault spent.
+    // At the second request the links are restored, and the fault has been consumed.
     expect(said(setup).filter((n) => n > 0)).toEqual([...heard, 1, 2, 3]);
     const world = startScripted(setup);
     while (world.step());
@@ -103,18 +103,18 @@ describe('the effects of a step', () => {
     expect([world.view.durable(0)?.n, counts.crashes, counts.faults]).toEqual([2, 0, { isolate: 1 }]);
   });
 
-  it('may meet several armed faults at once, and a crash ends whatever waits', () => {
+  it('can trigger several armed faults at once, and a crash disarms the rest', () => {
     const at = (n: number) => ({ on: 'send', n }) as const;
     const setup: ScriptedRun = {
       script: {
         input: (input, out) => {
           if (input.kind !== 'request') return;
-          threeWords.start?.(0, out, { self: 0, incarnation: 0, disk: { kind: 'blank' }, heard: [] }, 0);
+          threeWords.start?.(0, out, { self: 0, incarnation: 0, disk: { kind: 'blank' }, received: [] }, 0);
         },
       },
       requests: [
-        { at: 2, node: 'a', body: say('go') },
-        { at: SECOND / 2, node: 'a', body: say('go') },
+        { at: 2, node: 'a', body: payloadOf('go') },
+        { at: SECOND / 2, node: 'a', body: payloadOf('go') },
       ],
       faults: [
         [1, { kind: 'isolate', node: 'a', when: at(2), for: 5 }],
@@ -127,28 +127,28 @@ describe('the effects of a step', () => {
     expect(world.result().counts.faults).toEqual({ isolate: 1, crash: 1 });
   });
 
-  it('counts only messages of the kind that an armed crash names', () => {
+  it('trigger an armed crash only with the kind of message that it names', () => {
     const run = runScripted({
       script: {
         input(input, out) {
           if (input.kind !== 'request') return;
-          out.send(1, say('ping', 1));
-          out.send(1, say('pong', 2));
-          out.send(1, say('word', 3));
+          out.send(1, payloadOf('ping', 1));
+          out.send(1, payloadOf('pong', 2));
+          out.send(1, payloadOf('word', 3));
         },
       },
-      requests: [{ at: 2, node: 'a', body: say('go') }],
+      requests: [{ at: 2, node: 'a', body: payloadOf('go') }],
       faults: [[1, { kind: 'crash', node: 'a', when: { on: 'send', n: 1, message: 'pong' }, for: 100 }]],
     });
     expect(run.events.filter(({ e, node }) => e === 'deliver' && node === 'b')).toHaveLength(2);
-    expect(happenings(run, 'start').filter(([, node]) => node === 'a')).toEqual([
+    expect(eventsOfKind(run, 'start').filter(([, node]) => node === 'a')).toEqual([
       [0, 'a'],
       [102, 'a'],
     ]);
     expect(run.result.counts.faults).toEqual({ crash: 1 });
   });
 
-  it('lose the unsynced save, and what follows it, in a crash; what was released before survives its sender', () => {
+  it('after an unsynced save are lost in a crash, while those already released are delivered', () => {
     const run = runScripted({
       ...tenMillis,
       network: { latency: [50 * MILLISECOND, 50 * MILLISECOND] },
@@ -157,23 +157,24 @@ describe('the effects of a step', () => {
     expect(deliveries(run, 'word').map(([, , , n]) => n)).toEqual([1, 2]);
   });
 
-  it('do not wait for the save of an earlier run: what a crash has lost is not made durable by a restart', () => {
+  it('ignore the completion of a save that an earlier incarnation lost in a crash', () => {
     const run = runScripted({
       ...tenMillis,
       members: ['a', 'b'],
       faults: [[4 * MILLISECOND, { kind: 'crash', node: 'a', for: MILLISECOND }]],
     });
-    // The second run begins its save at 5 ms; the event of the first one's, at 10 ms, must not end it.
-    expect(happenings(run, 'durable').map(([at]) => at / MILLISECOND)).toEqual([15, 25]);
+    // The second incarnation starts its save at 5 ms. The first one's completion event, at 10 ms, must not
+    // complete it.
+    expect(eventsOfKind(run, 'durable').map(([at]) => at / MILLISECOND)).toEqual([15, 25]);
   });
 
   it('end with a halt', () => {
     const run = runScripted({
       script: {
         start(self, out) {
-          out.send(1, say('word', self));
+          out.send(1, payloadOf('word', self));
           if (self === 0) out.halt('unsafe');
-          out.send(1, say('word', 10 + self));
+          out.send(1, payloadOf('word', 10 + self));
         },
       },
     });
@@ -189,18 +190,18 @@ describe('a node that waits for its disk', () => {
       start(self, out) {
         if (self !== 0) return;
         out.setTimer(0, 5 * MILLISECOND, 5 * MILLISECOND);
-        out.save(say('image'));
+        out.save(payloadOf('image'));
       },
       input(input, out) {
-        if (input.kind === 'request') out.send(1, say('word', input.body.n));
-        if (input.kind === 'timer') out.send(1, say('word', -1));
+        if (input.kind === 'request') out.send(1, payloadOf('word', input.body.n));
+        if (input.kind === 'timer') out.send(1, payloadOf('word', -1));
       },
     },
     diskLatency: [10 * MILLISECOND, 10 * MILLISECOND],
-    requests: [3, 7].map((at) => ({ at: at * MILLISECOND, node: 'a', body: say('ask', at) })),
+    requests: [3, 7].map((at) => ({ at: at * MILLISECOND, node: 'a', body: payloadOf('ask', at) })),
   };
 
-  it('takes no input: requests, messages and timers wait, and come in order', () => {
+  it('queues requests, messages and timers, and then handles them in order', () => {
     const run = runScripted(echo);
     expect(deliveries(run, 'word').map(([at, , , n]) => [at / MILLISECOND, n])).toEqual([
       [11, 3],
@@ -210,9 +211,9 @@ describe('a node that waits for its disk', () => {
   });
 
   it('takes no input between two saves of one step, nor during the second', () => {
-    const requests = [5, 15].map((at) => ({ at: at * MILLISECOND, node: 'a', body: say('ask') }));
+    const requests = [5, 15].map((at) => ({ at: at * MILLISECOND, node: 'a', body: payloadOf('ask') }));
     const run = runScripted({ ...tenMillis, requests });
-    expect(happenings(run, 'request')).toEqual([
+    expect(eventsOfKind(run, 'request')).toEqual([
       [20 * MILLISECOND, 'a'],
       [20 * MILLISECOND, 'a'],
     ]);
@@ -230,12 +231,12 @@ describe('a node that waits for its disk', () => {
     expect(world.view.now).toBe(10 * MILLISECOND);
     expect([world.view.state(0)?.self, world.view.durable(0), world.view.savingSince(0)]).toEqual([
       0,
-      say('image'),
+      payloadOf('image'),
       -1,
     ]);
   });
 
-  it('forgets a timer that was cleared or armed again while its firing waited', () => {
+  it('drops a queued timer expiry if the timer was cleared or restarted', () => {
     const run = runScripted({
       script: {
         timers: ['cleared', 'moved'],
@@ -243,12 +244,12 @@ describe('a node that waits for its disk', () => {
           if (self !== 0) return;
           out.setTimer(0, 5, 5);
           out.setTimer(1, 5, 5);
-          out.save(say('image'));
+          out.save(payloadOf('image'));
           out.clearTimer(0);
           out.setTimer(1, 100, 100);
         },
         input(input, out) {
-          if (input.kind === 'timer') out.send(1, say('word', input.timer));
+          if (input.kind === 'timer') out.send(1, payloadOf('word', input.timer));
         },
       },
       diskLatency: [10, 10],
@@ -259,7 +260,7 @@ describe('a node that waits for its disk', () => {
 });
 
 describe('monitors', () => {
-  it('learn whose message the network has lost', () => {
+  it('learn which message the network has lost', () => {
     const lost: number[][] = [];
     const family: PropertyFamily<ScriptTypes> = {
       name: 'listener',
@@ -274,7 +275,7 @@ describe('monitors', () => {
     ]);
   });
 
-  it('see a step whose saves take no time before what follows the last of them', () => {
+  it('see a step with instant saves before the effects that follow its last save', () => {
     const heard: string[] = [];
     const family: PropertyFamily<ScriptTypes> = {
       name: 'listener',
@@ -289,7 +290,7 @@ describe('monitors', () => {
     expect(heard).toEqual(['send 1', 'durable 1', 'send 2', 'durable 2', 'step 0', 'send 3', 'step 1']);
   });
 
-  it('see a step when its saves are durable: before what follows them, after what precedes them', () => {
+  it('see a step when its saves are durable, between the effects before and after them', () => {
     const heard: string[] = [];
     const monitor: Monitor<ScriptTypes> = {
       onSend: (_from, _to, { n }) => void heard.push(`send ${n}`),

@@ -10,18 +10,18 @@ import type { WorldState } from '../state/world-state.ts';
 import { CLIENT_REQUEST, DROP, MESSAGE, START, TIMER } from '../state/world-event.ts';
 import type { WorldEvent } from '../state/world-event.ts';
 
-/** Why a step cannot go on when its world is asked for the next event. */
-export const PROGRAMS_TAKE_TIME =
+/** The error message for stepping a world synchronously while a program's step is still pending. */
+export const PROGRAMS_ARE_ASYNC =
   'a system with programs cannot run synchronously: use runSystem, a gate or the command';
 
-/** Is notified of starts and crashes of processes. */
+/** An observer of the starts of processes, and of the errors that they throw. */
 export interface ProcessObserver {
   nodeStarted(): void;
-  /** A process threw an error out of a step. */
+  /** Called when a process throws an error from a step. */
   nodeCrashed(node: NodeIndex, error: unknown): void;
 }
 
-/** What an {@link EventDispatcher} works with. */
+/** The dependencies of an {@link EventDispatcher}. */
 export interface EventDispatcherParts<T extends ProcessTypes> {
   readonly world: WorldState<T>;
   readonly network: Network<T>;
@@ -32,7 +32,7 @@ export interface EventDispatcherParts<T extends ProcessTypes> {
   readonly observer: ProcessObserver;
 }
 
-/** Hands the processes their input, one at a time; what comes while a node is busy waits in its inbox. */
+/** Delivers inputs to processes, one at a time. An input for a busy node waits in its inbox. */
 export class EventDispatcher<T extends ProcessTypes> {
   private readonly world: WorldState<T>;
   private readonly network: Network<T>;
@@ -42,7 +42,7 @@ export class EventDispatcher<T extends ProcessTypes> {
   private readonly nextIncarnation: (machine: Machine<T>) => number;
   private readonly observer: ProcessObserver;
   private requestsSoFar = 0;
-  /** The node whose step goes on after the call has returned, and what the step was for. */
+  /** The node whose step is still pending after its call has returned, and the input of that step. */
   private unsettled: { readonly machine: Machine<T>; readonly input: Input<T> | null } | null = null;
 
   constructor({
@@ -63,12 +63,12 @@ export class EventDispatcher<T extends ProcessTypes> {
     this.observer = observer;
   }
 
-  /** Whether a step goes on. Nothing else may happen until {@link settle} has been called. */
+  /** Whether a program's step is pending. Nothing else may happen until {@link settle} has been called. */
   get isUnsettled(): boolean {
     return this.unsettled !== null;
   }
 
-  /** The step that went on is over: its effects are performed. */
+  /** Completes the pending step, and performs its effects. */
   settle(): void {
     if (this.unsettled === null) throw new Error('there is no pending step');
     const { machine, input } = this.unsettled;
@@ -77,13 +77,16 @@ export class EventDispatcher<T extends ProcessTypes> {
     try {
       after = machine.program?.settled(after);
     } catch (error) {
-      this.crashed(machine, error);
+      this.reportError(machine, error);
       return;
     }
-    this.executor.stepped(machine, after, input);
+    this.executor.completeStep(machine, after, input);
   }
 
-  /** Handles one input that has waited, if there is one: those go before anything in the queue. */
+  /**
+   * Handles one input from a node's inbox, and returns whether there was one. These inputs take precedence
+   * over the event queue.
+   */
   takeWaiting(): boolean {
     for (let event = this.readyList.next(); event !== null; event = this.readyList.next()) {
       if (this.take(this.world.machine(event.node), event)) return true;
@@ -91,10 +94,10 @@ export class EventDispatcher<T extends ProcessTypes> {
     return false;
   }
 
-  /** A message or request has come to its node. Returns whether that was handled now. */
+  /** Handles the arrival of a message or request. Returns false if it was queued because the node is busy. */
   arrive(event: WorldEvent<T>): boolean {
     const machine = this.world.machine(event.node);
-    if (!machine.up || (event.from >= 0 && this.network.isLate(event))) {
+    if (!machine.up || (event.from >= 0 && this.network.wasCutInFlight(event))) {
       this.drop(event, machine.up ? 'cut' : 'down');
       return true;
     }
@@ -105,7 +108,7 @@ export class EventDispatcher<T extends ProcessTypes> {
     return this.take(machine, event);
   }
 
-  /** A timer's event is due. Returns whether the timer fired now. */
+  /** Handles a timer event that is due. Returns whether the timer fired now. */
   timerDue(event: WorldEvent<T>): boolean {
     const machine = this.world.machine(event.node);
     const slot = machine.timers[event.number];
@@ -119,7 +122,7 @@ export class EventDispatcher<T extends ProcessTypes> {
       return false;
     }
     if (slot.deadline > event.time) {
-      // It was armed again meanwhile: it takes its place among equals from here.
+      // The timer was restarted in the meantime, so requeue the event for the new deadline.
       event.time = slot.deadline;
       slot.queued = event;
       this.world.queue.push(event);
@@ -134,7 +137,10 @@ export class EventDispatcher<T extends ProcessTypes> {
     return this.take(machine, event);
   }
 
-  /** Powers a node on. Returns whether it was off, and still in the run that the event was meant to follow. */
+  /**
+   * Powers a node on. Returns false if the event is stale, because the node has started or stopped since it
+   * was scheduled.
+   */
   powerOn(event: WorldEvent<T>): boolean {
     const { world } = this;
     const machine = world.machine(event.node);
@@ -170,15 +176,15 @@ export class EventDispatcher<T extends ProcessTypes> {
       const now = machine.clock.read(world.now);
       state = machine.process.start(machine.index, machine.disk, incarnation, now, outbox);
     } catch (error) {
-      this.crashed(machine, error);
+      this.reportError(machine, error);
       return true;
     }
-    if (machine.program === null) this.executor.stepped(machine, state, null);
-    else this.goesOn(machine, state, null);
+    if (machine.program === null) this.executor.completeStep(machine, state, null);
+    else this.beginSettling(machine, state, null);
     return true;
   }
 
-  /** Hands one input to a node that is free. Returns false if it was a timer that is out of date. */
+  /** Passes one input to a node that is not busy. Returns false if it was a stale timer. */
   private take(machine: Machine<T>, event: WorldEvent<T>): boolean {
     const { world } = this;
     const { recorder } = world;
@@ -228,12 +234,12 @@ export class EventDispatcher<T extends ProcessTypes> {
     try {
       state = machine.process.step(machine.state, input, machine.clock.read(world.now), outbox);
     } catch (error) {
-      this.crashed(machine, error);
+      this.reportError(machine, error);
       return true;
     }
-    // Called from here and not through another function: this happens at every event.
-    if (machine.program === null) this.executor.stepped(machine, state, input);
-    else this.goesOn(machine, state, input);
+    // This is inlined on purpose, because it runs for every event.
+    if (machine.program === null) this.executor.completeStep(machine, state, input);
+    else this.beginSettling(machine, state, input);
     return true;
   }
 
@@ -251,15 +257,22 @@ export class EventDispatcher<T extends ProcessTypes> {
     return outbox;
   }
 
-  /** The call of a program has returned, but its step is over only when all that it has begun has settled. */
-  private goesOn(machine: Machine<T>, state: T['State'], input: Input<T> | null): void {
+  /**
+   * Marks a program's step as pending until its promises have settled, or completes it immediately if there
+   * are none.
+   */
+  private beginSettling(machine: Machine<T>, state: T['State'], input: Input<T> | null): void {
     machine.state = state;
     this.unsettled = { machine, input };
     if (machine.program?.goesOn(state) === false) this.settle();
   }
 
-  /** @throws {ImpureProcessError} if the error is one: then the program is wrong, whatever its nodes do */
-  private crashed(machine: Machine<T>, error: unknown): void {
+  /**
+   * Reports an error that a process threw.
+   *
+   * @throws {ImpureProcessError} again, because it is a programming error and not a failure of the node
+   */
+  private reportError(machine: Machine<T>, error: unknown): void {
     if (error instanceof ImpureProcessError) throw error;
     this.outbox.list.clear();
     this.observer.nodeCrashed(machine.index, error);

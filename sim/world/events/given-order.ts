@@ -16,17 +16,23 @@ import type { WorldEvent } from '../state/world-event.ts';
 import type { WorldState } from '../state/world-state.ts';
 import type { WorldView } from '../../property/world-view.ts';
 
-/** In a given order, chance has no say: nothing is lost or repeated by itself, and saves take no time. */
-export const NO_CHANCE: WorldProfile = {
+/**
+ * The world profile for an explicit order of events. Nothing is random: no message is lost or duplicated, and
+ * saves take no time.
+ */
+export const FIXED_PROFILE: WorldProfile = {
   network: { latency: [0, 0], loss: 0, duplicate: 0, order: 'any' },
   disk: { latency: [0, 0] },
   clocks: { driftPpm: 0 },
 };
 
-/** The true time from one step to the next, so that reports can tell them apart. The nodes' clocks do not show it. */
-const STEP = MILLISECOND;
+/**
+ * The true time between two steps, so that reports can distinguish them. The nodes' clocks do not advance by
+ * it.
+ */
+const STEP_INTERVAL = MILLISECOND;
 
-/** A clock that moves only when it is moved. */
+/** A clock that advances only when its reading is set. */
 class SteppedClock extends NodeClock {
   reading: Micros = FIRST_READING;
 
@@ -35,7 +41,7 @@ class SteppedClock extends NodeClock {
   }
 }
 
-/** What a {@link GivenOrder} works with. */
+/** The dependencies of a {@link GivenOrder}. */
 interface OrderParts<T extends ProcessTypes> {
   readonly world: WorldState<T>;
   readonly view: WorldView<T>;
@@ -43,16 +49,19 @@ interface OrderParts<T extends ProcessTypes> {
   readonly agenda: Agenda<T>;
 }
 
-/** Takes the place of the event queue: it holds back messages and timers, and hands out the events that an order names. */
+/**
+ * Replaces the event queue in a run with an explicit order. It holds all messages and timers, and releases
+ * the events that the order names.
+ */
 export class GivenOrder<T extends ProcessTypes> {
   readonly clock = new SteppedClock(0, 0);
-  /** The numbers of the steps that could not happen, from 1. */
+  /** The numbers, from 1, of the steps that could not occur. */
   readonly skipped: number[] = [];
   private readonly order: EventOrder;
   private parts: OrderParts<T> | null = null;
   private readonly due: WorldEvent<T>[] = [];
   private readonly sent: { readonly step: number; readonly event: WorldEvent<T> }[] = [];
-  /** The longest delay that each timer was last set to, by node and timer. */
+  /** The maximum delay with which each timer was last set, keyed by node and timer. */
   private readonly delays = new Map<string, Micros>();
   private taken = 0;
   private time: Micros = 0;
@@ -61,14 +70,14 @@ export class GivenOrder<T extends ProcessTypes> {
     this.order = order;
   }
 
-  /** Returns the monitor by which it learns of timers. */
+  /** Connects the order to its world, and returns the monitor that records the timers' delays. */
   attach(parts: OrderParts<T>): Monitor<T> {
     this.parts = parts;
     return { onTimerSet: (node, timer, _min, max) => this.delays.set(`${node} ${timer}`, max) };
   }
 
-  /** Whether the first thing that happens to a node is its start: then it does not start by itself. */
-  starts(name: string): boolean {
+  /** Whether a node's first step in the order is its start. The node then does not start by itself. */
+  startsExplicitly(name: string): boolean {
     return this.order.find(({ node }) => node === name)?.kind === 'start';
   }
 
@@ -77,13 +86,13 @@ export class GivenOrder<T extends ProcessTypes> {
     else if (event.kind !== TIMER) this.due.push(event);
   }
 
-  /** The next event; null when the order is over. */
+  /** Returns the next event, or null at the end of the order. */
   pop(): WorldEvent<T> | null {
     while (this.due.length === 0 && this.parts !== null) {
       const step = this.order[this.taken];
       if (step === undefined) break;
       this.taken += 1;
-      this.time += STEP;
+      this.time += STEP_INTERVAL;
       if (!this.begin(step, this.parts)) this.skipped.push(this.taken);
     }
     const event = this.due.shift();
@@ -91,7 +100,7 @@ export class GivenOrder<T extends ProcessTypes> {
     return event ?? null;
   }
 
-  /** Makes the event of a step due. False if the step cannot happen now. */
+  /** Makes a step's event due. Returns false if the step cannot occur now. */
   private begin(step: OrderedStep, parts: OrderParts<T>): boolean {
     const { world } = parts;
     for (const each of world.machines) each.armed = [];
@@ -108,7 +117,7 @@ export class GivenOrder<T extends ProcessTypes> {
       case 'timer':
         return this.fire(machine.process.timers.indexOf(step.timer), machine);
       case 'request':
-        return this.ask(step, parts);
+        return this.sendRequest(step, parts);
       case 'start':
         parts.power.scheduleStart(machine, world.now);
         return true;
@@ -123,15 +132,15 @@ export class GivenOrder<T extends ProcessTypes> {
     machine: Machine<T>,
     world: WorldState<T>,
   ): boolean {
-    const fitting = this.sent.filter(
+    const matching = this.sent.filter(
       ({ event }) =>
         event.node === machine.index &&
         world.machine(event.from).name === from &&
         kindOfPayload(event.payload) === message,
     );
-    const found = sent === undefined ? fitting.at(-1) : fitting.filter(({ step }) => step === sent)[n - 1];
+    const found = sent === undefined ? matching.at(-1) : matching.filter(({ step }) => step === sent)[n - 1];
     if (found === undefined) return false;
-    // A copy, for the message may arrive again.
+    // Copy the event, because the message may be delivered again.
     this.due.push(Object.assign(world.pool.take(0, 0, 0), found.event));
     return true;
   }
@@ -146,11 +155,14 @@ export class GivenOrder<T extends ProcessTypes> {
     return true;
   }
 
-  private ask(step: OrderedStep & { readonly kind: 'request' }, { world, view }: OrderParts<T>): boolean {
-    const asked = world.system.translate(step.node, step.body, view);
-    if (asked === null) return false;
-    const event = world.pool.take(0, CLIENT_REQUEST, asked.node);
-    this.due.push(Object.assign(event, { from: -1, sentAt: this.time, payload: asked.body }));
+  private sendRequest(
+    step: OrderedStep & { readonly kind: 'request' },
+    { world, view }: OrderParts<T>,
+  ): boolean {
+    const request = world.system.translate(step.node, step.body, view);
+    if (request === null) return false;
+    const event = world.pool.take(0, CLIENT_REQUEST, request.node);
+    this.due.push(Object.assign(event, { from: -1, sentAt: this.time, payload: request.body }));
     return true;
   }
 }

@@ -1,21 +1,24 @@
 import { describe, expect, it } from 'vitest';
 import { MILLISECOND } from '../../clock/micros.ts';
 import type { Monitor, PropertyFamily } from '../../property/property.ts';
-import { say } from '../../testing/scripted-process.ts';
+import { payloadOf } from '../../testing/scripted-process.ts';
 import type { Script, ScriptTypes } from '../../testing/scripted-process.ts';
 import { deliveries, runScripted } from '../../testing/scripted-run.ts';
 import type { ScriptedRun } from '../../testing/scripted-run.ts';
 
-/** The client `x` asks `a`, which answers twice and answers a request that does not exist. */
+/**
+ * The client `x` sends a request to `a`, which responds twice, and also responds to a request that does not
+ * exist.
+ */
 const asking: Script = {
   start(self, out) {
-    if (self === 1) out.send(0, say('ping', 5));
+    if (self === 1) out.send(0, payloadOf('ping', 5));
   },
   input(input, out) {
     if (input.kind !== 'request') return;
-    out.respond(input.id, say('pong', input.body.n + 1));
-    out.respond(input.id, say('pong', 99));
-    out.respond(12_345, say('pong', 98));
+    out.respond(input.id, payloadOf('pong', input.body.n + 1));
+    out.respond(input.id, payloadOf('pong', 99));
+    out.respond(12_345, payloadOf('pong', 98));
   },
 };
 
@@ -40,7 +43,7 @@ function listened(setup: ScriptedRun): string[] {
 }
 
 describe('a request', () => {
-  it('of a client travels as a request, and its answer back as a message, once', () => {
+  it('from a client arrives as a request, and its response returns once as a message', () => {
     expect(listened(clientAndServer)).toEqual([
       '1 sends ping 5 to 0',
       '0 is asked 5 by 1 as 1',
@@ -50,13 +53,14 @@ describe('a request', () => {
     ]);
   });
 
-  it('is none where a service talks to a member: both send messages, as members do', () => {
+  it('is not created when a service sends to a member, because they exchange plain messages', () => {
     const script: Script = {
       start(self, out) {
-        if (self === 1) out.send(0, say('ping', 5));
+        if (self === 1) out.send(0, payloadOf('ping', 5));
       },
       input(input, out) {
-        if (input.kind === 'receive' && input.message.word === 'ping') out.send(input.from, say('pong', 6));
+        if (input.kind === 'receive' && input.message.word === 'ping')
+          out.send(input.from, payloadOf('pong', 6));
       },
     };
     expect(listened({ members: ['a'], services: ['x'], script })).toEqual([
@@ -67,34 +71,34 @@ describe('a request', () => {
     ]);
   });
 
-  it('of the plan is asked of its node, and its answer is dropped', () => {
-    const requests = [{ at: 7, node: 'a', body: say('ping', 1) }];
+  it('of the plan is delivered to its node, and its response is dropped', () => {
+    const requests = [{ at: 7, node: 'a', body: payloadOf('ping', 1) }];
     expect(listened({ members: ['a'], script: asking, requests })).toEqual([
       '0 is asked 1 by -1 as 1',
       '0 answers 2 to -1 as 1',
     ]);
   });
 
-  it('of the plan that makes no sense, or that finds its node down, is skipped', () => {
+  it('of the plan is skipped if it cannot be translated, or if its node is down', () => {
     const run = runScripted({
       members: ['a', 'b'],
       off: ['b'],
       script: asking,
       requests: [
-        { at: 7, node: 'nobody', body: say('ping', 1) },
-        { at: 8, node: 'b', body: say('ping', 1) },
+        { at: 7, node: 'nobody', body: payloadOf('ping', 1) },
+        { at: 8, node: 'b', body: payloadOf('ping', 1) },
       ],
     });
     expect(run.events.slice(1).map(({ e }) => e)).toEqual(['skipped', 'drop', 'recovery']);
   });
 
-  it('of the plan is asked during the recovery too, but not after it', () => {
-    const requests = [1_500, 2_500].map((at) => ({ at, node: 'a', body: say('ping', at) }));
+  it('of the plan is also delivered during the recovery, but not after it', () => {
+    const requests = [1_500, 2_500].map((at) => ({ at, node: 'a', body: payloadOf('ping', at) }));
     const run = runScripted({ members: ['a'], script: asking, requests, chaos: 1_000, recovery: 1_000 });
     expect(run.result.counts.requests).toBe(1);
   });
 
-  it('has another id each time it arrives', () => {
+  it('gets a new id each time it arrives', () => {
     const heard = listened({ ...clientAndServer, network: { duplicate: 1 } });
     expect(heard.filter((line) => line.includes('asked'))).toEqual([
       '0 is asked 5 by 1 as 1',
@@ -102,7 +106,7 @@ describe('a request', () => {
     ]);
   });
 
-  it('whose answer is lost on the way is not answered', () => {
+  it('gets no response if the network loses it', () => {
     const run = runScripted({
       ...clientAndServer,
       faults: [[500, { kind: 'cut', link: { from: 'a', to: 'x' } }]],
@@ -111,15 +115,15 @@ describe('a request', () => {
     expect(run.result.counts).toMatchObject({ responses: 1, dropped: 1 });
   });
 
-  it('is forgotten when the node goes down: a later run cannot answer it', () => {
+  it('is forgotten when the node goes down, so a later incarnation cannot respond', () => {
     const late: Script = {
       timers: ['later'],
       start(self, out) {
-        if (self === 1) out.send(0, say('ping'));
+        if (self === 1) out.send(0, payloadOf('ping'));
         if (self === 0) out.setTimer(0, 5 * MILLISECOND, 5 * MILLISECOND);
       },
       input(input, out) {
-        if (input.kind === 'timer') out.respond(1, say('pong'));
+        if (input.kind === 'timer') out.respond(1, payloadOf('pong'));
       },
     };
     expect(deliveries(runScripted({ ...clientAndServer, script: late }), 'pong')).toHaveLength(1);

@@ -9,7 +9,7 @@ import type { NamedProcess, ProcessTypes } from '../../process/process.ts';
 import { defineSystem } from '../../system/define-system.ts';
 import { run } from '../run.ts';
 
-/** Writes its version on its disk, behind those that have run before. Each version has other timers. */
+/** A process that appends its version to its disk at each start. Each version has different timers. */
 const member = (version: Version, timers: readonly string[]): NamedProcess<ProcessTypes> => ({
   timers,
   start(_self, disk, _incarnation, _now, out) {
@@ -45,7 +45,10 @@ const change = (seconds: number, name: string, version: Version): TimedFault => 
   fault: { kind: 'restart', node: name, version },
 });
 
-/** The starts after the first ones: `3 a next` is one of a in the third second. */
+/**
+ * Returns the starts after the initial ones. `3 a next` is a start of `a` with the next version in the third
+ * second.
+ */
 function startsWith(...faults: readonly TimedFault[]): readonly string[] {
   const system = systemWith();
   const starts: string[] = [];
@@ -73,7 +76,7 @@ const changesOf = (system: DefinedSystem, seed: number): string =>
     .join('');
 
 describe('a change of version', () => {
-  it('waits for earlier steps, and on the way back for later ones', () => {
+  it('waits for earlier steps, and in a rollback for later ones', () => {
     const up = [change(1, 'c', 'next'), change(2, 'b', 'next'), change(3, 'a', 'next')];
     const down = [change(5, 'a', 'old'), change(7, 'c', 'old')];
     expect(startsWith(...up, ...down)).toEqual(['2 b next', '3 a next', '3 c next', '7 c old', '7 a old']);
@@ -83,7 +86,7 @@ describe('a change of version', () => {
     expect(startsWith(change(1, 'a', 'next'), change(2, 'c', 'next'))).toEqual(['1 a next']);
   });
 
-  it('takes effect at the next start of a node that is down, for which others wait', () => {
+  it('takes effect at the next start of a node that is down, and other nodes wait for it', () => {
     const crash: TimedFault = { at: SECOND, fault: { kind: 'crash', node: 'a', for: 8 * SECOND } };
     expect(startsWith(crash, change(2, 'a', 'next'), change(3, 'b', 'next'))).toEqual([
       '9 a next',
@@ -93,18 +96,18 @@ describe('a change of version', () => {
 });
 
 describe('seeds', () => {
-  it('draw whole deployments in any order, halves, rollbacks and second attempts', () => {
+  it('draw complete deployments in any order, partial ones, rollbacks and retries', () => {
     const drawn = SEEDS.map((seed) => changesOf(systemWith(), seed));
     expect(drawn).toEqual(expect.arrayContaining(['+a+b+c', '+b+a+c', '+a', '+a-a']));
     expect(drawn.some((changes) => /-a.*\+a/.test(changes))).toBe(true);
   });
 
-  it('draw no rollback where the system names the upgrade alone', () => {
+  it('draw no rollback if the system lists only the upgrade', () => {
     const system = systemWith({ faults: ['upgrade', 'crash'] });
     expect(SEEDS.map((seed) => changesOf(system, seed)).join('')).not.toContain('-');
   });
 
-  it('draw any order without steps, which a system with steps puts right among all other faults', () => {
+  it('draw any order without steps, and a system with steps enforces its order despite other faults', () => {
     const unordered = systemWith({ deployment: [] });
     const violated = (system: DefinedSystem): readonly unknown[] =>
       SEEDS.flatMap((seed) => {
@@ -130,6 +133,6 @@ it.each([
   [{ deployment: ['a', ['a', 'b']] }, "deployment names 'a' twice"],
   [{ deployment: 'a' }, 'deployment must be a list of steps'],
   [{ nodes: { a: { process: node.process, next: './next.ts' } } }, "next of 'a' must be a process"],
-])('refuses the definition %j', (parts, complaint) => {
+])('rejects the definition %j', (parts, complaint) => {
   expect(() => systemWith(parts as Partial<SystemParts>)).toThrow(complaint);
 });

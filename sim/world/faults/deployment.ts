@@ -8,12 +8,12 @@ import type { NodePower } from '../nodes/node-power.ts';
 import { sendSignal } from '../nodes/timer-slot.ts';
 import type { WorldState } from '../state/world-state.ts';
 
-/** After so long a change of version looks again whether its turn has come. */
-export const TURN_MICROS: Micros = 100 * MILLISECOND;
+/** The interval at which a postponed version change checks whether its turn has come. */
+export const DEPLOY_RETRY_INTERVAL: Micros = 100 * MILLISECOND;
 
 /**
- * Changes the versions of nodes, one at a time and in the order of the system's steps. The world keeps that order, so that neither
- * a fault nor shrinking makes a deployment that the system rules out.
+ * Changes the versions of nodes, one at a time and in the order of the system's steps. The world enforces
+ * that order, so that neither faults nor shrinking can produce a deployment that the system rules out.
  */
 export class Deployment<T extends ProcessTypes> {
   private readonly world: WorldState<T>;
@@ -24,7 +24,7 @@ export class Deployment<T extends ProcessTypes> {
     this.power = power;
   }
 
-  /** Whether the node can change to this version, but only after others have. */
+  /** Whether the node can change to this version, but must wait for other nodes first. */
   mustWait(machine: Machine<T>, to: Version): boolean {
     if (!canChange(machine, to)) return false;
     const steps = this.world.system.deployment ?? [];
@@ -40,7 +40,10 @@ export class Deployment<T extends ProcessTypes> {
     });
   }
 
-  /** Has the node start again with this version, or with its next start if it is down. False: nothing changes. */
+  /**
+   * Restarts the node with this version, or installs it for the next start if the node is down. Returns false
+   * if nothing changes.
+   */
   change(machine: Machine<T>, to: Version): boolean {
     const { version } = machine;
     if (version === null || !canChange(machine, to) || this.mustWait(machine, to)) return false;
@@ -63,7 +66,7 @@ export class Deployment<T extends ProcessTypes> {
   }
 }
 
-/** A migration is not taken back. */
+/** Whether a node can change to a version. A migration is never rolled back. */
 function canChange<T extends ProcessTypes>({ version }: Machine<T>, to: Version): boolean {
   return version !== null && version.installed !== to && !(version.isMigration && to === 'old');
 }

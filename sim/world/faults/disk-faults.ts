@@ -2,11 +2,11 @@ import type { Fault } from '../../plan/fault-plan.ts';
 import type { ProcessTypes } from '../../process/process.ts';
 import type { Machine } from '../state/machine.ts';
 import type { NodePower } from '../nodes/node-power.ts';
-import { hastenSave } from '../nodes/save-end.ts';
+import { expediteSave } from '../nodes/save-end.ts';
 import type { WorldState } from '../state/world-state.ts';
 import type { FaultEffect } from '../../faults/descriptor/fault-effect.ts';
 
-/** An effect that acts on a disk for a while. */
+/** A fault's effect that slows or fills a disk for some time. */
 type DiskEffect = Extract<FaultEffect, { readonly kind: 'slowDisk' | 'fullDisk' }>;
 
 interface ActiveDiskFault<T extends ProcessTypes> {
@@ -16,7 +16,7 @@ interface ActiveDiskFault<T extends ProcessTypes> {
   readonly machine: Machine<T>;
 }
 
-/** The faults that act on disks at present. */
+/** The active disk faults of a run. */
 export class DiskFaults<T extends ProcessTypes> {
   private readonly world: WorldState<T>;
   private readonly power: NodePower<T>;
@@ -35,7 +35,7 @@ export class DiskFaults<T extends ProcessTypes> {
     this.active.push({ serial, fault, effect, machine });
   }
 
-  /** Ends a fault. Returns it, or null if there is none of that number. */
+  /** Ends the fault with this serial number. Returns it, or null if it is not an active disk fault. */
   end(serial: number): Fault | null {
     const found = this.active.find((active) => active.serial === serial);
     if (found === undefined) return null;
@@ -43,7 +43,7 @@ export class DiskFaults<T extends ProcessTypes> {
     return found.fault;
   }
 
-  /** Ends them all, and returns them. */
+  /** Ends all disk faults, and returns them. */
   heal(): Fault[] {
     const healed = this.active;
     for (const active of healed) this.lift(active);
@@ -55,7 +55,7 @@ export class DiskFaults<T extends ProcessTypes> {
     this.active = this.active.filter((other) => other !== lifted);
     if (effect.kind === 'slowDisk') {
       for (const { diskSlow } of machine.host.nodes) diskSlow.splice(diskSlow.indexOf(effect.latency), 1);
-      hastenSave(this.world, machine);
+      expediteSave(this.world, machine);
       return;
     }
     for (const each of machine.host.nodes) each.diskFull -= 1;

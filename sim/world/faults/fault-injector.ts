@@ -19,10 +19,10 @@ import type { WorldEvent } from '../state/world-event.ts';
 import { descriptorOf, effectOf, stoppedNode } from '../../faults/fault-table.ts';
 import type { FaultEffect, LinksEffect } from '../../faults/descriptor/fault-effect.ts';
 
-/** A fault of the plan that has struck, or waits for its moment. */
-interface Struck {
+/** A fault of the plan that has been injected, or is armed. */
+interface InjectedFault {
   readonly fault: Fault;
-  /** By which links and disks know it. */
+  /** The serial number under which the link or disk faults track it. */
   serial: number;
 }
 
@@ -31,7 +31,7 @@ interface Resumer<T extends ProcessTypes> {
   resume(machine: Machine<T>): void;
 }
 
-/** Makes the plan's faults strike, and undoes them. */
+/** Injects the faults of the plan, and ends them. */
 export class FaultInjector<T extends ProcessTypes> {
   private readonly world: WorldState<T>;
   private readonly power: NodePower<T>;
@@ -41,8 +41,8 @@ export class FaultInjector<T extends ProcessTypes> {
   private readonly disks: DiskFaults<T>;
   private readonly deployment: Deployment<T>;
   private serial = 0;
-  /** By position in the plan, in the order in which they came. */
-  private readonly struck = new Map<number, Struck>();
+  /** The injected faults in order of injection, keyed by their index in the plan. */
+  private readonly injected = new Map<number, InjectedFault>();
 
   constructor(
     world: WorldState<T>,
@@ -60,7 +60,7 @@ export class FaultInjector<T extends ProcessTypes> {
     this.deployment = new Deployment<T>(world, power);
   }
 
-  /** Whether a fault is a change of version whose turn has not come. */
+  /** Whether a fault is a version change whose turn has not come. */
   mustWait(planned: Fault): boolean {
     if (effectOf(planned).kind !== 'deploy') return false;
     const fault = this.resolver.resolve(planned);
@@ -68,24 +68,24 @@ export class FaultInjector<T extends ProcessTypes> {
     return effect?.kind === 'deploy' && this.deployment.mustWait(this.machine(effect.node), effect.version);
   }
 
-  /** A fault of the plan is due: `position` is its place in the plan. */
-  strike(planned: Fault, position: number): void {
+  /** Injects or arms a fault of the plan that is due. `position` is its index in the plan. */
+  inject(planned: Fault, position: number): void {
     const { world } = this;
     const fault = this.resolver.resolve(planned);
     world.handle(FAULT, 0, position, fault === null ? 0 : digestOfText(traceLine(fault)));
     if (world.recorder !== null) world.recorder.begin('fault', { position, fault: fault ?? planned });
     const stopped = fault === null ? null : stoppedNode(fault);
-    const isBeyond =
+    const exceedsModel =
       fault !== null && stopped !== null && !isWithinModel(world, fault, this.machine(stopped));
-    if (fault === null || isBeyond || !this.apply(fault)) {
+    if (fault === null || exceedsModel || !this.apply(fault)) {
       if (world.recorder !== null)
         world.recorder.effect({
-          skipped: fault === null ? 'nobody' : isBeyond ? 'fault model' : 'no effect',
+          skipped: fault === null ? 'nobody' : exceedsModel ? 'fault model' : 'no effect',
         });
       world.hooks.faultSkipped(planned);
       return;
     }
-    this.struck.set(position, { fault, serial: this.serial });
+    this.injected.set(position, { fault, serial: this.serial });
     if (isArmed(fault)) {
       world.hooks.armed(fault, planned);
       return;
@@ -93,18 +93,19 @@ export class FaultInjector<T extends ProcessTypes> {
     this.announce(fault);
   }
 
-  /** The trigger of an armed network fault has fired. */
+  /** Injects an armed network fault whose trigger has fired. */
   isolate(fault: ArmableFault): void {
     const effect = effectOf(fault);
     if (effect.kind !== 'links')
       throw new Error(`a fault of the kind ${faultKey(fault)} cannot have a trigger`);
     this.world.recorder?.effect({ isolated: fault.node });
     this.imposeOnLinks(fault, effect);
-    for (const struck of this.struck.values()) if (struck.fault === fault) struck.serial = this.serial;
+    for (const injected of this.injected.values())
+      if (injected.fault === fault) injected.serial = this.serial;
     this.announce(fault);
   }
 
-  /** A fault's own time is over. Returns whether it was still acting. */
+  /** Ends a fault whose duration has elapsed. Returns whether it was still active. */
   end(event: WorldEvent<T>): boolean {
     const { number: serial } = event;
     this.world.pool.release(event);
@@ -117,13 +118,17 @@ export class FaultInjector<T extends ProcessTypes> {
     return true;
   }
 
-  /** Ends all faults of the plan that act or wait, but for those at these positions. */
+  /** Ends all active and armed faults of the plan, except for those at the `kept` indexes. */
   endAllBut(kept: ReadonlySet<number>): void {
-    for (const [position, struck] of this.struck) if (!kept.has(position)) this.endEarly(position, struck);
+    for (const [position, injected] of this.injected)
+      if (!kept.has(position)) this.endEarly(position, injected);
     this.world.conditionsChanged();
   }
 
-  /** A flapping link or node turns: `stamp` is 1 when it goes down. Returns whether it still flaps. */
+  /**
+   * Toggles a flapping link or node. The event's `stamp` is 1 if it goes down. Returns whether the fault is
+   * still active.
+   */
   flap(event: WorldEvent<T>): boolean {
     const down = event.stamp === 1;
     const { number: serial } = event;
@@ -138,7 +143,7 @@ export class FaultInjector<T extends ProcessTypes> {
     return true;
   }
 
-  /** A pause may be over. Returns whether it was. */
+  /** Ends a node's pause unless the event is stale. Returns whether it did. */
   resume(event: WorldEvent<T>): boolean {
     const machine = this.world.machine(event.node);
     const due = machine.paused && machine.run === event.number && machine.pausedUntil <= this.world.now;
@@ -151,7 +156,7 @@ export class FaultInjector<T extends ProcessTypes> {
     return true;
   }
 
-  /** Chaos is over: everything is healed, resumed and restarted, and nothing strikes any more. */
+  /** Starts the recovery: disarms and heals all faults, and resumes and restarts all nodes. */
   recover(event: WorldEvent<T>): void {
     this.world.pool.release(event);
     this.world.handle(RECOVERY, 0, 0, 0);
@@ -170,7 +175,7 @@ export class FaultInjector<T extends ProcessTypes> {
     world.conditionsChanged();
   }
 
-  private endEarly(position: number, { fault, serial }: Struck): void {
+  private endEarly(position: number, { fault, serial }: InjectedFault): void {
     const ended = this.disks.end(serial) ?? this.links.end(serial);
     if (ended !== null) this.world.hooks.fault(ended, true);
     if (!('node' in fault)) return;
@@ -182,15 +187,15 @@ export class FaultInjector<T extends ProcessTypes> {
       this.power.scheduleStart(machine, this.world.now);
   }
 
-  /** The position of the fault that has taken a node down last. */
+  /** Returns the plan index of the last fault that took a node down. */
   private lastToStop(node: string): number | undefined {
-    const stopping = [...this.struck].filter(
+    const stopping = [...this.injected].filter(
       ([, { fault }]) => stoppedNode(fault) === node && effectOf(fault).kind !== 'fullDisk',
     );
     return stopping.at(-1)?.[0];
   }
 
-  /** Lets a resolved fault act; false when it changes nothing. */
+  /** Applies a resolved fault. Returns false if it has no effect. */
   private apply(fault: Fault): boolean {
     if (isArmed(fault)) return this.arm(this.machine(fault.node), fault);
     const effect = effectOf(fault);
@@ -227,10 +232,10 @@ export class FaultInjector<T extends ProcessTypes> {
       case 'loseDisk':
         world.lostDisks += 1;
         if (machine.up) this.power.crash(machine, undefined);
-        // What was to start it before must not do so any more: `for` counts from here.
+        // Invalidate any start that is already scheduled, because `for` counts from now.
         for (const each of machine.host.nodes) {
           each.run += 1;
-          each.disk = effect.disk === 'blank' ? { kind: 'blank' } : corrupted(each);
+          each.disk = effect.disk === 'blank' ? { kind: 'blank' } : corruptDisk(each);
         }
         if (machine.starts > 0) this.power.scheduleStart(machine, world.now + effect.for);
         return true;
@@ -245,7 +250,7 @@ export class FaultInjector<T extends ProcessTypes> {
     if (effect.cycle !== undefined) this.scheduleFlap(serial, false, effect.cycle.down);
   }
 
-  /** Numbers a fault that lasts, and schedules its end if it has one. */
+  /** Assigns a serial number to a lasting fault, and schedules its end if it has a duration. */
   private begin(fault: Fault): number {
     this.serial += 1;
     const duration = durationOf(fault);
@@ -290,7 +295,7 @@ export class FaultInjector<T extends ProcessTypes> {
     if (stops) stopClock(this.world, machine, until);
     // A machine is suspended with all its nodes.
     const hit = effect.stopsClock ? machine.host.nodes.filter(({ up }) => up) : [machine];
-    // A longer pause goes on; only the clock is another matter.
+    // A longer pause that is already active continues, although its clock may have been stopped above.
     const held = hit.filter(({ paused, pausedUntil }) => !paused || pausedUntil < until);
     for (const each of held) this.hold(each, fault, until);
     return stops || held.length > 0;
@@ -307,7 +312,7 @@ export class FaultInjector<T extends ProcessTypes> {
   }
 
   private endPause(machine: Machine<T>): void {
-    // Reported before the node continues, so that no monitor takes its next step for one of a paused node.
+    // Report the end before the node resumes, so that no monitor sees a step of a paused node.
     const { pause, host } = machine;
     const isLast = !host.nodes.some((each) => each !== machine && each.pause === pause);
     if (pause !== null && isLast) this.world.hooks.fault(pause, true);
@@ -348,14 +353,14 @@ function durationOf(fault: Fault): Micros | undefined {
   return 'for' in fault ? fault.for : undefined;
 }
 
-/** A node's disk after its corruption. A program can still read what it held. */
-function corrupted<T extends ProcessTypes>(machine: Machine<T>): Disk<T> {
+/** Returns a node's disk after corruption. For a program, it keeps the previous content to be damaged. */
+function corruptDisk<T extends ProcessTypes>(machine: Machine<T>): Disk<T> {
   return { kind: 'corrupt', ...(machine.program === null ? {} : { damaged: durableOf(machine.disk) }) };
 }
 
 type Armed = ArmableFault & { readonly when: StrikePoint };
 
-/** Whether the fault does not strike at once, but waits for its moment. */
+/** Whether a fault waits for a trigger instead of being injected immediately. */
 function isArmed(fault: Fault): fault is Armed {
   return 'when' in fault && fault.when !== undefined;
 }

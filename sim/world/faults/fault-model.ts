@@ -5,7 +5,10 @@ import type { FaultModel } from '../spec/fault-limits.ts';
 import type { Machine } from '../state/machine.ts';
 import type { WorldState } from '../state/world-state.ts';
 
-/** Whether a fault may strike a node now. A crash that waits for its moment, and a full disk, count from the start. */
+/**
+ * Whether the fault model allows a fault on this node now. An armed crash and a full disk count from the time
+ * of their injection.
+ */
 export function isWithinModel<T extends ProcessTypes>(
   world: WorldState<T>,
   fault: Fault,
@@ -26,7 +29,7 @@ export function isWithinModel<T extends ProcessTypes>(
   return down.length <= (model[limit] ?? Infinity);
 }
 
-/** The limit that a node counts for when it is down; none for a service. */
+/** Returns the limit that a node counts towards while it is down, or null for a service. */
 function limitOf<T extends ProcessTypes>({
   asks,
   program,
@@ -40,7 +43,10 @@ function waitsForCrash<T extends ProcessTypes>({ armed }: Machine<T>): boolean {
   return armed.some(({ fault }) => fault.kind === 'crash');
 }
 
-/** A node that has started again, and whose first save is still under way, has no released state yet. */
+/**
+ * Whether a member is still recovering. A restarted node has no released state until its first save is
+ * durable, and counts as recovering until then.
+ */
 function isRecovering<T extends ProcessTypes>(model: FaultModel<T['State']>, machine: Machine<T>): boolean {
   if (model.isRecovering === undefined || !machine.member) return false;
   return machine.released === undefined ? machine.starts > 1 : model.isRecovering(machine.released);

@@ -5,14 +5,14 @@ import type { WorldState } from '../state/world-state.ts';
 import type { WorldView } from '../../property/world-view.ts';
 
 /**
- * Puts names in place of the symbols of a fault, as they stand when it strikes. Within one fault each mention stands
- * for a node of its own: a second `@follower` is another follower, and `cut: { from: @leader, to: @any }` never cuts a
- * node from itself.
+ * Replaces the symbols of a fault with node names at the time of its injection. Within one fault, each symbol
+ * resolves to a different node: a second `@follower` is another follower, and `cut: { from: @leader, to: @any
+ * }` never cuts a node off from itself.
  */
 export class FaultResolver<T extends ProcessTypes> {
   private readonly world: WorldState<T>;
   private readonly view: WorldView<T>;
-  /** Nodes that the present fault mentions already. */
+  /** The nodes that the current fault already names. */
   private mentioned: NodeIndex[] = [];
 
   constructor(world: WorldState<T>, view: WorldView<T>) {
@@ -20,21 +20,21 @@ export class FaultResolver<T extends ProcessTypes> {
     this.view = view;
   }
 
-  /** The node of that name. */
+  /** Returns the index of the node with this name. */
   index(name: string): NodeIndex {
     const index = this.world.machines.findIndex((machine) => machine.name === name);
     if (index < 0) throw new Error(`the plan names a node that does not exist: ${name}`);
     return index;
   }
 
-  /** The fault with names for symbols, or null when a symbol matches no node. */
+  /** Returns the fault with its symbols replaced by names, or null if a symbol matches no node. */
   resolve(fault: Fault): Fault | null {
     this.mentioned = [];
     return mapNodes(fault, { node: (ref) => this.name(ref), link: (ref) => this.link(ref) });
   }
 
   private link(ref: LinkRef): LinkRef | null {
-    // What is named outright is set aside first, so that a symbol does not take it.
+    // Reserve a node that is named explicitly, so that a symbol cannot resolve to it.
     if (!isSymbol(ref.to)) this.mentioned.push(this.index(ref.to));
     const from = this.name(ref.from);
     const to = isSymbol(ref.to) ? this.name(ref.to) : ref.to;

@@ -10,11 +10,11 @@ interface ActiveLinkFault<T extends ProcessTypes> {
   readonly serial: number;
   readonly fault: Fault;
   readonly effect: LinksEffect;
-  /** The links that it acts on and that have not been healed. */
+  /** The links that the fault affects, except for those that have been healed. */
   links: Link<T>[];
 }
 
-/** The faults that act on links at present, and what each of them does to which. */
+/** The active link faults of a run, with the links that each affects. */
 export class LinkFaults<T extends ProcessTypes> {
   private readonly world: WorldState<T>;
   private readonly network: Network<T>;
@@ -27,21 +27,24 @@ export class LinkFaults<T extends ProcessTypes> {
     this.indexOf = indexOf;
   }
 
-  /** Lets a fault, with its symbols resolved, act on its links. */
+  /** Applies a resolved fault to its links. */
   impose(serial: number, fault: Fault, effect: LinksEffect): void {
     const links = this.linksOf(effect);
     this.active.push({ serial, fault, effect, links });
     const onLink = linkEffect(serial, effect);
-    for (const link of links) this.act(link, onLink);
+    for (const link of links) this.applyTo(link, onLink);
   }
 
-  /** Lets the faults in force act on the links of a node that has been added; one that flaps does so from its next turn on. */
+  /**
+   * Applies the active faults to the links of a newly added node. A flap affects them from its next change
+   * on.
+   */
   include(node: NodeIndex): void {
     for (const { serial, effect, links } of this.active) {
       for (const link of this.linksOf(effect)) {
         if (link.from !== node && link.to !== node) continue;
         links.push(link);
-        if (effect.cycle === undefined) this.act(link, linkEffect(serial, effect));
+        if (effect.cycle === undefined) this.applyTo(link, linkEffect(serial, effect));
       }
     }
   }
@@ -55,13 +58,16 @@ export class LinkFaults<T extends ProcessTypes> {
     return found.fault;
   }
 
-  /** Turns a flapping fault up (or down again). Returns the fault and the time to its next turn, or null if it has ended. */
+  /**
+   * Cuts or restores the links of a flap. Returns the fault and the time until its next change, or null if it
+   * has ended.
+   */
   flap(serial: number, down: boolean): { readonly fault: Fault; readonly next: Micros } | null {
     const found = this.active.find((active) => active.serial === serial);
     if (found?.effect.cycle === undefined) return null;
     for (const link of found.links) {
       if (down) {
-        this.act(link, linkEffect(serial, found.effect));
+        this.applyTo(link, linkEffect(serial, found.effect));
       } else {
         this.lift(link, serial);
       }
@@ -69,7 +75,7 @@ export class LinkFaults<T extends ProcessTypes> {
     return { fault: found.fault, next: found.effect.cycle[down ? 'down' : 'up'] };
   }
 
-  /** Ends what faults do to the links that touch a node, or to one link, or to all. Returns the faults that ended with it. */
+  /** Heals all links of a node, one link, or all links. Returns the faults that no longer affect any link. */
   heal(target: 'all' | NodeRef | LinkRef): Fault[] {
     const ended: Fault[] = [];
     const touches = this.selector(target);
@@ -95,7 +101,7 @@ export class LinkFaults<T extends ProcessTypes> {
     return (link) => link.from === from && link.to === to;
   }
 
-  private act(link: Link<T>, effect: LinkEffect): void {
+  private applyTo(link: Link<T>, effect: LinkEffect): void {
     link.impose(effect);
     this.network.settle(link);
   }

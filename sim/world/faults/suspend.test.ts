@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import { MILLISECOND, SECOND } from '../../clock/micros.ts';
 import type { Fault } from '../../plan/fault-plan.ts';
-import { say } from '../../testing/scripted-process.ts';
+import { payloadOf } from '../../testing/scripted-process.ts';
 import type { Script } from '../../testing/scripted-process.ts';
-import { happenings, runScripted } from '../../testing/scripted-run.ts';
+import { eventsOfKind, runScripted } from '../../testing/scripted-run.ts';
 import type { ScriptedRunResult, ScriptedRun } from '../../testing/scripted-run.ts';
 
 const TICK = 10 * MILLISECOND;
 
-/** What node a did, by true time and by its own clock since its first start. */
+/** Records the inputs of node `a`, in true time and in local time since its first start. */
 interface Observed {
   readonly run: ScriptedRunResult;
-  /** When its timer fired, in true time. */
+  /** The true times at which its timer fired. */
   readonly ticks: readonly number[];
-  /** What its own clock showed at each input. */
+  /** The reading of its local clock at each input. */
   readonly clock: readonly number[];
 }
 
@@ -34,31 +34,31 @@ function observed(faults: readonly (readonly [number, Fault])[], rest: ScriptedR
     },
   };
   const run = runScripted({ script, faults, ...rest });
-  const ticks = happenings(run, 'timer').flatMap(([at, node]) => (node === 'a' ? [at] : []));
+  const ticks = eventsOfKind(run, 'timer').flatMap(([at, node]) => (node === 'a' ? [at] : []));
   return { run, ticks, clock };
 }
 
 const suspend = (lasts: number): Fault => ({ kind: 'pause', node: 'a', for: lasts, clock: 'stopped' });
 
 describe('a suspended machine', () => {
-  it('processes nothing, and its clock stands still; its timers go on with the time that they had left', () => {
+  it('processes nothing while its clock is stopped, and its timers resume with their remaining time', () => {
     const { run, ticks, clock } = observed([[506_000, suspend(100_000)]]);
     const at = ticks.indexOf(500_000);
     // 4 of 10 ms were left.
     expect(ticks.slice(at, at + 3)).toEqual([500_000, 610_000, 620_000]);
     expect(clock.slice(at, at + 3)).toEqual([500_000, 510_000, 520_000]);
-    expect(happenings(run, 'resume')).toEqual([[606_000, 'a']]);
+    expect(eventsOfKind(run, 'resume')).toEqual([[606_000, 'a']]);
     expect(run.result.counts.faults).toEqual({ suspend: 1 });
   });
 
-  it('finds what has arrived meanwhile, before its own clock has gone on', () => {
-    const requests = [{ at: 550_000, node: 'a', body: say('ask') }];
+  it('handles the messages that arrived in the meantime before its clock advances', () => {
+    const requests = [{ at: 550_000, node: 'a', body: payloadOf('ask') }];
     const { run, clock } = observed([[506_000, suspend(100_000)]], { requests });
-    expect(happenings(run, 'request')).toEqual([[606_000, 'a']]);
+    expect(eventsOfKind(run, 'request')).toEqual([[606_000, 'a']]);
     expect(clock).toContain(506_000);
   });
 
-  it('is woken by a general healing, and so is its clock', () => {
+  it('is resumed, with its clock, by heal: all', () => {
     const { ticks } = observed([
       [506_000, suspend(400_000)],
       [526_000, { kind: 'heal', target: 'all' }],
@@ -67,7 +67,7 @@ describe('a suspended machine', () => {
     expect(ticks.slice(at, at + 3)).toEqual([500_000, 530_000, 540_000]);
   });
 
-  it('runs again after a crash, with a clock that has lost the time until then', () => {
+  it('restarts after a crash, with a clock that lacks the suspended time', () => {
     const { ticks, clock } = observed([
       [506_000, suspend(400_000)],
       [526_000, { kind: 'crash', node: 'a', for: 10_000 }],
@@ -77,7 +77,7 @@ describe('a suspended machine', () => {
     expect(clock.slice(at, at + 2)).toEqual([500_000, 526_000]);
   });
 
-  it('may be paused for longer, while its clock runs again', () => {
+  it('can stay paused for longer while its clock runs again', () => {
     for (const faults of [
       [[506_000, suspend(20_000)] as const, [510_000, { kind: 'pause', node: 'a', for: 90_000 }] as const],
       [[500_500, { kind: 'pause', node: 'a', for: 99_500 }] as const, [506_000, suspend(20_000)] as const],
@@ -89,7 +89,7 @@ describe('a suspended machine', () => {
     }
   });
 
-  it('can drift all the same, from the time at which it goes on', () => {
+  it('can also drift, from the time at which it resumes', () => {
     const { ticks } = observed([
       [500_500, suspend(100_000)],
       [550_000, { kind: 'drift', node: 'a', ppm: 100_000 }],
@@ -109,7 +109,7 @@ describe('a suspended machine', () => {
     expect(run.result.counts.faults).toEqual({ crash: 1, suspend: 1 });
   });
 
-  it('differs from a stall by one word', () => {
+  it('differs from a pause in one field', () => {
     const odd = JSON.parse('{"kind":"pause","node":"a","for":5,"clock":"slow"}') as Fault;
     expect(() => runScripted({ faults: [[SECOND / 2, odd]] })).toThrow(
       'plan.faults[0].fault.clock: must be "stopped" or absent, found "slow"',

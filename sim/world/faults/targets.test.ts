@@ -22,7 +22,7 @@ function struckAs(fault: Fault): { fault: unknown; skipped: unknown } {
 }
 
 describe('symbolic targets', () => {
-  it('are resolved when the fault strikes, best first, and recorded as resolved', () => {
+  it('are resolved at injection, best match first, and are recorded as resolved', () => {
     expect(struckAs({ kind: 'isolate', node: '@leader' }).fault).toEqual({ kind: 'isolate', node: 'c' });
     expect(struckAs({ kind: 'slow', target: '@follower', latency: [1, 2] }).fault).toEqual({
       kind: 'slow',
@@ -31,7 +31,7 @@ describe('symbolic targets', () => {
     });
   });
 
-  it('stand for a node of their own at each mention', () => {
+  it('resolve to a different node at each occurrence', () => {
     expect(
       struckAs({
         kind: 'partition',
@@ -105,7 +105,7 @@ describe('symbolic targets', () => {
       { kind: 'flap', target: 'a', up: 0, down: 1 },
       'fault.up: must be a whole number of at least 1',
     ],
-    // What a plan that was read from a file can hold, whatever its type says.
+    // A plan that was parsed from a file can contain these, despite its type.
     ['no fault at all', JSON.parse('null') as Fault, 'plan.faults[0].fault: must be a fault'],
     ['a fault that there is not', JSON.parse('{"kind":"bite"}') as Fault, 'unknown fault {"kind":"bite"}'],
     ['no node', JSON.parse('{"kind":"start"}') as Fault, 'fault.node: must be the name of a node'],
@@ -116,7 +116,7 @@ describe('symbolic targets', () => {
       JSON.parse('{"kind":"diskSlow","node":"a","latency":5}') as Fault,
       'fault.latency: must be a list',
     ],
-  ])('refuse %s, before anything runs', (_name, fault, message) => {
+  ])('reject %s before the run starts', (_name, fault, message) => {
     expect(() => struckAs(fault)).toThrow(SpecError);
     expect(() => struckAs(fault)).toThrow(message);
   });

@@ -4,48 +4,51 @@ import type { Monitor } from '../../property/property.ts';
 import type { WorldState } from '../state/world-state.ts';
 import type { Payload } from '../state/world-event.ts';
 
-/** The number of activities in a report. */
-const NAMED = 3;
+/** The number of activities that the report of an event storm names. */
+const MAX_ACTIVITIES = 3;
 
-/** Something that happens again and again. */
-interface Busy {
-  /** `ctrl1 sends ctrl2 append`. */
-  readonly words: string;
-  /** Whose doing it is first, then who else has to do with it. */
+/** A recurring activity, with its number of occurrences. */
+interface Activity {
+  /** A description such as `ctrl1 sends ctrl2 append`. */
+  readonly description: string;
+  /** The acting node, followed by any other node involved. */
   readonly nodes: readonly NodeIndex[];
   /** The kind of the message, or the name of the timer. Absent for other activities. */
   readonly subject?: string;
   times: number;
 }
 
-/** Counts which node does what most often. Attached to a run only once its event rate is suspicious. */
+/**
+ * Counts the activities of all nodes, to find the most frequent. It is attached to a run only once the event
+ * rate is suspicious.
+ */
 export class EventRateRecorder<T extends ProcessTypes> implements Monitor<T> {
-  /** True time at which it began, and the number of events handled by then. */
+  /** The true time at which the recording began. `from` is the number of events handled by then. */
   since: Micros = 0;
   private from = 0;
   private readonly world: WorldState<T>;
-  private readonly counted = new Map<string, Busy>();
+  private readonly counted = new Map<string, Activity>();
 
   constructor(world: WorldState<T>) {
     this.world = world;
     world.hooks.attach(this);
   }
 
-  /** Begins anew. */
+  /** Restarts the recording. */
   begin(): void {
     this.since = this.world.now;
     this.from = this.world.events;
     this.counted.clear();
   }
 
-  /** Events since it began. */
+  /** The number of events since the recording began. */
   get events(): number {
     return this.world.events - this.from;
   }
 
-  /** What has happened most often, the most frequent first; among equals, what happened first. */
-  busiest(): readonly Busy[] {
-    return [...this.counted.values()].sort((a, b) => b.times - a.times).slice(0, NAMED);
+  /** Returns the most frequent activities in descending order, with ties in order of first occurrence. */
+  busiest(): readonly Activity[] {
+    return [...this.counted.values()].sort((a, b) => b.times - a.times).slice(0, MAX_ACTIVITIES);
   }
 
   onSend(from: NodeIndex, to: NodeIndex, payload: Payload<T>): void {
@@ -68,10 +71,15 @@ export class EventRateRecorder<T extends ProcessTypes> implements Monitor<T> {
     this.count('faults come and go', []);
   }
 
-  private count(words: string, nodes: readonly NodeIndex[], subject?: string): void {
-    const present = this.counted.get(words);
+  private count(description: string, nodes: readonly NodeIndex[], subject?: string): void {
+    const present = this.counted.get(description);
     if (present === undefined)
-      this.counted.set(words, { words, nodes, ...(subject !== undefined && { subject }), times: 1 });
+      this.counted.set(description, {
+        description,
+        nodes,
+        ...(subject !== undefined && { subject }),
+        times: 1,
+      });
     else present.times += 1;
   }
 

@@ -1,13 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { MILLISECOND, SECOND } from '../../clock/micros.ts';
-import { talk } from '../../testing/conversation.ts';
+import { chatterScript } from '../../testing/conversation.ts';
 import { runScripted } from '../../testing/scripted-run.ts';
 import type { ScriptedRun } from '../../testing/scripted-run.ts';
 
-const talking: ScriptedRun = { script: talk, chaos: SECOND, recovery: 10 * SECOND, stall: 500 * MILLISECOND };
+const talking: ScriptedRun = {
+  script: chatterScript,
+  chaos: SECOND,
+  recovery: 10 * SECOND,
+  stall: 500 * MILLISECOND,
+};
 
 describe('a run whose system makes no progress', () => {
-  it('ends early in the recovery, having been judged, and says what it waits for', () => {
+  it('ends early in the recovery, after the final checks, and reports what it waits for', () => {
     let judgedAt = -1;
     const { result } = runScripted({
       ...talking,
@@ -30,14 +35,14 @@ describe('a run whose system makes no progress', () => {
     expect(judgedAt).toBe(result.virtualMicros);
   });
 
-  it('goes on to the end while there is progress, and through all of the chaos whatever happens', () => {
+  it('continues while there is progress, and always through the whole chaos phase', () => {
     const lively = runScripted({ ...talking, progress: (view) => view.events }).result;
     expect([lively.stalled, lively.virtualMicros]).toEqual([undefined, 11 * SECOND]);
     const dead = runScripted({ ...talking, chaos: 20 * SECOND, progress: () => 0 }).result;
     expect([dead.stalled, dead.virtualMicros]).toEqual([true, 20.5 * SECOND]);
   });
 
-  it('cannot be asked for of a system that does not tell its progress', () => {
+  it('cannot have a stall limit if the system does not report its progress', () => {
     expect(() => runScripted(talking)).toThrow('span.stall: needs a system that reports its progress');
   });
 });

@@ -3,7 +3,7 @@ import type { ProcessTypes } from '../../process/process.ts';
 import type { RunSpan, System } from '../spec/system.ts';
 import type { WorldView } from '../../property/world-view.ts';
 
-/** Watches whether the system gets anywhere once the faults have stopped. */
+/** Detects a system that makes no progress during the recovery. */
 export class StallWatch<T extends ProcessTypes> {
   /** True time of the next check; infinite without a limit. */
   dueAt: Micros = Infinity;
@@ -19,8 +19,8 @@ export class StallWatch<T extends ProcessTypes> {
     if (span.stall !== undefined) this.dueAt = span.chaos;
   }
 
-  /** Looks, when it is due. Returns true if nothing has made progress since the look before. */
-  look(): boolean {
+  /** Performs the check that is due. Returns true if there has been no progress since the previous one. */
+  check(): boolean {
     const progress = this.system.progress?.(this.view) ?? NaN;
     const stalled = progress === this.progress;
     this.progress = progress;

@@ -1,30 +1,33 @@
 import { describe, expect, it } from 'vitest';
 import { MILLISECOND, SECOND } from '../../clock/micros.ts';
 import type { Script } from '../../testing/scripted-process.ts';
-import { say } from '../../testing/scripted-process.ts';
+import { payloadOf } from '../../testing/scripted-process.ts';
 import { specOf, runScripted } from '../../testing/scripted-run.ts';
 import type { ScriptedRun } from '../../testing/scripted-run.ts';
 import { createWorld, run } from '../run.ts';
 import { defaultEventsPerSecond } from './storm-watch.ts';
 
-/** Says a word to itself every so many microseconds: 2 events each time, the timer's and the word's. */
+/**
+ * Sends a message to itself at the given interval. That makes two events each time: the timer and the
+ * delivery.
+ */
 const ticking = (every: number): Script => ({
   timers: ['tick'],
   start: (self, out) => void (self === 0 && out.setTimer(0, every, every)),
   input(input, out) {
     if (input.kind !== 'timer') return;
     out.setTimer(0, every, every);
-    out.send(1, say('ping'));
+    out.send(1, payloadOf('ping'));
   },
 });
 
-/** Each node answers a ping with two, so they double with every way. */
+/** Each node responds to a ping with two, so their number doubles with every hop. */
 const doubling: Script = {
-  start: (self, out) => void (self === 0 && out.send(1, say('ping'))),
+  start: (self, out) => void (self === 0 && out.send(1, payloadOf('ping'))),
   input(input, out, state) {
     if (input.kind !== 'receive') return;
-    out.send(1 - state.self, say('ping'));
-    out.send(1 - state.self, say('ping'));
+    out.send(1 - state.self, payloadOf('ping'));
+    out.send(1 - state.self, payloadOf('ping'));
   },
 };
 
@@ -38,7 +41,7 @@ describe('no-storm', () => {
     expect(violation).toMatchObject({ property: 'no-storm', protects: 'served-by-ping' });
   });
 
-  it('is violated by nodes that keep each other ever busier, and names who sends what to whom', () => {
+  it("is violated by nodes that amplify each other's messages, and names sender, receiver and kind", () => {
     const { result } = runScripted(doubled);
     expect(result.verdict).toBe('violated');
     expect(result.events).toBe(1_000);
@@ -59,7 +62,7 @@ describe('no-storm', () => {
     expect(run(specOf(doubled))).toEqual(traced);
   });
 
-  it('holds as long as every so many events take a second, and not one event longer', () => {
+  it('holds exactly up to the limit of events per second', () => {
     // 200 events a second and the start of three nodes.
     const busy: ScriptedRun = { script: ticking(10 * MILLISECOND), chaos: 20 * SECOND };
     expect(runScripted({ ...busy, eventsPerSecond: 210 }).result.verdict).toBe('passed');
@@ -68,13 +71,13 @@ describe('no-storm', () => {
     expect(violation?.message).toContain('timer tick of a fires');
   });
 
-  it('sees a storm that begins late, after seconds that were calm', () => {
+  it('detects a storm that begins after several quiet seconds', () => {
     const late: Script = {
       ...doubling,
       timers: ['begin'],
       start: (self, out) => void (self === 0 && out.setTimer(0, 5 * SECOND, 5 * SECOND)),
       input(input, out, state, now) {
-        if (input.kind === 'timer') out.send(1, say('ping'));
+        if (input.kind === 'timer') out.send(1, payloadOf('ping'));
         else doubling.input?.(input, out, state, now);
       },
     };
@@ -101,7 +104,7 @@ describe('no-storm', () => {
     });
   });
 
-  it('names the faults if it is they that never stop', () => {
+  it('names the faults if they cause the storm', () => {
     const flapping: ScriptedRun = {
       faults: [[1_000, { kind: 'flap', target: 'a', up: 1, down: 1 }]],
       eventsPerSecond: 10_000,
@@ -111,7 +114,7 @@ describe('no-storm', () => {
     expect(violation?.message).toContain('faults come and go');
   });
 
-  it('has a limit by the number of nodes where a run states none, and refuses one that is none', () => {
+  it('defaults its limit by the number of nodes, and rejects an invalid limit', () => {
     expect(defaultEventsPerSecond(9)).toBe(118_000);
     const still: ScriptedRun = {
       members: ['a'],

@@ -5,24 +5,25 @@ import type { ViolationDetail } from '../../property/property.ts';
 import type { WorldState } from '../state/world-state.ts';
 import { EventRateRecorder } from './event-rate-recorder.ts';
 
-/** However small a system is, a second of virtual time may hold this many events. */
+/** The base limit of events per second of virtual time, for a system of any size. */
 const EVENTS_PER_SECOND = 100_000;
 /** Additional events for each node. */
 const EVENTS_PER_SECOND_AND_NODE = 2_000;
-/** The last part of a block, in which it is written down who is busy. */
+/** The fraction at the end of a block during which the nodes' activities are recorded. */
 const RECORDED_SHARE = 0.1;
 
-/** The limit of {@link RunSpan.eventsPerSecond} where a run states none. */
+/** Returns the default for {@link RunSpan.eventsPerSecond}. */
 export function defaultEventsPerSecond(nodes: number): number {
   return EVENTS_PER_SECOND + EVENTS_PER_SECOND_AND_NODE * nodes;
 }
 
 /**
- * Watches that virtual time goes on: every `limit` events in a row must take a second at least. That finds whatever
- * puts twice the limit into a second, and nothing that stays below it, and costs a run one comparison an event.
+ * Checks that virtual time advances: each block of `limit` consecutive events must span at least a second.
+ * This detects any second with twice the limit, never reports a rate below the limit, and costs one
+ * comparison per event.
  */
 export class StormWatch<T extends ProcessTypes> {
-  /** Number of the event after which to look. */
+  /** The number of the event after which the next check is due. */
   dueAt: number;
   private readonly world: WorldState<T>;
   private readonly limit: number;
@@ -37,11 +38,11 @@ export class StormWatch<T extends ProcessTypes> {
     this.dueAt = this.recordFrom();
   }
 
-  /** Looks, when it is due. Returns what is wrong if there is a storm. */
-  look(): ViolationDetail | null {
+  /** Performs the check that is due. Returns the violation if there is an event storm, or else null. */
+  check(): ViolationDetail | null {
     const { world } = this;
-    const calm = world.now - this.blockStart >= SECOND;
-    if (calm) {
+    const isWithinLimit = world.now - this.blockStart >= SECOND;
+    if (isWithinLimit) {
       this.blockStart = world.now;
       this.blockEnd = world.events + this.limit;
       this.dueAt = this.recordFrom();
@@ -65,8 +66,8 @@ export class StormWatch<T extends ProcessTypes> {
     const { world, limit, recorder } = this;
     const busiest = recorder?.busiest() ?? [];
     const [first] = busiest;
-    const most = first === undefined ? '' : ` Most frequent: ${first.words}.`;
-    const doings = busiest.map(({ words, times }) => `${words} (${times} times)`);
+    const mostFrequent = first === undefined ? '' : ` Most frequent: ${first.description}.`;
+    const activities = busiest.map(({ description, times }) => `${description} (${times} times)`);
     const last = `of the last ${recorder?.events ?? 0} events, within ${world.now - (recorder?.since ?? 0)} µs`;
     const protects =
       first?.subject === undefined ? undefined : world.system.propertyServedBy?.(first.subject);
@@ -74,9 +75,9 @@ export class StormWatch<T extends ProcessTypes> {
       ...(protects !== undefined && { protects }),
       node: first?.nodes[0] ?? null,
       others: first?.nodes.slice(1) ?? [],
-      message: `Event storm: ${limit} events within ${world.now - this.blockStart} µs.${most}`,
+      message: `Event storm: ${limit} events within ${world.now - this.blockStart} µs.${mostFrequent}`,
       expected: `at most ${limit} events in a second of virtual time`,
-      seen: `${last}: ${doings.length === 0 ? 'no activity of any node' : doings.join(', ')}`,
+      seen: `${last}: ${activities.length === 0 ? 'no activity of any node' : activities.join(', ')}`,
     };
   }
 }

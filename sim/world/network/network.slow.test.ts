@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { MILLISECOND, SECOND } from '../../clock/micros.ts';
-import { talk } from '../../testing/conversation.ts';
-import { say } from '../../testing/scripted-process.ts';
+import { chatterScript } from '../../testing/conversation.ts';
+import { payloadOf } from '../../testing/scripted-process.ts';
 import { deliveries, runScripted } from '../../testing/scripted-run.ts';
 import type { ScriptedRunResult, ScriptedRun } from '../../testing/scripted-run.ts';
 
 describe('the network', () => {
-  it('delivers everything within its range of latency, each value of it', () => {
+  it('delivers every message within the latency range, and uses every value of it', () => {
     const run = runScripted({
       script: {
         start(self, out) {
-          if (self === 0) for (let n = 0; n < 500; n += 1) out.send(1, say('word', n));
+          if (self === 0) for (let n = 0; n < 500; n += 1) out.send(1, payloadOf('word', n));
         },
       },
       network: { latency: [10, 14] },
@@ -20,11 +20,12 @@ describe('the network', () => {
     expect([...new Set(times)].sort()).toEqual([10, 11, 12, 13, 14]);
   });
 
-  it('lets messages overtake each other when the order is any, and never when it is fifo', () => {
+  it('reorders messages if the order is any, and never if it is fifo', () => {
     const burst: ScriptedRun = {
       script: {
         start(self, out) {
-          if (self === 0) for (let n = 0; n < 50; n += 1) out.send(1, say(n % 2 === 0 ? 'ping' : 'pong', n));
+          if (self === 0)
+            for (let n = 0; n < 50; n += 1) out.send(1, payloadOf(n % 2 === 0 ? 'ping' : 'pong', n));
         },
       },
       network: { latency: [0, 100 * MILLISECOND] },
@@ -38,17 +39,21 @@ describe('the network', () => {
     expect(order(runScripted({ ...burst, network: { ...burst.network, order: 'fifo' } }))).toEqual(sent);
   });
 
-  it('loses as many messages as the profile says', () => {
-    const run = runScripted({ script: talk, network: { loss: 0.3 }, chaos: 100 * SECOND + 5 * MILLISECOND });
+  it("loses messages at the profile's rate", () => {
+    const run = runScripted({
+      script: chatterScript,
+      network: { loss: 0.3 },
+      chaos: 100 * SECOND + 5 * MILLISECOND,
+    });
     const { sent, lost, delivered } = run.result.counts;
     expect(sent).toBe(20_000);
     expect(Math.abs(lost - 6_000)).toBeLessThan(300);
     expect(delivered).toBe(sent - lost);
   });
 
-  it('delivers some messages twice when the profile says so', () => {
+  it("duplicates messages at the profile's rate", () => {
     const run = runScripted({
-      script: talk,
+      script: chatterScript,
       network: { duplicate: 0.3 },
       chaos: 100 * SECOND + 5 * MILLISECOND,
     });
@@ -58,7 +63,7 @@ describe('the network', () => {
   });
 
   it('changes no delay when loss or duplication is switched on', () => {
-    const jitter: ScriptedRun = { script: talk, network: { latency: [0, 9 * MILLISECOND] } };
+    const jitter: ScriptedRun = { script: chatterScript, network: { latency: [0, 9 * MILLISECOND] } };
     const plain = deliveries(runScripted(jitter), 'word');
     const lossy = deliveries(runScripted({ ...jitter, network: { ...jitter.network, loss: 0.5 } }), 'word');
     expect(lossy.length).toBeLessThan(plain.length * 0.7);
@@ -70,11 +75,11 @@ describe('the network', () => {
     expect(doubled).toEqual(expect.arrayContaining([...plain]));
   });
 
-  it('sends no faster than its bandwidth, one after the other', () => {
+  it('sends messages sequentially, and no faster than its bandwidth', () => {
     const run = runScripted({
       script: {
         start(self, out) {
-          if (self === 0) for (let n = 0; n < 3; n += 1) out.send(1, say('word', n));
+          if (self === 0) for (let n = 0; n < 3; n += 1) out.send(1, payloadOf('word', n));
         },
       },
       network: { bandwidth: 1_000, latency: [5, 5] },
@@ -89,7 +94,7 @@ describe('the network', () => {
       clients: ['x'],
       script: {
         start(self, out) {
-          if (self === 0) out.send(1, say('word'));
+          if (self === 0) out.send(1, payloadOf('word'));
         },
       },
       network: { latency: [1, 1], clientLatency: [77, 77] },

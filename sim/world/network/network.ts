@@ -3,7 +3,7 @@ import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
 import type { Stream } from '../../random/stream.ts';
 import { LOOPBACK, Link } from '../state/link.ts';
 import type { LinkProfile } from '../state/link.ts';
-import { hastenMessages } from './slowed-messages.ts';
+import { expediteMessages } from './slowed-messages.ts';
 import type { WorldState } from '../state/world-state.ts';
 import type { NetworkProfile } from '../spec/system.ts';
 import { CLIENT_REQUEST, MESSAGE } from '../state/world-event.ts';
@@ -11,10 +11,10 @@ import type { Payload, WorldEvent } from '../state/world-event.ts';
 
 const MICROS_PER_SECOND = 1_000_000;
 
-/** The fate of a message when it was sent: for the trace. */
+/** The outcome of sending a message, as the trace records it. */
 type Fate = 'sent' | 'cut' | 'lost' | 'held';
 
-/** All directed links, and what travels on them. */
+/** The simulated network: all directed links, and the messages in flight. */
 export class Network<T extends ProcessTypes> {
   private readonly world: WorldState<T>;
   private nodeCount: number;
@@ -22,9 +22,9 @@ export class Network<T extends ProcessTypes> {
   private readonly between: LinkProfile;
   private readonly toClients: LinkProfile;
   private readonly fifo: boolean;
-  /** Bytes a second; 0 is unlimited. */
+  /** The bandwidth of each link in bytes per second, or 0 for unlimited. */
   private readonly bandwidth: number;
-  /** The fate of the message sent last. */
+  /** The outcome of the most recent send. */
   fate: Fate = 'sent';
 
   constructor(world: WorldState<T>, profile: NetworkProfile) {
@@ -38,12 +38,12 @@ export class Network<T extends ProcessTypes> {
     this.bandwidth = profile.bandwidth ?? 0;
   }
 
-  /** The link from one node to another; built when it is first asked for. */
+  /** Returns the link from one node to another, and creates it on first use. */
   link(from: NodeIndex, to: NodeIndex): Link<T> {
     return this.links[from * this.nodeCount + to] ?? this.open(from, to);
   }
 
-  /** Makes room for the links of nodes that have been added. */
+  /** Enlarges the link table after nodes have been added. */
   grow(): void {
     const known = this.links;
     this.nodeCount = this.world.machines.length;
@@ -51,13 +51,16 @@ export class Network<T extends ProcessTypes> {
     for (const link of known) if (link !== undefined) this.links[link.from * this.nodeCount + link.to] = link;
   }
 
-  /** Takes a payload from its sender. Delay, loss and duplication draw from streams of their own, so none shifts another. */
+  /**
+   * Sends a payload over a link. Delay, loss and duplication use separate random streams, so none shifts the
+   * others.
+   */
   transmit(from: NodeIndex, to: NodeIndex, payload: Payload<T>, kind: number): void {
     const world = this.world;
     const link = this.links[from * this.nodeCount + to] ?? this.open(from, to);
     world.counts.sent += 1;
     world.hooks.send(from, to, payload, kind);
-    // The delay is drawn whatever becomes of the message: so a loss or a cut changes no other message's delay.
+    // Always draw the delay, so that a loss or a cut does not change the delays of other messages.
     const stream = link.delays[kind] ?? this.openStream(link, link.delays, kind, '');
     const min = link.latencyMin;
     const delay = min === link.latencyMax ? min : stream.int(min, link.latencyMax);
@@ -86,20 +89,23 @@ export class Network<T extends ProcessTypes> {
     }
   }
 
-  /** Whether what arrives now was sent before its link was last cut. */
-  isLate(event: WorldEvent<T>): boolean {
+  /** Whether an arriving message was in flight when its link was cut, and is therefore lost. */
+  wasCutInFlight(event: WorldEvent<T>): boolean {
     return this.link(event.from, event.node).epoch !== event.stamp;
   }
 
-  /** To be called after a link's condition has changed: drops or releases what a clog held, and hastens what a fault slowed. */
+  /**
+   * Applies a change of a link's condition to its messages: drops or releases those that a clog held, and
+   * speeds up those that a fault slowed.
+   */
   settle(link: Link<T>): void {
     if (link.cut) {
-      // What was under way is lost, so nothing that is sent later has to wait for it.
+      // The messages in flight are lost, so later ones need not wait for them.
       link.lastArrival = 0;
       link.freeAt = 0;
       link.slowed = [];
     } else if (this.fifo) {
-      hastenMessages(this.world, link);
+      expediteMessages(this.world, link);
     }
     if (link.heldHead === null || (link.clogged && !link.cut)) return;
     let event: WorldEvent<T> | null = link.heldHead;
@@ -155,7 +161,7 @@ export class Network<T extends ProcessTypes> {
     this.world.queue.push(event);
   }
 
-  /** When the last byte of a payload has left, after all that was sent before it. */
+  /** Reserves the link's bandwidth for a payload, and returns the time at which its last byte leaves. */
   private departure(link: Link<T>, payload: Payload<T>): Micros {
     const { system, now } = this.world;
     const size = system.sizeOf === undefined ? 0 : system.sizeOf(payload);

@@ -3,7 +3,7 @@ import { diskConditionOf } from '../state/machine.ts';
 import type { WorldState } from '../state/world-state.ts';
 import type { Network } from './network.ts';
 
-/** What a node finds when it turns to another one. */
+/** Returns the condition of the node `other`, and of the links to it, as seen from `node`. */
 export function peerOf<T extends ProcessTypes>(
   world: WorldState<T>,
   network: Network<T>,
@@ -12,15 +12,15 @@ export function peerOf<T extends ProcessTypes>(
 ): PeerCondition<T> {
   const peer = world.machine(other);
   const links = [network.link(node, other), network.link(other, node)];
-  const most = (of: (link: (typeof links)[number]) => number): number => Math.max(...links.map(of));
-  const loss = most((link) => link.loss);
-  // One that is about to start for the first time counts as there.
+  const maxOf = (of: (link: (typeof links)[number]) => number): number => Math.max(...links.map(of));
+  const loss = maxOf((link) => link.loss);
+  // A node that is about to start for the first time counts as running.
   const runs = (peer.up && !peer.paused) || (peer.starts === 0 && world.now === 0);
   return {
     process: peer.process,
     isReached: runs && loss < 1 && !links.some(({ cut, clogged }) => cut || clogged),
     isPoweredOff: !peer.up && peer.starts > 0,
-    latency: [most((link) => link.latencyMin), most((link) => link.latencyMax)],
+    latency: [maxOf((link) => link.latencyMin), maxOf((link) => link.latencyMax)],
     loss,
     clock: peer.clock.read(world.now),
     disk: diskConditionOf(peer, world.profile.disk.latency),

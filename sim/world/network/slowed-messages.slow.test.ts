@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { MILLISECOND, SECOND } from '../../clock/micros.ts';
 import type { Fault } from '../../plan/fault-plan.ts';
 import { worldFidelity } from '../../fidelity/world-fidelity.ts';
-import { talk } from '../../testing/conversation.ts';
+import { chatterScript } from '../../testing/conversation.ts';
 import { deliveries, runScripted, specOf } from '../../testing/scripted-run.ts';
 import type { ScriptedRun } from '../../testing/scripted-run.ts';
 import { run } from '../run.ts';
@@ -12,13 +12,16 @@ const HOUR = 3_600 * SECOND;
 const link = { from: 'a', to: 'b' };
 const stuck = { kind: 'slow', target: link, latency: [HOUR, HOUR] } as const;
 
-/** What `b` hears from `a`: when, and the number of the word, which is that of the 10 ms in which it was sent. */
+/**
+ * Returns the messages that `b` receives from `a`: the arrival time, and the number of the 10 ms interval in
+ * which each was sent.
+ */
 function heard(setup: ScriptedRun): (readonly [at: number, word: number])[] {
-  const all = deliveries(runScripted({ script: talk, recovery: SECOND, ...setup }), 'word');
+  const all = deliveries(runScripted({ script: chatterScript, recovery: SECOND, ...setup }), 'word');
   return all.flatMap(([at, to, , word]) => (to === 'b' ? [[at / MILLISECOND, word] as const] : []));
 }
 
-describe('a link that keeps order', () => {
+describe('a FIFO link', () => {
   const fifo: ScriptedRun = { network: { order: 'fifo', latency: [2_000, 5_000] } };
 
   it.each<[string, number, NonNullable<ScriptedRun['faults']>]>([
@@ -40,17 +43,14 @@ describe('a link that keeps order', () => {
         [600_000, { kind: 'clog', link, for: 200_000 }],
       ],
     ],
-  ])(
-    'delivers what a fault slowed within its usual delay after %s, all of it, in order',
-    (_name, end, faults) => {
-      const words = heard({ ...fifo, faults });
-      const late = words.filter(([at]) => at > 506 && at <= end + 5);
-      expect(late.length).toBeGreaterThanOrEqual((end - 500) / 10 - 1);
-      expect(late.every(([at]) => at >= (end === 800 ? 700 : end))).toBe(true);
-      const numbers = words.map(([, word]) => word);
-      expect(numbers).toEqual(numbers.map((_, at) => (numbers[0] ?? 0) + at));
-    },
-  );
+  ])('delivers all slowed messages in order, within its normal delay after %s', (_name, end, faults) => {
+    const words = heard({ ...fifo, faults });
+    const late = words.filter(([at]) => at > 506 && at <= end + 5);
+    expect(late.length).toBeGreaterThanOrEqual((end - 500) / 10 - 1);
+    expect(late.every(([at]) => at >= (end === 800 ? 700 : end))).toBe(true);
+    const numbers = words.map(([, word]) => word);
+    expect(numbers).toEqual(numbers.map((_, at) => (numbers[0] ?? 0) + at));
+  });
 
   it('does not wait for messages that a cut has lost', () => {
     const faults: NonNullable<ScriptedRun['faults']> = [
@@ -62,11 +62,11 @@ describe('a link that keeps order', () => {
     expect(words.filter(([at]) => at > 506 && at < 656)).toHaveLength(2);
   });
 
-  it('sends what the bandwidth holds up no sooner than that allows', () => {
+  it('sends queued messages no sooner than the bandwidth allows', () => {
     const network = { order: 'fifo', latency: [1_000, 1_000], bandwidth: 1_000 } as const;
     const faults: NonNullable<ScriptedRun['faults']> = [[100_000, { ...stuck, for: 200_000 }]];
     const words = heard({ network, sizeOf: () => 20, faults });
-    // One takes 20 ms: at 300 ms about 15 have left, and the others follow one by one.
+    // Each message takes 20 ms, so about 15 have left at 300 ms, and the others follow one by one.
     expect(words.filter(([at]) => at > 300 && at <= 301).length).toBeLessThan(12);
     expect(words.filter(([at]) => at > 301 && at <= 402)).toHaveLength(5);
   });
@@ -95,7 +95,7 @@ describe('a link that keeps order', () => {
     fc.assert(
       fc.property(faults, fc.integer({ min: 0, max: 99 }), (struck, seed) => {
         const network = { order: 'fifo', latency: [2_000, 40_000] } as const;
-        const spec = specOf({ script: talk, recovery: SECOND, network, faults: struck, seed });
+        const spec = specOf({ script: chatterScript, recovery: SECOND, network, faults: struck, seed });
         expect(run({ ...spec, families: [worldFidelity(spec.profile)] }).violation).toBe(null);
       }),
       { numRuns: 300, seed: 1 },
@@ -103,8 +103,8 @@ describe('a link that keeps order', () => {
   });
 });
 
-describe('a link that keeps no order', () => {
-  it('delivers what a fault slowed as late as it was to arrive, and the rest on time', () => {
+describe('a link that reorders', () => {
+  it('delivers slowed messages at their original time, and the others on time', () => {
     const slow = { ...stuck, latency: [800_000, 800_000], for: 100_000 } as const;
     const words = heard({ network: { latency: [1_000, 1_000] }, faults: [[500_000, slow]] });
     const within = (from: number): number => words.filter(([at]) => at > from - 5 && at < from + 95).length;

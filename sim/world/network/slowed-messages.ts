@@ -6,10 +6,11 @@ import type { WorldEvent } from '../state/world-event.ts';
 import type { WorldState } from '../state/world-state.ts';
 
 /**
- * A link that keeps order may be faster again: what is under way takes no longer than what is sent now. The link stands
- * for a connection, which sends again what got stuck; otherwise one slow message would hold up all later ones as long.
+ * Speeds up the messages in flight on a FIFO link whose latency may have dropped, so that none takes longer
+ * than a new one. The link models a connection that retransmits. Otherwise one slow message would delay all
+ * later ones.
  */
-export function hastenMessages<T extends ProcessTypes>(world: WorldState<T>, link: Link<T>): void {
+export function expediteMessages<T extends ProcessTypes>(world: WorldState<T>, link: Link<T>): void {
   const { now } = world;
   const longest = Math.max(link.latencyMax, link.usualLatencyMax);
   const latest = (event: WorldEvent<T>): Micros =>
@@ -20,7 +21,7 @@ export function hastenMessages<T extends ProcessTypes>(world: WorldState<T>, lin
       const arrival = latest(message.event);
       return arrival === message.arrival
         ? message
-        : { event: rescheduled(world, message.event, arrival), arrival };
+        : { event: reschedule(world, message.event, arrival), arrival };
     });
   for (let event = link.heldHead; event !== null; event = event.next) event.time = latest(event);
   const last = link.heldTail?.time ?? slowed.at(-1)?.arrival;
@@ -28,8 +29,8 @@ export function hastenMessages<T extends ProcessTypes>(world: WorldState<T>, lin
   link.slowed = link.latencyMax > link.usualLatencyMax ? slowed : [];
 }
 
-/** Has a message arrive at another time. The event that it had stays in the queue, and means nothing. */
-function rescheduled<T extends ProcessTypes>(
+/** Reschedules a message's arrival. The old event stays in the queue, marked as outdated. */
+function reschedule<T extends ProcessTypes>(
   { pool, queue }: WorldState<T>,
   event: WorldEvent<T>,
   arrival: Micros,

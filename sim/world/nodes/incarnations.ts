@@ -4,9 +4,9 @@ const COUNTER = 2 ** 16;
 const DRAWS = 2 ** 14;
 
 /**
- * A source of incarnations: positive, unique in the run, and below 2^30 for the first 65,535 starts, so that engines
- * keep them as small integers. A counter in the low bits makes them unique, a draw above it keeps anyone from
- * believing that they are in order.
+ * Returns a generator of incarnation numbers. They are positive, unique in the run, and below 2^30 for the
+ * first 65,535 starts, so that engines store them as small integers. A counter in the low bits makes them
+ * unique, and a random draw in the high bits keeps processes from relying on their order.
  */
 export function incarnations(random: Streams): () => number {
   const stream = random.stream('incarnation');

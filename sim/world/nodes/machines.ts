@@ -5,13 +5,22 @@ import type { NodeSpec, WorldProfile } from '../spec/system.ts';
 import { Machine, TimerSlot } from '../state/machine.ts';
 import { isSettling } from '../spec/settling-process.ts';
 
-/** A node's clock shows up to this much at the start of the run, so that no two nodes' readings can be compared. */
+/**
+ * The maximum initial offset of a node's clock. The offsets ensure that readings cannot be compared between
+ * nodes.
+ */
 const CLOCK_OFFSET_MAX_MICROS = 60_000_000;
 
-/** Ordinary programs read the time of day, and machines synchronise that. */
+/**
+ * The maximum initial clock offset of ordinary programs, which read the time of day on machines with
+ * synchronised clocks.
+ */
 const SYNCHRONISED_OFFSET_MAX_MICROS = 20_000;
 
-/** A node, off, with its clock, its timers and its disk. `earlier`: the nodes before it, with one of which it may share a host. `given`: a clock that it has instead of one that is drawn. */
+/**
+ * Creates a powered-off node with its clock, timers and disk. `earlier` lists the previous nodes, with which
+ * it may share a host. `given` replaces the randomly drawn clock.
+ */
 export function machineOf<T extends ProcessTypes>(
   spec: NodeSpec<T>,
   earlier: readonly Machine<T>[],
@@ -21,12 +30,13 @@ export function machineOf<T extends ProcessTypes>(
 ): Machine<T> {
   const drift = profile.clocks.driftPpm;
   const clocks = random.stream(`clocks/${spec.name}`);
-  const most = isSettling(spec.process) ? SYNCHRONISED_OFFSET_MAX_MICROS : CLOCK_OFFSET_MAX_MICROS;
+  const maxOffset = isSettling(spec.process) ? SYNCHRONISED_OFFSET_MAX_MICROS : CLOCK_OFFSET_MAX_MICROS;
   const name = isSettling(spec.process) ? spec.process.machine : undefined;
-  const mate = name === undefined ? undefined : earlier.find(({ program }) => program?.machine === name);
-  const clock = given ?? mate?.clock ?? new NodeClock(clocks.int(0, most), clocks.int(-drift, drift));
+  const cohosted = name === undefined ? undefined : earlier.find(({ program }) => program?.machine === name);
+  const clock =
+    given ?? cohosted?.clock ?? new NodeClock(clocks.int(0, maxOffset), clocks.int(-drift, drift));
   const timers = spec.process.timers.map(
     (timer) => new TimerSlot<T>(random.stream(`timers/${spec.name}/${timer}`)),
   );
-  return new Machine<T>(earlier.length, spec, clock, timers, random.stream(`disk/${spec.name}`), mate);
+  return new Machine<T>(earlier.length, spec, clock, timers, random.stream(`disk/${spec.name}`), cohosted);
 }

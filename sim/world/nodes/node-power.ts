@@ -5,7 +5,7 @@ import type { Machine } from '../state/machine.ts';
 import type { WorldState } from '../state/world-state.ts';
 import { START, STOP, TIMER } from '../state/world-event.ts';
 
-/** Takes nodes down, and has them started again. */
+/** Powers nodes off, and schedules their starts. */
 export class NodePower<T extends ProcessTypes> {
   private readonly world: WorldState<T>;
   private readonly lists: EffectListPool<T>;
@@ -15,14 +15,17 @@ export class NodePower<T extends ProcessTypes> {
     this.lists = lists;
   }
 
-  /** Takes a node down, with all others of its host: what they did not save is lost. `reason` is null when the plan did it. */
+  /**
+   * Powers off a node and all others on its host. Their unsaved state is lost. `reason` is null for a fault
+   * of the plan.
+   */
   off(machine: Machine<T>, reason: string | null): void {
     machine.host.powerLosses += 1;
     this.stop(machine, reason);
-    for (const mate of machine.host.nodes) {
-      if (mate.up) this.stop(mate, reason);
-      // One that was about to start does not.
-      else if (mate !== machine && mate.starts > 0) mate.run += 1;
+    for (const cohosted of machine.host.nodes) {
+      if (cohosted.up) this.stop(cohosted, reason);
+      // Cancel the scheduled start of a node that is already down.
+      else if (cohosted !== machine && cohosted.starts > 0) cohosted.run += 1;
     }
   }
 
@@ -30,7 +33,7 @@ export class NodePower<T extends ProcessTypes> {
     const { world } = this;
     machine.up = false;
     machine.run += 1;
-    // A machine that is reset runs again, and its clock with it.
+    // A crash ends a suspension, so the clock resumes.
     if (machine.clock.isStopped(world.now)) machine.clock.stop(world.now, world.now);
     machine.paused = false;
     machine.pausedUntil = 0;
@@ -62,14 +65,17 @@ export class NodePower<T extends ProcessTypes> {
     world.conditionsChanged();
   }
 
-  /** Crashes a node by the plan and has it restarted after a while, if one is given. */
+  /** Crashes a node for a fault of the plan, and schedules its restart if a delay is given. */
   crash(machine: Machine<T>, restartAfter: Micros | undefined): void {
     this.world.counts.crashes += 1;
     this.off(machine, null);
     if (restartAfter !== undefined) this.scheduleStart(machine, this.world.now + restartAfter);
   }
 
-  /** Has a node that is down started at a time, unless something else starts or stops it first. Those of its host that have run start, too. */
+  /**
+   * Schedules the start of a node that is down. It is cancelled if the node starts or stops before then.
+   * Other nodes of its host that have run before start too.
+   */
   scheduleStart(machine: Machine<T>, at: Micros): void {
     for (const each of machine.host.nodes) {
       if (each !== machine && (each.up || each.starts === 0)) continue;

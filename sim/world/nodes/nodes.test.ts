@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { MILLISECOND, SECOND } from '../../clock/micros.ts';
 import type { Fault } from '../../plan/fault-plan.ts';
 import type { PropertyFamily } from '../../property/property.ts';
-import { say } from '../../testing/scripted-process.ts';
+import { payloadOf } from '../../testing/scripted-process.ts';
 import type { Script, ScriptTypes } from '../../testing/scripted-process.ts';
-import { deliveries, happenings, runScripted, startScripted } from '../../testing/scripted-run.ts';
+import { deliveries, eventsOfKind, runScripted, startScripted } from '../../testing/scripted-run.ts';
 import type { ScriptedRunResult, ScriptedRun } from '../../testing/scripted-run.ts';
 
 const TICK = 10 * MILLISECOND;
 
-/** Every node saves the number of the tick every 10 ms, and starts from what its disk holds. */
+/** Every node saves its tick count every 10 ms, and starts from the saved count. */
 const counting: Script = {
   timers: ['tick'],
   start(_self, out) {
@@ -18,7 +18,7 @@ const counting: Script = {
   input(input, out, _state, now) {
     if (input.kind !== 'timer') return;
     out.setTimer(0, TICK, TICK);
-    out.save(say('image', now));
+    out.save(payloadOf('image', now));
   },
 };
 
@@ -27,7 +27,7 @@ function struck(faults: readonly (readonly [number, Fault])[], rest: ScriptedRun
 }
 
 function ticksOf(run: ScriptedRunResult, node: string, start: number, end: number): number {
-  return happenings(run, 'timer').filter(([at, of]) => of === node && at > start && at < end).length;
+  return eventsOfKind(run, 'timer').filter(([at, of]) => of === node && at > start && at < end).length;
 }
 
 function startsOf(run: ScriptedRunResult, node: string): (readonly [number, unknown])[] {
@@ -37,7 +37,7 @@ function startsOf(run: ScriptedRunResult, node: string): (readonly [number, unkn
 }
 
 describe('a node', () => {
-  it('crashes, and restarts from its disk after its time', () => {
+  it("crashes, and restarts from its disk after the fault's duration", () => {
     const run = struck([[500_000, { kind: 'crash', node: 'a', for: 200_000 }]]);
     expect(startsOf(run, 'a')).toEqual([
       [0, 'blank'],
@@ -56,7 +56,7 @@ describe('a node', () => {
     expect(startsOf(run, 'a').map(([at]) => at)).toEqual([0, 800_000]);
   });
 
-  it('is started once, whatever else was to start it', () => {
+  it('starts only once if several starts are scheduled', () => {
     const run = struck([
       [500_000, { kind: 'crash', node: 'a', for: 100_000 }],
       [550_000, { kind: 'restart', node: 'a' }],
@@ -70,21 +70,21 @@ describe('a node', () => {
     expect(startsOf(run, 'c')).toEqual([[300_000, 'blank']]);
   });
 
-  it('loses what has arrived and waits, and the requests it has not answered, in a crash', () => {
+  it('loses its queued inputs and pending requests in a crash', () => {
     const run = runScripted({
-      script: { input: (_input, out) => void out.save(say('image')) },
+      script: { input: (_input, out) => void out.save(payloadOf('image')) },
       diskLatency: [100, 100],
-      requests: [1, 2, 3].map((at) => ({ at, node: 'a', body: say('ask') })),
+      requests: [1, 2, 3].map((at) => ({ at, node: 'a', body: payloadOf('ask') })),
       faults: [[50, { kind: 'crash', node: 'a', for: 10 }]],
     });
     expect(run.result.counts).toMatchObject({ requests: 1, dropped: 2, saves: 1 });
     expect(startsOf(run, 'a').map(([, disk]) => disk)).toEqual(['blank', 'blank']);
   });
 
-  it('takes no step while it is paused; what arrives waits, and the clock runs on', () => {
+  it('takes no step while it is paused, queues its inputs, and its clock keeps running', () => {
     const run = struck([[505_000, { kind: 'pause', node: 'a', for: 100_000 }]]);
     expect(ticksOf(run, 'a', 500_000, 605_000)).toBe(0);
-    expect(happenings(run, 'timer').filter(([at]) => at === 605_000)).toEqual([[605_000, 'a']]);
+    expect(eventsOfKind(run, 'timer').filter(([at]) => at === 605_000)).toEqual([[605_000, 'a']]);
     expect(ticksOf(run, 'b', 505_000, 605_000)).toBe(10);
   });
 
@@ -95,33 +95,33 @@ describe('a node', () => {
       [530_000, { kind: 'pause', node: 'a', for: 10_000 }],
     ]);
     expect(ticksOf(run, 'a', 500_000, 720_000)).toBe(0);
-    expect(happenings(run, 'resume')).toEqual([[720_000, 'a']]);
+    expect(eventsOfKind(run, 'resume')).toEqual([[720_000, 'a']]);
   });
 
-  it('holds back what follows a save that became durable while it was paused', () => {
+  it('holds back the effects after a save that became durable during a pause', () => {
     const run = runScripted({
       script: {
         start(self, out) {
           if (self !== 0) return;
-          out.save(say('image'));
-          out.send(1, say('word'));
+          out.save(payloadOf('image'));
+          out.send(1, payloadOf('word'));
         },
       },
       diskLatency: [10_000, 10_000],
       faults: [[5_000, { kind: 'pause', node: 'a', for: 20_000 }]],
     });
-    expect(happenings(run, 'durable')).toEqual([[10_000, 'a']]);
+    expect(eventsOfKind(run, 'durable')).toEqual([[10_000, 'a']]);
     expect(deliveries(run, 'word')).toEqual([[26_000, 'b', 'a', 0]]);
   });
 
-  it('drifts as the fault says, from then on', () => {
+  it("drifts at the fault's rate from the fault on", () => {
     const run = struck([[500_000, { kind: 'drift', node: 'a', ppm: 100_000 }]]);
     // 10 ms of its own clock are 9.0909 ms of true time.
     expect(ticksOf(run, 'a', 500_000, SECOND)).toBe(54);
     expect(ticksOf(run, 'b', 500_000, SECOND)).toBe(49);
   });
 
-  it('keeps its clock over restarts, and has another offset than the others', () => {
+  it('keeps its clock across restarts, with a different offset from other nodes', () => {
     const clocks: number[][] = [[], [], []];
     struck([[500_000, { kind: 'crash', node: 'a', for: 1 }]], {
       script: { start: (self, _out, _state, now) => void clocks[self]?.push(now) },
@@ -140,7 +140,7 @@ describe('a node', () => {
     expect(Math.min(...rates)).toBeGreaterThanOrEqual(-300);
   });
 
-  it('gets a new incarnation at every start: positive, unique, in no order that one could rely on', () => {
+  it('gets a new incarnation at every start, which is positive, unique and unordered', () => {
     const drawn: number[] = [];
     runScripted({
       script: { start: (_self, _out, state) => void drawn.push(state.incarnation) },
@@ -172,19 +172,19 @@ describe('a disk', () => {
     expect(Math.max(...took)).toBeLessThanOrEqual(3_000);
   });
 
-  it('is slow for a while; of two slow spells the slower counts', () => {
+  it("is slow for the fault's duration, and the slower of two faults applies", () => {
     const run = struck([
       [200_000, { kind: 'diskSlow', node: 'a', latency: [5_000, 5_000], for: 300_000 }],
       [300_000, { kind: 'diskSlow', node: 'a', latency: [7_000, 7_000], for: 100_000 }],
     ]);
-    const durable = happenings(run, 'durable').map(([at]) => at / MILLISECOND);
+    const durable = eventsOfKind(run, 'durable').map(([at]) => at / MILLISECOND);
     expect(durable).toContain(215);
     expect(durable).toContain(317);
     expect(durable).toContain(415);
     expect(durable.some((at) => at > 511)).toBe(false);
   });
 
-  it('is as before only when the last save that was begun while it was slow is done', () => {
+  it('recovers only when the last save that started during the fault is done', () => {
     const changed: number[] = [];
     const family: PropertyFamily<ScriptTypes> = {
       name: 'conditions',
@@ -196,12 +196,12 @@ describe('a disk', () => {
     expect(changed.filter((at) => at > 0 && at < 1_000)).toEqual([205, 215, 216]);
   });
 
-  it('that hangs ends its save soon after the fault, however that ends, and no later save too soon', () => {
+  it('that hangs completes its save soon after the fault ends, and no later save too early', () => {
     const hour = 3_600 * SECOND;
     const hang = { kind: 'diskSlow', node: 'a', latency: [hour, hour] } as const;
     const rest: ScriptedRun = { diskLatency: [2_000, 3_000], chaos: 600_000, recovery: SECOND };
     const saves = (faults: readonly (readonly [number, Fault])[], setup: ScriptedRun = rest): number[] =>
-      happenings(struck(faults, setup), 'durable').flatMap(([at, node]) => (node === 'a' ? [at] : []));
+      eventsOfKind(struck(faults, setup), 'durable').flatMap(([at, node]) => (node === 'a' ? [at] : []));
     const between = (from: number, to: number, all: readonly number[]): number[] =>
       all.filter((at) => at > from && at <= to);
     for (const [ends, faults] of [
@@ -219,14 +219,14 @@ describe('a disk', () => {
       expect(between(213_000, ends, all)).toEqual([]);
       expect(between(ends, ends + 3_000, all)).toHaveLength(1);
     }
-    // A slower disk than usual is what is left: it counts from the end of the other fault.
+    // The disk is still slower than normal, and the remaining latency counts from the end of the other fault.
     const slower = { kind: 'diskSlow', node: 'a', latency: [50_000, 50_000] } as const;
     const left = saves([
       [205_000, { ...hang, for: 95_000 }],
       [205_000, slower],
     ]);
     expect(between(213_000, 400_000, left)).toEqual([350_000, 400_000]);
-    // The end that was planned first, 150 ms after the save began, finds another save under way.
+    // The originally scheduled completion, 150 ms after the save began, must not complete the next save.
     const long = { ...hang, latency: [150_500, 150_500] } as const;
     const usual = saves([[205_000, { ...long, for: 10_000 }]], { ...rest, diskLatency: [3_000, 3_000] });
     expect(usual.filter((at) => at > 350_000 && at < 380_000).map((at) => at % 10_000)).toEqual(
@@ -234,7 +234,7 @@ describe('a disk', () => {
     );
   });
 
-  it('that is full crashes the node at its first save, and has it back when there is room', () => {
+  it('that is full crashes the node at its first save, and restarts it when the fault ends', () => {
     const run = struck([[305_000, { kind: 'diskFull', node: 'a', for: 200_000 }]]);
     expect(run.events.find(({ t, node }) => t === 310_000 && node === 'a')?.['effects']).toContainEqual({
       down: 'a',
@@ -243,7 +243,7 @@ describe('a disk', () => {
     expect(startsOf(run, 'a').map(([at]) => at)).toEqual([0, 505_000]);
   });
 
-  it('that has room again starts only the node that it brought down itself', () => {
+  it('that is no longer full restarts only the node that it crashed', () => {
     const run = struck(
       [
         [300_000, { kind: 'crash', node: 'a' }],
@@ -265,7 +265,7 @@ describe('a disk', () => {
     ]);
   });
 
-  it('that is wiped while its node is down has it started when the wipe says', () => {
+  it("that is wiped while its node is down restarts the node after the wipe's duration", () => {
     const run = struck([
       [300_000, { kind: 'crash', node: 'a', for: 100_000 }],
       [350_000, { kind: 'diskWipe', node: 'a', for: 200_000 }],
@@ -276,8 +276,8 @@ describe('a disk', () => {
     ]);
   });
 
-  it('can hold something, or be corrupt, before the first start', () => {
-    expect(startsOf(struck([], { disk: { kind: 'durable', durable: say('old') } }), 'a')).toEqual([
+  it('can have content, or be corrupt, before the first start', () => {
+    expect(startsOf(struck([], { disk: { kind: 'durable', durable: payloadOf('old') } }), 'a')).toEqual([
       [0, 'durable'],
     ]);
     expect(startsOf(struck([], { disk: { kind: 'corrupt' } }), 'b')).toEqual([[0, 'corrupt']]);
@@ -285,7 +285,7 @@ describe('a disk', () => {
 });
 
 describe('recovery', () => {
-  it('heals, resumes and restarts everything, ends drift and disk faults, and lets nothing strike any more', () => {
+  it('heals, resumes and restarts everything, ends drift and disk faults, and injects no more faults', () => {
     const setup: ScriptedRun = {
       script: counting,
       members: ['a', 'b', 'c', 'd'],
@@ -310,7 +310,7 @@ describe('recovery', () => {
     expect(ticksOf(run, 'b', 500_001, 1_500_000)).toBeGreaterThan(98);
     expect(run.result.counts).toMatchObject({ crashes: 1 });
     expect(run.result.virtualMicros).toBe(1_500_000);
-    expect(happenings(run, 'flap').every(([at]) => at <= 500_000)).toBe(true);
+    expect(eventsOfKind(run, 'flap').every(([at]) => at <= 500_000)).toBe(true);
     const world = startScripted(setup);
     while (world.view.now <= 510_000) world.step();
     const { view } = world;

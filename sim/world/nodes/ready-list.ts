@@ -2,11 +2,11 @@ import type { ProcessTypes } from '../../process/process.ts';
 import type { Machine } from '../state/machine.ts';
 import type { WorldEvent } from '../state/world-event.ts';
 
-/** The nodes that are free and have input waiting, in the order in which they became so. */
+/** A FIFO queue of the nodes that are not busy and have inputs in their inbox. */
 export class ReadyList<T extends ProcessTypes> {
   private readonly machines: Machine<T>[] = [];
 
-  /** The node to serve next, with its oldest input taken out of its inbox; null when no input waits. */
+  /** Removes and returns the oldest input of the next ready node, or null if there is none. */
   next(): WorldEvent<T> | null {
     for (;;) {
       const machine = this.machines[0];
@@ -18,8 +18,8 @@ export class ReadyList<T extends ProcessTypes> {
     }
   }
 
-  /** Works out whether a node may take input, and if so lets it have what waits. */
-  settle(machine: Machine<T>): void {
+  /** Recomputes whether a node is busy, and adds it to the list if it is not and has queued inputs. */
+  update(machine: Machine<T>): void {
     machine.busy = machine.paused || machine.held !== null;
     if (!machine.busy && machine.inboxHead !== null && !machine.ready) {
       machine.ready = true;

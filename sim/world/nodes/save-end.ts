@@ -5,7 +5,10 @@ import type { Machine } from '../state/machine.ts';
 import { DURABLE } from '../state/world-event.ts';
 import type { WorldState } from '../state/world-state.ts';
 
-/** Has the save under way end at a time. An earlier event for its end is out of date, and stays in the queue. */
+/**
+ * Schedules the completion of the save in progress. An earlier completion event becomes stale, but stays in
+ * the queue.
+ */
 export function scheduleSaved<T extends ProcessTypes>(
   world: WorldState<T>,
   machine: Machine<T>,
@@ -15,8 +18,11 @@ export function scheduleSaved<T extends ProcessTypes>(
   world.queue.push(machine.saving);
 }
 
-/** A disk is faster again: the save under way takes no longer than one that begins now, or else it would outlast the fault. */
-export function hastenSave<T extends ProcessTypes>(world: WorldState<T>, machine: Machine<T>): void {
+/**
+ * Speeds up the save in progress after a slow-disk fault has ended, so that it takes no longer than a new
+ * save.
+ */
+export function expediteSave<T extends ProcessTypes>(world: WorldState<T>, machine: Machine<T>): void {
   const [, longest] = diskLatency(machine, world.profile.disk.latency);
   const latest = world.now + longest;
   if (machine.saving !== null && machine.saving.time > latest) scheduleSaved(world, machine, latest);

@@ -5,9 +5,11 @@ import type { WorldState } from '../state/world-state.ts';
 import { TIMER } from '../state/world-event.ts';
 
 /**
- * Arms a timer anew, for a delay drawn from the range by the node's own clock. Returns the true time at which it is
- * due. An event that is already queued for the timer and due no later is left where it is: when it comes up it is put
- * back to the deadline. So arming again and again, as with every heartbeat, costs no queue operation.
+ * Starts or restarts a timer, with a delay that is drawn from the range and measured by the node's clock.
+ * Returns the true time at which it is due.
+ *
+ * If an event for the timer is already queued no later than that, it stays, and is requeued for the deadline
+ * when it comes up. Restarting a timer on every heartbeat therefore costs no queue operation.
  */
 export function armTimer<T extends ProcessTypes>(
   world: WorldState<T>,
@@ -22,21 +24,25 @@ export function armTimer<T extends ProcessTypes>(
   slot.armed = true;
   slot.generation += 1;
   slot.localDeadline = clock.read(world.now) + delay;
-  // A clock is read in whole microseconds: what it shows now, it may have shown a little earlier already.
+  // Clock readings are rounded to microseconds, so the true time of the current reading may be slightly in
+  // the past.
   slot.deadline =
     clock.ppm === 0 ? world.now + delay : Math.max(world.now, clock.trueTimeOf(slot.localDeadline));
   schedule(world, machine, timer, slot);
   return slot.deadline;
 }
 
-/** Disarms a timer; a firing that waits in the inbox is out of date then. */
+/** Cancels a timer. An expiry that is waiting in the inbox becomes stale. */
 export function disarmTimer<T extends ProcessTypes>(machine: Machine<T>, timer: number): void {
   const slot = slotOf(machine, timer);
   slot.armed = false;
   slot.generation += 1;
 }
 
-/** Sends a signal to a process, as its timer of that name. Returns false if it has none: then the signal is a crash. */
+/**
+ * Sends a signal to a process by firing its timer of that name. Returns false if it has no such timer, in
+ * which case the caller crashes the node.
+ */
 export function sendSignal<T extends ProcessTypes>(
   world: WorldState<T>,
   machine: Machine<T>,
@@ -58,7 +64,10 @@ export function setDrift<T extends ProcessTypes>(
   for (const each of machine.host.nodes) reschedule(world, each);
 }
 
-/** Stops a node's clock until a true time, or lets it go on if that is now, and defers its timers accordingly. */
+/**
+ * Stops a node's clock until a true time, or resumes it if that time is now, and reschedules the timers of
+ * its host.
+ */
 export function stopClock<T extends ProcessTypes>(
   world: WorldState<T>,
   machine: Machine<T>,
@@ -68,7 +77,7 @@ export function stopClock<T extends ProcessTypes>(
   for (const each of machine.host.nodes) reschedule(world, each);
 }
 
-/** Works out the true time of every deadline anew. */
+/** Recomputes the true deadline of each of a node's timers. */
 function reschedule<T extends ProcessTypes>(world: WorldState<T>, machine: Machine<T>): void {
   machine.timers.forEach((slot, timer) => {
     if (!slot.armed) return;

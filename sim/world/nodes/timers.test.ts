@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MILLISECOND, SECOND } from '../../clock/micros.ts';
-import { say } from '../../testing/scripted-process.ts';
+import { payloadOf } from '../../testing/scripted-process.ts';
 import type { Script } from '../../testing/scripted-process.ts';
-import { happenings, runScripted } from '../../testing/scripted-run.ts';
+import { eventsOfKind, runScripted } from '../../testing/scripted-run.ts';
 import type { ScriptedRunResult, ScriptedRun } from '../../testing/scripted-run.ts';
 
-/** A node whose one timer is armed for as long as a request says, or cleared by a negative one. */
+/** A node that sets its single timer to the delay in each request, or clears it if that is negative. */
 const obedient: Script = {
   timers: ['alarm'],
   input(input, out) {
@@ -18,7 +18,7 @@ const obedient: Script = {
 
 interface Order {
   readonly at: number;
-  /** For how long to arm the timer; negative: clear it. */
+  /** The timer's delay. A negative value clears it. */
   readonly arm: number;
 }
 
@@ -26,23 +26,23 @@ function obeyed(orders: readonly Order[], rest: ScriptedRun = {}): ScriptedRunRe
   return runScripted({
     members: ['a'],
     script: obedient,
-    requests: orders.map(({ at, arm }) => ({ at, node: 'a', body: say('word', arm) })),
+    requests: orders.map(({ at, arm }) => ({ at, node: 'a', body: payloadOf('word', arm) })),
     chaos: 10_000,
     ...rest,
   });
 }
 
-/** When a timer should fire: after every order the last deadline counts, if no other order comes before it. */
+/** The reference model: the timer fires at its latest deadline, unless another command comes first. */
 function firings(orders: readonly Order[]): number[] {
   return orders.flatMap(({ at, arm }, place) => {
     const next = orders[place + 1]?.at ?? Infinity;
-    // An order at the very deadline was in the queue before the timer was armed, so it comes first.
+    // A command at exactly the deadline was queued before the timer was set, so it comes first.
     return arm >= 0 && at + arm < next ? [at + arm] : [];
   });
 }
 
 describe('a timer', () => {
-  it('fires once, at its last deadline, however often it is armed anew, earlier or later, or cleared', () => {
+  it('fires once, at its last deadline, however often it is restarted or cleared', () => {
     const orders = fc
       .array(
         fc.record({ at: fc.integer({ min: 1, max: 3_000 }), arm: fc.integer({ min: -200, max: 2_000 }) }),
@@ -53,7 +53,7 @@ describe('a timer', () => {
       .map((list) => [...list].sort((a, b) => a.at - b.at));
     fc.assert(
       fc.property(orders, (list) => {
-        expect(happenings(obeyed(list), 'timer').map(([at]) => at)).toEqual(firings(list));
+        expect(eventsOfKind(obeyed(list), 'timer').map(([at]) => at)).toEqual(firings(list));
       }),
       { numRuns: 300, seed: 1 },
     );
@@ -68,26 +68,26 @@ describe('a timer', () => {
         script: { timers: ['alarm'], start: (_self, out) => void out.setTimer(0, 10, 13) },
         chaos: 100,
       });
-      for (const [at] of happenings(run, 'timer')) delays.add(at);
+      for (const [at] of eventsOfKind(run, 'timer')) delays.add(at);
     }
     expect([...delays].sort()).toEqual([10, 11, 12, 13]);
   });
 
-  it('keeps the time of its node: a change of drift moves a deadline that is already set', () => {
+  it("follows its node's clock, so a change of drift moves a pending deadline", () => {
     const faster = obeyed([{ at: 1, arm: SECOND }], {
       chaos: 2 * SECOND,
       faults: [[500_001, { kind: 'drift', node: 'a', ppm: 100_000 }]],
     });
     // Half a second is left on the node's clock, which takes 454,546 µs.
-    expect(happenings(faster, 'timer')).toEqual([[954_547, 'a']]);
+    expect(eventsOfKind(faster, 'timer')).toEqual([[954_547, 'a']]);
     const slower = obeyed([{ at: 1, arm: SECOND }], {
       chaos: 2 * SECOND,
       faults: [[500_001, { kind: 'drift', node: 'a', ppm: -100_000 }]],
     });
-    expect(happenings(slower, 'timer')).toEqual([[500_001 + 555_556, 'a']]);
+    expect(eventsOfKind(slower, 'timer')).toEqual([[500_001 + 555_556, 'a']]);
   });
 
-  it('may be armed for no time at all on any clock: it is due at once, never before', () => {
+  it('with a delay of zero is due immediately on any clock, and never in the past', () => {
     const errors = fc.integer({ min: -100_000, max: 100_000 });
     fc.assert(
       fc.property(errors, fc.array(fc.integer({ min: 3, max: 9_000 }), { maxLength: 20 }), (ppm, times) => {
@@ -96,8 +96,8 @@ describe('a timer', () => {
           at.map((time) => ({ at: time, arm: 0 })),
           { faults: [[1, { kind: 'drift', node: 'a', ppm }]] },
         );
-        // A clock shows whole microseconds only: the true time of one may be the next.
-        for (const [place, [time]] of happenings(run, 'timer').entries()) {
+        // Clock readings are whole microseconds, so a reading may correspond to the next true microsecond.
+        for (const [place, [time]] of eventsOfKind(run, 'timer').entries()) {
           expect(time - (at[place] ?? 0)).toBeGreaterThanOrEqual(0);
           expect(time - (at[place] ?? 0)).toBeLessThanOrEqual(1);
         }
@@ -107,7 +107,7 @@ describe('a timer', () => {
     );
   });
 
-  it('is gone after a crash: neither the old firing nor a change of drift brings it back', () => {
+  it('is cancelled by a crash, and neither its old event nor a change of drift revives it', () => {
     const run = obeyed([{ at: 1, arm: 500 * MILLISECOND }], {
       chaos: 2 * SECOND,
       faults: [
@@ -115,7 +115,7 @@ describe('a timer', () => {
         [300_000, { kind: 'drift', node: 'a', ppm: 10 }],
       ],
     });
-    expect(happenings(run, 'start')).toHaveLength(2);
-    expect(happenings(run, 'timer')).toEqual([]);
+    expect(eventsOfKind(run, 'start')).toHaveLength(2);
+    expect(eventsOfKind(run, 'timer')).toEqual([]);
   });
 });

@@ -6,13 +6,16 @@
  * ```
  */
 export interface FaultLimits {
-  /** Max members that are down or recovering at the same time. */
+  /** The maximum number of members that are down or recovering at the same time. */
   readonly down?: number;
-  /** Max clients that are down at the same time. Above 0, seeds and the model checker also crash clients. */
+  /**
+   * The maximum number of clients that are down at the same time. Above 0, seeds and the model checker also
+   * crash clients.
+   */
   readonly clientsDown?: number;
-  /** Max crashes per run. */
+  /** The maximum number of crashes in a run. */
   readonly crashes?: number;
-  /** Max wiped or corrupted disks per run. */
+  /** The maximum number of wiped or corrupted disks in a run. */
   readonly lostDisks?: number;
 }
 

@@ -25,7 +25,10 @@ export interface RunSpec<T extends ProcessTypes> {
   readonly watch?: Watch<T> | readonly Watch<T>[];
   /** Receives every event as a flat record, in order. Default: no trace is built. */
   readonly trace?: TraceSink;
-  /** How the report of a gate describes messages and notes, unless the gate has a `vocabulary`. Default: as raw data. */
+  /**
+   * The formatters for messages and notes in a gate's report, unless the gate has a `vocabulary`. Default:
+   * raw data.
+   */
   readonly words?: SystemWords;
 }
 

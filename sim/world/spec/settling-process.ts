@@ -4,57 +4,81 @@ import type { SystemWords } from '../../property/system-words.ts';
 import type { PropertyFamily } from '../../property/property.ts';
 
 /**
- * A process that runs code with promises: what a step begins continues after the call has returned. The caller of the run
- * lets it settle ({@link World.settle}), and only then are the effects performed. Such a process may keep the outbox until
- * then, and is no pure function: it holds the program.
+ * A process that runs asynchronous code, so that a step continues after its call has returned. The caller of
+ * the run lets its promises settle ({@link World.settle}), and only then are the effects performed. Such a
+ * process may keep the outbox until then. It is not pure, because it holds a running program.
  */
 export interface SettlingProcess<T extends ProcessTypes> extends Process<T> {
-  /** Its first clock reading is within 20 ms of those of its kind, as on machines that synchronise their clocks. */
+  /**
+   * The node's initial clock reading is within 20 ms of those of other programs, as on machines with
+   * synchronised clocks.
+   */
   readonly clock: 'synchronised';
   /**
-   * Nodes whose processes name the same machine share its power, its clock and its disk, and reach each other without the network.
-   * Absent: it has a machine of its own.
+   * The name of the node's machine. Nodes on the same machine share its power, clock and disk, and
+   * communicate over loopback. Default: a machine of its own.
    */
   readonly machine?: string;
-  /** Whether it does nothing but make the requests of the plan: reports count it among the clients. Absent: no. */
+  /**
+   * Whether the process only sends the requests of the plan, so that reports count it as a client. Default:
+   * false.
+   */
   readonly isClient?: boolean;
-  /** Whether it runs a module of the user's, whose functions a plan can call. Absent: no. */
+  /** Whether the process runs a user's module whose functions a plan can call. Default: false. */
   readonly takesCalls?: boolean;
-  /** Whether it is a database server. Absent: no. */
+  /** Whether the process is a database server. Default: false. */
   readonly isDatabase?: boolean;
-  /** The properties of a system that states none. */
+  /** Returns the properties for a system that declares none. */
   defaultProperties?(
     this: void,
     system: { readonly requests: readonly unknown[]; readonly hasDatabase: boolean },
   ): readonly PropertyFamily<ProcessTypes>[];
-  /** What a deployment does with it, once its code is loaded: see {@link HostOutbox.version}. Null or absent: nothing. */
+  /**
+   * Returns the process's role in a deployment, or null if it has none. It is known once the code is loaded.
+   * See {@link HostOutbox.version}.
+   */
   change?(this: void): 'upgrade' | 'migration' | null;
-  /** What reports say of its messages and notes, and what is checked of every system that has such a process. */
+  /** The formatters for the process's messages and notes in reports. */
   readonly words?: SystemWords;
-  /** As {@link System.digestOf}, where it can be had quicker than from all fields. */
+  /** A faster replacement for the default {@link System.digestOf}, which reads all fields. */
   digestOf?(this: void, payload: unknown): number;
+  /** Returns the properties that are checked in every system that has such a process. */
   properties?(this: void): readonly PropertyFamily<ProcessTypes>[];
-  /** The code that it runs, without packages: messages in its state were made from the texts in it. */
+  /**
+   * Returns the program's source code, without packages. Reports use it to find the templates of messages.
+   */
   sources?(this: void): readonly string[];
-  /** Invariants that were stated with the node. A system that has any needs no properties of its own. */
+  /** The invariants that were declared with the node. A system that has any needs no other properties. */
   readonly invariants?: readonly PropertyFamily<ProcessTypes>[];
-  /** Whether an answer to a request of the plan serves who has asked. Null: nobody was asked. Absent: every answer does. */
+  /**
+   * Whether a response to a request of the plan counts as served, or null if the request was never sent.
+   * Default: every response counts.
+   */
   isServed?(this: void, answer: unknown): boolean | null;
-  /** Whether the process runs after a note of its own, which may say that it has ended or started again. Undefined: it does not say. */
+  /**
+   * Whether one of the process's notes shows that it has started (true) or exited (false). Returns undefined
+   * for other notes.
+   */
   runsAfter?(this: void, note: unknown): boolean | undefined;
   /** The name of the fault that a note records, where a node such as a mock service injects faults itself. */
   faultIn?(this: void, note: unknown): string | undefined;
-  /** What is checked beside that where the plan has requests, such as these. */
+  /** Returns the additional properties for a plan that has requests such as the given ones. */
   requestProperties?(this: void, requests: readonly unknown[]): readonly PropertyFamily<ProcessTypes>[];
   start(self: NodeIndex, disk: Disk<T>, incarnation: number, now: Micros, out: HostOutbox<T>): T['State'];
   step(state: T['State'], input: Input<T>, now: Micros, out: HostOutbox<T>): T['State'];
-  /** Whether the step that was called last goes on: otherwise it is over at once, which is quicker. */
+  /**
+   * Whether the most recent step has asynchronous work pending. If not, the step completes immediately, which
+   * is faster.
+   */
   goesOn(this: void, state: T['State']): boolean;
-  /** The step is over, with all that it has begun. Returns the state that follows, or throws what the program has thrown. */
+  /**
+   * Completes a step after all its asynchronous work has settled. Returns the next state, or throws the
+   * program's error.
+   */
   settled(state: T['State']): T['State'];
 }
 
-/** Whether a process runs code with promises. */
+/** Whether a process runs asynchronous code, as an ordinary program does. */
 export function isSettling<T extends ProcessTypes>(process: Process<T>): process is SettlingProcess<T> {
   return 'settled' in process;
 }

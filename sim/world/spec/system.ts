@@ -22,7 +22,7 @@ export interface NodeSpec<T extends ProcessTypes> {
   readonly autostart: boolean;
 }
 
-/** The node with another process in the place of each of its versions. */
+/** Returns the node with `changed` applied to the process of each of its versions. */
 export function withProcesses<T extends ProcessTypes>(
   node: NodeSpec<T>,
   changed: (process: Process<T>) => Process<T>,
@@ -107,11 +107,14 @@ export interface System<T extends ProcessTypes> {
   pending?(view: WorldView<T>): string | null;
 }
 
-/** The parts of a state, for monitors that need the changes of some of them only. */
+/** The named parts of a state, for monitors that need only the changes of some parts. */
 export interface StateParts<T extends ProcessTypes> {
-  /** At most 30. */
+  /** The names of the parts. There can be at most 30. */
   readonly names: readonly string[];
-  /** Which of them a step has made others: a bit for each, by position in {@link names}. Called after every step. */
+  /**
+   * Returns a bit mask of the parts that a step has changed, by their index in {@link names}. It is called
+   * after every step.
+   */
   changed(before: T['State'], after: T['State']): number;
 }
 

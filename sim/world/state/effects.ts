@@ -13,7 +13,7 @@ import type { ArmedFault } from './machine.ts';
 import type { SessionPhase } from '../../plan/fault-plan.ts';
 import { faultKey } from '../../faults/descriptor/fault-key.ts';
 
-/** What an effect is: small integers, for the switch that performs them. */
+/** The opcodes of effects. They are small integers, so that the switch that performs them is fast. */
 export const SEND = 1;
 export const SAVE = 2;
 export const SET_TIMER = 3;
@@ -22,13 +22,13 @@ export const RESPOND = 5;
 export const NOTE = 6;
 export const HALT = 7;
 export const KEEP = 8;
-export const TELL = 9;
+export const LOCAL_ACTION = 9;
 export const CHANGED = 10;
 export const WAKE = 11;
-/** A fault that is armed at the target has reached its phase of a session. */
+/** A database session has reached the phase that a fault on the target node is armed for. */
 export const PHASE = 12;
 
-/** What a {@link KEEP} stands for, as its target. */
+/** The targets of a {@link KEEP} effect, which mark it as the start or the end of a save. */
 export const SAVE_BEGINS = 1;
 export const SAVE_ENDS = 2;
 
@@ -41,12 +41,14 @@ type Body<T extends ProcessTypes> =
   | string
   | undefined;
 
-/** The effects of one step, in order, as parallel lists that are used again and again. */
+/**
+ * The effects of one step, in order. They are stored in parallel arrays that are reused, to avoid allocation.
+ */
 export class EffectList<T extends ProcessTypes> {
   length = 0;
   saves = 0;
   readonly op: number[] = [];
-  /** Receiver, timer, request, or the moment of a save. */
+  /** The operand of each effect: a receiver, a timer, a request id, or the start or end of a save. */
   readonly target: number[] = [];
   readonly min: Micros[] = [];
   readonly max: Micros[] = [];
@@ -70,7 +72,7 @@ export class EffectList<T extends ProcessTypes> {
     this.length = at + 1;
   }
 
-  /** How often the step has reached a moment. */
+  /** Counts the disk events of the given kind in the step so far. */
   count(moment: DiskMoment): number {
     const kept = moment === 'save' ? SAVE_BEGINS : SAVE_ENDS;
     let count = moment === 'change' ? 0 : this.saves;
@@ -87,7 +89,7 @@ export class EffectList<T extends ProcessTypes> {
   }
 }
 
-/** Keeps used lists for another use. */
+/** A pool of reusable effect lists. */
 export class EffectListPool<T extends ProcessTypes> {
   private readonly spare: EffectList<T>[] = [];
 
@@ -101,28 +103,30 @@ export class EffectListPool<T extends ProcessTypes> {
   }
 }
 
-/** Writes down what a process wants done. Refuses what cannot be meant, by throwing into the process. */
+/**
+ * The outbox that records a process's effects in a list. An invalid effect throws an error into the process.
+ */
 export class RecordingOutbox<T extends ProcessTypes> implements HostOutbox<T> {
   list: EffectList<T>;
   readonly nodes: readonly string[];
-  /** The timers of the process that takes the step. */
+  /** The timer names of the process that is taking the step. */
   timers: readonly string[] = [];
-  /** The disk of its node; kept up to date for programs alone. */
+  /** The condition of the stepping node's disk. It is updated only for programs. */
   disk: DiskCondition = { isFull: false, latency: [0, 0] };
-  /** The faults that wait for its node; likewise. */
+  /** The faults that are armed at the stepping node. They are updated only for programs. */
   armed: readonly ArmedFault[] = [];
   powerLosses = 0;
   version: NodeVersion | null = null;
   event = 0;
   /** The node that takes the step. */
   node: NodeIndex = 0;
-  /** What one node finds at another; null: nothing is known of that. */
+  /** Returns the condition of another node as seen from one node. Null if the outbox belongs to no world. */
   peers: ((node: NodeIndex, other: NodeIndex) => PeerCondition<T>) | null = null;
   statedRequests: readonly unknown[] = [];
   followsFault = (): boolean => false;
   isRecovering = (): boolean => false;
   isDnsDown = (): boolean => false;
-  /** The faults that are armed at any node. */
+  /** Returns the faults that are armed at the given node. */
   armedAt = (_node: NodeIndex): readonly ArmedFault[] => [];
   private readonly isTraced: boolean;
 
@@ -133,7 +137,7 @@ export class RecordingOutbox<T extends ProcessTypes> implements HostOutbox<T> {
   }
 
   send(to: NodeIndex, message: T['Message']): void {
-    // A node is its position in the system, and its name is easily taken for that.
+    // A node is addressed by its index, but users often pass its name instead.
     if (!(to >= 0 && to < this.nodes.length)) {
       const known = this.nodes.map((name, position) => `${position} (${name})`).join(', ');
       throw new Error(`send: there is no node ${to}; available: ${known}`);
@@ -166,7 +170,7 @@ export class RecordingOutbox<T extends ProcessTypes> implements HostOutbox<T> {
   reach(phase: SessionPhase, client: NodeIndex): 'connection' | 'session' | null {
     let ended: 'connection' | 'session' | null = null;
     for (const node of client === this.node ? [client] : [this.node, client]) {
-      // A session can be ended only once: further faults wait for the next one.
+      // A session can be closed only once, so further faults wait for the next one.
       for (const armed of this.armedAt(node)) {
         if (ended !== null || armed.on !== phase || armed.left === 0) continue;
         armed.left -= 1;
@@ -202,11 +206,11 @@ export class RecordingOutbox<T extends ProcessTypes> implements HostOutbox<T> {
     this.list.addRange(CLEAR_TIMER, this.timerAt(timer, 'clearTimer'), 0, 0);
   }
 
-  private timerAt(timer: number | string, asked: string): number {
+  private timerAt(timer: number | string, method: string): number {
     const at = typeof timer === 'string' ? this.timers.indexOf(timer) : timer;
     if (at >= 0 && at < this.timers.length) return at;
     const timers = this.timers.length === 0 ? 'the process has none' : `available: ${this.timers.join(', ')}`;
-    throw new Error(`${asked}: there is no timer ${timer}; ${timers}`);
+    throw new Error(`${method}: there is no timer ${timer}; ${timers}`);
   }
 
   respond(request: number, body: T['Response']): void {
@@ -218,7 +222,7 @@ export class RecordingOutbox<T extends ProcessTypes> implements HostOutbox<T> {
   }
 
   tell(action: () => ToldAction): void {
-    if (this.isTraced) this.list.add(TELL, 0, action());
+    if (this.isTraced) this.list.add(LOCAL_ACTION, 0, action());
   }
 
   halt(reason: string): void {
