@@ -12,7 +12,7 @@ import { DiskFaults } from '../world/faults/disk-faults.ts';
 import { FaultInjector } from '../world/faults/fault-injector.ts';
 import { EventDispatcher } from '../world/events/event-dispatcher.ts';
 import { Link } from '../world/state/link.ts';
-import type { Machine } from '../world/state/machine.ts';
+import type { SimulatedNode } from '../world/state/machine.ts';
 import { EffectExecutor } from '../world/events/effect-executor.ts';
 import { NodePower } from '../world/nodes/node-power.ts';
 import { run } from '../world/run.ts';
@@ -20,7 +20,7 @@ import type { WorldState } from '../world/state/world-state.ts';
 import type { WorldEvent } from '../world/state/world-event.ts';
 import { worldFidelity } from './world-fidelity.ts';
 
-type Node = Machine<RegisterTypes>;
+type Node = SimulatedNode<RegisterTypes>;
 type Event = WorldEvent<RegisterTypes>;
 
 /** The private members of a part of the world. */

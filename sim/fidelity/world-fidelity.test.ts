@@ -11,7 +11,7 @@ import { EventDispatcher } from '../world/events/event-dispatcher.ts';
 import { Link } from '../world/state/link.ts';
 import type { LinkEffect } from '../world/state/link.ts';
 import { LinkFaults } from '../world/faults/link-faults.ts';
-import type { Machine } from '../world/state/machine.ts';
+import type { SimulatedNode } from '../world/state/machine.ts';
 import { Network } from '../world/network/network.ts';
 import { EffectExecutor } from '../world/events/effect-executor.ts';
 import { NodePower } from '../world/nodes/node-power.ts';
@@ -20,7 +20,7 @@ import type { WorldState } from '../world/state/world-state.ts';
 import type { WorldEvent } from '../world/state/world-event.ts';
 import { WORLD_FIDELITY, worldFidelity } from './world-fidelity.ts';
 
-type Node = Machine<RegisterTypes>;
+type Node = SimulatedNode<RegisterTypes>;
 type Event = WorldEvent<RegisterTypes>;
 
 /** Runs seeds until the property is violated. Returns the violation, or null if there is none. */

@@ -140,7 +140,7 @@ export class NodeSteps {
       disk,
       timers: kind === 'timer' ? timers.with(which, NOT_SET) : timers,
       starts,
-      asked: requestCount,
+      requestCount,
     };
     this.bytes += 200;
     if (kind === 'crash') return silent(this.localOf(afterCrash(condition)), false);
@@ -252,7 +252,7 @@ export class NodeSteps {
       disk,
       timers,
       starts,
-      asked: requestCount,
+      requestCount,
       id,
       low,
       high,

@@ -29,7 +29,7 @@ import { checkSpec } from './spec/spec-check.ts';
 import { EffectListPool, RecordingOutbox } from './state/effects.ts';
 import { EventRecorder } from './state/event-recorder.ts';
 import { Hooks } from './state/hooks.ts';
-import type { Machine } from './state/machine.ts';
+import type { SimulatedNode } from './state/machine.ts';
 import {
   CLIENT_REQUEST,
   DROP,
@@ -48,9 +48,9 @@ import {
 import type { WorldEvent } from './state/world-event.ts';
 import { WorldState } from './state/world-state.ts';
 
-/** A run in progress. */
+/** A simulation run in progress, which the caller advances event by event with {@link World.step}. */
 export class World<T extends ProcessTypes> {
-  /** The god's-eye view, as monitors have it. */
+  /** The read-only view of the whole simulation that monitors get. */
   readonly view: WorldView<T>;
   readonly additions: Additions<T>;
   private readonly spec: RunSpec<T>;
@@ -66,7 +66,7 @@ export class World<T extends ProcessTypes> {
   private readonly stallWatch: StallWatch<T>;
   private readonly stormWatch: StormWatch<T>;
   private readonly order: GivenOrder<T> | undefined;
-  private over = false;
+  private isOver = false;
   private stalled = false;
 
   constructor(spec: RunSpec<T>, random: Streams = streams(spec.seed)) {
@@ -78,7 +78,7 @@ export class World<T extends ProcessTypes> {
     this.end = order === undefined ? spec.span.chaos + spec.span.recovery : Infinity;
     const recorder = spec.trace === undefined ? null : new EventRecorder<T>(spec.trace);
     const hooks = new Hooks<T>(spec.system.messageKinds, spec.system.stateParts);
-    const machines: Machine<T>[] = [];
+    const machines: SimulatedNode<T>[] = [];
     for (const node of spec.system.nodes)
       machines.push(machineOf(node, machines, profile, random, order?.clock));
     const names = machines.map(({ name }) => name);
@@ -131,7 +131,7 @@ export class World<T extends ProcessTypes> {
   }
 
   /**
-   * Whether the step of a program goes on: its promises have to settle. The caller lets that happen, and calls
+   * Whether a program's step is waiting for its promises to settle. The caller must let them settle, and call
    * {@link World.settle} before the next event.
    */
   get unsettled(): boolean {
@@ -147,7 +147,8 @@ export class World<T extends ProcessTypes> {
   step(): boolean {
     const { world, checker } = this;
     if (this.dispatcher.isUnsettled) throw new Error(PROGRAMS_ARE_ASYNC);
-    while (!this.over) {
+    while (!this.isOver) {
+      // Inputs that waited in an inbox go first, because they arrived before anything in the queue.
       if (!this.dispatcher.takeWaiting()) {
         const event = world.queue.pop();
         if (event === null || event.time > this.end) this.prolong(event?.time ?? Infinity);
@@ -156,21 +157,24 @@ export class World<T extends ProcessTypes> {
           return false;
         }
         if (event.time > world.now) {
-          if (this.stallWatch.dueAt < event.time && this.stalls(event.time)) return false;
+          // Time is about to advance, so run the stall checks and wake-ups that are due before the event.
+          if (this.stallWatch.dueAt < event.time && this.checkForStall(event.time)) return false;
           if (checker.nextWake < event.time && !this.wakeUntil(event.time - 1)) return false;
           world.now = event.time;
         }
+        // A stale or queued event is not a step.
         if (!this.dispatch(event)) continue;
       }
-      if (!this.dispatcher.isUnsettled) this.handled();
+      if (!this.dispatcher.isUnsettled) this.afterEvent();
       return true;
     }
     return false;
   }
 
   /**
-   * From now on, all that is random is drawn from another seed. `kept`: what goes on of the plan; the faults that it does not name
-   * end now. Absent: no further fault strikes, and those that act go on.
+   * Reseeds all random streams, so that the run diverges from here. `kept` selects the items of the plan that
+   * continue, and all other faults end now. Without `kept`, active faults run their course and no further
+   * fault is injected.
    */
   branchOff(seed: string, kept?: KeptPlan): void {
     this.world.streams.redraw(seed);
@@ -178,21 +182,21 @@ export class World<T extends ProcessTypes> {
     if (kept !== undefined) this.injector.endAllBut(kept.faults);
   }
 
-  /** Ends the step of a program, after all that it has begun has settled. */
+  /** Completes a program's step, after all its promises have settled. */
   settle(): void {
     this.dispatcher.settle();
-    this.handled();
+    this.afterEvent();
   }
 
-  /** An event has been handled, with all its effects. */
-  private handled(): void {
+  /** Runs the checks that follow every event, once all its effects have been performed. */
+  private afterEvent(): void {
     const { world, checker } = this;
-    if (world.events >= this.stormWatch.dueAt) this.lookForStorm();
+    if (world.events >= this.stormWatch.dueAt) this.checkForStorm();
     const stopped = world.recorder !== null && !world.recorder.end();
-    if (stopped || checker.endsRun) this.over = true;
+    if (stopped || checker.endsRun) this.isOver = true;
   }
 
-  /** The outcome so far; final once {@link World.step} has returned false. */
+  /** Returns the result so far. It is final once {@link World.step} has returned false. */
   result(): RunResult {
     const { world, checker } = this;
     const { violation } = checker;
@@ -213,7 +217,10 @@ export class World<T extends ProcessTypes> {
     };
   }
 
-  /** Every single observation of each measure, so that those of many runs can be summarised together. */
+  /**
+   * Returns the individual observations of each measure, so that those of many runs can be summarised
+   * together.
+   */
   observations(): ReadonlyMap<string, readonly number[]> {
     return this.checker.observed;
   }
@@ -230,13 +237,13 @@ export class World<T extends ProcessTypes> {
       case START:
         return this.dispatcher.powerOn(event);
       case FAULT:
-        return this.strike(event);
+        return this.injectPlanned(event);
       case FAULT_END:
         return this.injector.end(event);
       case FLAP:
         return this.injector.flap(event);
       case PLAN_REQUEST:
-        return this.ask(event);
+        return this.sendPlannedRequest(event);
       case RESUME:
         return this.injector.resume(event);
       case RECOVERY:
@@ -250,7 +257,7 @@ export class World<T extends ProcessTypes> {
     }
   }
 
-  private strike(event: WorldEvent<T>): boolean {
+  private injectPlanned(event: WorldEvent<T>): boolean {
     const position = event.number;
     this.world.pool.release(event);
     const planned = this.agenda.fault(position);
@@ -260,42 +267,42 @@ export class World<T extends ProcessTypes> {
     return true;
   }
 
-  /** A request of the plan is due: it is asked of a node as if by a client that stands beside it. */
-  private ask(event: WorldEvent<T>): boolean {
+  /** Delivers a request of the plan to its node, without network latency. */
+  private sendPlannedRequest(event: WorldEvent<T>): boolean {
     const { world } = this;
     const position = event.number;
     const planned = this.agenda.request(position);
-    const asked =
+    const request =
       planned === undefined ? null : world.system.translate(planned.node, planned.body, this.view);
-    if (asked === null) {
+    if (request === null) {
       world.pool.release(event);
       world.handle(DROP, 0, position, PLAN_REQUEST);
       if (world.recorder !== null) world.recorder.begin('skipped', { position, request: planned });
       return true;
     }
     event.kind = CLIENT_REQUEST;
-    event.node = asked.node;
+    event.node = request.node;
     event.from = -1;
     event.sentAt = world.now;
-    event.payload = asked.body;
+    event.payload = request.body;
     return this.dispatcher.arrive(event);
   }
 
-  /** Wakes monitors up to a time; false if the run is over then. */
+  /** Wakes the monitors that are due up to the given time. Returns false if that ends the run. */
   private wakeUntil(until: number): boolean {
     while (this.checker.nextWake <= until) {
       this.world.now = Math.max(this.world.now, this.checker.nextWake);
       this.checker.wake();
       if (this.checker.endsRun) {
-        this.over = true;
+        this.isOver = true;
         return false;
       }
     }
     return true;
   }
 
-  /** Ends the run if nothing has made progress up to the time of the next event; false if something has. */
-  private stalls(next: Micros): boolean {
+  /** Runs the stall checks that are due before the next event. Returns true if the run has ended. */
+  private checkForStall(next: Micros): boolean {
     while (this.stallWatch.dueAt < next) {
       const at = this.stallWatch.dueAt;
       if (!this.wakeUntil(at)) return true;
@@ -308,7 +315,7 @@ export class World<T extends ProcessTypes> {
     return false;
   }
 
-  /** Moves the end of the run towards the next event, as far as a monitor needs for its verdict. */
+  /** Extends the run towards the next event, as far as a monitor needs for its verdict. */
   private prolong(next: Micros): void {
     while (this.end < next) {
       const end = this.checker.overtime(this.end);
@@ -317,19 +324,19 @@ export class World<T extends ProcessTypes> {
     }
   }
 
-  private lookForStorm(): void {
+  private checkForStorm(): void {
     const storm = this.stormWatch.check();
     if (storm !== null) this.checker.eventLimitExceeded(storm);
   }
 
   private finish(at: Micros): void {
     if (!this.wakeUntil(at)) return;
-    this.over = true;
+    this.isOver = true;
     this.world.now = at;
     this.world.hooks.end();
   }
 
-  /** Puts everything that is known from the start into the queue. */
+  /** Queues the initial starts of the nodes, and the plan. */
   private schedule(): void {
     const { world, spec } = this;
     spec.system.nodes.forEach((node, index) => {

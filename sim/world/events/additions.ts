@@ -2,7 +2,7 @@ import type { Fault } from '../../plan/fault-plan.ts';
 import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
 import type { Agenda } from './agenda.ts';
 import type { LinkFaults } from '../faults/link-faults.ts';
-import type { Machine } from '../state/machine.ts';
+import type { SimulatedNode } from '../state/machine.ts';
 import { machineOf } from '../nodes/machines.ts';
 import type { Network } from '../network/network.ts';
 import type { NodePower } from '../nodes/node-power.ts';
@@ -15,7 +15,7 @@ import type { WorldState } from '../state/world-state.ts';
 export interface AdditionsParts<T extends ProcessTypes> {
   readonly world: WorldState<T>;
   /** The nodes of the world. `names` is the list of their names that processes see. */
-  readonly machines: Machine<T>[];
+  readonly machines: SimulatedNode<T>[];
   readonly names: string[];
   readonly network: Network<T>;
   readonly links: LinkFaults<T>;

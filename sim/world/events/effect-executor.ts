@@ -18,7 +18,7 @@ import {
 } from '../state/effects.ts';
 import type { EffectList, EffectListPool, RecordingOutbox } from '../state/effects.ts';
 import { diskLatency, durableOf } from '../state/machine.ts';
-import type { ArmedFault, Machine } from '../state/machine.ts';
+import type { ArmedFault, SimulatedNode } from '../state/machine.ts';
 import type { Network } from '../network/network.ts';
 import type { NodePower } from '../nodes/node-power.ts';
 import type { ReadyList } from '../nodes/ready-list.ts';
@@ -64,7 +64,7 @@ export class EffectExecutor<T extends ProcessTypes> {
    * Handles the result of a step. Its state is released to monitors immediately, or once its saves are
    * durable.
    */
-  completeStep(machine: Machine<T>, state: T['State'], input: Input<T> | null): void {
+  completeStep(machine: SimulatedNode<T>, state: T['State'], input: Input<T> | null): void {
     const { list } = this.outbox;
     machine.state = state;
     if (list.saves === 0) {
@@ -102,7 +102,7 @@ export class EffectExecutor<T extends ProcessTypes> {
   }
 
   /** Ends a pause, and continues the node's held effects or queued inputs. */
-  resume(machine: Machine<T>): void {
+  resume(machine: SimulatedNode<T>): void {
     machine.paused = false;
     if (machine.held !== null && machine.saving === null) {
       this.performHeld(machine);
@@ -112,7 +112,7 @@ export class EffectExecutor<T extends ProcessTypes> {
   }
 
   /** Performs the effects that were held back by a save. */
-  private performHeld(machine: Machine<T>): void {
+  private performHeld(machine: SimulatedNode<T>): void {
     const list = machine.held;
     if (list === null) return;
     const input = machine.heldInput;
@@ -128,7 +128,7 @@ export class EffectExecutor<T extends ProcessTypes> {
 
   /** Performs effects from the index `start` on, until all are done, a save blocks, or the node goes down. */
   private perform(
-    machine: Machine<T>,
+    machine: SimulatedNode<T>,
     list: EffectList<T>,
     start: number,
     saves: number,
@@ -207,7 +207,7 @@ export class EffectExecutor<T extends ProcessTypes> {
   }
 
   private hold(
-    machine: Machine<T>,
+    machine: SimulatedNode<T>,
     list: EffectList<T>,
     at: number,
     saves: number,
@@ -221,14 +221,14 @@ export class EffectExecutor<T extends ProcessTypes> {
   }
 
   /** Starts a save, and returns its latency. An armed fault or a full disk may take the node down instead. */
-  private beginSave(machine: Machine<T>, image: T['Durable']): number {
+  private beginSave(machine: SimulatedNode<T>, image: T['Durable']): number {
     const { world } = this;
     world.counts.saves += 1;
     if (machine.armed.length > 0 && this.triggerArmed(machine, 'save', -1)) return 0;
     // A program gets an error from its write instead, and keeps running.
     if (machine.diskFull > 0 && machine.program === null) {
       world.counts.crashes += 1;
-      machine.downForRoom = true;
+      machine.isDownForFullDisk = true;
       this.power.off(machine, 'disk full');
       return 0;
     }
@@ -243,7 +243,7 @@ export class EffectExecutor<T extends ProcessTypes> {
   /**
    * Applies {@link HostOutbox.keep}: replaces the durable image of all nodes on the host, without blocking.
    */
-  private keep(machine: Machine<T>, moment: number, image: T['Durable']): void {
+  private keep(machine: SimulatedNode<T>, moment: number, image: T['Durable']): void {
     for (const each of machine.host.nodes) each.disk = { kind: 'durable', durable: image };
     if (moment === SAVE_BEGINS) this.world.counts.saves += 1;
     if (machine.armed.length === 0) return;
@@ -251,21 +251,21 @@ export class EffectExecutor<T extends ProcessTypes> {
     else if (moment === SAVE_ENDS) this.triggerArmed(machine, 'saved', -1);
   }
 
-  private becameDurable(machine: Machine<T>, image: T['Durable']): void {
+  private becameDurable(machine: SimulatedNode<T>, image: T['Durable']): void {
     const before = durableOf(machine.disk);
     machine.disk = { kind: 'durable', durable: image };
     this.world.hooks.durable(machine.index, before, image);
     if (machine.armed.length > 0) this.triggerArmed(machine, 'saved', -1);
   }
 
-  private release(machine: Machine<T>, input: Input<T> | null): void {
+  private release(machine: SimulatedNode<T>, input: Input<T> | null): void {
     const before = machine.released;
     const after = machine.state;
     machine.released = after;
     this.world.hooks.step(machine.index, before, after, input);
   }
 
-  private send(machine: Machine<T>, to: NodeIndex, payload: T['Message'] | T['Response']): void {
+  private send(machine: SimulatedNode<T>, to: NodeIndex, payload: T['Message'] | T['Response']): void {
     const { world } = this;
     const kind = world.system.kindOf(payload);
     this.network.transmit(machine.index, to, payload, kind);
@@ -276,7 +276,7 @@ export class EffectExecutor<T extends ProcessTypes> {
     if (machine.armed.length > 0) this.triggerArmed(machine, 'send', kind);
   }
 
-  private respond(machine: Machine<T>, id: number, body: T['Response']): void {
+  private respond(machine: SimulatedNode<T>, id: number, body: T['Response']): void {
     const { world } = this;
     const origin = machine.requests.get(id) ?? this.takeOverRequest(machine, id);
     if (origin === undefined) return;
@@ -291,7 +291,7 @@ export class EffectExecutor<T extends ProcessTypes> {
    * Takes over a pending request that another node received, and returns its origin. Returns undefined if it
    * is not pending.
    */
-  private takeOverRequest(machine: Machine<T>, id: number): NodeIndex | undefined {
+  private takeOverRequest(machine: SimulatedNode<T>, id: number): NodeIndex | undefined {
     const { machines, orphans } = this.world;
     const receiver = machines.find(({ requests }) => requests.has(id));
     const origin = receiver?.requests.get(id);
@@ -307,7 +307,7 @@ export class EffectExecutor<T extends ProcessTypes> {
    * Completes the faults whose session phase has been reached. The database has already closed connections
    * itself, but a kill must still be sent.
    */
-  private triggerInPhase(machine: Machine<T>): void {
+  private triggerInPhase(machine: SimulatedNode<T>): void {
     const { world } = this;
     const due = machine.armed.filter(({ left }) => left === 0);
     machine.armed = machine.armed.filter(({ left }) => left > 0);
@@ -324,7 +324,7 @@ export class EffectExecutor<T extends ProcessTypes> {
    * Counts an event for the node's armed faults, and injects those that it triggers. Returns whether one took
    * the node down.
    */
-  private triggerArmed(machine: Machine<T>, on: ArmedFault['on'], kind: number): boolean {
+  private triggerArmed(machine: SimulatedNode<T>, on: ArmedFault['on'], kind: number): boolean {
     const triggered = machine.armed.filter((armed) => countsDown(armed, on, kind));
     if (triggered.length === 0) return false;
     machine.armed = machine.armed.filter((armed) => !triggered.includes(armed));

@@ -2,7 +2,7 @@ import { ImpureProcessError } from '../../process/impure-process-error.ts';
 import type { Input, NodeIndex, ProcessTypes } from '../../process/process.ts';
 import type { RecordingOutbox } from '../state/effects.ts';
 import { diskConditionOf } from '../state/machine.ts';
-import type { Machine } from '../state/machine.ts';
+import type { SimulatedNode } from '../state/machine.ts';
 import type { Network } from '../network/network.ts';
 import type { EffectExecutor } from './effect-executor.ts';
 import type { ReadyList } from '../nodes/ready-list.ts';
@@ -28,7 +28,7 @@ export interface EventDispatcherParts<T extends ProcessTypes> {
   readonly executor: EffectExecutor<T>;
   readonly readyList: ReadyList<T>;
   readonly outbox: RecordingOutbox<T>;
-  readonly nextIncarnation: (machine: Machine<T>) => number;
+  readonly nextIncarnation: (machine: SimulatedNode<T>) => number;
   readonly observer: ProcessObserver;
 }
 
@@ -39,11 +39,11 @@ export class EventDispatcher<T extends ProcessTypes> {
   private readonly executor: EffectExecutor<T>;
   private readonly readyList: ReadyList<T>;
   private readonly outbox: RecordingOutbox<T>;
-  private readonly nextIncarnation: (machine: Machine<T>) => number;
+  private readonly nextIncarnation: (machine: SimulatedNode<T>) => number;
   private readonly observer: ProcessObserver;
   private requestsSoFar = 0;
   /** The node whose step is still pending after its call has returned, and the input of that step. */
-  private unsettled: { readonly machine: Machine<T>; readonly input: Input<T> | null } | null = null;
+  private unsettled: { readonly machine: SimulatedNode<T>; readonly input: Input<T> | null } | null = null;
 
   constructor({
     world,
@@ -152,7 +152,7 @@ export class EventDispatcher<T extends ProcessTypes> {
     machine.up = true;
     machine.run += 1;
     machine.starts += 1;
-    machine.downForRoom = false;
+    machine.isDownForFullDisk = false;
     const incarnation = this.nextIncarnation(machine);
     const { version } = machine;
     if (version !== null) {
@@ -185,7 +185,7 @@ export class EventDispatcher<T extends ProcessTypes> {
   }
 
   /** Passes one input to a node that is not busy. Returns false if it was a stale timer. */
-  private take(machine: Machine<T>, event: WorldEvent<T>): boolean {
+  private take(machine: SimulatedNode<T>, event: WorldEvent<T>): boolean {
     const { world } = this;
     const { recorder } = world;
     const node = machine.index;
@@ -243,7 +243,7 @@ export class EventDispatcher<T extends ProcessTypes> {
     return true;
   }
 
-  private outboxOf(machine: Machine<T>): RecordingOutbox<T> {
+  private outboxOf(machine: SimulatedNode<T>): RecordingOutbox<T> {
     const { outbox } = this;
     outbox.timers = machine.process.timers;
     if (machine.program !== null) {
@@ -261,7 +261,7 @@ export class EventDispatcher<T extends ProcessTypes> {
    * Marks a program's step as pending until its promises have settled, or completes it immediately if there
    * are none.
    */
-  private beginSettling(machine: Machine<T>, state: T['State'], input: Input<T> | null): void {
+  private beginSettling(machine: SimulatedNode<T>, state: T['State'], input: Input<T> | null): void {
     machine.state = state;
     this.unsettled = { machine, input };
     if (machine.program?.goesOn(state) === false) this.settle();
@@ -272,7 +272,7 @@ export class EventDispatcher<T extends ProcessTypes> {
    *
    * @throws {ImpureProcessError} again, because it is a programming error and not a failure of the node
    */
-  private reportError(machine: Machine<T>, error: unknown): void {
+  private reportError(machine: SimulatedNode<T>, error: unknown): void {
     if (error instanceof ImpureProcessError) throw error;
     this.outbox.list.clear();
     this.observer.nodeCrashed(machine.index, error);

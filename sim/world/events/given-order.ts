@@ -8,7 +8,7 @@ import type { Monitor } from '../../property/property.ts';
 import { kindOfPayload } from '../../values/payloads.ts';
 import type { Agenda } from './agenda.ts';
 import { isWithinModel } from '../faults/fault-model.ts';
-import type { Machine } from '../state/machine.ts';
+import type { SimulatedNode } from '../state/machine.ts';
 import type { NodePower } from '../nodes/node-power.ts';
 import type { WorldProfile } from '../spec/system.ts';
 import { CLIENT_REQUEST, MESSAGE, TIMER } from '../state/world-event.ts';
@@ -129,7 +129,7 @@ export class GivenOrder<T extends ProcessTypes> {
 
   private deliver(
     { from, message, sent, n = 1 }: OrderedStep & { readonly kind: 'deliver' },
-    machine: Machine<T>,
+    machine: SimulatedNode<T>,
     world: WorldState<T>,
   ): boolean {
     const matching = this.sent.filter(
@@ -145,7 +145,7 @@ export class GivenOrder<T extends ProcessTypes> {
     return true;
   }
 
-  private fire(timer: number, machine: Machine<T>): boolean {
+  private fire(timer: number, machine: SimulatedNode<T>): boolean {
     const slot = machine.timers[timer];
     if (slot?.armed !== true || slot.queued === null) return false;
     const delay = this.delays.get(`${machine.index} ${timer}`) ?? 0;

@@ -3,7 +3,7 @@ import type { Micros } from '../../clock/micros.ts';
 import type { Version } from '../../plan/fault-plan.ts';
 import type { ProcessTypes } from '../../process/process.ts';
 import { TimerSlot } from '../state/machine.ts';
-import type { Machine } from '../state/machine.ts';
+import type { SimulatedNode } from '../state/machine.ts';
 import type { NodePower } from '../nodes/node-power.ts';
 import { sendSignal } from '../nodes/timer-slot.ts';
 import type { WorldState } from '../state/world-state.ts';
@@ -25,10 +25,10 @@ export class Deployment<T extends ProcessTypes> {
   }
 
   /** Whether the node can change to this version, but must wait for other nodes first. */
-  mustWait(machine: Machine<T>, to: Version): boolean {
+  mustWait(machine: SimulatedNode<T>, to: Version): boolean {
     if (!canChange(machine, to)) return false;
     const steps = this.world.system.deployment ?? [];
-    const stepOf = ({ name }: Machine<T>): number => steps.findIndex((names) => names.includes(name));
+    const stepOf = ({ name }: SimulatedNode<T>): number => steps.findIndex((names) => names.includes(name));
     const own = stepOf(machine);
     return this.world.machines.some((other) => {
       const { version } = other;
@@ -44,7 +44,7 @@ export class Deployment<T extends ProcessTypes> {
    * Restarts the node with this version, or installs it for the next start if the node is down. Returns false
    * if nothing changes.
    */
-  change(machine: Machine<T>, to: Version): boolean {
+  change(machine: SimulatedNode<T>, to: Version): boolean {
     const { version } = machine;
     if (version === null || !canChange(machine, to) || this.mustWait(machine, to)) return false;
     version.installed = to;
@@ -67,6 +67,6 @@ export class Deployment<T extends ProcessTypes> {
 }
 
 /** Whether a node can change to a version. A migration is never rolled back. */
-function canChange<T extends ProcessTypes>({ version }: Machine<T>, to: Version): boolean {
+function canChange<T extends ProcessTypes>({ version }: SimulatedNode<T>, to: Version): boolean {
   return version !== null && version.installed !== to && !(version.isMigration && to === 'old');
 }

@@ -1,6 +1,6 @@
 import type { Fault } from '../../plan/fault-plan.ts';
 import type { ProcessTypes } from '../../process/process.ts';
-import type { Machine } from '../state/machine.ts';
+import type { SimulatedNode } from '../state/machine.ts';
 import type { NodePower } from '../nodes/node-power.ts';
 import { expediteSave } from '../nodes/save-end.ts';
 import type { WorldState } from '../state/world-state.ts';
@@ -13,7 +13,7 @@ interface ActiveDiskFault<T extends ProcessTypes> {
   readonly serial: number;
   readonly fault: Fault;
   readonly effect: DiskEffect;
-  readonly machine: Machine<T>;
+  readonly machine: SimulatedNode<T>;
 }
 
 /** The active disk faults of a run. */
@@ -27,7 +27,7 @@ export class DiskFaults<T extends ProcessTypes> {
     this.power = power;
   }
 
-  impose(serial: number, fault: Fault, effect: DiskEffect, machine: Machine<T>): void {
+  impose(serial: number, fault: Fault, effect: DiskEffect, machine: SimulatedNode<T>): void {
     for (const each of machine.host.nodes) {
       if (effect.kind === 'fullDisk') each.diskFull += 1;
       else each.diskSlow.push(effect.latency);
@@ -60,7 +60,7 @@ export class DiskFaults<T extends ProcessTypes> {
     }
     for (const each of machine.host.nodes) each.diskFull -= 1;
     // A node that a full disk brought down restarts when there is space again.
-    if (machine.diskFull === 0 && machine.downForRoom && !machine.up) {
+    if (machine.diskFull === 0 && machine.isDownForFullDisk && !machine.up) {
       this.power.scheduleStart(machine, this.world.now);
     }
   }

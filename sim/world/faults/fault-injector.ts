@@ -8,7 +8,7 @@ import { isWithinModel } from './fault-model.ts';
 import type { FaultResolver } from './fault-resolver.ts';
 import type { LinkFaults } from './link-faults.ts';
 import { durableOf } from '../state/machine.ts';
-import type { Machine } from '../state/machine.ts';
+import type { SimulatedNode } from '../state/machine.ts';
 import type { NodePower } from '../nodes/node-power.ts';
 import { traceLine } from '../../values/trace-line.ts';
 import { digestOfText } from '../../values/rolling-hash.ts';
@@ -28,7 +28,7 @@ interface InjectedFault {
 
 /** Lets a node continue after a pause. */
 interface Resumer<T extends ProcessTypes> {
-  resume(machine: Machine<T>): void;
+  resume(machine: SimulatedNode<T>): void;
 }
 
 /** Injects the faults of the plan, and ends them. */
@@ -207,7 +207,7 @@ export class FaultInjector<T extends ProcessTypes> {
     return true;
   }
 
-  private applyToNode(machine: Machine<T>, fault: Fault, effect: NodeEffect): boolean {
+  private applyToNode(machine: SimulatedNode<T>, fault: Fault, effect: NodeEffect): boolean {
     const { world } = this;
     switch (effect.kind) {
       case 'crash':
@@ -269,7 +269,7 @@ export class FaultInjector<T extends ProcessTypes> {
     this.world.queue.push(event);
   }
 
-  private arm(machine: Machine<T>, fault: Armed): boolean {
+  private arm(machine: SimulatedNode<T>, fault: Armed): boolean {
     if (!machine.up) return false;
     const { when } = fault;
     const on = (when.on === 'save' ? when.of : when.on === 'send' ? when.phase : undefined) ?? when.on;
@@ -285,7 +285,7 @@ export class FaultInjector<T extends ProcessTypes> {
   }
 
   private pause(
-    machine: Machine<T>,
+    machine: SimulatedNode<T>,
     fault: Fault,
     effect: FaultEffect & { readonly kind: 'pause' },
   ): boolean {
@@ -301,7 +301,7 @@ export class FaultInjector<T extends ProcessTypes> {
     return stops || held.length > 0;
   }
 
-  private hold(machine: Machine<T>, fault: Fault, until: Micros): void {
+  private hold(machine: SimulatedNode<T>, fault: Fault, until: Micros): void {
     machine.paused = true;
     machine.pausedUntil = until;
     machine.pause = fault;
@@ -311,7 +311,7 @@ export class FaultInjector<T extends ProcessTypes> {
     this.world.queue.push(event);
   }
 
-  private endPause(machine: Machine<T>): void {
+  private endPause(machine: SimulatedNode<T>): void {
     // Report the end before the node resumes, so that no monitor sees a step of a paused node.
     const { pause, host } = machine;
     const isLast = !host.nodes.some((each) => each !== machine && each.pause === pause);
@@ -341,7 +341,7 @@ export class FaultInjector<T extends ProcessTypes> {
     }
   }
 
-  private machine(name: string): Machine<T> {
+  private machine(name: string): SimulatedNode<T> {
     return this.world.machine(this.resolver.index(name));
   }
 }
@@ -354,7 +354,7 @@ function durationOf(fault: Fault): Micros | undefined {
 }
 
 /** Returns a node's disk after corruption. For a program, it keeps the previous content to be damaged. */
-function corruptDisk<T extends ProcessTypes>(machine: Machine<T>): Disk<T> {
+function corruptDisk<T extends ProcessTypes>(machine: SimulatedNode<T>): Disk<T> {
   return { kind: 'corrupt', ...(machine.program === null ? {} : { damaged: durableOf(machine.disk) }) };
 }
 

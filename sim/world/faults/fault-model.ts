@@ -2,7 +2,7 @@ import { effectOf, stoppedNode } from '../../faults/fault-table.ts';
 import type { Fault } from '../../plan/fault-plan.ts';
 import type { ProcessTypes } from '../../process/process.ts';
 import type { FaultModel } from '../spec/fault-limits.ts';
-import type { Machine } from '../state/machine.ts';
+import type { SimulatedNode } from '../state/machine.ts';
 import type { WorldState } from '../state/world-state.ts';
 
 /**
@@ -12,7 +12,7 @@ import type { WorldState } from '../state/world-state.ts';
 export function isWithinModel<T extends ProcessTypes>(
   world: WorldState<T>,
   fault: Fault,
-  machine: Machine<T>,
+  machine: SimulatedNode<T>,
 ): boolean {
   const { faultModel: model } = world.system;
   if (model === undefined || stoppedNode(fault) === null) return true;
@@ -20,7 +20,7 @@ export function isWithinModel<T extends ProcessTypes>(
   const crashes = (world.counts.faults.get('crash') ?? 0) + world.machines.filter(waitsForCrash).length;
   if (kind === 'crash' && crashes >= (model.crashes ?? Infinity)) return false;
   if (kind === 'loseDisk' && world.lostDisks >= (model.lostDisks ?? Infinity)) return false;
-  const isDown = (each: Machine<T>): boolean =>
+  const isDown = (each: SimulatedNode<T>): boolean =>
     each.host === machine.host ||
     (each.up ? waitsForCrash(each) || each.diskFull > 0 || isRecovering(model, each) : each.starts > 0);
   const limit = limitOf(machine);
@@ -34,12 +34,12 @@ function limitOf<T extends ProcessTypes>({
   asks,
   program,
   member,
-}: Machine<T>): 'down' | 'clientsDown' | null {
+}: SimulatedNode<T>): 'down' | 'clientsDown' | null {
   if (asks || program?.isClient === true) return 'clientsDown';
   return member ? 'down' : null;
 }
 
-function waitsForCrash<T extends ProcessTypes>({ armed }: Machine<T>): boolean {
+function waitsForCrash<T extends ProcessTypes>({ armed }: SimulatedNode<T>): boolean {
   return armed.some(({ fault }) => fault.kind === 'crash');
 }
 
@@ -47,7 +47,10 @@ function waitsForCrash<T extends ProcessTypes>({ armed }: Machine<T>): boolean {
  * Whether a member is still recovering. A restarted node has no released state until its first save is
  * durable, and counts as recovering until then.
  */
-function isRecovering<T extends ProcessTypes>(model: FaultModel<T['State']>, machine: Machine<T>): boolean {
+function isRecovering<T extends ProcessTypes>(
+  model: FaultModel<T['State']>,
+  machine: SimulatedNode<T>,
+): boolean {
   if (model.isRecovering === undefined || !machine.member) return false;
   return machine.released === undefined ? machine.starts > 1 : model.isRecovering(machine.released);
 }

@@ -2,7 +2,7 @@ import { NodeClock } from '../../clock/node-clock.ts';
 import type { ProcessTypes } from '../../process/process.ts';
 import type { Streams } from '../../random/streams.ts';
 import type { NodeSpec, WorldProfile } from '../spec/system.ts';
-import { Machine, TimerSlot } from '../state/machine.ts';
+import { SimulatedNode, TimerSlot } from '../state/machine.ts';
 import { isSettling } from '../spec/settling-process.ts';
 
 /**
@@ -23,11 +23,11 @@ const SYNCHRONISED_OFFSET_MAX_MICROS = 20_000;
  */
 export function machineOf<T extends ProcessTypes>(
   spec: NodeSpec<T>,
-  earlier: readonly Machine<T>[],
+  earlier: readonly SimulatedNode<T>[],
   profile: WorldProfile,
   random: Streams,
   given?: NodeClock,
-): Machine<T> {
+): SimulatedNode<T> {
   const drift = profile.clocks.driftPpm;
   const clocks = random.stream(`clocks/${spec.name}`);
   const maxOffset = isSettling(spec.process) ? SYNCHRONISED_OFFSET_MAX_MICROS : CLOCK_OFFSET_MAX_MICROS;
@@ -38,5 +38,12 @@ export function machineOf<T extends ProcessTypes>(
   const timers = spec.process.timers.map(
     (timer) => new TimerSlot<T>(random.stream(`timers/${spec.name}/${timer}`)),
   );
-  return new Machine<T>(earlier.length, spec, clock, timers, random.stream(`disk/${spec.name}`), cohosted);
+  return new SimulatedNode<T>(
+    earlier.length,
+    spec,
+    clock,
+    timers,
+    random.stream(`disk/${spec.name}`),
+    cohosted,
+  );
 }

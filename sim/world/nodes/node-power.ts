@@ -1,7 +1,7 @@
 import type { Micros } from '../../clock/micros.ts';
 import type { ProcessTypes } from '../../process/process.ts';
 import type { EffectListPool } from '../state/effects.ts';
-import type { Machine } from '../state/machine.ts';
+import type { SimulatedNode } from '../state/machine.ts';
 import type { WorldState } from '../state/world-state.ts';
 import { START, STOP, TIMER } from '../state/world-event.ts';
 
@@ -19,7 +19,7 @@ export class NodePower<T extends ProcessTypes> {
    * Powers off a node and all others on its host. Their unsaved state is lost. `reason` is null for a fault
    * of the plan.
    */
-  off(machine: Machine<T>, reason: string | null): void {
+  off(machine: SimulatedNode<T>, reason: string | null): void {
     machine.host.powerLosses += 1;
     this.stop(machine, reason);
     for (const cohosted of machine.host.nodes) {
@@ -29,7 +29,7 @@ export class NodePower<T extends ProcessTypes> {
     }
   }
 
-  private stop(machine: Machine<T>, reason: string | null): void {
+  private stop(machine: SimulatedNode<T>, reason: string | null): void {
     const { world } = this;
     machine.up = false;
     machine.run += 1;
@@ -66,7 +66,7 @@ export class NodePower<T extends ProcessTypes> {
   }
 
   /** Crashes a node for a fault of the plan, and schedules its restart if a delay is given. */
-  crash(machine: Machine<T>, restartAfter: Micros | undefined): void {
+  crash(machine: SimulatedNode<T>, restartAfter: Micros | undefined): void {
     this.world.counts.crashes += 1;
     this.off(machine, null);
     if (restartAfter !== undefined) this.scheduleStart(machine, this.world.now + restartAfter);
@@ -76,7 +76,7 @@ export class NodePower<T extends ProcessTypes> {
    * Schedules the start of a node that is down. It is cancelled if the node starts or stops before then.
    * Other nodes of its host that have run before start too.
    */
-  scheduleStart(machine: Machine<T>, at: Micros): void {
+  scheduleStart(machine: SimulatedNode<T>, at: Micros): void {
     for (const each of machine.host.nodes) {
       if (each !== machine && (each.up || each.starts === 0)) continue;
       const event = this.world.pool.take(at, START, each.index);

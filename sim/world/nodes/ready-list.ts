@@ -1,10 +1,10 @@
 import type { ProcessTypes } from '../../process/process.ts';
-import type { Machine } from '../state/machine.ts';
+import type { SimulatedNode } from '../state/machine.ts';
 import type { WorldEvent } from '../state/world-event.ts';
 
 /** A FIFO queue of the nodes that are not busy and have inputs in their inbox. */
 export class ReadyList<T extends ProcessTypes> {
-  private readonly machines: Machine<T>[] = [];
+  private readonly machines: SimulatedNode<T>[] = [];
 
   /** Removes and returns the oldest input of the next ready node, or null if there is none. */
   next(): WorldEvent<T> | null {
@@ -19,7 +19,7 @@ export class ReadyList<T extends ProcessTypes> {
   }
 
   /** Recomputes whether a node is busy, and adds it to the list if it is not and has queued inputs. */
-  update(machine: Machine<T>): void {
+  update(machine: SimulatedNode<T>): void {
     machine.busy = machine.paused || machine.held !== null;
     if (!machine.busy && machine.inboxHead !== null && !machine.ready) {
       machine.ready = true;

@@ -1,7 +1,7 @@
 import type { Micros } from '../../clock/micros.ts';
 import type { ProcessTypes } from '../../process/process.ts';
 import { diskLatency } from '../state/machine.ts';
-import type { Machine } from '../state/machine.ts';
+import type { SimulatedNode } from '../state/machine.ts';
 import { DURABLE } from '../state/world-event.ts';
 import type { WorldState } from '../state/world-state.ts';
 
@@ -11,7 +11,7 @@ import type { WorldState } from '../state/world-state.ts';
  */
 export function scheduleSaved<T extends ProcessTypes>(
   world: WorldState<T>,
-  machine: Machine<T>,
+  machine: SimulatedNode<T>,
   at: Micros,
 ): void {
   machine.saving = world.pool.take(at, DURABLE, machine.index);
@@ -22,7 +22,7 @@ export function scheduleSaved<T extends ProcessTypes>(
  * Speeds up the save in progress after a slow-disk fault has ended, so that it takes no longer than a new
  * save.
  */
-export function expediteSave<T extends ProcessTypes>(world: WorldState<T>, machine: Machine<T>): void {
+export function expediteSave<T extends ProcessTypes>(world: WorldState<T>, machine: SimulatedNode<T>): void {
   const [, longest] = diskLatency(machine, world.profile.disk.latency);
   const latest = world.now + longest;
   if (machine.saving !== null && machine.saving.time > latest) scheduleSaved(world, machine, latest);

@@ -1,6 +1,6 @@
 import type { Micros } from '../../clock/micros.ts';
 import type { ProcessTypes } from '../../process/process.ts';
-import type { Machine, TimerSlot } from '../state/machine.ts';
+import type { SimulatedNode, TimerSlot } from '../state/machine.ts';
 import type { WorldState } from '../state/world-state.ts';
 import { TIMER } from '../state/world-event.ts';
 
@@ -13,7 +13,7 @@ import { TIMER } from '../state/world-event.ts';
  */
 export function armTimer<T extends ProcessTypes>(
   world: WorldState<T>,
-  machine: Machine<T>,
+  machine: SimulatedNode<T>,
   timer: number,
   min: Micros,
   max: Micros,
@@ -33,7 +33,7 @@ export function armTimer<T extends ProcessTypes>(
 }
 
 /** Cancels a timer. An expiry that is waiting in the inbox becomes stale. */
-export function disarmTimer<T extends ProcessTypes>(machine: Machine<T>, timer: number): void {
+export function disarmTimer<T extends ProcessTypes>(machine: SimulatedNode<T>, timer: number): void {
   const slot = slotOf(machine, timer);
   slot.armed = false;
   slot.generation += 1;
@@ -45,7 +45,7 @@ export function disarmTimer<T extends ProcessTypes>(machine: Machine<T>, timer: 
  */
 export function sendSignal<T extends ProcessTypes>(
   world: WorldState<T>,
-  machine: Machine<T>,
+  machine: SimulatedNode<T>,
   signal: string | undefined,
 ): boolean {
   const timer = signal === undefined ? -1 : machine.process.timers.indexOf(signal);
@@ -57,7 +57,7 @@ export function sendSignal<T extends ProcessTypes>(
 /** Changes the rate of a node's clock, and with it the true time of every deadline. */
 export function setDrift<T extends ProcessTypes>(
   world: WorldState<T>,
-  machine: Machine<T>,
+  machine: SimulatedNode<T>,
   ppm: number,
 ): void {
   machine.clock.setPpm(world.now, ppm);
@@ -70,7 +70,7 @@ export function setDrift<T extends ProcessTypes>(
  */
 export function stopClock<T extends ProcessTypes>(
   world: WorldState<T>,
-  machine: Machine<T>,
+  machine: SimulatedNode<T>,
   until: Micros,
 ): void {
   machine.clock.stop(world.now, until);
@@ -78,7 +78,7 @@ export function stopClock<T extends ProcessTypes>(
 }
 
 /** Recomputes the true deadline of each of a node's timers. */
-function reschedule<T extends ProcessTypes>(world: WorldState<T>, machine: Machine<T>): void {
+function reschedule<T extends ProcessTypes>(world: WorldState<T>, machine: SimulatedNode<T>): void {
   machine.timers.forEach((slot, timer) => {
     if (!slot.armed) return;
     slot.deadline = Math.max(world.now, machine.clock.trueTimeOf(slot.localDeadline));
@@ -88,7 +88,7 @@ function reschedule<T extends ProcessTypes>(world: WorldState<T>, machine: Machi
 
 function schedule<T extends ProcessTypes>(
   world: WorldState<T>,
-  machine: Machine<T>,
+  machine: SimulatedNode<T>,
   timer: number,
   slot: TimerSlot<T>,
 ): void {
@@ -99,7 +99,7 @@ function schedule<T extends ProcessTypes>(
   world.queue.push(event);
 }
 
-function slotOf<T extends ProcessTypes>(machine: Machine<T>, timer: number): TimerSlot<T> {
+function slotOf<T extends ProcessTypes>(machine: SimulatedNode<T>, timer: number): TimerSlot<T> {
   const slot = machine.timers[timer];
   if (slot === undefined) throw new Error(`${machine.name} has no timer ${timer}`);
   return slot;

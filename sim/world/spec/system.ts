@@ -132,8 +132,8 @@ export interface RunSpan {
    */
   readonly stall?: Micros;
   /**
-   * Max events per virtual second. A busier system violates `no-storm`, which ends the run. Checked in blocks of this
-   * many events. Default: 500,000, plus 5,000 per node.
+   * The maximum number of events per virtual second. A busier system violates `no-storm`, which ends the run.
+   * It is checked in blocks of this many events. Default: 100,000, plus 2,000 per node.
    */
   readonly eventsPerSecond?: number;
 }

@@ -2,7 +2,7 @@ import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
 import type { WorldState } from './world-state.ts';
 import type { TraceEvent, TraceSink } from '../spec/run-spec.ts';
 
-/** Gathers what happens in one event into a record for the trace. Only there when a trace is wanted. */
+/** Collects the effects of one event into a record for the trace. It exists only in traced runs. */
 export class EventRecorder<T extends ProcessTypes> {
   private readonly sink: TraceSink;
   private world: WorldState<T> | null = null;
@@ -22,19 +22,19 @@ export class EventRecorder<T extends ProcessTypes> {
     return this.world?.machine(node).name ?? String(node);
   }
 
-  /** An event begins to be handled. */
+  /** Starts the record of an event. */
   begin(kind: string, fields: Readonly<Record<string, unknown>>): void {
     this.kind = kind;
     this.fields = fields;
     this.effects = [];
   }
 
-  /** Something that the event leads to, in order. */
+  /** Appends an effect to the current event's record. */
   effect(effect: Readonly<Record<string, unknown>>): void {
     this.effects.push(effect);
   }
 
-  /** The event has been handled: passes its record on. Returns false if the run is to stop. */
+  /** Passes the completed record to the sink. Returns false if the run must stop. */
   end(): boolean {
     const { world } = this;
     if (world === null) return true;

@@ -32,22 +32,22 @@ function heardBy(sendsOf: readonly string[] | undefined): string[] {
   return heard;
 }
 
-describe('a monitor of what is sent', () => {
-  it('is called for the kinds that it names and for no others', () => {
+describe("a monitor's onSend", () => {
+  it('is called only for the kinds that the monitor names', () => {
     expect(heardBy(['vote'])).toEqual(['0→1 vote']);
     expect(heardBy(['snapshot', 'append'])).toEqual(['0→0 append', '0→2 snapshot']);
     expect(heardBy([])).toEqual([]);
   });
 
-  it('is called for everything when it names no kinds', () => {
+  it('is called for every kind if the monitor names none', () => {
     expect(heardBy(undefined)).toEqual(['0→0 append', '0→1 vote', '0→2 snapshot']);
   });
 
-  it('may not name a kind that there is not: it would wait in vain', () => {
+  it('is rejected if the monitor names an unknown kind', () => {
     expect(() => heardBy(['votes'])).toThrow('unknown kind: votes');
   });
 
-  it('is called after those attached before it', () => {
+  it('is called in the order in which the monitors were attached', () => {
     const heard: number[] = [];
     const hooks = new Hooks<Types>(KINDS);
     for (const number of [1, 2, 3]) hooks.attach({ onSend: () => void heard.push(number) });
@@ -55,7 +55,7 @@ describe('a monitor of what is sent', () => {
     expect(heard).toEqual([1, 2, 3]);
   });
 
-  it('is called before that of the monitors that it is a part of, and once', () => {
+  it('is called once for a shared part, before the monitors that contain it', () => {
     const heard: string[] = [];
     const listen = (name: string): Monitor<Types> => ({ onSend: () => void heard.push(name) });
     const hooks = new Hooks<Types>(KINDS);
@@ -66,7 +66,7 @@ describe('a monitor of what is sent', () => {
   });
 });
 
-describe('a monitor of steps', () => {
+describe("a monitor's onStep", () => {
   const parts: StateParts<Types> = {
     names: ['left', 'right'],
     changed: (before, after) => (before.left === after.left ? 0 : 1) + (before.right === after.right ? 0 : 2),
@@ -86,7 +86,7 @@ describe('a monitor of steps', () => {
     return heard;
   };
 
-  it('is called for those in which the part that it names changes, in the order of attachment', () => {
+  it('is called for steps that change the named state part, in the order of attachment', () => {
     const [a, b, c] = [
       { left: 1, right: 1 },
       { left: 2, right: 1 },
@@ -97,7 +97,7 @@ describe('a monitor of steps', () => {
     expect(told([[c, { ...c }]])).toEqual(['any  2 2']);
   });
 
-  it('may name several parts, and none that does not exist', () => {
+  it('may name several state parts, but no unknown one', () => {
     const heard: string[] = [];
     const hooks = new Hooks<Types>(KINDS, parts);
     hooks.attach({
@@ -112,7 +112,7 @@ describe('a monitor of steps', () => {
     }).toThrow('unknown part: middle');
   });
 
-  it('cannot tell more parts apart than there are bits', () => {
+  it('supports at most 30 state parts', () => {
     const names = Array.from({ length: 31 }, (_, at) => `part ${at}`);
     expect(() => new Hooks<Types>(KINDS, { names, changed: () => 0 })).toThrow(
       'more parts than there are bits: 31',
@@ -120,13 +120,13 @@ describe('a monitor of steps', () => {
     expect(() => new Hooks<Types>(KINDS, { names: names.slice(1), changed: () => 0 })).not.toThrow();
   });
 
-  it('is called for the step that starts a node, whatever part it names', () => {
+  it("is called for a node's start, whichever part it names", () => {
     const heard = told([[undefined, { left: 1, right: 2 }]]);
     expect(heard).toEqual(['left', 'any', 'right', 'left too'].map((name) => `${name} starts at 1 2`));
   });
 });
 
-describe('a monitor of what is delivered', () => {
+describe("a monitor's onDeliver", () => {
   const heardBy = (deliversOf?: readonly string[]): string[] => {
     const heard: string[] = [];
     const hooks = new Hooks<Types>(KINDS);
@@ -139,7 +139,7 @@ describe('a monitor of what is delivered', () => {
     return heard;
   };
 
-  it('is called for the kinds that it names, and for everything when it names none', () => {
+  it('is called for the named kinds, or for every kind if none are named', () => {
     expect(heardBy(['vote'])).toEqual(['1→2 vote of 3']);
     expect(heardBy()).toEqual(KINDS.map((kind) => `1→2 ${kind} of 3`));
     expect(() => heardBy(['votes'])).toThrow('unknown kind: votes');

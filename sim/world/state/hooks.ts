@@ -5,7 +5,10 @@ import type { Monitor } from '../../property/property.ts';
 import type { StateParts } from '../spec/system.ts';
 import type { Payload } from './world-event.ts';
 
-/** A hook of a monitor. All have one shape, so that calling any of them takes no look-up by the monitor's own. */
+/**
+ * A hook together with its monitor. All listeners share one hidden class, so a call needs no polymorphic
+ * property lookup on the monitor.
+ */
 interface Listener<F> {
   readonly monitor: object;
   readonly hook: F;
@@ -13,7 +16,9 @@ interface Listener<F> {
 
 type Listeners<T extends ProcessTypes, K extends keyof Monitor<T>> = Listener<NonNullable<Monitor<T>[K]>>[];
 
-/** A listener for steps, perhaps only for those that change one of these parts. */
+/**
+ * A listener for steps. If `parts` is set, it receives only the steps that change one of these state parts.
+ */
 interface StepListener<T extends ProcessTypes> extends Listener<NonNullable<Monitor<T>['onStep']>> {
   readonly parts: readonly string[] | undefined;
 }
@@ -27,24 +32,27 @@ function addListener<T extends ProcessTypes, K extends keyof Monitor<T>>(
   if (hook !== undefined) listeners.push({ monitor, hook });
 }
 
-/** Each part of a state has a bit of a small integer. */
-const PARTS_MAX = 30;
+/** The maximum number of state parts, because each takes one bit of a small integer. */
+const MAX_PARTS = 30;
 
-/** Tables of the changes of so many parts have room from the start: an array that is filled far beyond its end is slow. */
-const PARTS_WITH_ROOM = 14;
+/**
+ * The lookup table is preallocated for up to this many parts, because writing far beyond an array's end makes
+ * it slow.
+ */
+const PREALLOCATED_PARTS = 14;
 
 /** Notifies the monitors of events: each event reaches only the monitors with its hook. */
 export class Hooks<T extends ProcessTypes> {
   private readonly stepListeners: StepListener<T>[] = [];
   private readonly parts: StateParts<T> | null;
-  /** The listeners of `stepListeners` to notify, by the changed parts, a bit for each. Filled as needed. */
+  /** Caches the step listeners to notify, indexed by the bit mask of the changed parts. */
   private stepListenersByChange: (StepListener<T>[] | undefined)[] = [];
   private readonly durableListeners: Listeners<T, 'onDurable'> = [];
-  /** By kind of payload. */
+  /** The `onSend` listeners, indexed by message kind. */
   private readonly sendListeners: readonly Listeners<T, 'onSend'>[];
   private readonly lostListeners: Listeners<T, 'onLost'> = [];
   private readonly savingListeners: Listeners<T, 'onSaving'> = [];
-  /** By kind of payload. */
+  /** The `onDeliver` listeners, indexed by message kind. */
   private readonly deliverListeners: readonly Listeners<T, 'onDeliver'>[];
   private readonly requestListeners: Listeners<T, 'onRequest'> = [];
   private readonly respondListeners: Listeners<T, 'onRespond'> = [];
@@ -61,12 +69,15 @@ export class Hooks<T extends ProcessTypes> {
   private readonly endListeners: Listeners<T, 'onEnd'> = [];
 
   private readonly kinds: readonly string[];
-  /** The parts of monitors that are attached. */
-  private readonly parted = new Set<Monitor<T>>();
+  /** The sub-monitors that are already attached, so that a shared one is attached only once. */
+  private readonly attachedParts = new Set<Monitor<T>>();
 
-  /** `kinds`: those of all payloads, in order of position. `parts`: what monitors may name of a state; null for nothing. */
+  /**
+   * `kinds` lists all message kinds by index. `parts` defines the state parts that monitors may name, or is
+   * null.
+   */
   constructor(kinds: readonly string[], parts: StateParts<T> | null = null) {
-    if (parts !== null && parts.names.length > PARTS_MAX)
+    if (parts !== null && parts.names.length > MAX_PARTS)
       throw new Error(`a state has more parts than there are bits: ${parts.names.length}`);
     this.kinds = kinds;
     this.parts = parts;
@@ -74,11 +85,11 @@ export class Hooks<T extends ProcessTypes> {
     this.deliverListeners = kinds.map(() => []);
   }
 
-  /** Notifies the monitor from now on, after those attached before it. */
+  /** Registers a monitor's hooks. They are called after those of monitors that were attached earlier. */
   attach(monitor: Monitor<T>): void {
     for (const part of monitor.parts ?? []) {
-      if (this.parted.has(part)) continue;
-      this.parted.add(part);
+      if (this.attachedParts.has(part)) continue;
+      this.attachedParts.add(part);
       this.attach(part);
     }
     this.attachToSteps(monitor);
@@ -108,7 +119,7 @@ export class Hooks<T extends ProcessTypes> {
     const notified =
       before === undefined || parts === null
         ? this.stepListeners
-        : this.concernedBy(parts.changed(before, after));
+        : this.listenersFor(parts.changed(before, after));
     for (let i = 0; i < notified.length; i += 1) {
       const listener = notified[i];
       if (listener !== undefined) listener.hook.call(listener.monitor, node, before, after, input);
@@ -250,13 +261,13 @@ export class Hooks<T extends ProcessTypes> {
     addListener(listeners, monitor, 'onStep');
     const parts = monitor.stepsOf;
     for (const part of parts ?? []) this.bitOf(part);
-    // A spread would give each a hidden class of its own, and every call a look-up.
+    // A spread would give each listener its own hidden class, and make every call polymorphic.
     for (const { monitor: each, hook } of listeners) this.stepListeners.push({ monitor: each, hook, parts });
     this.stepListenersByChange = [];
   }
 
-  /** The listeners for a step that changed these parts, in the order in which they were attached. */
-  private concernedBy(changed: number): readonly StepListener<T>[] {
+  /** Returns the listeners for a step that changed the given parts, in the order of attachment. */
+  private listenersFor(changed: number): readonly StepListener<T>[] {
     return this.stepListenersByChange[changed] ?? this.selectListeners(changed);
   }
 
@@ -265,7 +276,7 @@ export class Hooks<T extends ProcessTypes> {
       ({ parts }) => parts === undefined || parts.some((part) => (changed & this.bitOf(part)) !== 0),
     );
     if (this.stepListenersByChange.length === 0) {
-      const parts = Math.min(this.parts?.names.length ?? 0, PARTS_WITH_ROOM);
+      const parts = Math.min(this.parts?.names.length ?? 0, PREALLOCATED_PARTS);
       this.stepListenersByChange = new Array<StepListener<T>[] | undefined>(1 << parts);
     }
     this.stepListenersByChange[changed] = notified;

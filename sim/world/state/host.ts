@@ -1,8 +1,11 @@
 import type { ProcessTypes } from '../../process/process.ts';
-import type { Machine } from './machine.ts';
+import type { SimulatedNode } from './machine.ts';
 
-/** What has one power supply, one clock and one disk. Most have one node; programs can share theirs. */
-export interface Host<T extends ProcessTypes> {
-  readonly nodes: Machine<T>[];
+/**
+ * A physical machine with one power supply, clock and disk. Most hosts have one node, but several programs
+ * can share one.
+ */
+export interface PhysicalHost<T extends ProcessTypes> {
+  readonly nodes: SimulatedNode<T>[];
   powerLosses: number;
 }

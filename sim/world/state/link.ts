@@ -5,9 +5,12 @@ import type { LinkView } from '../../property/world-view.ts';
 import type { Stream } from '../../random/stream.ts';
 import type { WorldEvent } from './world-event.ts';
 
-/** What one fault does to one link. Of several with the same effect the strongest counts. */
+/**
+ * The effect of one fault on one link. If several faults affect a link, the most severe value of each field
+ * applies.
+ */
 export interface LinkEffect {
-  /** The serial number of the fault it belongs to. */
+  /** The serial number of the fault. */
   readonly fault: number;
   readonly cut: boolean;
   readonly clogged: boolean;
@@ -16,21 +19,21 @@ export interface LinkEffect {
   readonly latency: MicrosRange | null;
 }
 
-/** How a link behaves where no fault touches it. */
+/** The behaviour of a link in the absence of faults. */
 export interface LinkProfile {
   readonly latency: MicrosRange;
   readonly loss: number;
   readonly duplicate: number;
 }
 
-/** Between two nodes of one host. No fault of the network touches it. */
+/** The profile of a link between two nodes on the same host. Network faults do not affect it. */
 export const LOOPBACK: LinkProfile = { latency: [20, 20], loss: 0, duplicate: 0 };
 
-/** One direction between two nodes. */
+/** A directed link between two nodes, with its current condition. */
 export class Link<T extends ProcessTypes> {
   readonly from: NodeIndex;
   readonly to: NodeIndex;
-  /** Whether a client sends to a member: then messages arrive as requests. */
+  /** Whether the link leads from a client to a member, so that its messages arrive as requests. */
   readonly asks: boolean;
   private readonly profile: LinkProfile;
 
@@ -41,18 +44,27 @@ export class Link<T extends ProcessTypes> {
   latencyMin: Micros;
   latencyMax: Micros;
 
-  /** Goes up whenever the link is cut: what was sent in an earlier epoch never arrives. */
+  /** Increases whenever the link is cut. A message that was sent in an earlier epoch never arrives. */
   epoch = 0;
-  /** When the last message arrives (for links that keep order) and when the last byte has left (with a bandwidth). */
+  /**
+   * `lastArrival` is the arrival time of the last message on a FIFO link. `freeAt` is the time at which the
+   * last byte leaves a link with limited bandwidth.
+   */
   lastArrival: Micros = 0;
   freeAt: Micros = 0;
-  /** What a clog holds back, in the order sent; each event's time is when it would have arrived. */
+  /**
+   * The messages that a clog holds, as a linked list in send order. Each event's time is its original arrival
+   * time.
+   */
   heldHead: WorldEvent<T> | null = null;
   heldTail: WorldEvent<T> | null = null;
-  /** What was sent while a fault slowed the link, in the order sent; only on links that keep order. */
+  /** The messages that were sent while a fault slowed the link, in send order. Only FIFO links track them. */
   slowed: SlowedMessage<T>[] = [];
 
-  /** Delays, losses and duplicates of each kind of message: streams of their own, built when first needed. */
+  /**
+   * The random streams for delay, loss and duplication, indexed by message kind. Each is created on first
+   * use.
+   */
   readonly delays: (Stream | undefined)[] = [];
   readonly losses: (Stream | undefined)[] = [];
   readonly duplicates: (Stream | undefined)[] = [];
@@ -60,10 +72,10 @@ export class Link<T extends ProcessTypes> {
   private readonly effects: LinkEffect[] = [];
   private snapshot: LinkView | null = null;
 
-  constructor(from: NodeIndex, to: NodeIndex, asks: boolean, profile: LinkProfile) {
+  constructor(from: NodeIndex, to: NodeIndex, carriesRequests: boolean, profile: LinkProfile) {
     this.from = from;
     this.to = to;
-    this.asks = asks;
+    this.asks = carriesRequests;
     this.profile = profile;
     this.loss = profile.loss;
     this.duplicate = profile.duplicate;
@@ -71,12 +83,12 @@ export class Link<T extends ProcessTypes> {
     this.latencyMax = profile.latency[1];
   }
 
-  /** The longest delay without a fault. */
+  /** The maximum latency in the absence of faults. */
   get usualLatencyMax(): Micros {
     return this.profile.latency[1];
   }
 
-  /** The present condition, as a value that later changes leave alone. */
+  /** An immutable snapshot of the link's current condition. */
   get view(): LinkView {
     this.snapshot ??= {
       cut: this.cut,
@@ -87,14 +99,14 @@ export class Link<T extends ProcessTypes> {
     return this.snapshot;
   }
 
-  /** Lets a fault act on the link, from now on. */
+  /** Applies a fault's effect to the link. */
   impose(effect: LinkEffect): void {
     if (this.profile === LOOPBACK) return;
     this.effects.push(effect);
     this.recompute();
   }
 
-  /** Ends what a fault does to the link; false if it did nothing to it. */
+  /** Removes a fault's effect from the link. Returns false if it had none. */
   lift(fault: number): boolean {
     const at = this.effects.findIndex((effect) => effect.fault === fault);
     if (at < 0) return false;
@@ -103,7 +115,7 @@ export class Link<T extends ProcessTypes> {
     return true;
   }
 
-  /** The serial numbers of the faults that act on the link. */
+  /** Returns the serial numbers of the faults that affect the link. */
   faults(): number[] {
     return this.effects.map((effect) => effect.fault);
   }
@@ -122,7 +134,7 @@ export class Link<T extends ProcessTypes> {
       duplicate = Math.max(duplicate, effect.duplicate);
       if (effect.latency !== null) latency = slower(latency, effect.latency);
     }
-    // A rate only ever gets worse by a fault, a latency is replaced: `slow` states the new one.
+    // A fault can only raise a rate, but it replaces the latency, because `slow` states the new one.
     this.loss = Math.max(loss, this.profile.loss);
     this.duplicate = Math.max(duplicate, this.profile.duplicate);
     const [min, max] = latency ?? this.profile.latency;
@@ -133,14 +145,14 @@ export class Link<T extends ProcessTypes> {
   }
 }
 
-/** The slower of two latencies, end by end. */
+/** Returns the element-wise maximum of two latency ranges. */
 export function slower(a: MicrosRange | null, b: MicrosRange): MicrosRange {
   return a === null ? b : [Math.max(a[0], b[0]), Math.max(a[1], b[1])];
 }
 
 /** A message in the event queue that was sent while a fault slowed its link. */
 export interface SlowedMessage<T extends ProcessTypes> {
-  /** Belongs to this message until `arrival`; after that it may have been used for another. */
+  /** The message's event. It is valid only until `arrival`, after which the pool may reuse it. */
   readonly event: WorldEvent<T>;
   readonly arrival: Micros;
 }

@@ -14,21 +14,24 @@ import type { Stream } from '../../random/stream.ts';
 import type { SettlingProcess } from '../spec/settling-process.ts';
 import type { NodeSpec } from '../spec/system.ts';
 import type { EffectList } from './effects.ts';
-import type { Host } from './host.ts';
+import type { PhysicalHost } from './host.ts';
 import { slower } from './link.ts';
 import type { WorldEvent } from './world-event.ts';
 import { isSettling } from '../spec/settling-process.ts';
 
-/** A timer of a node. At most one live event stands for it in the queue, however often it is armed again. */
+/**
+ * The state of one timer of a node. It has at most one live event in the queue, however often it is
+ * restarted.
+ */
 export class TimerSlot<T extends ProcessTypes> {
   armed = false;
-  /** When it is due, by the node's own clock. */
+  /** The deadline on the node's own clock. */
   localDeadline: Micros = 0;
-  /** When it is due, in true time at the clock's present rate. */
+  /** The deadline in true time, at the clock's current rate. */
   deadline: Micros = 0;
-  /** Goes up whenever the timer is armed or cleared, so that a firing that waits can see that it is out of date. */
+  /** Increases whenever the timer is set or cleared, so that a queued expiry can be recognized as stale. */
   generation = 0;
-  /** The event in the queue; it may be due before the deadline, and is put back then. */
+  /** The timer's event in the queue. If it comes up before the deadline, it is requeued. */
   queued: WorldEvent<T> | null = null;
   readonly stream: Stream;
 
@@ -37,35 +40,35 @@ export class TimerSlot<T extends ProcessTypes> {
   }
 }
 
-/** A fault that waits for the node to do something. */
+/** A fault that waits for a trigger at its node, such as a save or a send. */
 export interface ArmedFault {
   readonly fault: ArmableFault;
   readonly on: StrikePoint['on'] | 'change' | SessionPhase;
-  /** Position of the kind of message, or -1 for any. */
+  /** The index of the message kind that triggers the fault, or -1 for any kind. */
   readonly messageKind: number;
   left: number;
-  /** Whether the process has ended itself for it, and needs no signal. */
+  /** Whether the process has already terminated itself for this fault, and needs no signal. */
   isTaken?: boolean;
 }
 
-/** What a node is doing besides waiting for input. */
-export class Machine<T extends ProcessTypes> {
+/** The simulator's state of one node: its process, power, disk, timers, inbox and held effects. */
+export class SimulatedNode<T extends ProcessTypes> {
   readonly index: NodeIndex;
   readonly name: string;
   readonly member: boolean;
-  /** What it sends to a member arrives there as a request. */
+  /** Whether the node is a client, whose messages arrive at members as requests. */
   readonly asks: boolean;
   readonly spec: NodeSpec<T>;
-  /** Of the version that is installed, as its timers are. */
+  /** The process of the installed version, to which `timers` also belong. */
   process: Process<T>;
-  /** Null: it has one version. */
+  /** The node's deployment state, or null if it has only one version. */
   readonly version: NodeVersion | null;
-  /** The process, if its steps go on after the call: null for pure ones. */
+  /** The process if it is an asynchronous program, or null if it is pure. */
   readonly program: SettlingProcess<T> | null;
-  readonly host: Host<T>;
-  /** That of its host. */
+  readonly host: PhysicalHost<T>;
+  /** The clock of the node's host. */
   readonly clock: NodeClock;
-  /** The rate error that the profile gave it, to which the recovery returns. */
+  /** The drift that the node drew from the profile, which the recovery restores. */
   readonly ownPpm: number;
   timers: readonly TimerSlot<T>[];
   readonly diskStream: Stream;
@@ -73,22 +76,28 @@ export class Machine<T extends ProcessTypes> {
   up = false;
   paused = false;
   pausedUntil: Micros = 0;
-  /** The fault that paused it. */
+  /** The fault that paused the node, or null. */
   pause: Fault | null = null;
-  /** The event that ends the save under way; null if there is none. */
+  /** The event that completes the save in progress, or null if there is none. */
   saving: WorldEvent<T> | null = null;
   savingSince: Micros = -1;
-  /** Whether the save under way was begun on a disk that a fault had made slow. */
+  /** Whether the save in progress started while a fault slowed the disk. */
   savingSlowly = false;
-  /** Whether input must wait: paused, saving, or held up between a save and what follows it. */
+  /** Whether inputs must wait, because the node is paused, is saving, or has held effects. */
   busy = false;
-  /** Whether it stands in the list of nodes that have input waiting and are free to take it. */
+  /** Whether the node is in the ready list. */
   ready = false;
-  /** Increases at every start and stop: identifies events that were scheduled for an earlier run. */
+  /**
+   * Increases at every start and stop, so that events which were scheduled for an earlier incarnation can be
+   * recognized.
+   */
   run = 0;
   starts = 0;
 
-  /** The state after the last step, durable or not. Meaningless while down. */
+  /**
+   * The state after the last step, whether or not its saves are durable. It is meaningless while the node is
+   * down.
+   */
   state: T['State'] | undefined = undefined;
   /** The state after the last step whose saves are durable; undefined while down. */
   released: T['State'] | undefined = undefined;
@@ -96,25 +105,30 @@ export class Machine<T extends ProcessTypes> {
   disk: Disk<T>;
   /** Number of active faults that fill the disk. */
   diskFull = 0;
-  /** Latencies that active faults give the disk. */
+  /** The latencies of the active slow-disk faults. */
   diskSlow: MicrosRange[] = [];
-  /** Whether a full disk brought it down, so that it restarts when there is space. */
-  downForRoom = false;
+  /** Whether a full disk crashed the node, so that it restarts when the fault ends. */
+  isDownForFullDisk = false;
   armed: ArmedFault[] = [];
 
-  /** Effects that wait for a save, from `heldAt` on; `heldSaves` counts the saves among them and the one under way. */
+  /**
+   * The effects that wait for a save, from the index `heldAt` on. `heldSaves` counts the saves among them.
+   */
   held: EffectList<T> | null = null;
   heldAt = 0;
   heldSaves = 0;
   heldInput: Input<T> | null = null;
-  /** What is being saved. */
+  /** The image of the save in progress. */
   pendingSave: T['Durable'] | undefined = undefined;
 
-  /** Input that waits, in order of arrival. */
+  /** The queued inputs, as a linked list in order of arrival. */
   inboxHead: WorldEvent<T> | null = null;
   inboxTail: WorldEvent<T> | null = null;
 
-  /** Requests handed to the process and not answered yet: id → the client's node, or -1 for the plan. */
+  /**
+   * The requests that the process has received but not responded to. Maps each id to the client's node, or to
+   * -1 for the plan.
+   */
   readonly requests = new Map<number, NodeIndex>();
 
   constructor(
@@ -123,7 +137,7 @@ export class Machine<T extends ProcessTypes> {
     clock: NodeClock,
     timers: readonly TimerSlot<T>[],
     diskStream: Stream,
-    mate?: Machine<T>,
+    cohosted?: SimulatedNode<T>,
   ) {
     this.index = index;
     this.name = spec.name;
@@ -137,13 +151,13 @@ export class Machine<T extends ProcessTypes> {
         ? null
         : { isMigration: change === 'migration', installed: 'old', running: 'old', isChanging: false };
     this.program = isSettling(spec.process) ? spec.process : null;
-    this.host = mate?.host ?? { nodes: [], powerLosses: 0 };
+    this.host = cohosted?.host ?? { nodes: [], powerLosses: 0 };
     this.host.nodes.push(this);
-    this.disk = mate?.disk ?? spec.disk;
-    this.diskFull = mate?.diskFull ?? 0;
-    this.diskSlow = [...(mate?.diskSlow ?? [])];
+    this.disk = cohosted?.disk ?? spec.disk;
+    this.diskFull = cohosted?.diskFull ?? 0;
+    this.diskSlow = [...(cohosted?.diskSlow ?? [])];
     this.clock = clock;
-    this.ownPpm = mate?.ownPpm ?? clock.ppm;
+    this.ownPpm = cohosted?.ownPpm ?? clock.ppm;
     this.timers = timers;
     this.diskStream = diskStream;
   }
@@ -159,7 +173,7 @@ export class Machine<T extends ProcessTypes> {
     this.inboxTail = event;
   }
 
-  /** Takes the oldest input out of the inbox; null when it is empty. */
+  /** Removes and returns the oldest input of the inbox, or null if it is empty. */
   dequeue(): WorldEvent<T> | null {
     const event = this.inboxHead;
     if (event === null) return null;
@@ -170,7 +184,7 @@ export class Machine<T extends ProcessTypes> {
   }
 }
 
-/** What a deployment does with a node; null: nothing. */
+/** Returns a node's role in a deployment, or null if it has none. */
 export function changeOf<T extends ProcessTypes>({
   process,
   next,
@@ -179,9 +193,9 @@ export function changeOf<T extends ProcessTypes>({
   return next === undefined ? null : 'upgrade';
 }
 
-/** How long a save takes at present. `usual`: without a fault. */
+/** Returns the current latency range of a node's saves. `usual` is the range in the absence of faults. */
 export function diskLatency<T extends ProcessTypes>(
-  { diskSlow }: Machine<T>,
+  { diskSlow }: SimulatedNode<T>,
   usual: MicrosRange,
 ): MicrosRange {
   let slowest: MicrosRange | null = null;
@@ -189,15 +203,15 @@ export function diskLatency<T extends ProcessTypes>(
   return slowest ?? usual;
 }
 
-/** How a node's disk behaves at present. */
+/** Returns the current condition of a node's disk. */
 export function diskConditionOf<T extends ProcessTypes>(
-  machine: Machine<T>,
+  machine: SimulatedNode<T>,
   usual: MicrosRange,
 ): DiskCondition {
   return { isFull: machine.diskFull > 0, latency: diskLatency(machine, usual) };
 }
 
-/** The image on a disk; undefined when it is blank or corrupt. */
+/** Returns the image on a disk, or undefined if the disk is blank or corrupt. */
 export function durableOf<T extends ProcessTypes>(disk: Disk<T>): T['Durable'] | undefined {
   return disk.kind === 'durable' ? disk.durable : undefined;
 }

@@ -3,14 +3,14 @@ import type { Micros } from '../../clock/micros.ts';
 import type { ProcessTypes } from '../../process/process.ts';
 import type { Streams } from '../../random/streams.ts';
 import type { Hooks } from './hooks.ts';
-import type { Machine } from './machine.ts';
+import type { SimulatedNode } from './machine.ts';
 import type { EventRecorder } from './event-recorder.ts';
 import { RollingHash } from '../../values/rolling-hash.ts';
 import type { System, WorldProfile } from '../spec/system.ts';
 import { EventPool } from './world-event.ts';
 import type { WorldEvent } from './world-event.ts';
 
-/** {@link WorldCounts} while they are being counted. */
+/** The mutable form of {@link WorldCounts}, which is updated during the run. */
 class RunningCounts {
   sent = 0;
   delivered = 0;
@@ -26,21 +26,24 @@ class RunningCounts {
   readonly faults = new Map<string, number>();
 }
 
-/** What all parts of a running world share. */
+/** The state that all components of a running world share. */
 export class WorldState<T extends ProcessTypes> {
   readonly system: System<T>;
   readonly profile: WorldProfile;
   readonly streams: Streams;
-  readonly machines: readonly Machine<T>[];
+  readonly machines: readonly SimulatedNode<T>[];
   readonly hooks: Hooks<T>;
   readonly recorder: EventRecorder<T> | null;
   readonly queue: Pick<EventQueue<WorldEvent<T>>, 'push' | 'pop'>;
   readonly pool = new EventPool<T>();
   readonly hash = new RollingHash();
   readonly counts = new RunningCounts();
-  /** Requests whose node has gone down, and which another node may still answer: by id, that node and who has asked. */
+  /**
+   * The pending requests of nodes that have gone down, which another node may still respond to. Maps each id
+   * to that node and the request's origin.
+   */
   readonly orphans = new Map<number, { readonly node: number; readonly origin: number }>();
-  /** True time. */
+  /** The true time, in microseconds since the start of the run. */
   now: Micros = 0;
   /** Number of events handled. */
   events = 0;
@@ -53,7 +56,7 @@ export class WorldState<T extends ProcessTypes> {
     system: System<T>,
     profile: WorldProfile,
     streams: Streams,
-    machines: readonly Machine<T>[],
+    machines: readonly SimulatedNode<T>[],
     hooks: Hooks<T>,
     recorder: EventRecorder<T> | null,
     queue: WorldState<T>['queue'] = new EventQueue<WorldEvent<T>>(),
@@ -67,25 +70,27 @@ export class WorldState<T extends ProcessTypes> {
     this.recorder = recorder;
   }
 
-  /** The machine of a node that is known to exist. */
-  machine(node: number): Machine<T> {
+  /** Returns the node with the given index, which must exist. */
+  machine(node: number): SimulatedNode<T> {
     const machine = this.machines[node];
     if (machine === undefined) throw new Error(`there is no node ${node}`);
     return machine;
   }
 
-  /** Counts an event as handled and mixes it into the hash: kind, time, node, and two integers more. */
+  /**
+   * Counts an event as handled, and mixes its kind, time, node and two further integers into the run's hash.
+   */
   handle(kind: number, node: number, from: number, detail: number): void {
     this.events += 1;
     this.mark(kind, node, from, detail);
   }
 
-  /** Mixes something that happened within an event into the hash. */
+  /** Mixes an occurrence within an event into the run's hash, without counting an event. */
   mark(kind: number, node: number, from: number, detail: number): void {
     this.hash.mixThree(this.now | 0, kind | (node << 4) | (from << 18), detail);
   }
 
-  /** The condition of a link, a clock or a node has changed. */
+  /** Notifies the monitors that the condition of a link, a clock or a node has changed. */
   conditionsChanged(): void {
     this.conditionVersion += 1;
     this.hooks.conditions();
