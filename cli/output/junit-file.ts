@@ -1,6 +1,6 @@
 import { lstatSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { brokenSuite, emptySuite, junitDocument } from '../../reports/index.ts';
+import { suiteWithError, emptySuite, junitDocument } from '../../reports/index.ts';
 import type { JunitSuite } from '../../reports/index.ts';
 import { ProtectedFiles } from '../../runner/files/inputs.ts';
 import { OutputFile, writeFileWhole } from '../../runner/files/output-file.ts';
@@ -69,7 +69,7 @@ export class JunitFile {
   breakOff(error: CommandError): void {
     if (this.path === null) return;
     const text = [error.line(), ...error.notes].join('\n');
-    this.suite = brokenSuite(this.suite, error.kind, error.message, text);
+    this.suite = suiteWithError(this.suite, error.kind, error.message, text);
     try {
       this.write(this.path);
     } catch {

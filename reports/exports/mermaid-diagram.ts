@@ -20,24 +20,27 @@ const RESERVED = 200;
  * last events.
  */
 export function mermaidDiagram(run: DecodedRun): string {
-  const names = run.nodes.map(({ name }, node) => `  participant n${node} as ${text(name, MAX_NAME_LENGTH)}`);
+  const names = run.nodes.map(
+    ({ name }, node) => `  participant n${node} as ${escapeLabel(name, MAX_NAME_LENGTH)}`,
+  );
   let left = MAX_CHARACTERS - RESERVED - names.reduce((sum, line) => sum + line.length + 1, 0);
-  const entries: { readonly node: number; readonly from: number; readonly words: string }[] = [];
+  const entries: { readonly node: number; readonly from: number; readonly label: string }[] = [];
   let first = run.eventCount;
   for (; first > 0; first -= 1) {
     const line = lineOf(run, first);
-    left -= line.words.length + MAX_PREFIX_LENGTH;
+    left -= line.label.length + MAX_PREFIX_LENGTH;
     if (left < 0) break;
     entries.push(line);
   }
   const used = [...new Set(entries.flatMap(({ node, from }) => [node, from]))].filter((node) => node >= 0);
   const shown = used.length === 0 ? [...run.nodes.keys()] : used;
   const all = `n${Math.min(...shown)},n${Math.max(...shown)}`;
-  const lines = entries.reverse().map(({ node, from, words: label }) => {
+  const lines = entries.reverse().map(({ node, from, label }) => {
     if (node < 0) return `  Note over ${all}: ${label}`;
     return from < 0 ? `  Note over n${node}: ${label}` : `  n${from}->>n${node}: ${label}`;
   });
-  const omitted = first === 0 ? [] : [`  Note over ${all}: after ${text(formatCount(first, 'other event'))}`];
+  const omitted =
+    first === 0 ? [] : [`  Note over ${all}: after ${escapeLabel(formatCount(first, 'other event'))}`];
   return [
     'sequenceDiagram',
     ...names.filter((_, node) => shown.includes(node)),
@@ -54,15 +57,15 @@ export function mermaidDiagram(run: DecodedRun): string {
 function lineOf(
   run: DecodedRun,
   n: number,
-): { readonly node: number; readonly from: number; readonly words: string } {
+): { readonly node: number; readonly from: number; readonly label: string } {
   const { at, node, from, kind, text: what, effects } = run.event(n);
   const description = [what, ...effects.filter((effect) => effect !== 'saves')].join('; ');
-  const label = text(`${moment(at)} ${kind === 'fault' ? 'fault: ' : ''}${description}`);
-  return { node, from: from === node ? -1 : from, words: label };
+  const label = escapeLabel(`${moment(at)} ${kind === 'fault' ? 'fault: ' : ''}${description}`);
+  return { node, from: from === node ? -1 : from, label };
 }
 
 /** Truncates a text and escapes every character that is special in Mermaid or HTML. */
-function text(label: string, maxLength = MAX_TEXT_LENGTH): string {
+function escapeLabel(label: string, maxLength = MAX_TEXT_LENGTH): string {
   const short = label.length > maxLength ? `${label.slice(0, maxLength - 1)}…` : label;
   return short
     .replace(/\s+/g, ' ')

@@ -46,8 +46,8 @@ function* nameEvents({ nodes }: DecodedRun): Generator<ChromeEvent> {
  */
 function* faults({ faults: injected, times, eventCount }: DecodedRun): Generator<ChromeEvent> {
   const end = times[eventCount] ?? 0;
-  for (const { event, from, until, words } of injected) {
-    const common = { cat: 'fault', name: words, id: event, pid: 0, tid: FAULTS };
+  for (const { event, from, until, formatters } of injected) {
+    const common = { cat: 'fault', name: formatters, id: event, pid: 0, tid: FAULTS };
     yield { ...common, ph: 'b', ts: from };
     yield { ...common, ph: 'e', ts: Math.max(from + MIN_DURATION, until ?? end) };
   }

@@ -1,9 +1,9 @@
 import type { TraceEvent, Violation } from '../../sim/index.ts';
 import { Causes } from './causes.ts';
-import { conflictsOver } from './conflicts.ts';
-import { endedBetween } from './ended-between.ts';
+import { conflictingSteps } from './conflicts.ts';
+import { timersBetweenSenders } from './ended-between.ts';
 import { injectedFaults } from './injected-faults.ts';
-import { effectsOf, isNoted, isOfPlan, nodeOf, shapeOf } from './trace-fields.ts';
+import { effectsOf, hasNote, isFromPlan, nodeOf, patternOf } from './trace-fields.ts';
 
 /** The maximum causal distance at which a fault still counts as an explanation. */
 const MAX_DISTANCE = 20;
@@ -33,9 +33,9 @@ export function causalChain(
         )
       : chainWithoutWitnesses(events, violation, causes, end);
   const selected = [...chain, ...diskLossAfter(events, violation, end), ...shown];
-  const others = conflictsOver(events, selected, end);
+  const others = conflictingSteps(events, selected, end);
   const requests = others.flatMap((at) => requestBehind(events, causes, at) ?? []);
-  const ended = endedBetween(events, selected);
+  const ended = timersBetweenSenders(events, selected);
   return [...new Set([...selected, ...others, ...requests, ...ended])]
     .sort((a, b) => a - b)
     .flatMap((at) => events[at] ?? []);
@@ -60,7 +60,7 @@ function requestBehind(events: readonly TraceEvent[], causes: Causes, from: numb
   let at: number | null = from;
   while (at !== null) {
     const event = events[at];
-    if (event !== undefined && isOfPlan(event)) return at;
+    if (event !== undefined && isFromPlan(event)) return at;
     at = causes.timerOrigin(at) ?? causes.trigger(at);
   }
   return null;
@@ -159,7 +159,7 @@ function endOf(events: readonly TraceEvent[], violation: Violation): number | nu
   const end = events.findLastIndex((event) => {
     const own = nodeOf(event);
     if (event.n > last || own === null || (nodes.length > 0 && !nodes.includes(own))) return false;
-    return isSudden || isNoted(event);
+    return isSudden || hasNote(event);
   });
   return end === -1 ? null : end;
 }
@@ -223,8 +223,8 @@ function chainFromTrigger(events: readonly TraceEvent[], causes: Causes, end: nu
     if (event === undefined) return;
     // A timer is identified by the effects of its firing.
     const done = event.e === 'deliver' ? '' : JSON.stringify(effectsOf(event)).replace(/\d+/g, '#');
-    const shape = `${shapeOf(event)} ${done}`;
-    if (isOfPlan(event) || (chain.size < MAX_WITHOUT_FAULT && !shapes.has(shape))) chain.add(at);
+    const shape = `${patternOf(event)} ${done}`;
+    if (isFromPlan(event) || (chain.size < MAX_WITHOUT_FAULT && !shapes.has(shape))) chain.add(at);
     shapes.add(shape);
   };
   let at: number | null = end;

@@ -2,9 +2,9 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Micros, TraceEvent } from '../../sim/index.ts';
 import type { InjectedFault } from './injected-faults.ts';
 import { delays, silences, stops, injectedFaults } from './injected-faults.ts';
-import { isSame } from './same-thing.ts';
+import { isSameResource } from './same-thing.ts';
 import type { Effect } from './trace-fields.ts';
-import { effectsOf, isLost, isNoted, lostBy, nodeOf, senderOf, sinceOf, usesOf } from './trace-fields.ts';
+import { effectsOf, isLost, hasNote, lostBy, nodeOf, senderOf, sinceOf, usesOf } from './trace-fields.ts';
 
 /** An earlier event that influenced a later one. */
 export interface Cause {
@@ -100,7 +100,7 @@ export class Causes {
   lastChanges(event: TraceEvent, node: string, at: number): readonly number[] {
     return usesOf(event, 'reads').flatMap((use) => {
       for (const [earlier, change] of use.isShared ? this.allBackwards(at) : this.backwards(node, at))
-        if (usesOf(change, 'changes').some((changed) => isSame(changed, use))) return [earlier];
+        if (usesOf(change, 'changes').some((changed) => isSameResource(changed, use))) return [earlier];
       return [];
     });
   }
@@ -262,7 +262,7 @@ export class Causes {
       case 'timer':
         return (
           this.faultBehindRetry(earlierFaults, event, node, before) ??
-          (isNoted(event) || before === this.end
+          (hasNote(event) || before === this.end
             ? this.faultBehindTimeout(earlierFaults, event, node, before)
             : undefined)
         );
@@ -361,7 +361,7 @@ export class Causes {
         const distance = event['disk'] === 'durable' ? STATE + Math.log2(steps) : NEAR + Math.log10(steps);
         return [...found, { at, distance, ...(noted === undefined ? {} : { via: noted }) }];
       }
-      if (noted !== undefined || !isNoted(event)) continue;
+      if (noted !== undefined || !hasNote(event)) continue;
       noted = at;
       found.push({ at, distance: STATE + Math.log2(steps) });
     }

@@ -2,43 +2,49 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Micros, StateFields, TraceEvent } from '../../sim/index.ts';
 import { durationOfMicros } from '../../sim/format/text/number-format.ts';
 import type { Vocabulary } from '../text/vocabulary.ts';
-import { cause, consequences } from './described-event.ts';
-import { endedBetween } from './ended-between.ts';
-import { canBeSame } from './same-thing.ts';
+import { describeInput, describeEffects } from './described-event.ts';
+import { timersBetweenSenders } from './ended-between.ts';
+import { canOverlap } from './same-thing.ts';
 import type { FieldChange } from './subsystem-history.ts';
 import type { Effect } from './trace-fields.ts';
 import {
   effectsOf,
   isNote,
-  isNoted,
-  isOfPlan,
+  hasNote,
+  isFromPlan,
   lostBy,
   nodeOf,
   senderOf,
   sinceOf,
   usedBy,
-  wholesOf,
+  groupsOf,
 } from './trace-fields.ts';
 
-/** One step on the way from a fault to a violation, as people read it. */
+/** One step of the causal chain from a fault to a violation, as reports show it. */
 export interface ChainStep {
-  /** The number of its event. */
+  /** The number of the step's event. */
   readonly n: number;
   readonly at: Micros;
-  /** The node that it happened to; null for a fault. */
+  /** The node that took the step, or null for a fault. */
   readonly node: string | null;
   readonly words: string;
-  /** The violation is known to need it: a short account leaves others out first. */
+  /** Set if the violation is known to depend on this step. A shortened chain omits other steps first. */
   readonly isNeeded?: true;
-  /** The property names it as what shows the violation, or it is the last action that has failed or a change that this has met: it is left out last. */
+  /**
+   * Set if the property cites this step as evidence, or if it is the last failed action or a write that this
+   * action ran into. A shortened chain omits such steps last.
+   */
   readonly isEvidence?: true;
-  /** A node has noted something, or it is about what several steps change, such as a file: others are left out first. */
+  /**
+   * Set if the node logged a note, or used a resource that several steps change, such as a file. A shortened
+   * chain omits routine steps before these.
+   */
   readonly isAction?: true;
-  /** The entry of a missed deadline. Its node is null if the whole system missed it. */
+  /** Set on the entry for a missed deadline, whose `node` is null if the whole system missed it. */
   readonly isDeadline?: true;
-  /** What it changed in the state that the violated property reads. Absent if that state is not known. */
+  /** The step's changes to the state that the violated property reads. Absent if that state is not known. */
   readonly changes?: readonly FieldChange[];
-  /** On the last step: that state, of each node involved. */
+  /** The state that the violated property reads, for each node involved. Only the last step has it. */
   readonly states?: readonly NodeFieldList[];
 }
 
@@ -48,42 +54,50 @@ export interface NodeFieldList {
   readonly fields: StateFields;
 }
 
-/** The greater, the longer a step is kept where there is little room. */
+/**
+ * Returns a step's priority from 0 to 3. A shortened chain omits the steps with the lowest priority first.
+ */
 export function weightOf({ node, isNeeded, isEvidence, isAction }: ChainStep): number {
   if (isEvidence === true) return 3;
   if (node === null || isNeeded === true) return 2;
   return isAction === true ? 1 : 0;
 }
 
-/** What the words of a step depend on besides its event. */
-interface KnownOfChain {
-  /** Absent: they are not known. */
+/** Information beyond the events themselves that improves the description of a chain's steps. */
+interface ChainContext {
+  /** The events without which the property is not violated, if they are known. */
   readonly witnesses?: readonly Witness[];
-  /** What any other event has changed about the state of its node, in words. Absent: only that of witnesses is told. */
+  /** Describes how an event changed its node's state. Without it, only the changes of witnesses are shown. */
   readonly changeOf?: ((event: number) => string | null) | undefined;
-  /** The violation needs all faults and requests of its plan. Absent: it may not. */
+  /** Whether the plan was shrunk, so that the violation needs all its faults and requests. */
   readonly isShrunk?: boolean;
-  /** The message or request for which code goes on in an event, after a wait; null: none. Absent: nobody knows. */
+  /**
+   * Returns the message or request that a node is handling when its code resumes after a wait, or null if
+   * there is none.
+   */
   readonly servedBy?: (event: TraceEvent) => TraceEvent | null;
 }
 
-/** Most observations of a node about itself that a step has; the first are about what changed. */
-const NOTES = 2;
+/** The maximum number of a node's notes that a step shows. The first notes are those about changes. */
+const MAX_NOTES = 2;
 
-/** A message that was under way for longer than this is called late. */
+/** A message that was in transit for longer than this is reported as late. */
 const LATE_MICROS = 1_000_000;
 
-/** The events of a chain in words. A save and what waited for it are one step. */
+/**
+ * Describes the events of a causal chain as steps. A save and the effects that waited for it form one step.
+ */
 export function chainSteps(
   events: readonly TraceEvent[],
   vocabulary: Vocabulary,
-  { witnesses = [], changeOf, isShrunk = changeOf !== undefined, servedBy = () => null }: KnownOfChain = {},
+  { witnesses = [], changeOf, isShrunk = changeOf !== undefined, servedBy = () => null }: ChainContext = {},
 ): readonly ChainStep[] {
   const whole = withoutIdleReads(events);
   const changes = new Map(witnesses.map(({ event, change }) => [event, change]));
-  // Whom code serves after a wait is told there.
-  const served = new Set(whole.flatMap((event) => (goesOnActing(event) ? (servedBy(event)?.n ?? []) : [])));
-  const ends = new Set(endedBetween(whole, [...whole.keys()]).map((at) => whole[at]?.n));
+  // A request that is handled after a wait is named in that later step, so its delivery needs no step of its
+  // own.
+  const served = new Set(whole.flatMap((event) => (actsAfterWait(event) ? (servedBy(event)?.n ?? []) : [])));
+  const ends = new Set(timersBetweenSenders(whole, [...whole.keys()]).map((at) => whole[at]?.n));
   const chain = whole.filter((event, at) => {
     if (at === whole.length - 1 || changes.has(event.n) || ends.has(event.n)) return true;
     return (
@@ -91,39 +105,39 @@ export function chainSteps(
     );
   });
   const steps: ChainStep[] = [];
-  // The transaction with which a chain ends is one half of the conflict, from its first step on.
+  // The transaction that ends the chain is one side of the conflict, so all its steps are needed.
   const last = chain.at(-1);
-  const ending = new Set(last === undefined ? [] : wholesOf(last));
-  const isOfEnd = (event: TraceEvent): boolean => wholesOf(event).some((each) => ending.has(each));
+  const ending = new Set(last === undefined ? [] : groupsOf(last));
+  const isOfEnd = (event: TraceEvent): boolean => groupsOf(event).some((each) => ending.has(each));
   const failure = lastFailure(chain, vocabulary);
   let first = 0;
   for (const [i, ended] of chain.entries()) {
     const after = chain.slice(i + 1);
-    if (isOver(ended, after[0])) {
+    if (endsStep(ended, after[0])) {
       const began = chain[first] ?? ended;
       const before = whole.slice(0, whole.indexOf(began));
-      // What a node notes says enough of steps that are only on the way, and so does its start.
-      const isPlain = !isNoted(ended) && ended.e !== 'start';
+      // A note or a start already describes an intermediate step well enough, without its state change.
+      const isPlain = !hasNote(ended) && ended.e !== 'start';
       const change = changes.get(ended.n) ?? (isPlain ? (changeOf?.(ended.n) ?? null) : null);
-      const client = goesOnActing(ended) || ends.has(ended.n) ? servedBy(ended) : null;
-      const told = wordsOf({ began, ended, before, after, client }, vocabulary);
-      const words = [
+      const client = actsAfterWait(ended) || ends.has(ended.n) ? servedBy(ended) : null;
+      const phrases = describeStep({ began, ended, before, after, client }, vocabulary);
+      const description = [
         ...(change === null ? [] : [change]),
-        ...told,
+        ...phrases,
         ...(isSaving(ended, chain.at(-1)) ? ['not yet durable'] : []),
       ];
-      // The end of a save whose beginning is not part of the chain says nothing by itself.
-      if (words.length > 0)
+      // The completion of a save has no description if its start is not part of the chain.
+      if (description.length > 0)
         steps.push({
           n: ended.n,
           at: ended.t,
           node: nodeOf(ended),
-          words: words.join('; '),
-          ...(changes.has(ended.n) || isOfEnd(ended) || (isShrunk && isOfPlan(ended))
+          words: description.join('; '),
+          ...(changes.has(ended.n) || isOfEnd(ended) || (isShrunk && isFromPlan(ended))
             ? { isNeeded: true }
             : {}),
           ...(failure.includes(ended) ? { isEvidence: true } : {}),
-          ...(isTurn(ended, change, after, changeOf !== undefined) ? { isAction: true } : {}),
+          ...(isSignificant(ended, change, after, changeOf !== undefined) ? { isAction: true } : {}),
         });
       first = i + 1;
     }
@@ -131,7 +145,10 @@ export function chainSteps(
   return steps;
 }
 
-/** The last action that has failed, and the last change of what it uses that each sender has made before: one of these is its cause. */
+/**
+ * Returns the last failed action, preceded by each sender's last write to the resources that it uses. One of
+ * these writes caused the failure.
+ */
 function lastFailure(chain: readonly TraceEvent[], vocabulary: Vocabulary): readonly TraceEvent[] {
   const at = chain.findLastIndex((event) =>
     effectsOf(event).some((effect) => 'did' in effect && vocabulary.hasFailed?.(effect['did']) === true),
@@ -142,44 +159,50 @@ function lastFailure(chain: readonly TraceEvent[], vocabulary: Vocabulary): read
   const changes = chain
     .slice(0, at)
     .filter((event) => nodeOf(event) === nodeOf(failed))
-    .filter((event) => usedBy(event, 'changes').some((what) => used.some((each) => canBeSame(what, each))));
+    .filter((event) => usedBy(event, 'changes').some((what) => used.some((each) => canOverlap(what, each))));
   return [...new Map(changes.map((event) => [senderOf(event), event])).values(), failed];
 }
 
 /**
- * Whether a step tells what others do not. `isWhole`: the chain has all steps that matter. Then, one whose message is received later is
- * known by that, and others matter by the state that they have left.
+ * Whether a step adds information that other steps do not. If the chain has all needed steps (`isWhole`), a
+ * step is significant if it changed state and no later step shows the receipt of its message.
  */
-function isTurn(
+function isSignificant(
   event: TraceEvent,
   change: string | null,
   after: readonly TraceEvent[],
   isWhole: boolean,
 ): boolean {
-  if (!isWhole) return isNoted(event) || isContested(event, after);
-  return (isNoted(event) || change !== null) && !after.some((later) => sentTo([later], event).length > 0);
+  if (!isWhole) return hasNote(event) || isContested(event, after);
+  return (hasNote(event) || change !== null) && !after.some((later) => sentTo([later], event).length > 0);
 }
 
-/** Whether a save that an event began goes on at the end: nobody else sees yet what is saved. */
+/**
+ * Whether a save that `event` started is still in progress at the `last` event, so that its data is not yet
+ * durable.
+ */
 function isSaving(event: TraceEvent, last: TraceEvent = event): boolean {
   return event !== last && effectsOf(event).some(({ save }) => event.t + Number(save ?? 0) > last.t);
 }
 
-/** The events without what a process has only read, and nothing in the chain has changed. */
+/** Returns the events without their reads of resources that no step of the chain changes. */
 function withoutIdleReads(events: readonly TraceEvent[]): readonly TraceEvent[] {
   const changed = [...new Set(events.flatMap((event) => usedBy(event, 'changes')))];
   const isIdle = ({ reads, changes }: Effect): boolean =>
     Array.isArray(reads) &&
     (!Array.isArray(changes) || changes.length === 0) &&
-    !reads.some((what) => changed.some((each) => canBeSame(each, String(what))));
+    !reads.some((what) => changed.some((each) => canOverlap(each, String(what))));
   return events.map((event) => {
     const effects = effectsOf(event);
     return effects.some(isIdle) ? { ...event, effects: effects.filter((each) => !isIdle(each)) } : event;
   });
 }
 
-/** Whether it does so after a wait: the message for which it does is another event. */
-function goesOnActing(event: TraceEvent): boolean {
+/**
+ * Whether a process acts in this event after a wait, so that the message that it is handling arrived in an
+ * earlier event.
+ */
+function actsAfterWait(event: TraceEvent): boolean {
   return event.e === 'timer' && hasActed(event);
 }
 
@@ -188,47 +211,54 @@ function isContested(event: TraceEvent, after: readonly TraceEvent[]): boolean {
   const read = usedBy(event, 'reads');
   return (
     usedBy(event, 'changes').length > 0 ||
-    after.some((later) => usedBy(later, 'changes').some((what) => read.some((each) => canBeSame(each, what))))
+    after.some((later) =>
+      usedBy(later, 'changes').some((what) => read.some((each) => canOverlap(each, what))),
+    )
   );
 }
 
-/** Whether a process has done something on its own machine. */
+/** Whether a process performed a local action in this event, such as a file operation. */
 function hasActed(event: TraceEvent): boolean {
   return effectsOf(event).some((effect) => 'did' in effect);
 }
 
-/** Whether nothing has happened but what serves other messages. */
+/**
+ * Whether an event involves only routine traffic, such as acknowledgements, or a timer without visible
+ * effects.
+ */
 function isRoutine(event: TraceEvent, { isRoutine: serves = () => false }: Vocabulary): boolean {
-  if (event.e === 'deliver') return serves(event['message']) && !isNoted(event) && !hasActed(event);
+  if (event.e === 'deliver') return serves(event['message']) && !hasNote(event) && !hasActed(event);
   const effects = effectsOf(event);
   const sent = effects.filter((effect) => 'send' in effect);
   if (event.e === 'timer' && sinceOf(event) !== null)
-    return !isNoted(event) && effects.every((effect) => !('did' in effect) && !('respond' in effect));
-  if (event.e !== 'timer' || sent.length === 0 || isNoted(event)) return false;
+    return !hasNote(event) && effects.every((effect) => !('did' in effect) && !('respond' in effect));
+  if (event.e !== 'timer' || sent.length === 0 || hasNote(event)) return false;
   return sent.every(({ message }) => serves(message));
 }
 
-/** Whether the next event is another step, and not the end of a save that this one began. */
-function isOver(event: TraceEvent, next: TraceEvent | undefined): boolean {
+/** Whether `event` ends its step, because the next event is not the completion of a save that it started. */
+function endsStep(event: TraceEvent, next: TraceEvent | undefined): boolean {
   if (next?.e !== 'durable' || nodeOf(next) !== nodeOf(event)) return true;
   return !effectsOf(event).some(({ save }) => typeof save === 'number' && event.t + save === next.t);
 }
 
-interface Step {
+interface StepEvents {
   readonly began: TraceEvent;
   readonly ended: TraceEvent;
   readonly before: readonly TraceEvent[];
   readonly after: readonly TraceEvent[];
-  /** The message for which the node goes on; null: none. */
+  /** The message that the node is handling after a wait, or null if there is none. */
   readonly client: TraceEvent | null;
 }
 
 /**
- * A message is shown where it is received. Where its sender only relays it, and the cause of that is not part of the
- * chain, the sending is shown instead. The last step shows everything that it sends and answers, for that may be what
- * is wrong; so may be what a node sends before it goes down in the middle of a step.
+ * Returns the phrases that describe a step.
+ *
+ * A message is normally shown where it is received. If its sender only relays it, and the cause is not part
+ * of the chain, the sending is shown instead. The last step, and a step in which the node goes down, show
+ * everything that they send and return, because that may be the bug.
  */
-function wordsOf({ began, ended, before, after, client }: Step, vocabulary: Vocabulary): string[] {
+function describeStep({ began, ended, before, after, client }: StepEvents, vocabulary: Vocabulary): string[] {
   const node = nodeOf(ended);
   const notes = effectsOf(ended).filter(
     (effect) =>
@@ -236,8 +266,9 @@ function wordsOf({ began, ended, before, after, client }: Step, vocabulary: Voca
       vocabulary.isRoutine?.(effect['note']) !== true &&
       vocabulary.isFault?.(effect['note']) !== true,
   );
-  const shown = [...effectsOf(ended).filter((effect) => 'did' in effect), ...notes.slice(0, NOTES)];
-  // That code goes on after a wait, or with the rest of a message, is worth a word only where it does nothing else.
+  const shown = [...effectsOf(ended).filter((effect) => 'did' in effect), ...notes.slice(0, MAX_NOTES)];
+  // Resuming after a wait, or receiving the rest of a message, is mentioned only if the step does nothing
+  // else.
   const isBare =
     shown.length > 0 && (sinceOf(began) !== null || vocabulary.isRoutine?.(began['message']) === true);
   const opening = isBare ? [] : openingOf(began, vocabulary);
@@ -249,34 +280,37 @@ function wordsOf({ began, ended, before, after, client }: Step, vocabulary: Voca
         'respond' in effect ||
         (stops && effect['down'] === node),
     );
-    return [...opening, ...consequences([...shown, ...sends], node, vocabulary)];
+    return [...opening, ...describeEffects([...shown, ...sends], node, vocabulary)];
   }
   const sent = sentTo(after, ended);
   const isRelay = began.e === 'deliver' && !before.some((event) => nodeOf(event) === senderOf(began));
-  if (isRelay && sent.length > 0) return consequences([...shown, ...sent], node, vocabulary);
-  const words = [...opening, ...consequences([...shown, ...awaited(ended, after[0])], node, vocabulary)];
-  if (client?.e === 'deliver' && words.length > 0) {
-    const asked = ` for ${senderOf(client) ?? ''} (${vocabulary.payload(client['message'])})`;
-    return [`${words[0] ?? ''}${asked}`, ...words.slice(1)];
+  if (isRelay && sent.length > 0) return describeEffects([...shown, ...sent], node, vocabulary);
+  const description = [
+    ...opening,
+    ...describeEffects([...shown, ...awaitedLostMessages(ended, after[0])], node, vocabulary),
+  ];
+  if (client?.e === 'deliver' && description.length > 0) {
+    const onBehalfOf = ` for ${senderOf(client) ?? ''} (${vocabulary.payload(client['message'])})`;
+    return [`${description[0] ?? ''}${onBehalfOf}`, ...description.slice(1)];
   }
-  return words.length > 0 ? words : consequences(sent, node, vocabulary);
+  return description.length > 0 ? description : describeEffects(sent, node, vocabulary);
 }
 
 function openingOf(event: TraceEvent, vocabulary: Vocabulary): string[] {
   if (event.e === 'durable') return [];
-  const words = cause(event, vocabulary).replace(/^FAULT /, '');
+  const description = describeInput(event, vocabulary).replace(/^FAULT /, '');
   const delay = event.t - Number(event['sentAt'] ?? event.t);
-  return [delay < LATE_MICROS ? words : `${words}, ${durationOfMicros(delay)} after it was sent`];
+  return [delay < LATE_MICROS ? description : `${description}, ${durationOfMicros(delay)} after it was sent`];
 }
 
-/** What an event sent and was lost, where a timer that waited for it comes next. */
-function awaited(event: TraceEvent, next: TraceEvent | undefined): readonly Effect[] {
+/** Returns the lost messages of an event, if the next event is a timer that was waiting for them. */
+function awaitedLostMessages(event: TraceEvent, next: TraceEvent | undefined): readonly Effect[] {
   if (next?.e !== 'timer') return [];
   const waiting = nodeOf(next);
   return lostBy(event).filter((effect) => waiting === nodeOf(event) || effect['send'] === waiting);
 }
 
-/** The message of an event that the next of the later ones receives. */
+/** Returns the effect of `event` that sent the message which the first matching event in `later` receives. */
 function sentTo(later: readonly TraceEvent[], event: TraceEvent): readonly Effect[] {
   const received = later.find((each) => senderOf(each) === nodeOf(event));
   if (received === undefined) return [];
@@ -286,10 +320,13 @@ function sentTo(later: readonly TraceEvent[], event: TraceEvent): readonly Effec
   );
 }
 
-/** An event that a violated property has to see: without it, the violation would be another one, or none. */
+/** An event that a violation depends on: without it, the property would hold or fail differently. */
 export interface Witness {
-  /** Its number. */
+  /** The number of the event. */
   readonly event: number;
-  /** What it has changed about the state of its node, in words; null: nothing that the event's own words do not say. */
+  /**
+   * A description of how the event changed its node's state, or null if that adds nothing to the event's own
+   * description.
+   */
   readonly change: string | null;
 }

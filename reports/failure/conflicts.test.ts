@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { TraceEvent } from '../../sim/index.ts';
-import { conflictsOver } from './conflicts.ts';
+import { conflictingSteps } from './conflicts.ts';
 
 type Uses = Readonly<Record<'reads' | 'changes', readonly string[]>>;
 
@@ -14,7 +14,7 @@ const steps = (...all: readonly (readonly [of: number, uses: Partial<Uses>])[]):
     effects: [{ did: {}, of: `transaction ${of}`, ...uses }],
   }));
 
-it('has both transactions of a race, and not what was there before, or is about other rows', () => {
+it('includes both transactions of a race, but no earlier steps and no steps on other rows', () => {
   const ofMember = ['bookings where member = 1'];
   const events = steps(
     [1, { changes: ofMember }],
@@ -27,9 +27,9 @@ it('has both transactions of a race, and not what was there before, or is about 
     [2, { changes: ['bookings where member = 1 and hour = 19'] }],
     [2, {}],
   );
-  expect([...conflictsOver(events, [8], 8)].sort((a, b) => a - b)).toEqual([1, 3, 5, 7]);
+  expect([...conflictingSteps(events, [8], 8)].sort((a, b) => a - b)).toEqual([1, 3, 5, 7]);
 });
 
-it('has nothing where a chain has read and changed nothing', () => {
-  expect(conflictsOver(steps([1, { changes: ['bookings'] }], [2, {}]), [1], 1)).toEqual([]);
+it('finds no conflicts if the chain neither reads nor changes anything', () => {
+  expect(conflictingSteps(steps([1, { changes: ['bookings'] }], [2, {}]), [1], 1)).toEqual([]);
 });

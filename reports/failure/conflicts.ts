@@ -1,74 +1,87 @@
 import type { TraceEvent } from '../../sim/index.ts';
-import { isSame } from './same-thing.ts';
-import { nodeOf, usesOf, wholesOf } from './trace-fields.ts';
-import type { Use } from './trace-fields.ts';
+import { isSameResource } from './same-thing.ts';
+import { nodeOf, usesOf, groupsOf } from './trace-fields.ts';
+import type { ResourceUse } from './trace-fields.ts';
 
-/** Most steps that are told beside a chain, without the other parts of what they belong to. */
+/**
+ * The maximum number of conflicting steps that are added to a chain, not counting the other steps of their
+ * transactions.
+ */
 const MAX_CONFLICTS = 16;
 
-/** Most of them that read the same thing before it is changed again: two are enough for a race. */
+/** The maximum number of reads of one resource between two writes. Two readers are enough to show a race. */
 const MAX_READERS = 2;
 
 /**
- * The steps over which a chain is in conflict with others: the last ones that have changed what it has read or changed, or have read
- * that before a change. Of a transaction, all that matters for this is told, and only what others have done since it began.
+ * Returns the positions of the steps that conflict with a chain: the latest writes to resources that the
+ * chain reads or writes, and the reads before those writes. For a transaction, the result has all its
+ * relevant steps, and only the steps of others since it began.
  */
-export function conflictsOver(
+export function conflictingSteps(
   events: readonly TraceEvent[],
   chain: readonly number[],
   end: number,
 ): readonly number[] {
-  const own = [...new Set([...chain, ...partsWith(events, chain, end)])];
-  const told = own.flatMap((at) => [...usesOf(events[at], 'reads'), ...usesOf(events[at], 'changes')]);
-  if (told.length === 0) return [];
-  const parts = own.filter((at) => wholesIn(events[at]).length > 0);
+  const own = [...new Set([...chain, ...eventsInSameGroups(events, chain, end)])];
+  const chainUses = own.flatMap((at) => [...usesOf(events[at], 'reads'), ...usesOf(events[at], 'changes')]);
+  if (chainUses.length === 0) return [];
+  const parts = own.filter((at) => groupKeysOf(events[at]).length > 0);
   const since = parts.reduce((first, at) => Math.min(first, at), parts.length === 0 ? 0 : end);
-  const others = usersOf(events, told, { since, end });
-  const candidates = [...new Set([...own, ...others, ...partsWith(events, others, end)])];
+  const others = usersOf(events, chainUses, { since, end });
+  const candidates = [...new Set([...own, ...others, ...eventsInSameGroups(events, others, end)])];
   const changed = candidates.flatMap((at) => usesOf(events[at], 'changes'));
   return candidates.filter((at) => {
     const event = events[at];
-    const isTold = [...usesOf(event, 'reads'), ...usesOf(event, 'changes')].some((use) => has(told, use));
+    const isUsedByChain = [...usesOf(event, 'reads'), ...usesOf(event, 'changes')].some((use) =>
+      has(chainUses, use),
+    );
     return (
-      isTold &&
+      isUsedByChain &&
       (usesOf(event, 'changes').length > 0 || usesOf(event, 'reads').some((use) => has(changed, use)))
     );
   });
 }
 
-/** The last events that have used one of these things. Who looks at it again and again does not take the place of who changes it. */
+/**
+ * Returns the positions of the latest events that used one of the resources. Reads are limited, so that a
+ * polling reader does not displace a writer.
+ */
 function usersOf(
   events: readonly TraceEvent[],
-  told: readonly Use[],
+  chainUses: readonly ResourceUse[],
   { since, end }: { readonly since: number; readonly end: number },
 ): readonly number[] {
   const users: number[] = [];
-  /** What was read before the change that comes next. */
-  let read: Use[] = [];
+  /** The reads that have been collected since the last write was passed, going backwards. */
+  let read: ResourceUse[] = [];
   for (let at = end; at >= since && users.length < MAX_CONFLICTS; at--) {
-    const changes = usesOf(events[at], 'changes').filter((use) => has(told, use));
+    const changes = usesOf(events[at], 'changes').filter((use) => has(chainUses, use));
     const reads = usesOf(events[at], 'reads')
-      .filter((use) => has(told, use))
-      .filter((use) => read.filter((each) => isSame(each, use)).length < MAX_READERS);
+      .filter((use) => has(chainUses, use))
+      .filter((use) => read.filter((each) => isSameResource(each, use)).length < MAX_READERS);
     if (changes.length > 0 || reads.length > 0) users.push(at);
     read = [...read.filter((use) => !has(changes, use)), ...reads];
   }
   return users;
 }
 
-/** The events of what some have a part of, such as a transaction. */
-function partsWith(events: readonly TraceEvent[], some: readonly number[], end: number): readonly number[] {
-  const wholes = new Set(some.flatMap((at) => wholesIn(events[at])));
+/** Returns the positions of all events in the same groups, such as transactions, as the given events. */
+function eventsInSameGroups(
+  events: readonly TraceEvent[],
+  some: readonly number[],
+  end: number,
+): readonly number[] {
+  const wholes = new Set(some.flatMap((at) => groupKeysOf(events[at])));
   if (wholes.size === 0) return [];
   return events.flatMap((event, at) =>
-    at <= end && wholesIn(event).some((whole) => wholes.has(whole)) ? [at] : [],
+    at <= end && groupKeysOf(event).some((whole) => wholes.has(whole)) ? [at] : [],
   );
 }
 
-function wholesIn(event: TraceEvent | undefined): readonly string[] {
-  return event === undefined ? [] : wholesOf(event).map((whole) => JSON.stringify([nodeOf(event), whole]));
+function groupKeysOf(event: TraceEvent | undefined): readonly string[] {
+  return event === undefined ? [] : groupsOf(event).map((whole) => JSON.stringify([nodeOf(event), whole]));
 }
 
-function has(uses: readonly Use[], use: Use): boolean {
-  return uses.some((each) => isSame(each, use));
+function has(uses: readonly ResourceUse[], use: ResourceUse): boolean {
+  return uses.some((each) => isSameResource(each, use));
 }

@@ -5,7 +5,7 @@ import { describeEvent } from './described-event.ts';
 
 const message = { kind: 'append', term: 7, entries: [1, 2, 3], leader: null, inner: { a: 1 } };
 
-describe('an event in words', () => {
+describe('the description of an event', () => {
   it.each<[Omit<TraceEvent, 'n' | 't'>, string]>([
     [
       { e: 'deliver', node: 'a', from: 'b', sentAt: 1, message },
@@ -16,7 +16,7 @@ describe('an event in words', () => {
       { e: 'timer', node: 'a', timer: 'x', effects: [{ save: 4 }, { timer: 'x', due: 3 }, { clear: 'y' }] },
       'timer x fires; saves',
     ],
-    // What its code does after a wait tells more than the wait.
+    // The action after a wait is more informative than the wait itself.
     [
       { e: 'timer', node: 'a', timer: 'x', effects: [{ since: 3 }, { note: { kind: 'won' } }, { save: 4 }] },
       'notes: won; saves',
@@ -87,11 +87,11 @@ describe('an event in words', () => {
       },
       'save is durable; sends x to b, c (lost); sends y to d (cut), e (delayed)',
     ],
-  ])('%j', (event, words) => {
+  ])('describes the event %j', (event, words) => {
     expect(describeEvent({ n: 1, t: 2, ...event } as TraceEvent, plainVocabulary).words).toBe(words);
   });
 
-  it('has the nodes that it concerns, and a weight', () => {
+  it('lists the nodes that the event concerns, and classifies its importance', () => {
     const event = (fields: object): ReturnType<typeof describeEvent> =>
       describeEvent({ n: 1, t: 2, ...fields } as TraceEvent, plainVocabulary);
     expect(event({ e: 'deliver', node: 'a', from: 'b', message })).toMatchObject({
@@ -109,7 +109,7 @@ describe('an event in words', () => {
 });
 
 describe('the plain vocabulary', () => {
-  it('tells anything', () => {
+  it('can describe any value', () => {
     const payload = (data: unknown): string => plainVocabulary.payload(data);
     expect(payload([1, 2])).toBe('2 items');
     expect(payload(null)).toBe('nothing');

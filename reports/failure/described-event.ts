@@ -6,27 +6,30 @@ import { duplicateOf } from './duplicates.ts';
 import type { Effect } from './trace-fields.ts';
 import { effectsOf, isNote, sinceOf } from './trace-fields.ts';
 
-/** One event of a run as people read it. */
+/** One event of a run, with the description that reports show. */
 export interface DescribedEvent {
   readonly n: number;
   readonly at: Micros;
-  /** The node it happened to; null for what happened to the world. */
+  /** The node at which the event occurred, or null for an event of the whole simulation, such as a fault. */
   readonly node: string | null;
-  /** Nodes that it concerns, `node` among them. */
+  /** The nodes that the event concerns, including `node`. */
   readonly concerns: readonly string[];
-  /** `fault`: the plan or what follows from it; `turn`: something changed at the node; `routine`: neither. */
+  /**
+   * The event's importance: `fault` for a fault or its consequence, `turn` for a notable change at the node,
+   * and `routine` otherwise.
+   */
   readonly weight: 'fault' | 'turn' | 'routine';
-  /** What happened, then what followed. */
+  /** The description of the event, followed by those of its effects. */
   readonly words: string;
 }
 
-/** Describes an event of a trace in words. */
+/** Returns the description of a trace event for reports. */
 export function describeEvent(event: TraceEvent, vocabulary: Vocabulary): DescribedEvent {
   const effects = effectsOf(event);
   const node = typeof event['node'] === 'string' ? event['node'] : null;
   const from = typeof event['from'] === 'string' ? event['from'] : null;
-  const struck = event['fault'] as Fault | undefined;
-  const named = struck === undefined ? [] : nodesOfFault(struck);
+  const fault = event['fault'] as Fault | undefined;
+  const named = fault === undefined ? [] : nodesOfFault(fault);
   const stopped = effects.flatMap(({ down }) => (typeof down === 'string' ? [down] : []));
   const concerns = [node, from, ...named, ...stopped].filter((each) => each !== null);
   return {
@@ -35,13 +38,11 @@ export function describeEvent(event: TraceEvent, vocabulary: Vocabulary): Descri
     node,
     concerns: [...new Set(concerns)],
     weight: weightOf(event, effects),
-    words: toldInOrder(event, consequences(effects, node, vocabulary), vocabulary).join('; '),
+    words: describeWithEffects(event, describeEffects(effects, node, vocabulary), vocabulary).join('; '),
   };
 }
 
-/**
- * Events of the network concern the node that they happened to; events of the plan concern every node that they name.
- */
+/** Classifies an event as a fault, a notable change or routine. */
 function weightOf({ e }: TraceEvent, effects: readonly Effect[]): DescribedEvent['weight'] {
   switch (e) {
     case 'fault':
@@ -58,22 +59,22 @@ function weightOf({ e }: TraceEvent, effects: readonly Effect[]): DescribedEvent
 }
 
 /**
- * What happened, then what `followed`. That code goes on after a wait is worth a word only where it does nothing else: the first thing
- * that it does is told instead.
+ * Returns the description of an event followed by those of its effects. If code resumes after a wait and does
+ * something, its first action replaces the description of the wait.
  */
-export function toldInOrder(
+export function describeWithEffects(
   event: TraceEvent,
-  followed: readonly string[],
+  effectTexts: readonly string[],
   vocabulary: Vocabulary,
 ): readonly [string, ...string[]] {
-  const [first, ...rest] = followed;
+  const [first, ...rest] = effectTexts;
   const isWait = event.e === 'timer' && sinceOf(event) !== null;
   if (isWait && first !== undefined && first !== 'saves') return [first, ...rest];
-  return [cause(event, vocabulary), ...followed];
+  return [describeInput(event, vocabulary), ...effectTexts];
 }
 
-/** What happened, without what followed. */
-export function cause(event: TraceEvent, vocabulary: Vocabulary): string {
+/** Describes the input or fault of an event, without its effects. */
+export function describeInput(event: TraceEvent, vocabulary: Vocabulary): string {
   const text = (field: string): string => String(event[field]);
   const copy = duplicateOf(event) === null ? '' : 'a duplicate of ';
   switch (event.e) {
@@ -120,9 +121,10 @@ function formatDisk(kind: string): string {
 }
 
 /**
- * Effects in their order; messages of one kind to several nodes share a line, and so does a response with its receiver.
+ * Describes effects in their order. Equal messages to several nodes share one line, and so do a response and
+ * its receiver.
  */
-export function consequences(
+export function describeEffects(
   effects: readonly Effect[],
   node: string | null,
   vocabulary: Vocabulary,
@@ -131,13 +133,13 @@ export function consequences(
   let group: { verb: 'sends' | 'returns'; words: string; to: string[] } | null = null;
   for (const effect of effects) {
     if ('send' in effect) {
-      const words = vocabulary.payload(effect['message']);
-      if (group === null || group.words !== words) {
-        group = { verb: 'sends', words, to: [] };
+      const description = vocabulary.payload(effect['message']);
+      if (group === null || group.words !== description) {
+        group = { verb: 'sends', words: description, to: [] };
         lines.push('');
       }
       group.to.push(`${String(effect['send'])}${formatDelivery(effect['fate'])}`);
-      lines[lines.length - 1] = `${group.verb} ${words} to ${group.to.join(', ')}`;
+      lines[lines.length - 1] = `${group.verb} ${description} to ${group.to.join(', ')}`;
       continue;
     }
     group = null;
@@ -146,9 +148,9 @@ export function consequences(
       lines.push(`returns ${group.words}`.trimEnd());
     } else if ('note' in effect) lines.push(vocabulary.note(effect['note']));
     else if ('did' in effect) {
-      const words = vocabulary.action?.(effect['did']);
-      // Code often reads a file again.
-      if (words !== undefined && words !== lines.at(-1)) lines.push(words);
+      const description = vocabulary.action?.(effect['did']);
+      // Skip repetitions, because code often reads the same file again.
+      if (description !== undefined && description !== lines.at(-1)) lines.push(description);
     } else if ('becomes' in effect) lines.push(`is now ${String(effect['becomes'])}`);
     else if ('save' in effect) lines.push('saves');
     else if ('down' in effect) lines.push(formatDown(effect, node));

@@ -49,13 +49,16 @@ export class DuplicateDetector {
   }
 }
 
-/** For an event that is marked as a duplicate, the number of the event that delivered the first copy; otherwise null. */
+/**
+ * Returns the number of the event that delivered the first copy of a duplicated message, or null if the event
+ * is not marked as a duplicate.
+ */
 export function duplicateOf(event: TraceEvent): number | null {
   const first = event['duplicateOf'];
   return typeof first === 'number' ? first : null;
 }
 
-/** The chain with the first copy of each duplicate that it contains. */
+/** Returns the chain with the first copy of each duplicated message added. */
 export function withFirstCopies(
   chain: readonly TraceEvent[],
   events: readonly TraceEvent[],

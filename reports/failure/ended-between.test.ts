@@ -7,7 +7,7 @@ import { chainSteps } from './chain-steps.ts';
 
 const sent = (send: string, message: string): object => ({ send, message, fate: 'sent' });
 
-/** A store lends to a, and then to b. Between the two, a timer fires. */
+/** A store grants a lease to a, and then to b. Between the two, a timer fires. */
 function toldOf(timer: readonly object[]): readonly number[] {
   const events: readonly TraceEvent[] = [
     {
@@ -38,11 +38,11 @@ function toldOf(timer: readonly object[]): readonly number[] {
   return chainSteps(causalChain(events, violation, [2, 5]), plainVocabulary).map(({ n }) => n);
 }
 
-it('tells the timer by which one message ended what it had begun, before another sender had its turn', () => {
+it("includes the timer that ended one sender's lease before another sender's request arrived", () => {
   expect(toldOf([{ since: 1 }])).toEqual([1, 2, 3, 4, 5]);
 });
 
-it('tells no timer that another message has set, or whose step is known by what it sends', () => {
+it('omits a timer that another message set, and one whose step sends a message', () => {
   expect(toldOf([{ since: 0 }])).toEqual([1, 2, 4, 5]);
   expect(toldOf([{ since: 1 }, sent('c', 'bye')])).toEqual([1, 2, 4, 5]);
 });

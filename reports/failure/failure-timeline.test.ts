@@ -4,7 +4,7 @@ import { sampleViolation } from '../testing/sample.ts';
 import { plainVocabulary } from '../text/vocabulary.ts';
 import { FailureTimeline } from './failure-timeline.ts';
 
-/** An event whose time does not matter: it happens at its number. */
+/** Creates an event whose time does not matter, and equals its number. */
 interface Untimed {
   readonly n: number;
   readonly e: string;
@@ -40,11 +40,11 @@ const turn = (n: number, node: string): Untimed => ({
 });
 
 describe('the context of a failure', () => {
-  it('is about the nodes that the violation names, each once', () => {
+  it('lists each node that the violation names once', () => {
     expect(contextOf([]).nodes).toEqual(['a', 'b']);
   });
 
-  it('shows as a fault what a process has done wrong on purpose, and of a shrunk run also outside the chain', () => {
+  it("shows a process's deliberate misbehaviour as a fault, in a shrunk run even outside the chain", () => {
     const timeline = new FailureTimeline({
       ...plainVocabulary,
       note: String,
@@ -59,18 +59,18 @@ describe('the context of a failure', () => {
     expect([faults(false), faults(true)]).toEqual([['fault: a errs'], ['fault: c errs', 'fault: a errs']]);
   });
 
-  it('ends with the last events of these nodes as they are, and goes back by those in which something turned', () => {
+  it('shows the very last events of the named nodes, and only notable events before those', () => {
     const events: Untimed[] = [turn(1, 'a'), routine(2, 'a'), turn(3, 'c'), turn(4, 'b'), routine(5, 'c')];
     for (let n = 6; n < 14; n++) events.push(routine(n, 'b'));
     expect(numbers(contextOf(events))).toEqual([1, 4, 9, 10, 11, 12, 13]);
   });
 
-  it('tells of other nodes where something turned by the hand of one of these', () => {
+  it('includes notable events at other nodes that a named node caused', () => {
     const events = [routine(1, 'c', 'a'), { ...turn(2, 'c'), from: 'a' }, { ...turn(3, 'c'), from: 'd' }];
     expect(numbers(contextOf(events))).toEqual([2]);
   });
 
-  it('tells of faults that name one of these, or all', () => {
+  it('includes the faults that affect a named node or all nodes', () => {
     const fault = (n: number, target: string): Untimed => ({
       n,
       e: 'fault',

@@ -11,67 +11,79 @@ import { duplicateOf, withFirstCopies } from './duplicates.ts';
 import { withinSubsystem } from './node-steps.ts';
 import { subsystemChain } from './subsystem-chain.ts';
 import type { SubsystemStates } from './subsystem-history.ts';
-import { leftOfPlan, leftSteps } from './left-of-plan.ts';
-import { effectsOf, isNoted, isOfPlan, nodeOf, shapeOf } from './trace-fields.ts';
+import { remainingPlanEvents, remainingPlanSteps } from './left-of-plan.ts';
+import { effectsOf, hasNote, isFromPlan, nodeOf, patternOf } from './trace-fields.ts';
 import { withFiredFaults } from './fired-faults.ts';
 
-/** What led to a violation. */
+/** The events, faults and states that explain a violation. */
 export interface FailureContext {
-  /** The nodes it is about; empty if it is about all of them. */
+  /** The nodes that the violation names. Empty if it concerns all nodes. */
   readonly nodes: readonly string[];
-  /** The shortest way from a fault to the violation, oldest first; of a shrunk run, also what else is left of its plan. */
+  /**
+   * The shortest causal chain from a fault to the violation, oldest first. For a shrunk run, it also has the
+   * plan's remaining faults and requests.
+   */
   readonly chain: readonly ChainStep[];
   /** The last events that matter, oldest first. */
   readonly events: readonly DescribedEvent[];
-  /** The last faults of the plan that struck, oldest first. */
+  /** The last faults that were injected, oldest first. */
   readonly faults: readonly DescribedEvent[];
-  /** How many there were in all. */
+  /** The total number of injected faults. */
   readonly faultCount: number;
   /** The states of the nodes at the end. */
   readonly nodeStates: readonly FinalNodeState[];
 }
 
-/** All steps of nodes that a violation needs: without one of them, it would be another one, or none. */
+/**
+ * All steps of nodes that a violation depends on: without any one of them, the property would hold or fail
+ * differently.
+ */
 export interface NeededSteps {
-  /** The numbers of their events. */
+  /** The event numbers of the steps. */
   readonly events: readonly number[];
-  /** What an event has changed about the state of its node, in words; null: nothing that has words. */
+  /** Describes how an event changed its node's state, or returns null if there is no visible change. */
   readonly changeOf: (event: number) => string | null;
 }
 
-/** A message that was lost by chance, without which there would be no such violation. */
+/** A randomly lost message without whose loss the violation does not occur. */
 export interface NeededLoss {
   /** The number of the event in which it was sent. */
   readonly event: number;
   readonly to: string;
 }
 
-/** What is known of a violation beside the events. */
-export interface KnownOfViolation {
-  /** The violation needs all that its plan has. Absent: it may not. */
+/** The results of analysing a violation, which supplement the events of its run. */
+export interface ViolationAnalysis {
+  /** Whether the plan was shrunk, so that the violation needs all its faults and requests. Default: false. */
   readonly isShrunk?: boolean;
-  /** Absent: they are not known. */
+  /** The events without which the property is not violated, if they are known. */
   readonly witnesses?: readonly Witness[];
-  /** All steps of nodes that it needs. Absent or null: they are not known. */
+  /** All steps of nodes that the violation depends on, if they are known. */
   readonly steps?: NeededSteps | null;
-  /** Absent: none is known. */
+  /** The randomly lost messages that the violation depends on, if any are known. */
   readonly losses?: readonly NeededLoss[];
-  /** What has come too late: an event that the run would have had next. Absent or null: there is none. */
+  /**
+   * The event that came too late to satisfy the property, had the run continued. Absent or null if there is
+   * none.
+   */
   readonly next?: TraceEvent | null;
-  /** The subsystem that the violated property reads, with its state over the run. Absent or null: the whole system. */
+  /**
+   * The subsystem that the violated property reads, with its state over the run. Absent or null if the
+   * property reads the whole system.
+   */
   readonly states?: SubsystemStates | null | undefined;
 }
 
 /** How many events and faults a report shows. */
 const EVENTS_SHOWN = 16;
 const FAULTS_SHOWN = 6;
-/** The very last events are shown even if they are routine: one of them is the cause. */
+/** This many of the very last events are shown even if they are routine, because one of them is the cause. */
 const LAST_SHOWN = 5;
 
-/** Events that are kept, the latest ones; earlier ones explain little. */
+/** The number of latest events that are kept in memory. Earlier ones rarely explain anything. */
 const EVENTS_KEPT = 20_000;
 
-/** Follows a run, and keeps what may explain its end. */
+/** Collects the latest events and all faults of a run, in order to explain its violation. */
 export class FailureTimeline {
   private readonly vocabulary: Vocabulary;
   private readonly faults: TraceEvent[] = [];
@@ -81,22 +93,22 @@ export class FailureTimeline {
     this.vocabulary = vocabulary;
   }
 
-  /** The next event of the run. */
+  /** Records the next event of the run. */
   add(event: TraceEvent): void {
     if (event.e === 'fault' || event.e === 'recovery') this.faults.push(event);
     this.events.push(event);
     if (this.events.length >= 2 * EVENTS_KEPT) this.events = this.events.slice(-EVENTS_KEPT);
   }
 
-  /** What led to the violation with which the run ended. */
+  /** Returns the events, faults and causal chain that explain the violation which ended the run. */
   context(
     violation: Violation,
     nodeStates: readonly FinalNodeState[],
-    known: KnownOfViolation = {},
+    known: ViolationAnalysis = {},
   ): FailureContext {
     const { next = null, states = null } = known;
     const nodes = nodesOf(violation);
-    const all = this.explaining();
+    const all = this.keptEvents();
     const deadline = all.findLast(({ e }) => e === 'deadline');
     const events = all.filter((event) => event !== deadline);
     const generic = this.genericChain(events, violation, known);
@@ -124,7 +136,7 @@ export class FailureTimeline {
   private genericChain(
     events: readonly TraceEvent[],
     violation: Violation,
-    { isShrunk = false, witnesses = [], steps = null, losses = [], states = null }: KnownOfViolation,
+    { isShrunk = false, witnesses = [], steps = null, losses = [], states = null }: ViolationAnalysis,
   ): readonly ChainStep[] {
     const seen = witnesses.map(({ event }) => event);
     const whole =
@@ -134,13 +146,13 @@ export class FailureTimeline {
       states === null ? whole : withinSubsystem(whole, states.subsystem, decisive),
       events,
     );
-    const left = isShrunk || states?.subsystem.state !== undefined ? leftOfPlan(events, chain) : [];
+    const left = isShrunk || states?.subsystem.state !== undefined ? remainingPlanEvents(events, chain) : [];
     const causes = new Causes(events, events.length - 1);
     const { isAnswer, isRoutine } = this.vocabulary;
-    const asksNothing = (message: unknown): boolean =>
+    const isNotRequest = (message: unknown): boolean =>
       isAnswer?.(message) === true || isRoutine?.(message) === true;
-    const servedBy = ({ n }: TraceEvent): TraceEvent | null => causes.servedBy(n, asksNothing);
-    const told = [
+    const servedBy = ({ n }: TraceEvent): TraceEvent | null => causes.servedBy(n, isNotRequest);
+    const allSteps = [
       ...chainSteps(chain, this.vocabulary, {
         witnesses,
         changeOf: steps?.changeOf,
@@ -149,33 +161,36 @@ export class FailureTimeline {
       }).map((step): ChainStep =>
         violation.evidence?.includes(step.n) === true ? { ...step, isEvidence: true } : step,
       ),
-      ...leftSteps(left, { events, chain, nodes: nodesOf(violation) }, this.vocabulary),
+      ...remainingPlanSteps(left, { events, chain, nodes: nodesOf(violation) }, this.vocabulary),
       ...lostSteps(losses, events, this.vocabulary),
       ...notedFaults(chain, isShrunk ? events : [], this.vocabulary),
     ];
-    return withFiredFaults(told, events).toSorted((a, b) => a.n - b.n);
+    return withFiredFaults(allSteps, events).toSorted((a, b) => a.n - b.n);
   }
 
   private deadlineStep(event: TraceEvent): ChainStep {
-    const { n, at, node, words } = describeEvent(event, this.vocabulary);
-    return { n, at, node, words, isEvidence: true, isDeadline: true };
+    const { n, at, node, words: description } = describeEvent(event, this.vocabulary);
+    return { n, at, node, words: description, isEvidence: true, isDeadline: true };
   }
 
-  /** Faults can have struck long before the events that are kept. */
-  private explaining(): readonly TraceEvent[] {
+  /** Returns the kept events, preceded by any faults that were injected before the oldest of them. */
+  private keptEvents(): readonly TraceEvent[] {
     const first = this.events[0]?.n ?? 0;
     const earlier = this.faults.filter(({ n }) => n < first);
     return [...earlier, ...this.events];
   }
 
-  /** From the end backwards: the last events of the nodes as they are, then only those in which something turned. */
+  /**
+   * Selects the events to show, going backwards: the very last events of the nodes, and then only notable
+   * ones.
+   */
   private lastEvents(nodes: readonly string[]): DescribedEvent[] {
     const chosen: DescribedEvent[] = [];
     for (let i = this.events.length - 1; i >= 0 && chosen.length < EVENTS_SHOWN; i--) {
       const event = this.events[i];
       if (event === undefined) continue;
       const each = describeEvent(event, this.vocabulary);
-      if (matters(each, nodes, chosen.length)) chosen.push(each);
+      if (isWorthShowing(each, nodes, chosen.length)) chosen.push(each);
     }
     return chosen.reverse();
   }
@@ -185,7 +200,7 @@ function nodesOf({ node, others }: Violation): readonly string[] {
   return [...new Set(node === null ? others : [node, ...others])];
 }
 
-function matters(event: DescribedEvent, nodes: readonly string[], chosen: number): boolean {
+function isWorthShowing(event: DescribedEvent, nodes: readonly string[], chosen: number): boolean {
   const own = nodes.length === 0 || event.node === null || nodes.includes(event.node);
   switch (event.weight) {
     case 'fault':
@@ -202,7 +217,10 @@ function matters(event: DescribedEvent, nodes: readonly string[], chosen: number
   }
 }
 
-/** The faults that processes have made on purpose: those in the chain, and the last of these other events. */
+/**
+ * Returns steps for the faults that processes simulated deliberately, as mocks do: all those in `chain`, and
+ * the last few in `others`.
+ */
 function notedFaults(
   chain: readonly TraceEvent[],
   others: readonly TraceEvent[],
@@ -217,12 +235,12 @@ function notedFaults(
         node: null,
         words: `${nodeOf(event) ?? ''} ${vocabulary.note(note)}`,
       }));
-  const told = new Set(chain.map(({ n }) => n));
-  const last = others.flatMap((event) => (told.has(event.n) ? [] : stepsOf(event))).slice(-FAULTS_SHOWN);
+  const inChain = new Set(chain.map(({ n }) => n));
+  const last = others.flatMap((event) => (inChain.has(event.n) ? [] : stepsOf(event))).slice(-FAULTS_SHOWN);
   return [...chain.flatMap(stepsOf), ...last];
 }
 
-/** The messages that had to be lost, in words: each is told like a fault. */
+/** Returns a step for each lost message that the violation depends on. Each is shown like a fault. */
 function lostSteps(
   losses: readonly NeededLoss[],
   events: readonly TraceEvent[],
@@ -233,14 +251,15 @@ function lostSteps(
     const lost = event && effectsOf(event).find(({ send, fate }) => send === to && fate === 'lost');
     if (event === undefined || lost === undefined) return [];
     const message = vocabulary.payload(lost['message']);
-    const words = `${message} from ${nodeOf(event) ?? ''} to ${to} is lost (random packet loss)`;
-    return [{ n, at: event.t, node: null, words }];
+    const description = `${message} from ${nodeOf(event) ?? ''} to ${to} is lost (random packet loss)`;
+    return [{ n, at: event.t, node: null, words: description }];
   });
 }
 
 /**
- * The events of a chain whose steps are known, oldest first: with the ends of their saves, and with the nodes that have started
- * again meanwhile. Of what happens again and again and changes nothing, such as heartbeats that keep a leader, only the last is told.
+ * Returns the chain of a violation whose needed steps are known, oldest first, including the completions of
+ * their saves and any restarts. Of repeated events that change nothing, such as heartbeats, only the last is
+ * included.
  */
 function neededChain(
   events: readonly TraceEvent[],
@@ -260,16 +279,16 @@ function neededChain(
     if (save !== undefined) saved.set(node, event.t + Number(save['save']));
     return true;
   });
-  const isTurn = (event: TraceEvent): boolean =>
-    isNoted(event) ||
-    isOfPlan(event) ||
+  const isSignificant = (event: TraceEvent): boolean =>
+    hasNote(event) ||
+    isFromPlan(event) ||
     event.e === 'start' ||
     duplicateOf(event) !== null ||
     changeOf(event.n) !== null;
-  const last = new Map(chain.map((event) => [shapeOf(event), event]));
+  const last = new Map(chain.map((event) => [patternOf(event), event]));
   return chain.filter(
     (event, at) =>
-      !isSameTimer(event, chain[at + 1]) && (isTurn(event) || last.get(shapeOf(event)) === event),
+      !isSameTimer(event, chain[at + 1]) && (isSignificant(event) || last.get(patternOf(event)) === event),
   );
 }
 

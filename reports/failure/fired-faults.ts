@@ -5,7 +5,10 @@ import type { ArmableFault, Fault, TraceEvent } from '../../sim/index.ts';
 import type { ChainStep } from './chain-steps.ts';
 import { effectsOf } from './trace-fields.ts';
 
-/** The steps with each armed fault of a program at the time when it fires, which can be long after it was armed. */
+/**
+ * Moves the step of each armed fault to the time at which the fault fired, which can be long after it was
+ * armed.
+ */
 export function withFiredFaults(
   steps: readonly ChainStep[],
   events: readonly TraceEvent[],
@@ -20,7 +23,10 @@ export function withFiredFaults(
   });
 }
 
-/** Only for the triggers that programs get: the steps of pure processes show theirs. */
+/**
+ * Whether an armed fault fires in this event. Only the triggers of programs are covered, because the steps of
+ * pure processes show theirs.
+ */
 function fires(fault: ArmableFault, event: TraceEvent): boolean {
   if (phaseOf(fault) !== undefined)
     return effectsOf(event).some(({ fired }) => isDeepStrictEqual(fired, fault));

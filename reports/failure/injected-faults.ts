@@ -2,9 +2,9 @@ import { effectOf, endsConnection, stoppedNode } from '../../sim/index.ts';
 import type { Fault, LinkCondition, Micros, NodeRef, TraceEvent } from '../../sim/index.ts';
 import { effectsOf } from './trace-fields.ts';
 
-/** A fault of the plan that struck. */
+/** A fault of the plan that took effect, with the period in which it was active. */
 export interface InjectedFault {
-  /** Position in the list of events. */
+  /** The position of the fault's event in the list of events. */
   readonly at: number;
   readonly fault: Fault;
   readonly from: Micros;
@@ -32,7 +32,7 @@ export function delays(fault: Fault, from: NodeRef, to: NodeRef): boolean {
   return pauses(fault, to) || clogged === true || latency !== undefined;
 }
 
-/** Whether the fault can keep the messages of one node from another altogether, as long as it lasts. */
+/** Whether the fault can block all messages from one node to another while it lasts. */
 export function silences(fault: Fault, from: NodeRef, to: NodeRef): boolean {
   const { cut, loss } = conditionOf(fault, from, to);
   if (cut === true || loss !== undefined) return true;
@@ -44,7 +44,10 @@ function pauses(fault: Fault, node: NodeRef): boolean {
   return effect.kind === 'pause' && effect.node === node;
 }
 
-/** What a fault can do to a link. A trace does not say which nodes are members, so both ends count as members. */
+/**
+ * Returns the condition that a fault imposes on a link. A trace does not record which nodes are members, so
+ * both ends count as members.
+ */
 function conditionOf(fault: Fault, from: NodeRef, to: NodeRef): LinkCondition {
   const effect = effectOf(fault);
   if (effect.kind !== 'links' || from === to) return {};

@@ -7,7 +7,7 @@ import { FailureTimeline } from './failure-timeline.ts';
 type Fields = Readonly<Record<string, unknown>>;
 type Event = readonly [t: number, e: string, fields: Fields];
 
-/** What the report tells of a run that node `ann` ended, as `time node words`. */
+/** Returns the reported steps of a run that fails at node `ann`, each as `time node description`. */
 function stepsOf(events: readonly Event[], isShrunk = true): string[] {
   const timeline = new FailureTimeline(plainVocabulary);
   for (const [i, [t, e, fields]] of events.entries()) timeline.add({ n: i + 1, t, e, ...fields });
@@ -26,7 +26,7 @@ const asked = (t: number, node: string, id: number, body: string, ...effects: Fi
 ];
 const full: Fault = { kind: 'diskFull', node: 'server' };
 
-describe('what is left of a shrunk plan', () => {
+describe('the remaining faults and requests of a shrunk plan', () => {
   const events = [
     fault(5, full),
     asked(10, 'bob', 1, 'write'),
@@ -34,7 +34,7 @@ describe('what is left of a shrunk plan', () => {
     asked(20, 'ann', 1, 'read', { respond: 1, body: 'old' }),
   ] as const;
 
-  it('is told beside a chain that does not lead there, with the answers', () => {
+  it('are shown with their responses, even if the causal chain does not lead to them', () => {
     expect(stepsOf(events)).toEqual([
       '5 fault fill the disk of server',
       '10 bob receives request write from the workload; after 4 µs returns done',
@@ -42,11 +42,11 @@ describe('what is left of a shrunk plan', () => {
     ]);
   });
 
-  it('is not told of a run that was not shrunk, whose plan has much that does not matter', () => {
+  it('are not shown for a run that was not shrunk, whose plan is mostly irrelevant', () => {
     expect(stepsOf(events, false)).toEqual(['20 ann receives request read from the workload; returns old']);
   });
 
-  it('is told once: neither what the chain has, nor a request that led to it', () => {
+  it('are not repeated if the chain has them or follows from them', () => {
     const send = (to: string, message: string): Fields => ({ send: to, message, fate: 'sent' });
     const steps = stepsOf([
       asked(5, 'bob', 1, 'begin', send('server', 'begin')),
@@ -65,7 +65,7 @@ describe('what is left of a shrunk plan', () => {
     ]);
   });
 
-  it('has its requests as steps that a short account keeps', () => {
+  it('include the requests as steps that a shortened chain keeps', () => {
     const timeline = new FailureTimeline(plainVocabulary);
     timeline.add({ n: 1, t: 1, e: 'request', node: 'ann', from: null, id: 1, body: 'read' });
     const violation = { ...sampleViolation, node: 'ann', others: [], event: 1, atMicros: 1 };
@@ -74,7 +74,7 @@ describe('what is left of a shrunk plan', () => {
     expect([isKept(true), isKept(false)]).toEqual([[true], [false]]);
   });
 
-  it('has the last three faults of its nodes, the others are counted, and more than three requests are left out', () => {
+  it('are limited to the last three faults at the involved nodes, and to at most three requests', () => {
     const paused: Fault = { kind: 'pause', node: 'ann', for: 1 };
     const steps = stepsOf([
       fault(1, full, { skipped: 'no effect' }),

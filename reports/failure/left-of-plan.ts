@@ -5,63 +5,67 @@ import type { Vocabulary } from '../text/vocabulary.ts';
 import { Causes } from './causes.ts';
 import type { ChainStep } from './chain-steps.ts';
 import { chainSteps } from './chain-steps.ts';
-import { cause } from './described-event.ts';
+import { describeInput } from './described-event.ts';
 import { injectedFaults } from './injected-faults.ts';
 import type { Effect } from './trace-fields.ts';
-import { effectsOf, isOfPlan, nodeOf, senderOf } from './trace-fields.ts';
+import { effectsOf, isFromPlan, nodeOf, senderOf } from './trace-fields.ts';
 
-/** Most faults that are told beside a chain, and most requests. */
-const FEW = 3;
+/** The maximum number of faults, and of requests, that are shown in addition to a chain. */
+const MAX_SHOWN = 3;
 
 /**
- * The faults and requests of a shrunk plan that the chain of causes does not tell, oldest first. The violation needs each of
- * them, though no message may lead from there to it: a disk was full, or another operation was under way.
+ * Returns the faults and requests of a shrunk plan that the causal chain does not cover, oldest first. The
+ * violation needs each of them even if no message connects the two, as when a disk was full or another
+ * operation was in progress.
  */
-export function leftOfPlan(
+export function remainingPlanEvents(
   events: readonly TraceEvent[],
   chain: readonly TraceEvent[],
 ): readonly TraceEvent[] {
-  const told = originsOf(events, chain);
-  const struck = new Set(injectedFaults(events).map(({ at }) => at));
+  const covered = originsOf(events, chain);
+  const injected = new Set(injectedFaults(events).map(({ at }) => at));
   const left = events.filter(
-    (event, at) => isOfPlan(event) && !told.has(at) && (event.e !== 'fault' || struck.has(at)),
+    (event, at) => isFromPlan(event) && !covered.has(at) && (event.e !== 'fault' || injected.has(at)),
   );
   const faults = left.filter(({ e }) => e === 'fault');
-  // Many requests are a load, of which no single one explains much.
-  return left.length - faults.length > FEW ? faults : left;
+  // Many requests amount to background load, in which no single request explains much.
+  return left.length - faults.length > MAX_SHOWN ? faults : left;
 }
 
-/** The run, and the chain of causes that is reported of it. */
-interface Account {
+/** The events of a run, and the causal chain that is reported for it. */
+interface ChainedRun {
   readonly events: readonly TraceEvent[];
   readonly chain: readonly TraceEvent[];
-  /** Those that the violation names. */
+  /** The nodes that the violation names. */
   readonly nodes: readonly string[];
 }
 
 /**
- * What is left of a plan in words. Of many faults, those are told that struck the nodes of the violation and its `chain` last, and the
- * others are counted: where shrinking came to no end, the first ones may not matter.
+ * Describes the remaining faults and requests of a plan. Of many faults, it shows the last ones that affected
+ * the nodes of the violation and its `chain`, and counts the others: if shrinking did not finish, the early
+ * ones may be irrelevant.
  */
-export function leftSteps(
+export function remainingPlanSteps(
   left: readonly TraceEvent[],
-  { events, chain, nodes }: Account,
+  { events, chain, nodes }: ChainedRun,
   vocabulary: Vocabulary,
 ): readonly ChainStep[] {
   const concerned = new Set([...nodes, ...chain.flatMap((event) => [nodeOf(event), senderOf(event)])]);
-  // A symbol such as `@leader` can stand for any of them.
-  const strikes = ({ fault }: TraceEvent): boolean =>
+  // A symbolic target such as `@leader` can stand for any of these nodes.
+  const affectsChain = ({ fault }: TraceEvent): boolean =>
     nodesOfFault(fault as Fault).some((node) => concerned.has(node) || node.startsWith('@'));
   const faults = left.filter(({ e }) => e === 'fault');
-  const told = [...faults.filter((each) => !strikes(each)), ...faults.filter(strikes)].slice(-FEW);
-  const others = faults.filter((each) => !told.includes(each));
+  const shown = [...faults.filter((each) => !affectsChain(each)), ...faults.filter(affectsChain)].slice(
+    -MAX_SHOWN,
+  );
+  const others = faults.filter((each) => !shown.includes(each));
   return left.flatMap((event): readonly ChainStep[] => {
     const { n, t: at } = event;
     if (event === others[0]) return [{ n, at, node: null, words: formatCount(others.length, 'more fault') }];
     if (others.includes(event)) return [];
     if (event.e === 'fault') return chainSteps([event], vocabulary);
-    const words = formatOperation(event, events, vocabulary);
-    return [{ n, at, node: nodeOf(event), words, isNeeded: true }];
+    const description = formatOperation(event, events, vocabulary);
+    return [{ n, at, node: nodeOf(event), words: description, isNeeded: true }];
   });
 }
 
@@ -79,15 +83,15 @@ function originsOf(events: readonly TraceEvent[], chain: readonly TraceEvent[]):
   return found;
 }
 
-/** A request of the plan, and its answer if there was one. */
+/** Describes a request of the plan, with its response if there was one. */
 function formatOperation(request: TraceEvent, events: readonly TraceEvent[], vocabulary: Vocabulary): string {
-  const asked = cause(request, vocabulary);
-  const answers = ({ respond }: Effect): boolean => respond === request['id'];
-  const answered = events.find(
-    (event) => event.n >= request.n && nodeOf(event) === nodeOf(request) && effectsOf(event).some(answers),
+  const requestText = describeInput(request, vocabulary);
+  const isResponse = ({ respond }: Effect): boolean => respond === request['id'];
+  const responseEvent = events.find(
+    (event) => event.n >= request.n && nodeOf(event) === nodeOf(request) && effectsOf(event).some(isResponse),
   );
-  if (answered === undefined) return asked;
-  const when = answered === request ? '' : ` after ${durationOfMicros(answered.t - request.t)}`;
-  const answer = vocabulary.payload(effectsOf(answered).find(answers)?.['body']);
-  return `${asked};${when} returns${answer === '' ? '' : ` ${answer}`}`;
+  if (responseEvent === undefined) return requestText;
+  const when = responseEvent === request ? '' : ` after ${durationOfMicros(responseEvent.t - request.t)}`;
+  const responseText = vocabulary.payload(effectsOf(responseEvent).find(isResponse)?.['body']);
+  return `${requestText};${when} returns${responseText === '' ? '' : ` ${responseText}`}`;
 }

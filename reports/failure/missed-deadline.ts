@@ -2,7 +2,10 @@ import { durationOfMicros, moment } from '../../sim/format/text/number-format.ts
 import type { RunSpan, Subsystem, TraceEvent, Violation } from '../../sim/index.ts';
 import { nodeOf } from './trace-fields.ts';
 
-/** What a run says about the property that it violated. */
+/**
+ * The run's phases and the violated property's subsystem, which decide whether a violation is a missed
+ * deadline.
+ */
 interface DeadlineContext {
   readonly span: Pick<RunSpan, 'chaos' | 'recovery'>;
   readonly subsystem: Subsystem | undefined;
@@ -28,12 +31,18 @@ export function missedDeadline(
   return { n: event + 1, t: atMicros, e: 'deadline', ...(node !== null && { node }), description };
 }
 
-/** The last event can have the same time by coincidence: deadlines and periodic timers both fall on round numbers. */
+/**
+ * Whether the passing of time, rather than the last event, revealed the violation. That event can have the
+ * same time by coincidence, because deadlines and periodic timers both fall on round numbers.
+ */
 function isRevealedByTime({ atMicros, node, since }: Violation, last: TraceEvent): boolean {
   return atMicros > last.t || (since !== undefined && (node === null || nodeOf(last) !== node));
 }
 
-/** What a property of a subsystem finds when the run ends is a final check, and not a deadline. */
+/**
+ * Whether the violated property had a deadline. A check that a subsystem's property makes at the end of the
+ * run is not one.
+ */
 function hasDeadline({ node, since, atMicros }: Violation, { span, subsystem }: DeadlineContext): boolean {
   if (since !== undefined) return true;
   return node !== null && subsystem !== undefined && atMicros < span.chaos + span.recovery;

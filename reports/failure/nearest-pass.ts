@@ -2,17 +2,18 @@ import type { DescribedEvent } from './described-event.ts';
 
 const NOTHING_MORE = 'does nothing more';
 
-/** Where a run that passes departs from a run that fails, and is the same before. */
+/** The point at which a passing run diverges from a failing run that is identical up to there. */
 export interface NearestPass {
   /** The first event of the failing run that the other one does not have. */
   readonly event: DescribedEvent;
-  /** What happens there in the run that passes. */
+  /** The event that the passing run has at that point. */
   readonly instead: DescribedEvent;
 }
 
 /**
- * The first part in which the two steps read differently: their inputs, or else their first differing effect. Null if
- * they differ only in their time. `passing` is null if the failing step is a fault that the other run does not have there.
+ * Returns the first difference between the descriptions of the two steps: their inputs, or else their first
+ * differing effect. Returns null if they differ only in their time. `passing` is null if the failing step is
+ * a fault that the passing run does not have there.
  */
 export function differenceOf({
   event,

@@ -12,7 +12,7 @@ const words: SystemWords = {
   joined: (messages) => messages.map((_, at) => (at === messages.length - 1 ? messages.join('') : '')),
 };
 
-/** Lets a node take these steps, each in an event of its own from 1 on. */
+/** Makes a node take these steps, one per event, numbered from 1. */
 function after(states: readonly Log[], given: SystemWords): ReportedEvents<ProcessTypes> {
   const events = new ReportedEvents<ProcessTypes>(given);
   let now = 0;
@@ -37,18 +37,22 @@ const STATES = [
   { last: 38, beats: 2 },
 ];
 
-it('finds the step that gave a node the value that a violation names, and says what it has changed', () => {
+it('finds the step that gave a node the value that a violation names, and describes its change', () => {
   const events = after(STATES, words);
   const violation = { property: 'p', atMicros: 9, node: 'a', others: [], message: '', event: 4 };
   expect(
-    events.makersOf({ ...violation, expected: 'a log that ends at 38', seen: 'one that ends at 37' }),
+    events.eventsThatSetValuesOf({
+      ...violation,
+      expected: 'a log that ends at 38',
+      seen: 'one that ends at 37',
+    }),
   ).toEqual([2]);
   expect(events.stateChange(2)).toBe('last becomes 38');
   expect(events.stateChange(1)).toBe(null);
   expect(after(STATES, {}).stateChange(3)).toBe('beats becomes 1');
 });
 
-it('shows a message whole that was sent in pieces, to its sender and to its receiver', () => {
+it('shows a fragmented message reassembled, at both its sender and its receiver', () => {
   const events = new ReportedEvents<ProcessTypes>({
     joined: (messages) => [
       { part: '' },
@@ -57,11 +61,11 @@ it('shows a message whole that was sent in pieces, to its sender and to its rece
   });
   const [first, second] = [{ part: 'GET ' }, { part: '/a' }];
   const sends = [first, second].map((message) => ({ send: 'b', message, fate: 'sent' }));
-  const sent = events.reported({ n: 1, t: 1, e: 'timer', node: 'a', effects: sends });
+  const sent = events.enrich({ n: 1, t: 1, e: 'timer', node: 'a', effects: sends });
   expect(sent['effects']).toEqual([
     { ...sends[0], message: { part: '' } },
     { ...sends[1], message: { part: 'GET /a' } },
   ]);
   const arrived = { n: 2, t: 2, e: 'deliver', node: 'b', from: 'a', message: second };
-  expect(events.reported(arrived)).toEqual({ ...arrived, message: { part: 'GET /a' } });
+  expect(events.enrich(arrived)).toEqual({ ...arrived, message: { part: 'GET /a' } });
 });

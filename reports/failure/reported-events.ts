@@ -4,50 +4,51 @@ import { effectsOf } from './trace-fields.ts';
 import type { Effect } from './trace-fields.ts';
 import { withRunTimes } from '../../sim/format/text/run-times.ts';
 
-interface Step {
+interface StateTransition {
   readonly node: string;
   readonly before: unknown;
   readonly after: unknown;
 }
 
 /**
- * The events of a run as reports take them: with what a node's state is called from then on, where that is something else than
- * before, with messages whole that were sent in pieces, and with duplicated messages marked.
+ * Enriches the trace events of a run for reports: it adds changes of a node's state label, reassembles
+ * fragmented messages, and marks duplicates.
  */
 export class ReportedEvents<T extends ProcessTypes> {
-  /** To be given to the world. */
+  /** The observer to pass to the simulated world. */
   readonly watch: Watch<T>;
-  private readonly words: SystemWords;
+  private readonly formatters: SystemWords;
   private labels: string[] = [];
-  /** By event, in order: the state of its node before it, and after it. */
-  private readonly states = new Map<number, Step>();
-  /** By event: what its node has answered. */
-  private readonly answers = new Map<number, object>();
+  /** The state of the node before and after each event, by event number. */
+  private readonly states = new Map<number, StateTransition>();
+  /** The response that the node returned in each event, by event number. */
+  private readonly responses = new Map<number, object>();
   private readonly duplicates = new DuplicateDetector();
   private readonly whole = new WeakMap<object, unknown>();
 
-  constructor(words: SystemWords = {}) {
-    this.words = words;
+  constructor(formatters: SystemWords = {}) {
+    this.formatters = formatters;
     this.watch = (view) => ({
       onStep: (node: NodeIndex, before: unknown, after: unknown) => {
         if (before === after) return;
         this.states.set(view.events, { node: view.name(node), before, after });
         // The start of a node is shown anyway.
         if (before === undefined) return;
-        const next = words.label?.(after);
-        if (next !== undefined && next !== words.label?.(before)) this.labels.push(next);
+        const next = formatters.label?.(after);
+        if (next !== undefined && next !== formatters.label?.(before)) this.labels.push(next);
       },
     });
   }
 
-  /** The next event of the run, after it has been handled. */
-  reported(traced: TraceEvent): TraceEvent {
+  /** Returns the enriched form of the run's next event. Call it after the event has been handled. */
+  enrich(traced: TraceEvent): TraceEvent {
     const { labels } = this;
     const duplicateOf = this.duplicates.firstCopyOf(traced);
     const event = duplicateOf === null ? traced : { ...traced, duplicateOf };
     for (const { respond, body } of effectsOf(event))
-      if (respond !== undefined && typeof body === 'object' && body !== null) this.answers.set(event.n, body);
-    const sent = this.joined(effectsOf(event));
+      if (respond !== undefined && typeof body === 'object' && body !== null)
+        this.responses.set(event.n, body);
+    const sent = this.reassemble(effectsOf(event));
     const message = this.wholeOf(event['message']);
     if (labels.length === 0 && sent === null && message === event['message']) return event;
     this.labels = [];
@@ -55,55 +56,58 @@ export class ReportedEvents<T extends ProcessTypes> {
     return { ...event, ...(effects.length === 0 ? {} : { effects }), ...('message' in event && { message }) };
   }
 
-  /** What an event has changed about the state of its node, in words; null: nothing that has words. */
+  /** Describes how an event changed its node's state, or returns null if there is no visible change. */
   stateChange(event: number): string | null {
-    const { words } = this;
+    const { formatters } = this;
     const states = this.states.get(event);
-    if (states === undefined || words.label !== undefined) return null;
+    if (states === undefined || formatters.label !== undefined) return null;
     const { before, after } = states;
-    // A client that only keeps its last answer tells nothing more than that.
-    const answer = this.answers.get(event);
-    if (answer !== undefined && JSON.stringify(after).includes(JSON.stringify(answer))) return null;
-    if (words.state === undefined) return formatChange(before, after);
-    // That a node starts says what its state is then.
-    const was = before === undefined ? undefined : words.state(before);
+    // A client's state that only stores its last response adds no information.
+    const response = this.responses.get(event);
+    if (response !== undefined && JSON.stringify(after).includes(JSON.stringify(response))) return null;
+    if (formatters.state === undefined) return formatChange(before, after);
+    // The initial state of a node is not a change.
+    const was = before === undefined ? undefined : formatters.state(before);
     if (was === undefined) return null;
-    const changed = Object.entries(words.state(after) ?? {}).filter(([name, value]) => was[name] !== value);
+    const changed = Object.entries(formatters.state(after) ?? {}).filter(
+      ([name, value]) => was[name] !== value,
+    );
     return changed.length === 0
       ? null
       : changed.map(([name, value]) => `${name} becomes ${value}`).join(', ');
   }
 
   /**
-   * The events that made the nodes of a violation what it says they are: where it speaks of a log that ends at 38, the one in which
-   * the log of its node came to end there. Only states that have words are known by them.
+   * Returns the numbers of the events that set the values which a violation mentions. If it mentions a log
+   * that ends at 38, that is the event in which the log reached 38. Only the fields of the system's `state`
+   * formatter are considered.
    */
-  makersOf({ node, others, expected, seen }: Violation): readonly number[] {
-    const { words } = this;
-    if (words.state === undefined) return [];
+  eventsThatSetValuesOf({ node, others, expected, seen }: Violation): readonly number[] {
+    const { formatters } = this;
+    if (formatters.state === undefined) return [];
     const named = new Set(`${expected} ${seen}`.match(/[\p{L}\p{N}_-]+/gu));
     const found: number[] = [];
     for (const name of new Set([node, ...others])) {
       const own = [...this.states].filter(([, step]) => step.node === name);
-      const last = words.state(own.at(-1)?.[1].after) ?? {};
+      const last = formatters.state(own.at(-1)?.[1].after) ?? {};
       for (const [column, value] of Object.entries(last)) {
         if (!named.has(value)) continue;
-        const maker = own.findLast(
-          ([, { before }]) => before === undefined || words.state?.(before)?.[column] !== value,
+        const setter = own.findLast(
+          ([, { before }]) => before === undefined || formatters.state?.(before)?.[column] !== value,
         );
-        if (maker?.[1].before !== undefined) found.push(maker[0]);
+        if (setter?.[1].before !== undefined) found.push(setter[0]);
       }
     }
     return found;
   }
 
-  /** The effects with whole messages; null where none was sent in pieces. */
-  private joined(effects: readonly Effect[]): readonly Effect[] | null {
-    if (this.words.joined === undefined) return null;
+  /** Returns the effects with fragmented messages reassembled, or null if there are no fragments. */
+  private reassemble(effects: readonly Effect[]): readonly Effect[] | null {
+    if (this.formatters.joined === undefined) return null;
     const sent = effects.filter((effect) => 'send' in effect);
     if (sent.length < 2) return null;
     const messages = sent.map(({ message }) => message);
-    const whole = this.words.joined(messages);
+    const whole = this.formatters.joined(messages);
     whole.forEach((each, at) => {
       const piece = messages[at];
       if (each !== piece && typeof piece === 'object' && piece !== null) this.whole.set(piece, each);
@@ -119,18 +123,20 @@ export class ReportedEvents<T extends ProcessTypes> {
   }
 }
 
-/** Most parts of a state that are named. */
-const PARTS = 3;
+/** The maximum number of changed fields that are named. */
+const MAX_FIELDS = 3;
 
-/** Longest value that is shown. */
+/** The maximum length of a displayed value. */
 const MAX_LENGTH = 40;
 
-/** What has changed between two states, in words: `job becomes 1`. Null: nothing that JSON shows. */
+/**
+ * Describes the difference between two states, such as `job becomes 1`. Returns null if their JSON is equal.
+ */
 export function formatChange(before: unknown, after: unknown): string | null {
   const parts = changedParts(before, after, '');
   if (parts.length === 0) return null;
-  const more = parts.length > PARTS ? ` and ${parts.length - PARTS} more` : '';
-  return withRunTimes(`${parts.slice(0, PARTS).join(', ')}${more}`);
+  const more = parts.length > MAX_FIELDS ? ` and ${parts.length - MAX_FIELDS} more` : '';
+  return withRunTimes(`${parts.slice(0, MAX_FIELDS).join(', ')}${more}`);
 }
 
 function changedParts(before: unknown, after: unknown, path: string): readonly string[] {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { canBeSame } from './same-thing.ts';
+import { canOverlap } from './same-thing.ts';
 
 it.each([
   ['/orders.json', '/orders.json', true],
@@ -8,7 +8,7 @@ it.each([
   ["items where id = 'lamp'", "items where id = 'chair'", false],
   ["items where id = 'a where b = 1' and stock = 1", "items where stock = 1 and shop = 'b'", true],
   ["items where id = 'it''s' and stock = 1", 'items where stock = 2', false],
-])('compares %s with %s', (one, other, result) => {
-  expect(canBeSame(one, other)).toBe(result);
-  expect(canBeSame(other, one)).toBe(result);
+])('decides whether %s and %s can be the same resource', (one, other, result) => {
+  expect(canOverlap(one, other)).toBe(result);
+  expect(canOverlap(other, one)).toBe(result);
 });

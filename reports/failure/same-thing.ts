@@ -1,23 +1,23 @@
-import type { Use } from './trace-fields.ts';
+import type { ResourceUse } from './trace-fields.ts';
 
-/** Whether two uses can be of the same thing. */
-export function isSame(one: Use, other: Use): boolean {
-  return one.owner === other.owner && canBeSame(one.what, other.what);
+/** Whether two reads or writes can concern the same resource. */
+export function isSameResource(one: ResourceUse, other: ResourceUse): boolean {
+  return one.owner === other.owner && canOverlap(one.what, other.what);
 }
 
 /**
- * Whether two names of what steps read and change can mean the same thing: files by their paths, say, or rows of a table by what is
- * known of them. `items where id = 'lamp'` can be among `items`, or `items where stock = 1`, but not `items where id = 'chair'`.
+ * Whether two resource names can refer to the same resource, such as a file or the rows of a table. `items
+ * where id = 'lamp'` can overlap `items` and `items where stock = 1`, but not `items where id = 'chair'`.
  */
-export function canBeSame(one: string, other: string): boolean {
+export function canOverlap(one: string, other: string): boolean {
   if (one === other) return true;
-  const [[name, known], [otherName, otherKnown]] = [thingOf(one), thingOf(other)];
+  const [[name, known], [otherName, otherKnown]] = [parseResource(one), parseResource(other)];
   if (name !== otherName) return false;
   const fields = new Map(fieldsOf(known));
   return fieldsOf(otherKnown).every(([field, value]) => (fields.get(field) ?? value) === value);
 }
 
-function thingOf(name: string): readonly [name: string, known: string] {
+function parseResource(name: string): readonly [name: string, known: string] {
   const at = name.indexOf(' where ');
   return at === -1 ? [name, ''] : [name.slice(0, at), name.slice(at)];
 }

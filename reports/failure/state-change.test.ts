@@ -9,6 +9,6 @@ it.each([
   [{ a: 1, b: 1 }, { b: 1 }, 'a is removed'],
   [{}, { a: 1, b: 2, c: 3, d: 4, e: 5 }, 'a becomes 1, b becomes 2, c becomes 3 and 2 more'],
   [{ job: 1 }, { job: 1 }, null],
-])('%j and then %j', (before, after, words) => {
+])('describes the state change from %j to %j', (before, after, words) => {
   expect(formatChange(before, after)).toBe(words);
 });

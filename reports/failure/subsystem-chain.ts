@@ -3,7 +3,7 @@ import type { Micros, Subsystem, TraceEvent, Violation } from '../../sim/index.t
 import type { Vocabulary } from '../text/vocabulary.ts';
 import { chainSteps } from './chain-steps.ts';
 import type { ChainStep, NodeFieldList } from './chain-steps.ts';
-import { cause, consequences } from './described-event.ts';
+import { describeInput, describeEffects } from './described-event.ts';
 import { duplicateOf } from './duplicates.ts';
 import type { NodeStep } from './node-steps.ts';
 import type { SubsystemStates } from './subsystem-history.ts';
@@ -15,19 +15,22 @@ import { effectsOf, nodeOf } from './trace-fields.ts';
 /** A message that took at least this long is shown with the time at which it was sent. */
 const LATE_MICROS = 1_000_000;
 
-/** The most nodes whose state is listed. The last of them is listed only if the violation names it. */
+/**
+ * The maximum number of nodes whose state is listed. The last slot is used only if the violation names that
+ * many nodes.
+ */
 const MAX_NODES = 3;
 
 /** The remark on the event from which a missed deadline was counted. */
 const CLOCK_STARTS = 'the deadline counts from here';
 
-/** What is known of a violation without the state of its subsystem. */
+/** The explanation of a violation that is available without the state of its subsystem. */
 interface GenericFindings {
   /** The chain that follows from messages, timers and faults alone. */
   readonly generic: readonly ChainStep[];
   /** The entry of the missed deadline, if there is one. */
   readonly ending: readonly ChainStep[];
-  /** Numbers of the events that the property has to see. */
+  /** The numbers of the events without which the property is not violated. */
   readonly witnesses: readonly number[];
 }
 
@@ -74,9 +77,9 @@ function describedSteps(
     const changes = step.events.map(({ n }) => states.changesIn(n));
     const isDecisive = selection.decisive.has(step);
     const showsTimers = step.node === selection.nodes[0] || selection.detailed.has(step);
-    const words = [
+    const description = [
       inputOf(step, selection, vocabulary),
-      ...consequences(shownEffects(step, selection, states.subsystem), step.node, vocabulary),
+      ...describeEffects(shownEffects(step, selection, states.subsystem), step.node, vocabulary),
       ...(showsTimers ? step.events.flatMap((event) => timerActions(event, states.subsystem)) : []),
       ...(effectsOf(step.end).some(({ save }) => Number(save) > 0) ? ['not yet durable'] : []),
       ...(step === selection.clockStart ? [CLOCK_STARTS] : []),
@@ -85,7 +88,7 @@ function describedSteps(
       n: step.end.n,
       at: step.end.t,
       node: step.node,
-      words: words.join('; '),
+      words: description.join('; '),
       changes: changes.flatMap(({ state, details }) =>
         selection.detailed.has(step) ? [...state, ...details] : state,
       ),
@@ -109,14 +112,17 @@ function statesAtViolation(
 
 function inputOf(step: NodeStep, { overtaken }: Selection, vocabulary: Vocabulary): string {
   const { input } = step;
-  const words = cause(input, vocabulary);
+  const description = describeInput(input, vocabulary);
   const sentAt = Number(input['sentAt'] ?? input.t);
   if (overtaken.has(step) && duplicateOf(input) === null)
-    return `${words}, sent at ${moment(sentAt)} and overtaken by a later message`;
-  return input.t - sentAt < LATE_MICROS ? words : `${words}, sent at ${moment(sentAt)}`;
+    return `${description}, sent at ${moment(sentAt)} and overtaken by a later message`;
+  return input.t - sentAt < LATE_MICROS ? description : `${description}, sent at ${moment(sentAt)}`;
 }
 
-/** A decisive step shows all its messages. The others show those to the nodes that appear in the chain. */
+/**
+ * Returns the effects to show for a step. A decisive step shows all its messages, and other steps show only
+ * those to nodes in the chain.
+ */
 function shownEffects(step: NodeStep, { steps, nodes, decisive }: Selection, subsystem: Subsystem): Effect[] {
   const isShown = (to: unknown): boolean =>
     decisive.has(step) || nodes.includes(String(to)) || steps.some(({ node }) => node === to);

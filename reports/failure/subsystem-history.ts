@@ -38,7 +38,7 @@ const ABSENT = 'none';
 /** Observes a run, and records how each step changes the state of one subsystem. */
 export class SubsystemHistory<T extends ProcessTypes> implements SubsystemStates {
   readonly subsystem: Subsystem;
-  /** To be given to the world. */
+  /** The observer to pass to the simulated world. */
   readonly watch: Watch<T>;
   private readonly changes = new Map<number, StepChanges>();
   private readonly fields = new Map<string, NodeFields>();
@@ -78,7 +78,10 @@ export class SubsystemHistory<T extends ProcessTypes> implements SubsystemStates
   }
 }
 
-/** A reading keeps the text that it got first. Otherwise, drift would make an unchanged field appear to change. */
+/**
+ * Returns a formatter for readings of a node's local clock. It caches each text, because clock drift would
+ * otherwise make an unchanged field appear to change.
+ */
 function clockFormat<T extends ProcessTypes>(view: WorldView<T>, node: NodeIndex): ClockFormat {
   const texts = new Map<Micros, string>();
   return (local) => {

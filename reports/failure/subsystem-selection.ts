@@ -4,7 +4,7 @@ import { duplicateOf } from './duplicates.ts';
 import { isStepOf, nodeSteps } from './node-steps.ts';
 import type { NodeStep } from './node-steps.ts';
 import type { SubsystemStates } from './subsystem-history.ts';
-import { senderOf, shapeOf } from './trace-fields.ts';
+import { senderOf, patternOf } from './trace-fields.ts';
 
 /** The most steps of nodes in a chain, apart from the second copies of duplicated messages. */
 const MAX_STEPS = 12;
@@ -13,10 +13,10 @@ const MAX_STEPS = 12;
 const OWN_CHANGES = 5;
 const OTHER_CHANGES = 2;
 
-/** So many of the violating node's changes rank above those of the other nodes. */
+/** This many of the violating node's changes rank above those of the other nodes. */
 const PREFERRED_CHANGES = 3;
 
-/** The most steps that are selected because the property has to see them. */
+/** The maximum number of steps that are selected because they are witnesses of the violation. */
 const MAX_WITNESSES = 4;
 
 /** How many kinds of input are represented by their latest occurrence at the violating node. */
@@ -27,7 +27,7 @@ const MAX_HOPS = 4;
 
 /** The steps that explain a violation. */
 export interface Selection {
-  /** In the order in which they end. */
+  /** The selected steps, in the order in which they end. */
   readonly steps: readonly NodeStep[];
   /** The steps in which the property saw the violation. Empty for a missed deadline. */
   readonly decisive: ReadonlySet<NodeStep>;
@@ -41,10 +41,10 @@ export interface Selection {
   readonly nodes: readonly string[];
 }
 
-/** What other analyses have found out about a violation. */
+/** The results of other analyses of a violation, which guide the selection of steps. */
 export interface Leads {
   readonly isDeadline: boolean;
-  /** Numbers of the events that the property has to see. */
+  /** The numbers of the events without which the property is not violated. */
   readonly witnesses: readonly number[];
   /** Numbers of the events on the way from a fault to the violation. */
   readonly chain: readonly number[];
@@ -174,7 +174,10 @@ class StepIndex {
     return this.changing.filter((step) => step.node === node).reverse();
   }
 
-  /** The same, with at most `repeats` steps that changed the same set of fields. */
+  /**
+   * Returns the steps that changed a node's state, the latest first, with at most `repeats` steps for each
+   * set of changed fields.
+   */
   variedChangesAt(node: string, repeats: number): readonly NodeStep[] {
     const counts = new Map<string, number>();
     return this.changesAt(node).filter((step) => {
@@ -201,13 +204,16 @@ class StepIndex {
       if (step.node !== node || !isStepOf(this.states.subsystem, step)) continue;
       const from = senderOf(step.input);
       if (from !== null && senders.length > 0 && !senders.includes(from)) continue;
-      const shape = shapeOf(step.input);
+      const shape = patternOf(step.input);
       if (!latest.has(shape)) latest.set(shape, step);
     }
     return [...latest.values()];
   }
 
-  /** The step that sent what a step received, the one that sent what that one received, and so on within the subsystem. */
+  /**
+   * Follows a step's input backwards within the subsystem: returns the step that sent it, the step that sent
+   * that step's input, and so on.
+   */
   sendersBefore(step: NodeStep, hops = MAX_HOPS): readonly NodeStep[] {
     const { input } = step;
     if (hops === 0 || senderOf(input) === null) return [];

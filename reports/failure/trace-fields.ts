@@ -1,6 +1,6 @@
 import type { TraceEvent } from '../../sim/index.ts';
 
-/** What an event led to, as a trace has it. */
+/** One effect of an event as a trace records it, such as a sent message, a save or a timer. */
 export type Effect = Readonly<Record<string, unknown>>;
 
 /** The effects of an event, in their order. */
@@ -19,29 +19,34 @@ export function lostBy(event: TraceEvent): readonly Effect[] {
   return effectsOf(event).filter(isLost);
 }
 
-/** The number of the event that set the timer which has fired; null: the trace does not say. */
+/**
+ * Returns the number of the event that set the timer which fires in this event, or null if the trace does not
+ * record it.
+ */
 export function sinceOf(event: TraceEvent): number | null {
   const since = effectsOf(event).find((effect) => 'since' in effect)?.['since'];
   return typeof since === 'number' ? since : null;
 }
 
-/** What a process has read or changed on its own machine, such as files by their paths. */
+/**
+ * Returns the names of the local resources, such as file paths, that a process read or changed in an event.
+ */
 export function usedBy(event: TraceEvent, how: 'reads' | 'changes'): readonly string[] {
   return effectsOf(event).flatMap((effect) =>
     Array.isArray(effect[how]) ? (effect[how] as readonly string[]) : [],
   );
 }
 
-/** Something that a step has read or changed, such as a file. */
-export interface Use {
-  /** Who has it: the node itself, or a machine or server that several nodes use. */
+/** A resource that a step read or changed, such as a file. */
+export interface ResourceUse {
+  /** The resource's owner: the node itself, or a machine or server that several nodes share. */
   readonly owner: string | null;
   readonly isShared: boolean;
   readonly what: string;
 }
 
-/** The same as {@link usedBy}, with who has each thing. */
-export function usesOf(event: TraceEvent | undefined, how: 'reads' | 'changes'): readonly Use[] {
+/** Returns the resources that a process read or changed in an event, each with its owner. */
+export function usesOf(event: TraceEvent | undefined, how: 'reads' | 'changes'): readonly ResourceUse[] {
   if (event === undefined) return [];
   return effectsOf(event).flatMap((effect) => {
     const { on, [how]: used } = effect;
@@ -55,38 +60,38 @@ export function usesOf(event: TraceEvent | undefined, how: 'reads' | 'changes'):
   });
 }
 
-/** What the steps of an event are parts of, such as transactions. */
-export function wholesOf(event: TraceEvent): readonly string[] {
+/** Returns the ids of the groups, such as transactions, that an event's actions belong to. */
+export function groupsOf(event: TraceEvent): readonly string[] {
   return effectsOf(event).flatMap(({ of }) => (typeof of === 'string' ? [of] : []));
 }
 
-/** The node that an event happened to; null for what happened to the world. */
+/** Returns the node at which an event occurred, or null for an event of the whole simulation. */
 export function nodeOf(event: TraceEvent): string | null {
   return textOf(event, 'node');
 }
 
-/** The node that sent what the event is about; null for none. */
+/** Returns the sender of the event's message or request, or null if there is none. */
 export function senderOf(event: TraceEvent): string | null {
   return textOf(event, 'from');
 }
 
-/** Whether the plan has asked for it: a fault, or a request. */
-export function isOfPlan(event: TraceEvent): boolean {
+/** Whether an event is a fault or a request that comes from the plan. */
+export function isFromPlan(event: TraceEvent): boolean {
   return event.e === 'fault' || (event.e === 'request' && event['from'] === null);
 }
 
-/** Whether an effect is what a process has noted about itself, or what its state is called from then on. */
+/** Whether an effect is a note that a process logged, or a change of its state's label. */
 export function isNote(effect: Effect): boolean {
   return 'note' in effect || 'becomes' in effect;
 }
 
-/** Whether something about the node itself has changed. */
-export function isNoted(event: TraceEvent): boolean {
+/** Whether the node logged a note or changed its state's label in this event. */
+export function hasNote(event: TraceEvent): boolean {
   return effectsOf(event).some(isNote);
 }
 
-/** The same for events that differ in numbers alone. */
-export function shapeOf(event: TraceEvent): string {
+/** Returns a key that is equal for events which differ only in numbers. */
+export function patternOf(event: TraceEvent): string {
   const what = event['message'] ?? event['body'] ?? event['timer'] ?? '';
   return `${event.e} ${nodeOf(event)} ${senderOf(event)} ${JSON.stringify(what).replace(/\d+/g, '#')}`;
 }

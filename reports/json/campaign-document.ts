@@ -19,17 +19,17 @@ import type { OutageDocument } from './service-document.ts';
 import type { PlanDocument, ShrunkDocument, ViolationDocument } from './run-document.ts';
 import { planDocument, shrunkDocument, violationDocument } from './run-document.ts';
 
-/** `--json` of a campaign. */
+/** The `--json` output of a campaign. */
 export interface CampaignDocument {
   readonly schema: 1;
   readonly scenario: string;
-  /** Both ends included; `done` of them have been run, from the first on. */
+  /** The inclusive range of seeds. The first `done` of them have run. */
   readonly seeds: { readonly from: number; readonly to: number; readonly done: number };
-  /** Of the seeds that have been run; `interrupted` if there are none. */
+  /** The verdict over the seeds that have run, or `interrupted` if none has. */
   readonly verdict: 'passed' | 'violated' | 'vacuous' | 'interrupted';
-  /** Why not all seeds have been run that were asked for; absent: all have. */
+  /** The reason why not all requested seeds have run. Absent if all have. */
   readonly end?: Exclude<CampaignSummary['end'], 'ended'>;
-  /** Over the hashes of the runs, in order of seed: 16 hexadecimal digits. */
+  /** A hash over the hashes of the runs in seed order, as 16 hexadecimal digits. */
   readonly hash: string;
   readonly eventsPerSecond: number;
   readonly virtualPerReal: number;
@@ -37,48 +37,69 @@ export interface CampaignDocument {
   readonly checklist: readonly ChecklistRow[];
   readonly properties: readonly CampaignPropertyDocument[];
   readonly failures: readonly FailureDocument[];
-  /** Failures beyond the first ten thousand, which `failures` has; absent: none. */
+  /** The number of failures beyond the 10,000 that `failures` lists. Absent if there are none. */
   readonly moreFailures?: number;
-  /** The failures by kind: of the same property, at the same kind of place, in the same words; absent: none. */
+  /**
+   * The failures grouped by property, kind of location and message pattern. Absent if there are no failures.
+   */
   readonly distinct?: readonly DistinctDocument[];
   readonly measures: Readonly<Record<string, Measure>>;
-  /** Path of its page; absent: none was asked for. */
+  /** The path of the campaign's HTML report, if one was requested. */
   readonly page?: string;
-  /** Faults and requests of the scenario that could not happen, and runs that had such; absent: none. */
+  /**
+   * The number of the scenario's faults and requests that were skipped, and of the runs that skipped any.
+   * Absent if there were none.
+   */
   readonly skipped?: { readonly items: number; readonly runs: number };
-  /** Operators' requests that were refused, by request and reason, the most frequent first; absent: none. */
+  /**
+   * The refused operator requests, grouped by request and reason, the most frequent first. Absent if there
+   * were none.
+   */
   readonly refusedRequests?: readonly RefusalKindDocument[];
-  /** Nodes that ran at the end without being members; absent: none. */
+  /** The nodes that were running at the end without being members. Absent if there were none. */
   readonly nonMembers?: readonly NonMemberKind[];
-  /** Clients' operations in the runs that did not serve all; absent: there were no such runs. */
+  /**
+   * The counts of client operations in the runs that left some unserved. Absent if there were no such runs.
+   */
   readonly unservedOperations?: UnservedRuns;
-  /** Runs in which clients asked and none was served for a second or more, and the longest such time; absent: none. */
+  /**
+   * The runs in which no client request was served for a second or more, and the longest such outage. Absent
+   * if there were none.
+   */
   readonly outages?: OutagesDocument;
-  /** What else operators would notice, by kind, with the sentence of the first run, or of that with most `times`; absent: nothing. */
+  /**
+   * Other findings that operators would notice, by kind. Each has the text of the first run, or of the run
+   * with the highest `times`. Absent if there are none.
+   */
   readonly remarks?: readonly RemarkKind[];
-  /** Why nothing was tested, in sentences; absent: something was. */
+  /** Sentences that explain why the campaign tested nothing. Absent if it tested something. */
   readonly vacuous?: readonly string[];
-  /** What was tried, by kind, and why it failed; absent: nothing, as for the next. */
+  /**
+   * The attempted requests, operations and connections, with the reasons of their failures. Absent if there
+   * were none.
+   */
   readonly attempts?: readonly Attempts[];
-  /** How often the program of each node has started and ended, and its last error. */
+  /**
+   * How often each node's program started and exited, and its last error. Absent if there are no programs.
+   */
   readonly programs?: readonly ProgramEvidence[];
 }
 
-/** Runs in which no client was served for long. */
+/** The number of runs with a long outage for all clients, and the longest outage. */
 interface OutagesDocument {
   readonly runs: number;
   readonly longest: OutageDocument & { readonly seed: Seed };
 }
 
-/** How one property fared in all runs. */
+/** The result of one property over all runs, in a campaign's JSON output. */
 export interface CampaignPropertyDocument {
   readonly id: string;
   readonly requirements: readonly string[];
   readonly kind: PropertyKind;
   readonly status: PropertyResult['status'];
-  /** Sum over the runs. */
+  /** How often the property was exercised, summed over the runs. */
   readonly exercised: number;
-  /** Runs that exercised it. */
+  /** The number of runs that exercised the property. */
   readonly runs: number;
 }
 
@@ -86,10 +107,10 @@ export interface CampaignPropertyDocument {
 export interface FailureDocument {
   readonly seed: Seed;
   readonly violation: ViolationDocument;
-  /** Events up to the violation. */
+  /** The number of events up to the violation. */
   readonly events: number;
   readonly plan: PlanDocument;
-  /** What shrinking has made of it: the first of each kind of failure alone. */
+  /** The result of shrinking. Only the first failure of each kind is shrunk. */
   readonly shrunk?: ShrunkDocument;
   readonly files: RunFiles;
 }
@@ -103,9 +124,9 @@ interface RefusalKindDocument {
   readonly firstSeed: Seed;
 }
 
-/** Failures that are alike. */
+/** A group of similar failures, in a campaign's JSON output. */
 interface DistinctDocument {
-  /** What they have in common, in words. */
+  /** The text that identifies the group. */
   readonly signature: string;
   readonly property: string;
   readonly failures: number;
@@ -114,7 +135,7 @@ interface DistinctDocument {
   readonly seedsToConfirm: number;
 }
 
-/** The document of a campaign. */
+/** Converts a campaign's summary to its `--json` output. */
 export function campaignDocument(summary: CampaignSummary): CampaignDocument {
   return {
     schema: 1,

@@ -1,4 +1,4 @@
-/** Why there is no result. */
+/** The category of an error that prevented a result. */
 export type ErrorKind =
   /** An option or an argument was wrong. */
   | 'usage'
@@ -8,40 +8,40 @@ export type ErrorKind =
   | 'system'
   /** A controller's configuration was not found or is wrong. */
   | 'configuration'
-  /** A trace was not found or is not one. */
+  /** A trace file was not found or is invalid. */
   | 'trace'
-  /** A history of operations was not found or is not one. */
+  /** A history of operations was not found or is invalid. */
   | 'history'
   /** A file or a directory could not be written. */
   | 'output'
   /** A replay diverged from its trace. */
   | 'divergence'
-  /** The same run came out differently. */
+  /** Repeating a run gave a different result. */
   | 'nondeterminism'
-  /** Ctrl-C, before there was anything to tell. */
+  /** The user pressed Ctrl-C before there was a result. */
   | 'interrupted'
-  /** A fault in Lockstep itself. */
+  /** A bug in Lockstep itself. */
   | 'internal';
 
-/** `--json` of whatever could not be done. */
+/** The `--json` output of a command that failed with an error. */
 export interface ErrorDocument {
   readonly schema: 1;
   readonly error: {
     readonly kind: ErrorKind;
     readonly message: string;
     readonly file?: string;
-    /** Counted from 1. */
+    /** The line of the error, counted from 1. */
     readonly line?: number;
     readonly column?: number;
-    /** Every mistake of a file in the order of the file, the first included, if that is why. */
+    /** All errors of an invalid file in file order, including the first. */
     readonly errors?: readonly FileMistake[];
   };
 }
 
-/** One mistake in the file that the error names. */
+/** One error in an invalid file. */
 export interface FileMistake {
   readonly message: string;
-  /** Counted from 1. */
+  /** The line of the error, counted from 1. */
   readonly line: number;
   readonly column: number;
 }

@@ -1,6 +1,9 @@
 import type { ExplainedWait, Explanation, OpenWait } from '../run/explanation.ts';
 
-/** Why clients waited, as JSON: a part of a run's document, or one of its own. */
+/**
+ * Converts the explanation of clients' waits to JSON, either as part of a run's document or as a document of
+ * its own.
+ */
 export function explanationDocument({ usual, waits, open, realMs, ...rest }: Explanation): object {
   return {
     schema: 1,
@@ -10,7 +13,7 @@ export function explanationDocument({ usual, waits, open, realMs, ...rest }: Exp
       usual === null
         ? null
         : { startMs: usual.start / 1000, outageMs: usual.outage / 1000, answerMs: usual.answer / 1000 },
-    waits: [...waits.map(explained), ...open.map((time) => ({ ...spanOf(time), because: null }))],
+    waits: [...waits.map(waitDocument), ...open.map((time) => ({ ...spanOf(time), because: null }))],
   };
 }
 
@@ -18,7 +21,7 @@ function spanOf({ kind, clients, from, until }: OpenWait): object {
   return { kind, clients, fromMs: from / 1000, untilMs: until / 1000 };
 }
 
-function explained({ because, parts, since, again, left, remedies, ...time }: ExplainedWait): object {
+function waitDocument({ because, parts, since, again, left, remedies, ...time }: ExplainedWait): object {
   return {
     ...spanOf(time),
     because,

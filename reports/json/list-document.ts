@@ -5,11 +5,11 @@ export interface ListedDocument {
   readonly id: string;
   readonly summary: string;
   readonly requirements?: readonly string[];
-  /** Of a property: always, eventually or sometimes. */
+  /** A property's kind: `always`, `eventually` or `sometimes`. */
   readonly kind?: string;
 }
 
-/** `list --json`: the lists asked for. */
+/** The output of `list --json`, with the requested lists. */
 export interface ListDocument {
   readonly schema: 1;
   readonly scenarios?: readonly ListedDocument[];
@@ -17,7 +17,7 @@ export interface ListDocument {
   readonly mutants?: readonly ListedDocument[];
 }
 
-/** The document of one list or several. */
+/** Converts one or more lists to the output of `list --json`. */
 export function listDocument(listings: readonly Listing[]): ListDocument {
   return { schema: 1, ...Object.fromEntries(listings.map(({ subject, entries }) => [subject, entries])) };
 }

@@ -1,31 +1,34 @@
 import type { Miss, MutantsSummary } from '../mutants/mutants-summary.ts';
 
-/** `--json` of `mutants`. */
+/** The `--json` output of the `mutants` command. */
 export interface MutantsDocument {
   readonly schema: 1;
   readonly seeds: { readonly from: number; readonly to: number };
-  /** It was stopped before all was done; absent: it was not. */
+  /** Set if the search was interrupted before it finished. */
   readonly interrupted?: true;
   readonly mutants: readonly {
     readonly id: string;
     readonly scenario: string;
     readonly found: boolean;
-    /** The property that found it, with the first seed and the number of events. */
+    /** The property that detected the bug. `firstSeed` and `events` describe the first run that did. */
     readonly property?: string;
     readonly firstSeed?: number;
     readonly events?: number;
-    /** Faults and nodes after shrinking, where that was asked for. */
+    /** The number of faults after shrinking, if shrinking was requested. */
     readonly shrunkFaults?: number;
     readonly shrunkNodes?: number;
-    /** Why it was not found; with `other-property`, also which one it has violated. */
+    /**
+     * The reason why the bug was not found. For `other-property`, `otherProperty` names the violated
+     * property.
+     */
     readonly missedBecause?: Miss['kind'];
     readonly otherProperty?: string;
-    /** Of all seeds. */
+    /** The fraction of the seeds that find the bug, from 0 to 1. */
     readonly share: number;
   }[];
 }
 
-/** The results of a search for known bugs. */
+/** Converts the results of a search for known bugs to the `--json` output. */
 export function mutantsDocument({ seeds, findings, interrupted }: MutantsSummary): MutantsDocument {
   return {
     schema: 1,

@@ -11,12 +11,12 @@ import { explanationDocument } from './explanation-document.ts';
 import { outageDocument, serviceDocument } from './service-document.ts';
 import type { OutageDocument, ServiceDocument } from './service-document.ts';
 
-/** A finding of the system. */
+/** A finding that the system reports about a run, in JSON output. */
 export type RemarkDocument = Omit<Finding, 'subjects'>;
 
-/** `--json` of one run and of a replay. */
+/** The `--json` output of a single run or a replay. */
 export interface RunDocument {
-  /** What the system adds ({@link RunAccount.documents}). */
+  /** Extra fields that the system adds ({@link RunAccount.documents}). */
   readonly [field: string]: unknown;
   readonly schema: 1;
   readonly scenario: string;
@@ -24,9 +24,9 @@ export interface RunDocument {
   readonly verdict: 'passed' | 'violated';
   readonly virtualMs: number;
   readonly events: number;
-  /** 16 hexadecimal digits. */
+  /** The run's hash, as 16 hexadecimal digits. */
   readonly hash: string;
-  /** Members of the cluster. */
+  /** The number of cluster members. */
   readonly nodes: number;
   /** The rows that the summary leads with. */
   readonly checklist: readonly ChecklistRow[];
@@ -34,32 +34,41 @@ export interface RunDocument {
   readonly measures: Readonly<Record<string, Measure>>;
   readonly violation?: ViolationDocument;
   readonly plan: PlanDocument;
-  /** What clients got; absent: they asked for nothing. */
+  /** The availability and latency that clients observed. Absent if they made no requests. */
   readonly service?: ServiceDocument;
-  /** The longest time of a second or more in which they asked and none was served; absent: there was none. */
+  /**
+   * The longest period of a second or more in which no client request was served. Absent if there was none.
+   */
   readonly outage?: OutageDocument;
-  /** What else an operator would notice; absent: nothing. */
+  /** Other findings that an operator would notice. Absent if there are none. */
   readonly remarks?: readonly RemarkDocument[];
-  /** Why it has tested nothing, in sentences; absent: it has tested something, or has violated a property. */
+  /**
+   * Sentences that explain why the run tested nothing. Absent if it tested something or violated a property.
+   */
   readonly vacuous?: readonly string[];
-  /** What was tried, by kind, and why it failed; absent: nothing, as for the next. */
+  /**
+   * The attempted requests, operations and connections, with the reasons of their failures. Absent if there
+   * were none.
+   */
   readonly attempts?: readonly Attempts[];
-  /** How often the program of each node has started and ended, and its last error. */
+  /**
+   * How often each node's program started and exited, and its last error. Absent if there are no programs.
+   */
   readonly programs?: readonly ProgramEvidence[];
-  /** What shrinking has made of it. */
+  /** The result of shrinking the failure. */
   readonly shrunk?: ShrunkDocument;
   /** The regression test that `--keep` has written for a shrunk scenario that passes. */
   readonly kept?: KeptTest;
   /** Present if the scenario was shrunk with another simulator, and its own run passed. */
   readonly recheck?: NonNullable<RunReport['recheck']>;
-  /** Why its clients waited. */
+  /** The explanation of why clients waited. */
   readonly explanation?: object;
   readonly files: RunFiles;
 }
 
 /** The smallest run that was found to fail in the same way. */
 export interface ShrunkDocument {
-  /** With this seed the file gives the run. */
+  /** The path of the shrunk scenario file, which reproduces the run with `seed`. */
   readonly scenario: string;
   readonly seed: Seed;
   readonly trace: string;
@@ -69,17 +78,17 @@ export interface ShrunkDocument {
   readonly nodes: number;
   readonly clients: number;
   readonly violation: ViolationDocument;
-  /** Runs made to find it, and the real time that took. */
+  /** The number of runs that shrinking made. `realMs` is their wall-clock time. */
   readonly runs: number;
   readonly realMs: number;
-  /** Whether nothing more can be spared, time was up, or Ctrl-C was pressed. */
+  /** Why shrinking stopped: nothing more could be removed, time ran out, or the user pressed Ctrl-C. */
   readonly ending: ShrunkReport['ending'];
   readonly robustness?: NonNullable<ShrunkReport['robustness']>;
   /** The regression test that `--keep` has written. */
   readonly kept?: KeptTest;
 }
 
-/** How one property fared in one run. */
+/** The result of one property in one run, in JSON output. */
 export interface PropertyDocument {
   readonly id: string;
   readonly requirements: readonly string[];
@@ -88,26 +97,29 @@ export interface PropertyDocument {
   readonly exercised: number;
 }
 
-/** What went wrong, in short; the report and the trace have the details. */
+/** A summary of a violation in JSON output. The report and the trace have the details. */
 export interface ViolationDocument {
   readonly property: string;
   readonly atMs: number;
   readonly node: string | null;
   readonly message: string;
   readonly versions?: NonNullable<Violation['versions']>;
-  /** What programs wait for, repeated errors, and last log lines. */
+  /** Debugging hints: what the programs are waiting for, their repeated errors, and their last log lines. */
   readonly clues?: NonNullable<Violation['clues']>;
 }
 
-/** The size of a fault plan: the plan itself stands in the trace's header. */
+/** The size of a fault plan. The plan itself is in the trace's header. */
 export interface PlanDocument {
   readonly faults: number;
   readonly shrunkFaults?: number;
-  /** Faults and requests of the scenario that could not happen in this run; absent: none. */
+  /**
+   * The number of the scenario's faults and requests that were skipped in this run. Absent if there were
+   * none.
+   */
   readonly skipped?: number;
 }
 
-/** The document of one run. */
+/** Converts the report of one run to its `--json` output. */
 export function runDocument(report: RunReport): RunDocument {
   const { result, findings = [], service } = report;
   const own = report.account?.().documents;
@@ -132,7 +144,7 @@ export function runDocument(report: RunReport): RunDocument {
     ...own?.findings,
     ...(service?.outages && { outage: outageDocument(service.outages.longest) }),
     ...(findings.length > 0 && { remarks: findings.map(({ subjects: _, ...remark }) => remark) }),
-    ...triedFields(report),
+    ...attemptFields(report),
     ...(service && { service: serviceDocument(service) }),
     ...own?.facts,
     ...(report.shrunk === undefined ? {} : { shrunk: shrunkDocument(report.shrunk) }),
@@ -143,13 +155,13 @@ export function runDocument(report: RunReport): RunDocument {
   };
 }
 
-function triedFields(report: RunReport): Pick<RunDocument, 'vacuous' | 'attempts' | 'programs'> {
+function attemptFields(report: RunReport): Pick<RunDocument, 'vacuous' | 'attempts' | 'programs'> {
   const evidence = evidenceOf(report);
   const vacuous = report.result.violation === null ? nothingTested(evidence) : [];
   return { ...(vacuous.length === 0 ? {} : { vacuous }), ...evidenceFields(evidence) };
 }
 
-/** The size of a plan, as runs and campaigns show it. */
+/** Returns the size of a plan for the JSON output of runs and campaigns. */
 export function planDocument(
   faults: number,
   skipped: number,
@@ -162,7 +174,7 @@ export function planDocument(
   };
 }
 
-/** What shrinking has made of a failure, as runs and campaigns show it. */
+/** Converts the result of shrinking for the JSON output of runs and campaigns. */
 export function shrunkDocument(shrunk: ShrunkReport): ShrunkDocument {
   const { scenario, seed, trace, report, after, violation, attempts, realMs, ending } = shrunk;
   const { faults, requests, nodes, clients } = after;
@@ -184,7 +196,7 @@ export function shrunkDocument(shrunk: ShrunkReport): ShrunkDocument {
   };
 }
 
-/** A violation as runs and campaigns show it. */
+/** Converts a violation for the JSON output of runs and campaigns. */
 export function violationDocument({
   property,
   atMicros,

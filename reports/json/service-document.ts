@@ -1,14 +1,17 @@
 import type { Outage, ServedOperations, ServiceLevel } from '../../sim/index.ts';
 
-/** A time in which clients asked and none was served. */
+/** A period in which clients made requests and none was served. */
 export interface OutageDocument {
   readonly fromMs: number;
   readonly ms: number;
-  /** The fault before it, and how long it went on after that fault had ended. Absent: there was none. */
+  /**
+   * The fault that preceded the outage, and how long the outage continued after the fault had ended. Absent
+   * if there was none.
+   */
   readonly fault?: { readonly name: string; readonly atMs: number; readonly outlastedByMs: number };
 }
 
-/** Requests of clients, and the response times of those that were served; without times if none was. */
+/** The numbers of client requests made and served, with response time percentiles if any were served. */
 interface ServedDocument {
   readonly asked: number;
   readonly served: number;
@@ -16,7 +19,7 @@ interface ServedDocument {
   readonly p99Ms?: number;
 }
 
-/** What clients got ({@link ServiceLevel}). */
+/** The availability and latency that clients observed ({@link ServiceLevel}), in JSON output. */
 export interface ServiceDocument extends ServedDocument {
   readonly reads?: ServedDocument;
   readonly writes?: ServedDocument;
@@ -35,7 +38,7 @@ export interface ServiceDocument extends ServedDocument {
   readonly clients?: readonly (ServedDocument & { readonly client: string })[];
 }
 
-/** The same with milliseconds, as all documents have. */
+/** Converts a service level to JSON output, with times in milliseconds. */
 export function serviceDocument(service: ServiceLevel): ServiceDocument {
   const { reads, writes, outages, worst, slowest, clients } = service;
   return {
@@ -64,7 +67,7 @@ export function serviceDocument(service: ServiceLevel): ServiceDocument {
   };
 }
 
-/** The same of an outage. */
+/** Converts an outage to JSON output, with times in milliseconds. */
 export function outageDocument({ from, length, fault }: Outage): OutageDocument {
   return {
     fromMs: from / 1000,

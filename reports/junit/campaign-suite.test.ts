@@ -9,7 +9,10 @@ import { junitDocument } from './junit-document.ts';
 
 const rerun = ['--nodes', '3'];
 
-/** Seeds 1..20, of which those given violate a property; those of a second list in another way. */
+/**
+ * A campaign over seeds 1..20. The seeds in the first list violate a property, and those in the second
+ * violate it differently.
+ */
 function summaryOf(
   violated: readonly number[],
   required: readonly string[] = [],
@@ -34,8 +37,8 @@ function summaryOf(
 
 const xmlOf = (summary: CampaignSummary): string => junitDocument([campaignSuite(summary, rerun)]);
 
-describe('a campaign, as a CI server reads it,', () => {
-  it('has a case for each property: it held, or was not exercised', () => {
+describe('the JUnit suite of a campaign', () => {
+  it('has a case for each property, which passes or is skipped as not exercised', () => {
     expect(outcomes(xmlOf(summaryOf([])))).toEqual({
       completed: 'passed',
       'one-leader-per-term': 'passed',
@@ -49,7 +52,7 @@ describe('a campaign, as a CI server reads it,', () => {
     expect(skipped?.attributes['message']).toBe('was never seen in 20 runs');
   });
 
-  it('takes its time in the case that all runs were made, and names seeds, hash and command', () => {
+  it('puts the total time in the "completed" case, and records the seeds, hash and command', () => {
     const summary = summaryOf([]);
     expect(testCase(xmlOf(summary), 'completed').attributes['time']).toBe('5.000');
     const [properties] = xmlRoot(xmlOf(summary)).children[0]?.children ?? [];
@@ -68,7 +71,7 @@ describe('a campaign, as a CI server reads it,', () => {
     });
   });
 
-  it('fails with the first seed in its message, and all that is needed in its text', async () => {
+  it("names the first failing seed in a failure's message, and gives the details in its text", async () => {
     const summary = summaryOf([3, 5, 6], [], [9]);
     const shrunk = summary.failures.map((each) =>
       each.seed === 3 ? { ...each, shrunk: sampleShrunk } : each,
@@ -93,7 +96,7 @@ describe('a campaign, as a CI server reads it,', () => {
     });
   });
 
-  it('has an error if it was cut short, and does not complain of what might still have come', () => {
+  it('has an error if the campaign was interrupted, but none for properties that were not yet exercised', () => {
     const xml = xmlOf(summaryOf([], ['leader-returns'], [], 'interrupted'));
     expect(outcomes(xml)).toMatchObject({ completed: 'error', 'leader-returns': 'skipped' });
     expect(testCase(xml, 'completed').children[0]?.attributes).toEqual({

@@ -13,13 +13,16 @@ import type { JunitCase, JunitOutcome, JunitSuite } from './junit-suite.ts';
 import { COMPLETED } from './junit-suite.ts';
 import { violationTexts } from '../text/violation-texts.ts';
 
-/** For each property, this many kinds of failures are described; the first seed of each. */
+/** The maximum number of failure kinds that are described for each property, each by its first seed. */
 const KINDS_SHOWN = 5;
 
-/** Seeds that are named for each kind. */
+/** The maximum number of further seeds that are named for each failure kind. */
 const SEEDS_NAMED = 20;
 
-/** A campaign: each property is a case. `rerun`: the options that, beside a seed, make one of its runs again. */
+/**
+ * Converts a campaign to a JUnit suite with one case for each property. `rerun` has the options that,
+ * together with a seed, repeat one of its runs.
+ */
 export function campaignSuite(summary: CampaignSummary, rerun: Rerun): JunitSuite {
   const { scenario, seeds, verdict, hash, events, virtualMs } = summary;
   const known = new Set(summary.properties.map(({ id }) => id));
@@ -36,24 +39,24 @@ export function campaignSuite(summary: CampaignSummary, rerun: Rerun): JunitSuit
       ['again', campaignCommand(seeds.from, lastSeed(summary), rerun)],
     ],
     cases: [
-      completed(summary),
+      completedCase(summary),
       ...summary.properties.map((property): JunitCase => {
         return { name: property.id, realMs: 0, outcome: outcomeOf(property, summary, rerun) };
       }),
       ...[...new Set(others)].map((id): JunitCase => {
-        return { name: id, realMs: 0, outcome: violated(id, summary, rerun) };
+        return { name: id, realMs: 0, outcome: violationOutcome(id, summary, rerun) };
       }),
     ],
     output: campaignReport(summary, rerun, plainPaint).join('\n'),
   };
 }
 
-/** The last seed that was run; before the first run, the last of those that were to be. */
+/** Returns the last seed that ran, or the end of the requested range if none has. */
 function lastSeed({ seeds }: CampaignSummary): number {
   return seeds.done === 0 ? seeds.to : seeds.from + seeds.done - 1;
 }
 
-function completed(summary: CampaignSummary): JunitCase {
+function completedCase(summary: CampaignSummary): JunitCase {
   const { end, realMs, vacuous } = summary;
   const [first] = vacuous;
   if (first !== undefined) {
@@ -75,19 +78,22 @@ function outcomeOf(
     case 'held':
       return { kind: 'held' };
     case 'violated':
-      return violated(id, summary, rerun);
+      return violationOutcome(id, summary, rerun);
     case 'not-exercised': {
       const what = kind === 'sometimes' ? 'was never seen' : 'was never exercised';
       const why = `${what} in ${formatCount(summary.seeds.done, 'run')}`;
       return required && summary.end === 'ended'
-        ? neverExercised(`${why}, and is required`, summary.sentences.get(id))
+        ? notExercisedOutcome(`${why}, and is required`, summary.sentences.get(id))
         : { kind: 'skipped', why };
     }
   }
 }
 
-/** Vacuous: a green build would claim something that no run has checked. */
-function neverExercised(message: string, sentence: string | undefined): JunitOutcome {
+/**
+ * Returns the error for a required property that was never exercised. A green build would claim something
+ * that no run has checked.
+ */
+function notExercisedOutcome(message: string, sentence: string | undefined): JunitOutcome {
   const text = [
     ...(sentence === undefined ? [] : [sentence, '']),
     'No violation, but no evidence either: the situation that the property covers never occurred.',
@@ -97,7 +103,7 @@ function neverExercised(message: string, sentence: string | undefined): JunitOut
   return { kind: 'error', type: 'never-exercised', message, text };
 }
 
-function violated(id: string, summary: CampaignSummary, rerun: Rerun): JunitOutcome {
+function violationOutcome(id: string, summary: CampaignSummary, rerun: Rerun): JunitOutcome {
   const kinds = summary.kinds.filter(({ property }) => property === id);
   const times = kinds.reduce((sum, { failures }) => sum + failures, 0);
   const [first] = kinds;
@@ -119,7 +125,7 @@ function violated(id: string, summary: CampaignSummary, rerun: Rerun): JunitOutc
 
 function kindLines(kind: FailureKind, summary: CampaignSummary, rerun: Rerun): string[] {
   const alike = summary.failures.filter(({ violation }) => signatureOf(violation) === kind.signature);
-  // What shrinking has made of it stands there, and not with the kind.
+  // Prefer the entry in `failures`, because only that one has the result of shrinking.
   const first = alike[0] ?? kind.first;
   const others = alike.slice(1, 1 + SEEDS_NAMED).map(({ seed }) => String(seed));
   const more = kind.failures - 1 - others.length;

@@ -5,10 +5,10 @@ import { plainPaint } from '../terminal/paint.ts';
 import { count, moment } from '../../sim/format/text/number-format.ts';
 import { shrunkLine } from '../terminal/shrunk-tables.ts';
 
-/** A scenario's file that is longer is named only. */
+/** A shrunk scenario with more lines than this is only named, not quoted. */
 const LINES_SHOWN = 60;
 
-/** What was wrong, as lines. */
+/** Formats a violation's message, expected and actual values, nodes and time as lines. */
 export function violationFacts({
   message,
   expected,
@@ -31,7 +31,9 @@ export function violationFacts({
   );
 }
 
-/** The smallest run that was found to fail in the same way: where it is, how to make it, and what it says. */
+/**
+ * Formats the result of shrinking as lines: the scenario's path, the command that runs it, and its content.
+ */
 export function shrunkFacts(shrunk: ShrunkReport): string[] {
   const { scenario, report, rerun, text } = shrunk;
   const line = shrunkLine(shrunk);

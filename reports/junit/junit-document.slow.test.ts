@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { outcomes, schemaMistakes, testCase, xmlRoot } from '../testing/junit-reader.ts';
 import { junitDocument } from './junit-document.ts';
 import type { JunitCase, JunitOutcome, JunitSuite } from './junit-suite.ts';
-import { brokenSuite, emptySuite } from './junit-suite.ts';
+import { suiteWithError, emptySuite } from './junit-suite.ts';
 
 const suite: JunitSuite = {
   name: 'chaos',
@@ -43,7 +43,7 @@ const someSuite: fc.Arbitrary<JunitSuite> = fc.record({
 });
 
 describe('the document of --junit', () => {
-  it('counts how its cases ended, and adds up their time', () => {
+  it('counts its cases by outcome, and sums their times', () => {
     const root = xmlRoot(junitDocument([suite, suite]));
     expect(root).toMatchObject({
       name: 'testsuites',
@@ -59,7 +59,7 @@ describe('the document of --junit', () => {
     });
   });
 
-  it('has each case with its class, its outcome and what there is to say of it', () => {
+  it('gives each case its class name, outcome and details', () => {
     const xml = junitDocument([suite]);
     expect(outcomes(xml)).toEqual({
       completed: 'passed',
@@ -85,9 +85,9 @@ describe('the document of --junit', () => {
     expect(testCase(xml, 'a').attributes['classname']).toBe('lockstep.my_yaml');
   });
 
-  it('is valid against the schema whatever it tells', { timeout: 120_000 }, async () => {
+  it('is valid against the JUnit schema for any content', { timeout: 120_000 }, async () => {
     expect(await schemaMistakes(junitDocument([suite]))).toEqual([]);
-    // Many at a time: the validator takes longer to start than to read.
+    // Validate many documents at once, because the validator's start takes longer than its work.
     const documents = fc.array(fc.array(someSuite, { minLength: 1, maxLength: 2 }).map(junitDocument), {
       minLength: 50,
       maxLength: 50,
@@ -95,11 +95,11 @@ describe('the document of --junit', () => {
     const property = fc.asyncProperty(documents, async (each) => {
       expect(await schemaMistakes(...each)).toEqual([]);
     });
-    // Each try to make a failure smaller would start the validator again; the next property does that without it.
+    // Shrinking would start the validator for each attempt. The next test shrinks without it.
     await fc.assert(property, { numRuns: 3, endOnFailure: true, seed: 1 });
   });
 
-  it('is well-formed whatever it tells, and no case gets lost', () => {
+  it('is well-formed and keeps every case, for any content', () => {
     fc.assert(
       fc.property(fc.array(someSuite, { minLength: 1, maxLength: 3 }), (suites) => {
         const cases = xmlRoot(junitDocument(suites)).children.map(
@@ -111,7 +111,7 @@ describe('the document of --junit', () => {
     );
   });
 
-  it('is refused by the schema if something is missing, doubled or no number', async () => {
+  it('fails schema validation if an attribute is missing, duplicated or not a number', async () => {
     const xml = junitDocument([suite]);
     const broken = [
       xml.replace(' tests="5"', ''),
@@ -128,9 +128,9 @@ describe('the document of --junit', () => {
   });
 });
 
-describe('a suite that was broken off', () => {
-  it('says why in the case that all was done, and keeps the others', () => {
-    const broken = brokenSuite(suite, 'internal', 'boom', 'Reproduce it with: …');
+describe('a JUnit suite that ended with an error', () => {
+  it('reports the error in the "completed" case, and keeps the other cases', () => {
+    const broken = suiteWithError(suite, 'internal', 'boom', 'Reproduce it with: …');
     expect(outcomes(junitDocument([broken]))).toEqual({
       completed: 'error',
       a: 'failure',
@@ -141,8 +141,10 @@ describe('a suite that was broken off', () => {
     expect(testCase(junitDocument([broken]), 'completed').attributes['time']).toBe('1.234');
   });
 
-  it('has that case even if there was nothing before', async () => {
-    const xml = junitDocument([brokenSuite(emptySuite('chaos'), 'scenario', 'found -5s', 'mine.yaml:3:5')]);
+  it('has the "completed" case even if it had no cases before', async () => {
+    const xml = junitDocument([
+      suiteWithError(emptySuite('chaos'), 'scenario', 'found -5s', 'mine.yaml:3:5'),
+    ]);
     expect(outcomes(xml)).toEqual({ completed: 'error' });
     expect(await schemaMistakes(xml)).toEqual([]);
   });

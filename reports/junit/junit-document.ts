@@ -1,17 +1,18 @@
 import XMLBuilder from 'fast-xml-builder';
 import type { JunitCase, JunitOutcome, JunitSuite } from './junit-suite.ts';
-import { casesThat } from './junit-suite.ts';
+import { countCases } from './junit-suite.ts';
 import { xmlLine, xmlText } from './xml-text.ts';
 
-/** What precedes the name of each attribute in what the builder is given. */
+/** The prefix that marks a key as an attribute for the XML builder. */
 const ATTRIBUTE = '@';
 
-/** What all classes of test cases begin with, so that servers show them as one package. */
+/** The prefix of all class names, so that CI servers show the cases as one package. */
 const PACKAGE = 'lockstep';
 
 /**
- * The file of `--junit`: JUnit XML as Jenkins' schema has it (`junit-10.xsd`), without what only some servers know. There
- * is no time of day and no host in it: the same campaign gives the same file, but for how long it took.
+ * Returns the JUnit XML for `--junit`. It follows Jenkins' schema (`junit-10.xsd`), without server-specific
+ * extensions. It has no timestamp or host name, so the same campaign gives the same file except for its
+ * durations.
  */
 export function junitDocument(suites: readonly JunitSuite[]): string {
   const builder = new XMLBuilder({
@@ -22,7 +23,7 @@ export function junitDocument(suites: readonly JunitSuite[]): string {
     format: true,
   });
   const sum = (kind: JunitOutcome['kind']): number =>
-    suites.reduce((total, suite) => total + casesThat(suite, kind), 0);
+    suites.reduce((total, suite) => total + countCases(suite, kind), 0);
   return builder.build({
     '?xml': attributes({ version: '1.0', encoding: 'UTF-8' }),
     testsuites: {
@@ -44,9 +45,9 @@ function suiteElement(suite: JunitSuite): object {
     ...attributes({
       name,
       tests: String(cases.length),
-      failures: String(casesThat(suite, 'failure')),
-      errors: String(casesThat(suite, 'error')),
-      skipped: String(casesThat(suite, 'skipped')),
+      failures: String(countCases(suite, 'failure')),
+      errors: String(countCases(suite, 'error')),
+      skipped: String(countCases(suite, 'skipped')),
       time: seconds(cases),
     }),
     properties: { property: properties.map(([key, value]) => attributes({ name: key, value })) },
@@ -57,7 +58,7 @@ function suiteElement(suite: JunitSuite): object {
 
 function caseElement(each: JunitCase, suite: string): object {
   const { name, outcome } = each;
-  // Servers take a dot in a class for the end of its package.
+  // CI servers treat a dot in a class name as the end of the package name.
   const classname = `${PACKAGE}.${suite.replaceAll('.', '_')}`;
   return { ...attributes({ name, classname, time: seconds([each]) }), ...outcomeElement(outcome) };
 }
@@ -82,7 +83,7 @@ function attributes(values: Readonly<Record<string, string>>): Record<string, st
   );
 }
 
-/** Seconds with milliseconds, in plain decimals as the schema asks. */
+/** Formats the total time of the cases in seconds with three decimals, as the schema requires. */
 function seconds(cases: readonly JunitCase[]): string {
   return (cases.reduce((sum, { realMs }) => sum + realMs, 0) / 1000).toFixed(3);
 }

@@ -1,50 +1,53 @@
-/** What a CI server calls a test suite: one run, one campaign, or one hunt for known bugs. */
+/** A JUnit test suite: one run, one campaign, or one search for known bugs. */
 export interface JunitSuite {
-  /** The scenario's name, of a single run with its seed; or `mutants`. */
+  /** The scenario's name (with the seed, for a single run), or `mutants`. */
   readonly name: string;
-  /** What else is known of the whole, such as its seeds and its hash. */
+  /** The suite's metadata, such as its seeds and its hash. */
   readonly properties: readonly (readonly [name: string, value: string])[];
   readonly cases: readonly JunitCase[];
-  /** The report as it would stand on a terminal; may be empty. */
+  /** The report as a terminal would show it. May be empty. */
   readonly output: string;
 }
 
-/** What a CI server calls a test case: one property, one known bug, or that all was done which was asked for. */
+/** A JUnit test case: one property, one known bug, or the `completed` case of a suite. */
 export interface JunitCase {
-  /** The same from build to build, so that servers can follow it. */
+  /** The case's name. It is stable across builds, so that CI servers can track it. */
   readonly name: string;
-  /** Real time. Properties are checked in the same runs and have none of their own: 0. */
+  /** The wall-clock time in milliseconds. It is 0 for properties, which are all checked in the same runs. */
   readonly realMs: number;
   readonly outcome: JunitOutcome;
 }
 
 /** How a test case ended. */
 export type JunitOutcome =
-  /** `details`: what there is to say of it all the same. */
+  /** The case passed. `details` is optional output. */
   | { readonly kind: 'held'; readonly details?: string }
-  /** It was not exercised, and is not required. */
+  /** The property was not exercised, and is not required. */
   | { readonly kind: 'skipped'; readonly why: string }
-  /** It is wrong (`failure`), or nothing is known although it should be (`error`). */
+  /** The case failed (`failure`), or it has no result although one is required (`error`). */
   | {
       readonly kind: 'failure' | 'error';
-      /** In one word: what servers group by. */
+      /** A one-word category, by which CI servers group failures. */
       readonly type: string;
-      /** In one line. */
+      /** A one-line summary of the failure. */
       readonly message: string;
-      /** What the reader of a red build has to know and to do. */
+      /** The details that the reader of a failed build needs, including what to do. */
       readonly text: string;
     };
 
-/** The case that says whether all was done which was asked for; it takes the whole time. */
+/**
+ * The name of the case that reports whether all requested work was done. It carries the suite's whole
+ * duration.
+ */
 export const COMPLETED = 'completed';
 
-/** A suite of which nothing is known yet. */
+/** Returns a suite that has no cases yet. */
 export function emptySuite(name: string): JunitSuite {
   return { name, properties: [], cases: [], output: '' };
 }
 
-/** A suite that ended with an error, which is its last case. */
-export function brokenSuite(suite: JunitSuite, type: string, message: string, text: string): JunitSuite {
+/** Returns the suite with an error recorded in its `completed` case. */
+export function suiteWithError(suite: JunitSuite, type: string, message: string, text: string): JunitSuite {
   const before = suite.cases.find(({ name }) => name === COMPLETED);
   const broken: JunitCase = {
     name: COMPLETED,
@@ -55,6 +58,6 @@ export function brokenSuite(suite: JunitSuite, type: string, message: string, te
 }
 
 /** The number of cases with this outcome. */
-export function casesThat({ cases }: JunitSuite, kind: JunitOutcome['kind']): number {
+export function countCases({ cases }: JunitSuite, kind: JunitOutcome['kind']): number {
   return cases.filter(({ outcome }) => outcome.kind === kind).length;
 }

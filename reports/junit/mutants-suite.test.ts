@@ -19,7 +19,7 @@ const summary: MutantsSummary = {
   realMs: 90_000,
 };
 
-describe('a hunt for known bugs, as a CI server reads it,', () => {
+describe('the JUnit suite of a search for known bugs', () => {
   it('passes a bug that is found, and fails one that is missed', async () => {
     const xml = junitDocument([mutantsSuite(summary, [])]);
     expect(await schemaMistakes(xml)).toEqual([]);
@@ -36,7 +36,7 @@ describe('a hunt for known bugs, as a CI server reads it,', () => {
     expect(failure?.text).toContain('npm run sim -- mutants --only vote-twice --seeds 1..40');
   });
 
-  it('has an error, and skips what it did not try, if it was interrupted', () => {
+  it('has an error and skips the untried bugs if the search was interrupted', () => {
     const xml = junitDocument([mutantsSuite(summary, ['apply-twice'])]);
     expect(outcomes(xml)).toMatchObject({
       completed: 'error',

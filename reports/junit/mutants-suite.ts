@@ -7,7 +7,10 @@ import { count, percentage } from '../../sim/format/text/number-format.ts';
 import type { JunitCase, JunitOutcome, JunitSuite } from './junit-suite.ts';
 import { COMPLETED } from './junit-suite.ts';
 
-/** A hunt for known bugs: each is a case, which fails where the bug was missed. `untried`: those there was no time for. */
+/**
+ * Converts a search for known bugs to a JUnit suite, with one case for each bug, which fails if the bug was
+ * missed. `untried` lists the bugs that were not reached before an interruption.
+ */
 export function mutantsSuite(summary: MutantsSummary, untried: readonly string[]): JunitSuite {
   const { seeds, findings, realMs } = summary;
   const found = findings.filter(({ first }) => first !== null);

@@ -24,7 +24,7 @@ function context(): FailureContext {
 const xmlOf = (report: RunReport, context: FailureContext | null): string =>
   junitDocument([runSuite(report, context)]);
 
-describe('a run, as a CI server reads it,', () => {
+describe('the JUnit suite of a single run', () => {
   it('has a case for each property', async () => {
     const xml = xmlOf(passedReport, null);
     expect(await schemaMistakes(xml)).toEqual([]);
@@ -43,7 +43,7 @@ describe('a run, as a CI server reads it,', () => {
     });
   });
 
-  it('fails with the whole report of the failure, and what it was shrunk to', async () => {
+  it('includes the whole failure report and the shrunk scenario in a failure', async () => {
     const xml = xmlOf({ ...violatedReport, shrunk: sampleShrunk }, context());
     expect(await schemaMistakes(xml)).toEqual([]);
     expect(outcomes(xml)).toMatchObject({ completed: 'passed', 'one-leader-per-term': 'failure' });
@@ -63,14 +63,14 @@ describe('a run, as a CI server reads it,', () => {
     }
   });
 
-  it('fails with the violation and the command where there was no time to tell more', () => {
+  it('includes only the violation and the command if there was no time for a full report', () => {
     const xml = xmlOf(violatedReport, null);
     const [failure] = testCase(xml, 'one-leader-per-term').children;
     expect(failure?.text).toMatch(/^ {2}what +Term 7 has two leaders/);
     expect(failure?.text).toContain("Run it again: npm run sim -- --seed 'two words'");
   });
 
-  it('tells of a violation whose property is not among the results', () => {
+  it('reports a violation whose property is not among the results', () => {
     const properties = violatedReport.result.properties.slice(1);
     const xml = xmlOf({ ...violatedReport, result: { ...violatedReport.result, properties } }, null);
     expect(outcomes(xml)).toMatchObject({ 'one-leader-per-term': 'failure' });

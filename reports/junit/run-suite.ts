@@ -11,12 +11,18 @@ import type { JunitCase, JunitOutcome, JunitSuite } from './junit-suite.ts';
 import { COMPLETED } from './junit-suite.ts';
 import { violationTexts } from '../text/violation-texts.ts';
 
-/** What a run's suite is called: with its seed, because servers keep one of two cases that are called the same. */
+/**
+ * Returns the name of a run's JUnit suite. It includes the seed, because CI servers keep only one of two
+ * cases with the same name.
+ */
 export function runSuiteName(scenario: string, seed: Seed): string {
   return runDirectory(scenario, seed);
 }
 
-/** A single run, or a replay: each property is a case. `context`: what led to the violation, where that is known. */
+/**
+ * Converts a single run or a replay to a JUnit suite with one case for each property. `context` explains the
+ * violation, if that is known.
+ */
 export function runSuite(report: RunReport, context: FailureContext | null): JunitSuite {
   const { scenario, seed, result, realMs, rerun, files, mutant } = report;
   const { violation } = result;
@@ -40,7 +46,7 @@ export function runSuite(report: RunReport, context: FailureContext | null): Jun
       }),
       ...(violation === null || known
         ? []
-        : [{ name: violation.property, realMs: 0, outcome: violated(report, context) }]),
+        : [{ name: violation.property, realMs: 0, outcome: violationOutcome(report, context) }]),
     ],
     output: (violation === null ? runReport(report, plainPaint) : [verdictLine(report, plainPaint)]).join(
       '\n',
@@ -57,7 +63,7 @@ function outcomeOf(
     case 'held':
       return { kind: 'held' };
     case 'violated':
-      return violated(report, context);
+      return violationOutcome(report, context);
     case 'not-exercised':
       return {
         kind: 'skipped',
@@ -66,7 +72,7 @@ function outcomeOf(
   }
 }
 
-function violated(report: RunReport, context: FailureContext | null): JunitOutcome {
+function violationOutcome(report: RunReport, context: FailureContext | null): JunitOutcome {
   const { seed, shrunk, rerun } = report;
   const { violation } = report.result;
   if (violation === null) throw new Error('a violated run has no failure context');

@@ -14,7 +14,7 @@ const anything = fc.string({
 });
 
 describe('a text for XML', () => {
-  it('is read back as it is by a strict parser, whatever was in it', () => {
+  it('is read back unchanged by a strict parser, for any input', () => {
     fc.assert(
       fc.property(anything, (text) => {
         const allowed = xmlText(text);
@@ -24,20 +24,20 @@ describe('a text for XML', () => {
     );
   });
 
-  it('stays as it is where XML allows it, and shows the number of what it forbids', () => {
+  it('keeps the characters that XML allows, and shows forbidden ones as code points', () => {
     expect(xmlText('a\tb\n  größer 😀 ]]> <&>')).toBe('a\tb\n  größer 😀 ]]> <&>');
     expect(xmlText('\u001b[31mred\0\r\ud800 \udc00\uffff')).toBe(
       '\\u{1b}[31mred\\u{0}\\u{d}\\u{d800} \\u{dc00}\\u{ffff}',
     );
   });
 
-  it('is cut where it is too long, between characters, and says how much is missing', () => {
+  it('is truncated between characters if it is too long, with the number of omitted characters', () => {
     expect(xmlText('abcdef', 6)).toBe('abcdef');
     expect(xmlText('abcdefg', 6)).toBe('abcdef… (1 more characters)');
     expect(xmlText('a😀😀', 2)).toBe('a… (4 more characters)');
   });
 
-  it('is one line in an attribute, so that a parser changes nothing of it', () => {
+  it('becomes a single line in an attribute, so that a parser does not normalise it', () => {
     expect(xmlLine('  first \n\n\t second\tthird ')).toBe('first second third');
     expect(xmlLine('x'.repeat(2 * MAX_LINE_LENGTH)).length).toBeLessThan(MAX_LINE_LENGTH + 40);
     fc.assert(

@@ -3,22 +3,22 @@ interface FirstFinding {
   readonly seed: number;
   readonly events: number;
   readonly property: string;
-  /** What its failure was shrunk to; absent: it was not tried. */
+  /** The size of the shrunk failure. Absent if shrinking was not attempted. */
   readonly shrunk?: { readonly faults: number; readonly nodes: number };
 }
 
 /**
- * Why no seed has found a known bug.
+ * The reason why no seed found a known bug.
  *
- * - `not-reached`: its runs are those of the correct code, event for event.
- * - `not-noticed`: it changes a run, and no property objects.
+ * - `not-reached`: its runs are identical to those of the correct code, event for event.
+ * - `not-noticed`: it changes a run, but no property is violated.
  * - `other-property`: it only violates a property that was not meant to find it, such as `no-crash`.
  */
 export type Miss =
   | { readonly kind: 'not-reached' | 'not-noticed' }
   | { readonly kind: 'other-property'; readonly property: string; readonly seed: number };
 
-/** The reason of a miss and what to do about it, in words. */
+/** Explains why a known bug was missed, and what to do about it. */
 export function formatMiss(miss: Miss): string {
   switch (miss.kind) {
     case 'not-reached':
@@ -30,26 +30,32 @@ export function formatMiss(miss: Miss): string {
   }
 }
 
-/** How one known bug fared. */
+/** The result of the search for one known bug. */
 export interface MutantFinding {
   readonly id: string;
   readonly scenario: string;
-  /** What the wrong code does. */
+  /** A one-line description of the bug. */
   readonly summary: string;
-  /** Of the seeds, that find it: from 0 to 1. */
+  /** The fraction of the seeds that find the bug, from 0 to 1. */
   readonly share: number;
-  /** The first seed that finds it: events up to the violation, and of which property; null if none does. */
+  /**
+   * The first seed that finds the bug, with the violated property and the number of events. Null if no seed
+   * finds it.
+   */
   readonly first: FirstFinding | null;
-  /** Absent where it was found, or the search was stopped before the reason was known. */
+  /**
+   * The reason why the bug was missed. Absent if it was found, or if the search stopped before the reason was
+   * known.
+   */
   readonly miss?: Miss;
 }
 
-/** How all known bugs fared that were tried. */
+/** The results for all known bugs that were tried. */
 export interface MutantsSummary {
-  /** Both ends included. */
+  /** The inclusive range of seeds. */
   readonly seeds: { readonly from: number; readonly to: number };
   readonly findings: readonly MutantFinding[];
   readonly realMs: number;
-  /** Whether it was stopped before all was done: some bugs were not tried, or the code without them was not. */
+  /** Whether the search stopped before it had tried all bugs and the unmodified code. */
   readonly interrupted?: boolean;
 }

@@ -5,24 +5,27 @@ import type { Column, EventKind, PageFault, PageHead, PageNode, PageRun } from '
 import { readHistory } from './decoded-state.ts';
 import type { ValueHistory } from './decoded-state.ts';
 
-/** An event as the page shows it. */
+/** An event as the HTML report shows it. */
 export interface PageEvent {
   readonly n: number;
   readonly at: number;
   readonly kind: EventKind;
-  /** Positions of the node that it happened to, and of the sender; −1: none. */
+  /** The index of the event's node, or −1 if it has none. `from` is the sender's index in the same way. */
   readonly node: number;
   readonly from: number;
-  /** Number of the event that led to it directly; 0: none. */
+  /** The number of the event that directly caused this one, or 0 if there is none. */
   readonly cause: number;
   readonly text: string;
-  /** What it led to, in words. */
+  /** The descriptions of the event's effects. */
   readonly effects: readonly string[];
-  /** The nodes to which it sent something that never arrives. */
+  /** The indexes of the nodes to which the event sent a message that was lost. */
   readonly lost: readonly number[];
 }
 
-/** A run as the page has it. Events are numbered from 1; index 0 of each column stays empty. */
+/**
+ * A run as decoded from an HTML report, in columns. Events are numbered from 1, so index 0 of each column is
+ * unused.
+ */
 export interface DecodedRun {
   readonly run: PageRun;
   readonly nodes: readonly PageNode[];
@@ -35,15 +38,15 @@ export interface DecodedRun {
   readonly nodeOf: Int16Array;
   readonly fromOf: Int16Array;
   readonly causes: Int32Array;
-  /** What each node was, by position. */
+  /** The state history of each node, by node index. */
   readonly states: readonly ValueHistory[];
-  /** All texts that describe events, and the numbers of those that describe one event. */
+  /** All texts that describe events. `textsOf` returns indexes into this list. */
   readonly texts: readonly string[];
   textsOf(n: number): readonly number[];
-  /** The nodes to which an event sent something that never arrives. */
+  /** Returns the indexes of the nodes to which an event sent a message that was lost. */
   lostOf(n: number): readonly number[];
   event(n: number): PageEvent;
-  /** Whether an event only serves others, as an acknowledgement does. */
+  /** Whether an event is routine traffic, such as an acknowledgement. */
   isRoutine(n: number): boolean;
 }
 
@@ -67,10 +70,10 @@ export function decodeRun(bytes: Uint8Array): DecodedRun {
   const [first = new Uint8Array(), ...columns] = parts;
   const head = JSON.parse(new TextDecoder().decode(first)) as PageHead;
   const readers = COLUMNS.map((_, i) => new ByteReader(columns[i] ?? new Uint8Array()));
-  return decoded(head, Object.fromEntries(COLUMNS.map((name, i) => [name, readers[i]])) as Columns);
+  return decodeColumns(head, Object.fromEntries(COLUMNS.map((name, i) => [name, readers[i]])) as Columns);
 }
 
-function decoded(head: PageHead, columns: Columns): DecodedRun {
+function decodeColumns(head: PageHead, columns: Columns): DecodedRun {
   const { eventCount, texts, values, nodes } = head;
   const next = (name: Column): number => columns[name].number();
   const times = new Float64Array(eventCount + 1);
@@ -133,7 +136,7 @@ function decoded(head: PageHead, columns: Columns): DecodedRun {
   };
 }
 
-/** The last event at or before a time; 0: there is none. */
+/** Returns the number of the last event at or before a time, or 0 if there is none. */
 export function eventAt({ times, eventCount }: DecodedRun, at: number): number {
   let [low, high] = [0, eventCount];
   while (low < high) {

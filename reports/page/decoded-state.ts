@@ -3,21 +3,27 @@ import { signed } from './encoding/byte-reader.ts';
 import type { ByteReader } from './encoding/byte-reader.ts';
 import { FIRST_TEXT, GONE, LIST, OBJECT } from './page-data.ts';
 
-/** A plain value as the page shows it. Texts and other values that are no integers are texts here. */
+/**
+ * A scalar in a node's state, as the HTML report shows it. Anything that is not an integer is stored as a
+ * string.
+ */
 export type PlainValue = string | number;
 
-/** A value within the states of a node, from the beginning to the end of the run. */
+/** The history of one value within a node's state, over the whole run. */
 export interface ValueHistory {
   readonly key: string;
   readonly parts: readonly ValueHistory[];
-  /** The events after which it was something else, ascending. */
+  /** The numbers of the events that changed the value, ascending. */
   readonly events: Int32Array;
-  /** What it was then: `GONE`, `OBJECT`, `LIST`, or 0 where {@link ValueHistory.plain} has it. */
+  /**
+   * The value's type after each change: `GONE`, `OBJECT`, `LIST`, or 0 for a scalar, which is in
+   * {@link ValueHistory.plain}.
+   */
   readonly shapes: Uint8Array;
   readonly plain: readonly PlainValue[];
 }
 
-/** Reads what `StateHistory.write` has written. `times`: when each event happened. */
+/** Reads a history that `StateHistory.write` has written. `times` has the time of each event. */
 export function readHistory(
   states: ByteReader,
   codes: ByteReader,
@@ -49,7 +55,7 @@ export function readHistory(
   return { key, parts, events, shapes, plain };
 }
 
-/** Position of the last change up to an event; −1: there was none yet. */
+/** Returns the index of the value's last change at or before an event, or −1 if there is none. */
 export function changeAt({ events }: ValueHistory, event: number): number {
   let [low, high] = [-1, events.length - 1];
   while (low < high) {
@@ -60,30 +66,30 @@ export function changeAt({ events }: ValueHistory, event: number): number {
   return low;
 }
 
-/** Whether there is such a value after an event. */
-export function isThere(value: ValueHistory, event: number): boolean {
+/** Whether the value exists after an event. */
+export function existsAt(value: ValueHistory, event: number): boolean {
   const at = changeAt(value, event);
   return at >= 0 && value.shapes[at] !== GONE;
 }
 
-/** A value in a state, found by its keys; null: there never was one. */
+/** Returns the history of the nested value at a path of keys, or null if it never existed. */
 export function valueAt(value: ValueHistory, path: readonly string[]): ValueHistory | null {
   let found: ValueHistory | undefined = value;
   for (const key of path) found = found?.parts.find((part) => part.key === key);
   return found ?? null;
 }
 
-/** A plain value in words; null: there is none, or it has parts. */
+/** Returns a scalar value after an event as text, or null if it does not exist or is an object or a list. */
 export function plainAt(value: ValueHistory | null, event: number): string | null {
   if (value === null) return null;
   const at = changeAt(value, event);
   return at < 0 || value.shapes[at] !== 0 ? null : withRunTimes(String(value.plain[at]));
 }
 
-/** Longest text of data in a table; the state of its node has all of it. */
-const BRIEF = 40;
+/** The maximum length of a value in a table cell. The node's state tree shows the whole value. */
+const MAX_BRIEF_LENGTH = 40;
 
-/** A value in one line, such as `[1, 2]`; null: there is none. */
+/** Formats a value after an event as one short line, such as `[1, 2]`. Returns null if it does not exist. */
 export function briefAt(value: ValueHistory, event: number): string | null {
   const at = changeAt(value, event);
   const shape = at < 0 ? GONE : value.shapes[at];
@@ -95,23 +101,26 @@ export function briefAt(value: ValueHistory, event: number): string | null {
     const brief = briefAt(part, event);
     if (brief === null) continue;
     text += `${text === '' ? '' : ', '}${shape === LIST ? '' : `${part.key}: `}${brief}`;
-    if (text.length > BRIEF) return `${open}${text.slice(0, BRIEF - 2)}…`;
+    if (text.length > MAX_BRIEF_LENGTH) return `${open}${text.slice(0, MAX_BRIEF_LENGTH - 2)}…`;
   }
   return `${open ?? ''}${text}${close ?? ''}`;
 }
 
-/** What the state of a node is called in a table where it is one value. */
-export const WHOLE = 'state';
+/** The column name for a node's state that is a single value rather than an object. */
+export const SCALAR_STATE_KEY = 'state';
 
-/** The facts that the system's words tell of a node, or else the fields of its state. */
+/**
+ * Returns a node's table columns after an event: the fields from the system's `state` formatter, or else the
+ * fields of its raw state.
+ */
 export function factsAt(node: ValueHistory, event: number): ReadonlyMap<string, string> {
-  const told = valueAt(node, ['facts']);
+  const formatted = valueAt(node, ['facts']);
   const state = valueAt(node, ['state']);
-  const facts = told !== null && told.parts.length > 0 ? told : state;
+  const facts = formatted !== null && formatted.parts.length > 0 ? formatted : state;
   const found = new Map<string, string>();
   if (facts === null) return found;
   const isObject = facts.shapes[changeAt(facts, event)] === OBJECT;
-  for (const part of isObject ? facts.parts : [{ ...facts, key: WHOLE }]) {
+  for (const part of isObject ? facts.parts : [{ ...facts, key: SCALAR_STATE_KEY }]) {
     const text = briefAt(part, event);
     if (text !== null) found.set(part.key, text);
   }

@@ -3,11 +3,11 @@ import type { Micros, TraceEvent } from '../../sim/index.ts';
 import type { Effect } from '../failure/trace-fields.ts';
 import { isLost, nodeOf, senderOf } from '../failure/trace-fields.ts';
 
-/** Messages between two nodes that are remembered; older ones no longer arrive, or hardly ever. */
-const SENT_KEPT = 2_000;
+/** The number of sent messages that are remembered for each pair of nodes. Older ones hardly ever arrive. */
+const MAX_SENT_MESSAGES = 2_000;
 
-/** A message on its way. */
-interface Sent {
+/** A sent message, and the event that sent it. */
+interface SentMessage {
   readonly event: number;
   readonly at: Micros;
   readonly message: unknown;
@@ -15,15 +15,19 @@ interface Sent {
 }
 
 /**
- * Finds the event that led directly to another one: the sending of a message, the setting of a timer, the beginning of a save.
- * Messages have no ids, but they are handed over as they are, so sender, receiver, time and identity tell them apart.
+ * Finds the direct cause of each event: the event that sent the message, set the timer or started the save.
+ * Messages have no ids, but the simulator delivers the very object that was sent, so sender, receiver, time
+ * and identity distinguish them.
  */
 export class EventCauses {
-  private readonly sent = new Map<string, Sent[]>();
+  private readonly sent = new Map<string, SentMessage[]>();
   private readonly timers = new Map<string, number>();
   private readonly saves = new Map<string, number>();
 
-  /** The number of the event that caused this one; null if none did. Every event of the run has to be asked for, in order. */
+  /**
+   * Returns the number of the event that caused this one, or null if none did. It must be called for every
+   * event of the run, in order.
+   */
   of(event: TraceEvent, effects: readonly Effect[]): number | null {
     const found = this.find(event);
     this.remember(event, effects);
@@ -34,9 +38,9 @@ export class EventCauses {
     const node = nodeOf(event) ?? '';
     switch (event.e) {
       case 'deliver':
-        return this.arrived(event, event['message'], event['sentAt']);
+        return this.matchDelivery(event, event['message'], event['sentAt']);
       case 'request':
-        return this.arrived(event, event['body'], event['sentAt']);
+        return this.matchDelivery(event, event['body'], event['sentAt']);
       case 'timer':
         return this.timers.get(keyOf(node, event['timer'])) ?? null;
       case 'durable':
@@ -46,16 +50,17 @@ export class EventCauses {
     }
   }
 
-  private arrived(event: TraceEvent, message: unknown, at: unknown): number | null {
+  private matchDelivery(event: TraceEvent, message: unknown, at: unknown): number | null {
     const sent = this.sent.get(keyOf(senderOf(event), nodeOf(event)));
     if (sent === undefined) return null;
-    const latest = (isSame: (a: unknown, b: unknown) => boolean): Sent | undefined => {
-      const fits = (each: Sent): boolean =>
+    const latest = (isSame: (a: unknown, b: unknown) => boolean): SentMessage | undefined => {
+      const fits = (each: SentMessage): boolean =>
         (at === undefined || each.at === at) && isSame(each.message, message);
       // The network may deliver a message twice.
       return sent.findLast((each) => !each.hasArrived && fits(each)) ?? sent.findLast(fits);
     };
-    // What a trace was read from is no longer the same object. Contents come second, since they are slow to compare.
+    // Messages read from a trace file have lost their identity. Comparing contents is slow, so it is the
+    // fallback.
     const found = latest(Object.is) ?? latest(isDeepStrictEqual);
     if (found === undefined) return null;
     found.hasArrived = true;
@@ -77,7 +82,7 @@ export class EventCauses {
     const key = keyOf(node, send);
     const sent = this.sent.get(key) ?? [];
     if (sent.length === 0) this.sent.set(key, sent);
-    if (sent.length === SENT_KEPT) sent.shift();
+    if (sent.length === MAX_SENT_MESSAGES) sent.shift();
     sent.push({ event: n, at: t, message, hasArrived: false });
   }
 }

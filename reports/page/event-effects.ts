@@ -1,15 +1,18 @@
 import type { DecodedRun } from './decoded-run.ts';
 
-/** For each run, where the events begin that each event has led to, and these events. */
-const KNOWN = new WeakMap<DecodedRun, { readonly starts: Int32Array; readonly effects: Int32Array }>();
+/**
+ * A cached index for each run, from an event to the events that it caused: `effects` lists them all, and
+ * `starts` has each event's offset.
+ */
+const INDEXES = new WeakMap<DecodedRun, { readonly starts: Int32Array; readonly effects: Int32Array }>();
 
-/** Numbers of the events that an event has led to directly, ascending. */
+/** Returns the numbers of the events that an event directly caused, ascending. */
 export function effectsOfEvent(run: DecodedRun, event: number): Int32Array {
-  const { starts, effects } = KNOWN.get(run) ?? indexed(run);
+  const { starts, effects } = INDEXES.get(run) ?? buildIndex(run);
   return effects.subarray(starts[event] ?? 0, starts[event + 1] ?? 0);
 }
 
-function indexed(run: DecodedRun): { readonly starts: Int32Array; readonly effects: Int32Array } {
+function buildIndex(run: DecodedRun): { readonly starts: Int32Array; readonly effects: Int32Array } {
   const { causes, eventCount } = run;
   const starts = new Int32Array(eventCount + 2);
   for (let n = 1; n <= eventCount; n += 1) {
@@ -26,16 +29,16 @@ function indexed(run: DecodedRun): { readonly starts: Int32Array; readonly effec
     next[cause] = at + 1;
   }
   const index = { starts, effects };
-  KNOWN.set(run, index);
+  INDEXES.set(run, index);
   return index;
 }
 
-/** The messages that are on their way after an event: the numbers of the events in which they arrive. */
-export function inFlight(run: DecodedRun, event: number, most: number): readonly number[] {
+/** Returns the messages that are in flight after an event, as the numbers of the events that deliver them. */
+export function inFlight(run: DecodedRun, event: number, limit: number): readonly number[] {
   const found: number[] = [];
-  // Almost everything arrives soon.
+  // Almost every message arrives soon, so the search is bounded.
   const until = Math.min(run.eventCount, event + 20_000);
-  for (let n = event + 1; n <= until && found.length < most; n += 1) {
+  for (let n = event + 1; n <= until && found.length < limit; n += 1) {
     const cause = run.causes[n] ?? 0;
     if (cause > 0 && cause <= event && (run.fromOf[n] ?? -1) >= 0) found.push(n);
   }

@@ -73,6 +73,6 @@ it.each<[string, readonly Event[], readonly string[]]>([
     ],
     ['SIGTERM 1-1 0', 'upgrade 2-2 1'],
   ],
-])('%s', (_, events, expected) => {
+])('derives fault spans from a trace: %s', (_, events, expected) => {
   expect(spansOf(events)).toEqual(expected);
 });

@@ -5,15 +5,15 @@ import { effectsOf } from '../failure/trace-fields.ts';
 import type { FaultSpan } from './page-data.ts';
 
 /** A fault of the plan, and the event that injected or armed it. */
-interface Planned {
+interface PlannedFault {
   readonly fault: Fault;
   readonly plannedIn: number;
 }
 
-interface Span extends Planned {
+interface Span extends PlannedFault {
   readonly event: number;
   readonly from: Micros;
-  /** Infinity while no end is known. */
+  /** The end of the span, or Infinity while it is not known. */
   until: Micros;
 }
 
@@ -23,7 +23,7 @@ interface Span extends Planned {
  */
 export class FaultSpans {
   private readonly spans: Span[] = [];
-  private armed: Planned[] = [];
+  private armed: PlannedFault[] = [];
   private now = 0;
 
   /** Takes the next event of the run. */
@@ -67,7 +67,7 @@ export class FaultSpans {
     }));
   }
 
-  private start(planned: Planned, { n, t }: TraceEvent): void {
+  private start(planned: PlannedFault, { n, t }: TraceEvent): void {
     this.spans.push({ ...planned, event: n, from: t, until: t + durationOf(planned.fault) });
   }
 
@@ -97,7 +97,10 @@ function isAt(fault: Fault, node: unknown): boolean {
   return 'node' in fault && fault.node === node;
 }
 
-/** A crash lasts until its node starts; a signal and a change of version take no time. */
+/**
+ * Returns how long a fault lasts. A crash lasts until its node restarts, so it is Infinity here, while a
+ * signal and a deployment take no time.
+ */
 function durationOf(fault: Fault): Micros {
   const effect = effectOf(fault);
   if (effect.kind === 'crash') return effect.signal === undefined ? Infinity : 0;

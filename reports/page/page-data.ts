@@ -3,37 +3,45 @@ import type { ChecklistEntry } from '../checklist/checklist-entries.ts';
 import type { NearestPass } from '../failure/nearest-pass.ts';
 import type { FieldChange } from '../failure/subsystem-history.ts';
 
-/** What a page knows of a run, beside its events and states. */
+/** The metadata of a run in an HTML report: everything except its events and states. */
 export interface PageRun {
-  /** `found`: as its seed gave it; `shrunk`: the smallest one that fails in the same way. */
+  /**
+   * `found` for the run that the seed produced, and `shrunk` for the smallest run that fails in the same way.
+   */
   readonly role: 'found' | 'shrunk';
   readonly scenario: string;
   readonly seed: number | string;
   readonly verdict: 'passed' | 'violated';
   readonly hash: string;
   readonly virtualMicros: Micros;
-  /** How many faults its plan has, and how many requests. */
+  /** The number of faults in the run's plan. */
   readonly faultCount: number;
   readonly requestCount: number;
   readonly violation: PageViolation | null;
   /** Numbers of the events on the way from a fault to the violation. */
   readonly chain: readonly number[];
-  /** The same events as the terminal describes them, where the state that the property reads is known. */
+  /**
+   * The descriptions of the chain's events as the terminal shows them. Present if the state that the property
+   * reads is known.
+   */
   readonly steps?: readonly PageStep[];
   /** The properties, as the terminal summary lists them. Empty if the run could not be repeated. */
   readonly checklist: readonly ChecklistEntry[];
-  /** The network's latency and the faults by kind. Absent: not known. */
+  /** A summary of the network's latency and of the faults by kind, if known. */
   readonly injected?: string;
-  /** What clients got, in sentences. Absent: nothing is known. */
+  /** Sentences about the availability and latency that clients observed, if known. */
   readonly clients?: readonly string[];
-  /** What needs attention, whatever the verdict is, with what to do about it. Absent: nothing is known. */
+  /** The run's warnings, regardless of its verdict, each with an optional hint. */
   readonly findings?: readonly Pick<Finding, 'text' | 'remedy'>[];
-  /** The command that makes the run again, and the one that replays its trace. */
+  /** The command that repeats the run. `replay` is the command that replays its trace. */
   readonly rerun: string | null;
   readonly replay: string | null;
-  /** Where a run that passes departs from it. Absent: none is known. */
+  /** The point at which the nearest passing run diverges from this one, if one is known. */
   readonly nearestPass?: NearestPass;
-  /** How often the run failed again when it went another way after some of its events. Absent: not tried. */
+  /**
+   * How often the run still failed when it was branched after certain events. Absent if that was not
+   * measured.
+   */
   readonly curve?: readonly FailureShare[];
 }
 
@@ -44,30 +52,32 @@ export interface PageStep {
   readonly changes: readonly FieldChange[];
 }
 
-/** A time in which clients waited longer than without faults, and why. */
+/** A period in which clients waited longer than they do without faults, with its explanation. */
 export interface PageWait {
   readonly from: Micros;
   readonly until: Micros;
   readonly words: string;
-  /** The faults that it needs, and what operators asked for. */
+  /** The faults and operator requests that the wait depends on. */
   readonly causes: readonly { readonly at: Micros; readonly words: string }[];
 }
 
-/** What is wrong, in words. */
+/** A violation as the HTML report shows it. */
 export interface PageViolation {
   readonly property: string;
-  /** Title of the headline that it fails. Absent: it fails none. */
+  /** The title of the checklist headline that the violation belongs to, if any. */
   readonly headline?: string;
-  /** What the property says. */
+  /** The description of the violated property. */
   readonly sentence: string;
   readonly message: string;
   readonly expected: string;
   readonly seen: string;
   readonly nodes: readonly string[];
-  /** Number of the event after which it was seen, or of the entry for its missed deadline. */
+  /**
+   * The number of the event after which the violation was detected, or of the entry for its missed deadline.
+   */
   readonly event: number;
   readonly waitingFor: string | null;
-  /** What the nodes ran, in words. Absent: they have one version. */
+  /** A description of the versions that the nodes ran. Absent if there is only one version. */
   readonly versions?: string;
 }
 
@@ -77,15 +87,15 @@ export interface PageNode {
   readonly isMember: boolean;
 }
 
-/** A fault that struck. */
+/** An injected fault, as the HTML report shows it. */
 export interface PageFault {
   readonly event: number;
   readonly from: Micros;
-  /** Null: until something else ends it. */
+  /** The time at which the fault ends, or null if it lasts until something else ends it. */
   readonly until: Micros | null;
-  /** The nodes that it names, by position; empty: all. */
+  /** The indexes of the nodes that the fault names. Empty if it affects all nodes. */
   readonly nodes: readonly number[];
-  readonly words: string;
+  readonly formatters: string;
 }
 
 /** The time in which a fault was in effect. */
@@ -95,30 +105,30 @@ export interface FaultSpan {
   readonly event: number;
   readonly from: Micros;
   readonly until: Micros;
-  /** The affected nodes, by position; empty: all. */
+  /** The indexes of the affected nodes. Empty if all are affected. */
   readonly nodes: readonly number[];
-  /** Its kind in one or two words. */
+  /** The fault's kind in one or two words. */
   readonly label: string;
   readonly description: string;
 }
 
-/** The part of a run's data that is JSON; columns of numbers follow it. */
+/** The JSON part of a run's embedded data. The numeric columns follow it. */
 export interface PageHead {
   readonly run: PageRun;
   readonly nodes: readonly PageNode[];
   readonly faults: readonly PageFault[];
   readonly faultSpans: readonly FaultSpan[];
-  /** The texts that describe events, and those in states; each once. */
+  /** The distinct texts that describe events. `values` has the distinct texts that occur in states. */
   readonly texts: readonly string[];
   readonly values: readonly string[];
-  /** Positions of the texts of events that only serve others, such as acknowledgements; absent: there are none. */
+  /** The indexes of the texts of routine events, such as acknowledgements. Absent if there are none. */
   readonly routine?: readonly number[];
   readonly eventCount: number;
-  /** Number of the last event whose states are known; absent: all are. */
+  /** The number of the last event whose states were recorded. Absent if all were. */
   readonly statesUntil?: number;
 }
 
-/** The kinds of events, by the number that stands for them. */
+/** The kinds of events. The embedded data stores a kind as its index in this list. */
 export const EVENT_KINDS = [
   'start',
   'deliver',
@@ -135,10 +145,16 @@ export const EVENT_KINDS = [
   'deadline',
 ] as const;
 
-/** What happened in an event (see `reports/trace-format.md`). A `deadline` is the entry that reports add for a missed one. */
+/**
+ * The kind of an event (see `reports/trace-format.md`). `deadline` is the entry that reports add for a missed
+ * deadline.
+ */
 export type EventKind = (typeof EVENT_KINDS)[number];
 
-/** The columns of numbers, in the order in which they are written: of the events, and of the histories of states. */
+/**
+ * The names of the numeric columns in storage order: first those of the events, then those of the state
+ * histories.
+ */
 export const COLUMNS = [
   ...(['kind', 'time', 'cause', 'node', 'from', 'text', 'effects', 'lost'] as const),
   ...(['changes', 'codes'] as const),
@@ -147,7 +163,10 @@ export const COLUMNS = [
 /** One of {@link COLUMNS}. */
 export type Column = (typeof COLUMNS)[number];
 
-/** Codes of what a value in a state has become; other odd numbers are texts, even ones differences between integers. */
+/**
+ * The code for a value that was removed from a state. `OBJECT` and `LIST` mark containers, higher odd codes
+ * are texts, and even codes are differences between integers.
+ */
 export const GONE = 1;
 export const OBJECT = 3;
 export const LIST = 5;

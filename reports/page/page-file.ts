@@ -7,10 +7,10 @@ import type { PageHead, PageRun, PageWait } from './page-data.ts';
 import type { RecordedRun } from './run-recorder.ts';
 
 /**
- * A page that shows one run: HTML that needs no server, no network and no other file. `viewer`: the script that shows it.
+ * Returns the self-contained HTML report of one run. `viewer` is the script that displays it.
  *
- * Everything that comes from the run is compressed and written in base 85, so no name or value can be taken for markup. Only the
- * title is text, and that is escaped.
+ * All data from the run is compressed and encoded in base 85, so no name or value can be interpreted as
+ * markup. Only the title is text, and it is escaped.
  */
 export function pageFile(viewer: string, run: PageRun, recorded: RecordedRun): string {
   const { scenario, seed, verdict, violation } = run;
@@ -26,26 +26,26 @@ export function pageFile(viewer: string, run: PageRun, recorded: RecordedRun): s
   ].join('\n');
 }
 
-/** The page with another run in it, such as the smallest one that fails in the same way. */
+/** Appends another run to an HTML report, such as the shrunk version of its failure. */
 export function withRun(page: string, run: PageRun, recorded: RecordedRun): string {
   return `${page}${dataBlock(run, recorded)}\n`;
 }
 
-/** The page of a run that experiments have explained: it shows why clients waited. */
+/** Appends the explanations of clients' waits to an HTML report. */
 export function withWaits(page: string, waits: readonly PageWait[]): string {
-  return `${page}<script type="text/plain" data-waits>${packed(JSON.stringify(waits))}</script>\n`;
+  return `${page}<script type="text/plain" data-waits>${compress(JSON.stringify(waits))}</script>\n`;
 }
 
-/** A recorded run as the page has it. */
+/** Converts a recorded run to the form that the viewer uses, by encoding and decoding it. */
 export function decodeRecorded(run: PageRun, recorded: RecordedRun): DecodedRun {
   return decodeRun(bytesOf(run, recorded));
 }
 
 function dataBlock(run: PageRun, recorded: RecordedRun): string {
-  return `<script type="text/plain" data-run="${run.role}">${packed(bytesOf(run, recorded))}</script>`;
+  return `<script type="text/plain" data-run="${run.role}">${compress(bytesOf(run, recorded))}</script>`;
 }
 
-function packed(data: Uint8Array | string): string {
+function compress(data: Uint8Array | string): string {
   return toBase85(gzipSync(data, { level: 9 }));
 }
 

@@ -3,7 +3,7 @@ import { violatedReport } from '../testing/sample.ts';
 import { pageRunOf } from './page-run.ts';
 import { STEPS_MAX } from './story.ts';
 
-it('has as many events as there is room for, also where one of them is two steps', () => {
+it("fills the page's chain up to its limit, even if one event has two steps", () => {
   const last = violatedReport.result.violation?.event ?? 0;
   const events = Array.from({ length: STEPS_MAX + 5 }, (_, at) => last - at);
   const chain = events.map((n) => ({ n, at: n, node: 'a', words: 'sends a message' }));
@@ -12,7 +12,7 @@ it('has as many events as there is room for, also where one of them is two steps
   expect(page.chain).toEqual(events.slice(0, STEPS_MAX).reverse());
 });
 
-it('names the headline that a violation fails', () => {
+it('names the headline that a violation belongs to', () => {
   const headline = { title: 'safety', position: 0, kind: 'main' } as const;
   const properties = violatedReport.properties.map((info) =>
     info.id === violatedReport.result.violation?.property ? { ...info, headline } : info,
@@ -23,7 +23,7 @@ it('names the headline that a violation fails', () => {
   expect(pageRunOf(violatedReport, null, 'found').violation).not.toHaveProperty('headline');
 });
 
-it('says what needs attention, and what to do about it', () => {
+it("includes the run's warnings with their hints", () => {
   const finding = {
     kind: 'slow-disk',
     subjects: ['a'],

@@ -17,7 +17,7 @@ import { violationTexts } from '../text/violation-texts.ts';
 import type { PageRun, PageViolation } from './page-data.ts';
 import { scenarioTitle } from '../text/scenario-title.ts';
 
-/** A run as far as its page tells of it: a replay knows less than the report of a run. */
+/** The parts of a run's report that its HTML report needs. A replay can supply them without a full report. */
 export interface PagedRun extends Pick<
   RunReport,
   | 'scenario'
@@ -42,7 +42,7 @@ export interface PagedRun extends Pick<
     Partial<Pick<RunResult, 'counts'>>;
 }
 
-/** What a page says about a run, beside its events. `context`: what led to its violation, if there was one. */
+/** Builds the metadata of a run for its HTML report. `context` explains the violation, if there was one. */
 export function pageRunOf(
   report: PagedRun,
   context: Pick<FailureContext, 'chain'> | null,
@@ -64,7 +64,7 @@ export function pageRunOf(
     faultCount: plan.faults.length,
     requestCount: plan.requests.length,
     violation: violationOf(report, last),
-    ...(chain.at(-1)?.states === undefined ? { chain: mostTelling(chain, last) } : wholeChain(chain)),
+    ...(chain.at(-1)?.states === undefined ? { chain: mostImportantEvents(chain, last) } : wholeChain(chain)),
     checklist: checklistEntries(runChecklist(report), 'held'),
     ...(counts !== undefined && {
       injected: formatInjected(runInjected({ ...report, result: { ...result, counts } }), Infinity),
@@ -81,23 +81,29 @@ export function pageRunOf(
   };
 }
 
-/** The events of so many steps as the page has room for, of those up to the violation. */
-function mostTelling(chain: readonly ChainStep[], last: number): readonly number[] {
+/**
+ * Returns the event numbers of the most important steps up to the violation, as many as the page has room
+ * for.
+ */
+function mostImportantEvents(chain: readonly ChainStep[], last: number): readonly number[] {
   const events = chain
     .filter(({ n }) => n <= last)
     .sort((a, b) => weightOf(b) - weightOf(a) || b.n - a.n)
     .map(({ n }) => n);
-  // An event can be two steps: a message is sent in it, and lost.
+  // One event can have two steps: the sending of a message, and its loss.
   return [...new Set(events)].slice(0, STEPS_MAX).sort((a, b) => a - b);
 }
 
-/** A chain that shows states was selected to be read whole. Entries of the same event become one step. */
+/**
+ * Returns all steps of a subsystem's chain, which was selected to be read in full. Entries of the same event
+ * become one step.
+ */
 function wholeChain(chain: readonly ChainStep[]): Pick<PageRun, 'chain' | 'steps'> {
   const events = [...new Set(chain.map(({ n }) => n))];
   const steps = events.map((event) => {
     const entries = chain.filter(({ n }) => n === event);
-    const words = entries.map((entry) => entry.words).join('; ');
-    return { event, words, changes: entries.flatMap(({ changes = [] }) => changes) };
+    const description = entries.map((entry) => entry.words).join('; ');
+    return { event, words: description, changes: entries.flatMap(({ changes = [] }) => changes) };
   });
   return { chain: events, steps };
 }

@@ -24,7 +24,7 @@ interface Types {
   Note: never;
 }
 
-/** Passes on what it is asked to, and remembers what it has heard. */
+/** Forwards each request, and remembers the messages that it has received. */
 const member: Process<Types> = {
   timers: [],
   start: () => ({ heard: [] }),
@@ -57,7 +57,7 @@ const RUN: PageRun = {
   replay: null,
 };
 
-/** A run with a recorder or without one. */
+/** Makes a run, with or without a recorder. */
 function made(recorder: RunRecorder<ProcessTypes> | null): string {
   const requests = ['one', 'two', 'three'].map((body, at) => ({ at: SECOND * (at + 1), node: 'ann', body }));
   const input = { ...system.generate(1), plan: { faults: [], requests } };
@@ -89,12 +89,12 @@ function decoded(text: string): DecodedRun {
   return decodeRun(new Uint8Array(gunzipSync(fromBase85(data))));
 }
 
-describe('the page of a run', () => {
-  it('is made without changing the run', () => {
+describe('the HTML report of a run', () => {
+  it('is recorded without changing the run', () => {
     expect(made(new RunRecorder())).toBe(made(null));
   });
 
-  it('has every event, its cause and what it led to', () => {
+  it('has every event with its cause and its effects', () => {
     const run = decoded(page());
     const arrival = run.event(run.eventCount);
     expect(arrival).toMatchObject({ kind: 'deliver', text: 'receives three from ann', node: 1, from: 0 });
@@ -118,7 +118,7 @@ describe('the page of a run', () => {
     expect(plainAt(valueAt(bob, ['state', 'last']), run.eventCount)).toBe(HOSTILE);
   });
 
-  it('tells the way to the violation', () => {
+  it('includes the causal chain to the violation', () => {
     const story = storyOf(decoded(page()));
     expect(story?.steps.at(-1)).toMatchObject({
       isViolation: true,
@@ -135,7 +135,7 @@ describe('the page of a run', () => {
     expect(text.match(/<\/script>/g)).toHaveLength(2);
   });
 
-  it('can hold the smallest run, too', () => {
+  it('can also hold the shrunk run', () => {
     const recorder = new RunRecorder();
     made(recorder);
     const text = withRun(page(), { ...RUN, role: 'shrunk' }, recorder.finish());

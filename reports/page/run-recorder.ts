@@ -9,7 +9,7 @@ import type {
   WorldView,
 } from '../../sim/index.ts';
 import { formatFault } from '../../sim/format/text/fault.ts';
-import { consequences, toldInOrder } from '../failure/described-event.ts';
+import { describeEffects, describeWithEffects } from '../failure/described-event.ts';
 import type { SubsystemStates } from '../failure/subsystem-history.ts';
 import { effectsOf, isLost } from '../failure/trace-fields.ts';
 import type { Effect } from '../failure/trace-fields.ts';
@@ -24,8 +24,8 @@ import { COLUMNS, EVENT_KINDS } from './page-data.ts';
 import type { Column, EventKind, PageFault, PageHead, PageNode } from './page-data.ts';
 import { StateHistory } from './state-history.ts';
 
-/** After so many changes, states are no longer recorded: the page would not open any more. */
-const CHANGES_MAX = 4_000_000;
+/** Recording of states stops after this many changes, because a larger page would not open. */
+const MAX_CHANGES = 4_000_000;
 
 /** A run's events and states, ready to be written into a page. */
 export interface RecordedRun {
@@ -34,16 +34,16 @@ export interface RecordedRun {
 }
 
 /**
- * Records the events of a run, and every state of its nodes. It only observes, so the run stays the same. Without a world, it can
- * be given the events of a trace: then it knows no states.
+ * Records a run's events and every state of its nodes for the HTML report, without affecting the run. It can
+ * also be fed the events of a trace without a world, and then records no states.
  */
 export class RunRecorder<T extends ProcessTypes> {
-  /** To be given to the world. */
+  /** The observer to pass to the simulated world. */
   readonly watch: Watch<T>;
-  private readonly words: SystemWords;
+  private readonly formatters: SystemWords;
   private readonly vocabulary: Vocabulary;
   private readonly states: SubsystemStates | null;
-  /** What happened, and what the states contain. */
+  /** The distinct texts that describe events. `values` has those that occur in states. */
   private readonly texts = new StringTable();
   private readonly values = new StringTable();
   private readonly routine = new Set<number>();
@@ -59,19 +59,21 @@ export class RunRecorder<T extends ProcessTypes> {
   private readonly stepped = new Set<number>();
   private view: WorldView<T> | null = null;
   private conditionVersion = -1;
-  /** By event, which are numbered from 1: its time, and the position of its node. */
+  /** The time of each event, by event number. `nodeOf` has the index of its node. */
   private readonly times = [0];
   private readonly nodeOf = [-1];
   private statesUntil: number | null = null;
 
-  /** `states`: the subsystem whose fields the page shows, instead of those of `words.state`. */
+  /**
+   * If `states` is given, the page shows that subsystem's fields instead of those from the `state` formatter.
+   */
   constructor(
-    words: SystemWords = {},
-    vocabulary = vocabularyOf(words),
+    formatters: SystemWords = {},
+    vocabulary = vocabularyOf(formatters),
     states: SubsystemStates | null = null,
   ) {
     this.states = states;
-    this.words = words;
+    this.formatters = formatters;
     this.vocabulary = vocabulary;
     this.watch = (view) => {
       this.view = view;
@@ -83,7 +85,7 @@ export class RunRecorder<T extends ProcessTypes> {
     };
   }
 
-  /** The next event of the run, after it has been handled. */
+  /** Records the next event of the run. Call it after the event has been handled. */
   event(event: TraceEvent): void {
     const { columns, times, nodeOf } = this;
     const effects = effectsOf(event);
@@ -94,15 +96,15 @@ export class RunRecorder<T extends ProcessTypes> {
     nodeOf.push(this.positionOf(event['node']));
     const origin = this.causes.of(event, effects);
     columns.cause.number(origin === null ? 0 : event.n - origin);
-    // Timers run at the node of their cause, and messages come from there.
+    // Timers fire at the node of their cause, and messages come from it, so that node gets the shortest code.
     const near = nodeOf[origin ?? 0] ?? -1;
     for (const name of ['node', 'from'] as const) {
       const position = this.positionOf(event[name]);
       columns[name].number(position === near ? 0 : position + 2);
     }
-    const told = effects.filter((effect) => isLost(effect) || !this.isRoutine(effect['message']));
-    const followed = consequences(told, node, this.vocabulary);
-    const [opening, ...lines] = toldInOrder(event, followed, this.vocabulary);
+    const shownEffects = effects.filter((effect) => isLost(effect) || !this.isRoutine(effect['message']));
+    const followed = describeEffects(shownEffects, node, this.vocabulary);
+    const [opening, ...lines] = describeWithEffects(event, followed, this.vocabulary);
     const text = opening.replace(/^FAULT /, '');
     this.writeText(columns.text, text);
     if (this.isRoutine(event['message'])) this.routine.add(this.texts.numberOf(text));
@@ -116,7 +118,7 @@ export class RunRecorder<T extends ProcessTypes> {
     this.recordStates(event.n);
   }
 
-  /** All that was recorded. */
+  /** Returns the recorded events and states, encoded for the page. */
   finish(): RecordedRun {
     const { changes, codes } = this.columns;
     const nodes = this.nodes();
@@ -138,7 +140,7 @@ export class RunRecorder<T extends ProcessTypes> {
     };
   }
 
-  /** Whether a message only serves others; what is no message does not. */
+  /** Whether a message is routine traffic, such as an acknowledgement. False for `undefined`. */
   private isRoutine(message: unknown): boolean {
     return message !== undefined && this.vocabulary.isRoutine?.(message) === true;
   }
@@ -169,7 +171,7 @@ export class RunRecorder<T extends ProcessTypes> {
   private addFault(event: TraceEvent, effects: readonly Effect[]): void {
     if (event.e !== 'fault' || effects.some((effect) => 'skipped' in effect)) return;
     const fault = event['fault'] as Fault;
-    // A fault that waits for its moment shows in the condition of its node.
+    // An armed fault has no duration here: the node's condition shows when it takes effect.
     const isArmed = 'when' in fault && fault.when !== undefined;
     const lasts = 'for' in fault && !isArmed ? (fault.for ?? null) : isArmed ? 0 : null;
     this.faults.push({
@@ -177,7 +179,7 @@ export class RunRecorder<T extends ProcessTypes> {
       from: event.t,
       until: lasts === null ? null : event.t + lasts,
       nodes: nodesOfFault(fault).map((name) => this.positionOf(name)),
-      words: formatFault(fault),
+      formatters: formatFault(fault),
     });
   }
 
@@ -192,13 +194,16 @@ export class RunRecorder<T extends ProcessTypes> {
     let changes = 0;
     for (const node of stepped) this.recordNode(view, node, event);
     for (const history of this.histories) changes += history.changes;
-    if (changes > CHANGES_MAX) this.statesUntil = event;
+    if (changes > MAX_CHANGES) this.statesUntil = event;
     stepped.clear();
   }
 
-  /** The first of the system's own fields always stays, because it determines the node's colour. */
+  /**
+   * Returns a node's fields for the table. The first of the system's own fields is always kept, because it
+   * determines the node's colour.
+   */
   private factsOf(node: string, state: unknown): StateFields | undefined {
-    const own = this.words.state?.(state);
+    const own = this.formatters.state?.(state);
     const fields = this.states?.latest(node)?.state;
     return fields === undefined
       ? own
@@ -208,12 +213,12 @@ export class RunRecorder<T extends ProcessTypes> {
   private recordNode(view: WorldView<T>, node: number, event: number): void {
     while (this.histories.length <= node) this.histories.push(new StateHistory(this.values));
     const state: unknown = view.state(node);
-    const label = state === undefined ? undefined : this.words.label?.(state);
+    const label = state === undefined ? undefined : this.formatters.label?.(state);
     const facts = state === undefined ? undefined : this.factsOf(view.name(node), state);
     const operator =
       state === undefined || !view.isUp(node)
         ? undefined
-        : this.words.operator?.(state, view.localClock(node));
+        : this.formatters.operator?.(state, view.localClock(node));
     this.histories[node]?.record(event, {
       is: view.isUp(node) ? (view.isPaused(node) ? 'paused' : 'up') : 'down',
       facts: { ...(label === undefined ? {} : { state: label }), ...facts },

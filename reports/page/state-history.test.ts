@@ -13,7 +13,7 @@ function reread(history: StateHistory, texts: StringTable, times: readonly numbe
   return readHistory(new ByteReader(changes.finish()), new ByteReader(codes.finish()), texts.texts, times);
 }
 
-/** What a node is after each event, as the page has it. */
+/** Returns a node's state after each event, as the page decodes it. */
 function shown(states: readonly unknown[], times = [0, ...states.map((_, i) => 10 * i)]): (string | null)[] {
   const texts = new StringTable();
   const history = new StateHistory(texts);
@@ -25,13 +25,13 @@ function shown(states: readonly unknown[], times = [0, ...states.map((_, i) => 1
   return states.map((_, at) => (state === null ? null : briefAt(state, at + 1)));
 }
 
-it('follows values, lists and objects as they come and go', () => {
+it('tracks scalars, lists and objects as they are added and removed', () => {
   expect(
     shown([{ a: 1, b: 'x' }, { a: -5 }, { a: [1, 2, 3] }, { a: [1, 9] }, undefined, { a: null }]),
   ).toEqual(['{a: 1, b: x}', '{a: -5}', '{a: [1, 2, 3]}', '{a: [1, 9]}', null, '{a: null}']);
 });
 
-it('sees what was added to a list in place', () => {
+it('detects items that were appended to a list in place', () => {
   const list = [1];
   const first = { list };
   const texts = new StringTable();
@@ -43,7 +43,7 @@ it('sees what was added to a list in place', () => {
   expect([briefAt(read, 1), briefAt(read, 2)]).toEqual(['{list: [1]}', '{list: [1, 2]}']);
 });
 
-it('knows maps, sets, large numbers and other values', () => {
+it('records maps, sets, large numbers and other special values', () => {
   expect(shown([new Map([['k', new Set([1])]]), 2 ** 53, 0.5, true, 12n, new Uint8Array([7]), ''])).toEqual([
     '{k: [1]}',
     '9007199254740992',
@@ -55,7 +55,7 @@ it('knows maps, sets, large numbers and other values', () => {
   ]);
 });
 
-it('follows values that are times', () => {
+it('round-trips values that are timestamps', () => {
   const times = [0, 1_000_000, 2_000_000, 2_200_000, 2_500_000];
   expect(shown([{ at: 1_000_003 }, { at: 2_000_001 }, { at: 'never' }, { at: 2_500_000 }], times)).toEqual([
     '{at: 1000003}',

@@ -1,5 +1,5 @@
 import type { DecodedRun, PageEvent } from './decoded-run.ts';
-import { WHOLE, changeAt, factsAt, plainAt, valueAt } from './decoded-state.ts';
+import { SCALAR_STATE_KEY, changeAt, factsAt, plainAt, valueAt } from './decoded-state.ts';
 import type { ValueHistory } from './decoded-state.ts';
 import type { PageStep } from './page-data.ts';
 
@@ -165,7 +165,7 @@ function changesOf(run: DecodedRun, { n, node }: PageEvent): readonly string[] {
   const condition = plainAt(valueAt(state, ['is']), n);
   const words = [...after]
     .filter(([name, value]) => before.get(name) !== value)
-    .map(([name, value]) => (name === first || name === WHOLE ? value : `${name} ${value}`));
+    .map(([name, value]) => (name === first || name === SCALAR_STATE_KEY ? value : `${name} ${value}`));
   return condition === null || condition === 'up' ? words : [condition];
 }
 

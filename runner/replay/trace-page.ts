@@ -8,7 +8,7 @@ import {
   replayCommand,
   replayRunCommand,
 } from '../../reports/index.ts';
-import type { KnownOfViolation, PageRun, PagedRun, RecordedRun } from '../../reports/index.ts';
+import type { ViolationAnalysis, PageRun, PagedRun, RecordedRun } from '../../reports/index.ts';
 import { SpecError, isShrunk } from '../../sim/index.ts';
 import type { Trace, TraceEvent } from '../../sim/index.ts';
 import type { TraceRequest } from '../backend/run-request.ts';
@@ -29,7 +29,7 @@ export interface ShownRun {
   readonly recorded: RecordedRun;
   readonly timeline: FailureTimeline;
   /** What repeating the run has told of its violation. Absent: it was not repeated. */
-  readonly known?: KnownOfViolation;
+  readonly known?: ViolationAnalysis;
   /** What was observed beside the verdict. Absent: it was not repeated. */
   readonly observed?: Pick<PagedRun, 'findings' | 'account' | 'service' | 'attempts' | 'latency'>;
 }

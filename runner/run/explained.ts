@@ -39,7 +39,7 @@ export async function explained<T extends ProcessTypes>(
   // Where the state that the property reads is known, its changes select the steps.
   const isSearched = isSmall && states?.subsystem.state === undefined;
   const needed = isSearched ? await found((until) => neededSteps(run, violation, seen, until), null) : null;
-  const makers = reported.makersOf(violation).filter((event) => needed?.includes(event) ?? true);
+  const makers = reported.eventsThatSetValuesOf(violation).filter((event) => needed?.includes(event) ?? true);
   const events = new Set([...seen, ...makers, ...(last?.e === 'deadline' ? [] : [violation.event])]);
   return {
     witnesses: [...events].map((event) => ({ event, change: changeOf(event) })),

@@ -1,5 +1,5 @@
 import type { FileAction } from '../../programs/os/disk/file-action.ts';
-import { canBeSame, usedBy } from '../../reports/index.ts';
+import { canOverlap, usedBy } from '../../reports/index.ts';
 import { SECOND, createWorld } from '../../sim/index.ts';
 import type { ProcessTypes, SystemRun, TraceEvent, Violation } from '../../sim/index.ts';
 import type { YieldNow } from '../host/slices.ts';
@@ -35,7 +35,7 @@ export async function nextChange<T extends ProcessTypes>(
         if (event['node'] !== node) return true;
         const changes = usedBy(event, 'changes');
         if (event.n <= last) for (const what of changes) changed.add(what);
-        else if (changes.some((what) => read.some((each) => canBeSame(each, what)))) found = event;
+        else if (changes.some((what) => read.some((each) => canOverlap(each, what)))) found = event;
         return found === null;
       },
     },

@@ -56,7 +56,7 @@ export function preparedRun<T extends ProcessTypes>(
         const watches = [reported, states, recorder].flatMap((observer) => observer?.watch ?? []);
         let last: TraceEvent | null = null;
         const tell = (event: TraceEvent): void => {
-          const shown = reported.reported(event);
+          const shown = reported.enrich(event);
           recorder?.event(shown);
           onEvent(shown);
           last = shown;

@@ -8,7 +8,7 @@ import type { Rerun } from '../../rerun.ts';
 import type { Seed } from '../../seed.ts';
 import { campaignVerdictLine } from '../../terminal/campaign-report.ts';
 import { plainPaint } from '../../terminal/paint.ts';
-import { escaped, pageOpening } from '../html.ts';
+import { escapeHtml, pageOpening } from '../html.ts';
 import { CAMPAIGN_STYLE } from './campaign-style.ts';
 import { failureCards, seedGrid } from './failure-sections.ts';
 import { limitCharts } from './limit-charts.ts';
@@ -21,14 +21,14 @@ export interface SlowSeed {
   readonly events: number;
 }
 
-/** What the page of a campaign shows beside its summary. */
+/** The data that a campaign's HTML report shows in addition to the summary. */
 export interface CampaignPageParts {
   readonly properties: readonly PropertyInfo[];
-  /** The longest runs first. */
+  /** The slowest seeds, the slowest first. */
   readonly slowest: readonly SlowSeed[];
-  /** The options that, beside the seed, make one of the runs again. */
+  /** The options that, together with a seed, repeat one of the runs. */
   readonly rerun: Rerun;
-  /** The address of a file of a run, as seen from the page. */
+  /** Converts the path of a run's file to a URL relative to the page. */
   readonly linkTo: (path: string) => string;
 }
 
@@ -54,22 +54,22 @@ export function campaignPage(summary: CampaignSummary, parts: CampaignPageParts)
 }
 
 function section(title: string, lines: readonly string[]): string[] {
-  return lines.length === 0 ? [] : [`<section><h2>${escaped(title)}</h2>`, ...lines, '</section>'];
+  return lines.length === 0 ? [] : [`<section><h2>${escapeHtml(title)}</h2>`, ...lines, '</section>'];
 }
 
 function header(summary: CampaignSummary): string[] {
   const { verdict, end, hash, events, realMs, injected, seeds } = summary;
-  const [word = '', ...rest] = campaignVerdictLine(summary, plainPaint).split('  ');
+  const [verdictLabel = '', ...rest] = campaignVerdictLine(summary, plainPaint).split('  ');
   const isPassed = verdict === 'passed' && end === 'ended';
   const status = verdict === 'violated' ? 'violated' : isPassed ? 'held' : 'not-exercised';
-  const badge = `<strong class="${status}">${STATUS_MARKS[status]} ${escaped(capitalize(word.toLowerCase()))}</strong>`;
+  const badge = `<strong class="${status}">${STATUS_MARKS[status]} ${escapeHtml(capitalize(verdictLabel.toLowerCase()))}</strong>`;
   return [
-    `<p class="about">${badge} ${escaped(`${count(events)} events in ${duration(realMs)}, hash ${hash}`)}</p>`,
-    `<h1>${escaped(rest.join('  '))}</h1>`,
+    `<p class="about">${badge} ${escapeHtml(`${count(events)} events in ${duration(realMs)}, hash ${hash}`)}</p>`,
+    `<h1>${escapeHtml(rest.join('  '))}</h1>`,
     ...(injected === null || seeds.done === 0
       ? []
-      : [`<p><span class="soft">Injected:</span> ${escaped(formatInjected(injected, Infinity))}</p>`]),
-    ...vacuousReasons(summary).map((reason) => `<p class="not-exercised">${escaped(reason)}</p>`),
+      : [`<p><span class="soft">Injected:</span> ${escapeHtml(formatInjected(injected, Infinity))}</p>`]),
+    ...vacuousReasons(summary).map((reason) => `<p class="not-exercised">${escapeHtml(reason)}</p>`),
   ];
 }
 
@@ -85,7 +85,7 @@ function vacuousReasons({ verdict, vacuous, properties }: CampaignSummary): stri
 function checklist(summary: CampaignSummary): string[] {
   const items = checklistEntries(summary.checklist, 'held').map(
     ({ status, title, text }) =>
-      `<li><span class="${status}" role="img" aria-label="${status}">${STATUS_MARKS[status]}</span> <b>${escaped(title)}</b> <span${status === 'violated' ? ' class="violated"' : ''}>${escaped(text)}</span></li>`,
+      `<li><span class="${status}" role="img" aria-label="${status}">${STATUS_MARKS[status]}</span> <b>${escapeHtml(title)}</b> <span${status === 'violated' ? ' class="violated"' : ''}>${escapeHtml(text)}</span></li>`,
   );
   return items.length === 0 ? [] : ['<ul class="checklist" aria-label="Properties">', ...items, '</ul>'];
 }
@@ -94,10 +94,10 @@ function slowest({ slowest: seeds, rerun }: CampaignPageParts): string[] {
   return table(
     ['seed', 'time', 'events', 'command'],
     seeds.map(({ seed, realMs, events }) => [
-      escaped(String(seed)),
-      escaped(duration(realMs)),
+      escapeHtml(String(seed)),
+      escapeHtml(duration(realMs)),
       count(events),
-      `<code>${escaped(runCommand(seed, rerun))}</code>`,
+      `<code>${escapeHtml(runCommand(seed, rerun))}</code>`,
     ]),
   );
 }

@@ -8,7 +8,7 @@ import { runCommand } from '../../rerun.ts';
 import type { Rerun } from '../../rerun.ts';
 import { shrunkLine } from '../../terminal/shrunk-tables.ts';
 import { violationTexts } from '../../text/violation-texts.ts';
-import { escaped } from '../html.ts';
+import { escapeHtml } from '../html.ts';
 
 const MAX_SEED_CELLS = 5_000;
 const MAX_SEED_LINKS = 50;
@@ -38,14 +38,14 @@ export function failureCards(
     const title = headline === undefined ? property : `${headline} › ${property}`;
     return [
       '<article>',
-      `<h3>${escaped(title)} <small>${formatCount(times, 'failure')}</small></h3>`,
-      `<p>${escaped(violationTexts(first.violation).message)}</p>`,
-      `<p class="soft">${escaped(summary.sentences.get(property) ?? '')}</p>`,
+      `<h3>${escapeHtml(title)} <small>${formatCount(times, 'failure')}</small></h3>`,
+      `<p>${escapeHtml(violationTexts(first.violation).message)}</p>`,
+      `<p class="soft">${escapeHtml(summary.sentences.get(property) ?? '')}</p>`,
       ...(shrunk === undefined
         ? []
-        : [`<p class="soft">${escaped(`seed ${seed}, ${shrunkLine(shrunk)}`)}</p>`]),
+        : [`<p class="soft">${escapeHtml(`seed ${seed}, ${shrunkLine(shrunk)}`)}</p>`]),
       `<p class="links">${[...links, ...more].join(' ')}</p>`,
-      `<code>${escaped(runCommand(first.seed, rerun))}</code>`,
+      `<code>${escapeHtml(runCommand(first.seed, rerun))}</code>`,
       '</article>',
     ];
   });
@@ -61,10 +61,10 @@ export function seedGrid({ seeds, failures, failed }: CampaignSummary, linkTo: L
     const failure = bySeed.get(seed);
     if (failure === undefined) return `<i title="${seed}"></i>`;
     const page = pageOf(failure);
-    const title = escaped(`${seed}: ${failure.violation.property}`);
+    const title = escapeHtml(`${seed}: ${failure.violation.property}`);
     return page === undefined
       ? `<i class="violated" title="${title}"></i>`
-      : `<a class="violated" title="${title}" href="${escaped(linkTo(page))}"></a>`;
+      : `<a class="violated" title="${title}" href="${escapeHtml(linkTo(page))}"></a>`;
   });
   const legend = [
     `<span>${shown === seeds.done ? 'One cell per seed' : `One cell for each of the first ${count(shown)} seeds`}:</span>`,
@@ -76,8 +76,8 @@ export function seedGrid({ seeds, failures, failed }: CampaignSummary, linkTo: L
 
 function seedLink(failure: CampaignFailure, linkTo: LinkTo): string {
   const page = pageOf(failure);
-  const seed = escaped(`seed ${failure.seed}`);
-  return page === undefined ? `<span>${seed}</span>` : `<a href="${escaped(linkTo(page))}">${seed}</a>`;
+  const seed = escapeHtml(`seed ${failure.seed}`);
+  return page === undefined ? `<span>${seed}</span>` : `<a href="${escapeHtml(linkTo(page))}">${seed}</a>`;
 }
 
 function pageOf({ shrunk, files }: CampaignFailure): string | undefined {

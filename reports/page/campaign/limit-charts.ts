@@ -6,7 +6,7 @@ import type { CampaignSummary } from '../../campaign/campaign-summary.ts';
 import { roundStep } from '../../campaign/histogram.ts';
 import type { Histogram } from '../../campaign/histogram.ts';
 import { STATUS_MARKS } from '../../checklist/checklist-entries.ts';
-import { escaped } from '../html.ts';
+import { escapeHtml } from '../html.ts';
 import { descriptionOf } from './tables.ts';
 
 /** Vertical layout in pixels. Horizontal positions are percentages, so text keeps its size at any width. */
@@ -41,15 +41,15 @@ export function limitCharts(
       return [];
     const { label, format } = measureFormatOf(measure);
     const keys = STATISTICS.map(
-      (name) => `<span><i class="${name}"></i> ${name} <b>${escaped(format(statistics[name]))}</b></span>`,
+      (name) => `<span><i class="${name}"></i> ${name} <b>${escapeHtml(format(statistics[name]))}</b></span>`,
     );
     const isCutShort = status === 'violated' && statistics.max <= limit;
     return [
       '<figure>',
-      `<figcaption><h2><span class="${status}">${STATUS_MARKS[status]}</span> ${escaped(title)}</h2>`,
+      `<figcaption><h2><span class="${status}">${STATUS_MARKS[status]}</span> ${escapeHtml(title)}</h2>`,
       `<p class="legend"><span>${formatCount(statistics.n, 'sample')}</span> ${keys.join(' ')}</p></figcaption>`,
       ...plot({ histogram, statistics, limit, show: format }),
-      `<p class="axis-title">${escaped(descriptionOf(measure, properties) ?? capitalize(label))}</p>`,
+      `<p class="axis-title">${escapeHtml(descriptionOf(measure, properties) ?? capitalize(label))}</p>`,
       ...(isCutShort
         ? ['<p class="violated">No sample exceeds the limit, but failed runs stop at the violation.</p>']
         : []),
@@ -72,14 +72,14 @@ function plot({ histogram: { from, binWidth, counts }, statistics, limit, show }
     if (samples === 0) return [];
     const low = from + bin * binWidth;
     const top = Math.min(y(samples), BASELINE - MIN_BAR_HEIGHT);
-    const title = escaped(`${show(low)} to ${show(low + binWidth)}: ${formatCount(samples, 'sample')}`);
+    const title = escapeHtml(`${show(low)} to ${show(low + binWidth)}: ${formatCount(samples, 'sample')}`);
     const place = `x="${x(low + binWidth * 0.05)}" width="${percent(binWidth * 0.9)}" y="${top}" height="${BASELINE - top}"`;
     return [
       `<rect class="${low >= limit && bin > 0 ? 'over' : 'bar'}" ${place}><title>${title}</title></rect>`,
     ];
   });
   const anchor = limit - from > range / 2 ? 'end' : 'start';
-  const label = escaped(`Histogram of ${count(statistics.n)} samples, limit ${show(limit)}`);
+  const label = escapeHtml(`Histogram of ${count(statistics.n)} samples, limit ${show(limit)}`);
   return [
     `<div class="plot"><svg height="${HEIGHT}" role="img" aria-label="${label}">`,
     `<rect class="beyond" x="${x(limit)}" width="${percent(from + range - limit)}" y="${TOP}" height="${BASELINE - TOP}"/>`,
@@ -90,12 +90,12 @@ function plot({ histogram: { from, binWidth, counts }, statistics, limit, show }
     ]),
     ...ticks(from, from + range, roundStep(range / MAX_X_INTERVALS)).flatMap((value) => [
       vertical('tick', value, BASELINE, BASELINE + 4),
-      `<text class="x" x="${x(value)}" y="${BASELINE + 18}" text-anchor="middle">${escaped(show(value))}</text>`,
+      `<text class="x" x="${x(value)}" y="${BASELINE + 18}" text-anchor="middle">${escapeHtml(show(value))}</text>`,
     ]),
     ...bars,
     ...STATISTICS.map((name) => vertical(name, statistics[name], TOP)),
     vertical('limit', limit, TOP - 18),
-    `<text class="limit" x="${x(limit)}" dx="${anchor === 'end' ? -6 : 6}" y="${TOP - 7}" text-anchor="${anchor}">limit ${escaped(show(limit))}</text>`,
+    `<text class="limit" x="${x(limit)}" dx="${anchor === 'end' ? -6 : 6}" y="${TOP - 7}" text-anchor="${anchor}">limit ${escapeHtml(show(limit))}</text>`,
     '</svg></div>',
   ];
 }

@@ -5,11 +5,13 @@ import { count, formatCount, exactPercentage } from '../../../sim/format/text/nu
 import { formatStates, statesSeenIn } from '../../campaign/campaign-coverage.ts';
 import type { CampaignSummary } from '../../campaign/campaign-summary.ts';
 import { STATUS_MARKS } from '../../checklist/checklist-entries.ts';
-import { escaped } from '../html.ts';
+import { escapeHtml } from '../html.ts';
 
 const PERCENT_SCALE = '<div class="scale"><span>0 %</span><span>50 %</span><span>100 %</span></div>';
 
-/** A table whose titles and cells are markup; nothing if it has no rows. */
+/**
+ * Returns the lines of an HTML table, or none if it has no rows. Titles and cells must already be escaped.
+ */
 export function table(titles: readonly string[], rows: readonly (readonly string[])[], kind = ''): string[] {
   if (rows.length === 0) return [];
   const head = titles.map((title) => `<th scope="col">${title}</th>`).join('');
@@ -35,11 +37,12 @@ export function measureTables(summary: CampaignSummary, properties: readonly Pro
   const responses: string[][] = [];
   for (const [name, measure] of Object.entries(summary.measures)) {
     if (isShare(measure) && name.startsWith(ANSWERS_WITH)) {
-      responses.push([escaped(name.slice(ANSWERS_WITH.length)), count(measure.n)]);
+      responses.push([escapeHtml(name.slice(ANSWERS_WITH.length)), count(measure.n)]);
       continue;
     }
     const description = descriptionOf(name, properties);
-    const title = escaped(name) + (description === undefined ? '' : `<small>${escaped(description)}</small>`);
+    const title =
+      escapeHtml(name) + (description === undefined ? '' : `<small>${escapeHtml(description)}</small>`);
     if (isShare(measure)) {
       const { n, right } = measure;
       shares.push([title, count(n), count(n - right), exactPercentage(right, n)]);
@@ -47,11 +50,14 @@ export function measureTables(summary: CampaignSummary, properties: readonly Pro
     }
     const { format } = measureFormatOf(name);
     const { n, min, p50, p99, max } = measure;
-    const row = [title, count(n), ...[min, p50, p99, max].map((value) => escaped(format(value)))];
+    const row = [title, count(n), ...[min, p50, p99, max].map((value) => escapeHtml(format(value)))];
     const limit = limits.get(name);
     if (limit === undefined) unlimited.push([...row, '<span class="soft">none</span>']);
     else
-      limited.push([...row, `<b class="${max > limit ? 'violated' : 'held'}">${escaped(format(limit))}</b>`]);
+      limited.push([
+        ...row,
+        `<b class="${max > limit ? 'violated' : 'held'}">${escapeHtml(format(limit))}</b>`,
+      ]);
   }
   return [
     ...(unlimited.length === 0
@@ -71,7 +77,7 @@ export function measureTables(summary: CampaignSummary, properties: readonly Pro
 export function coverageTable({ properties, sentences, seeds }: CampaignSummary): string[] {
   const states = properties.filter(({ kind }) => kind === 'sometimes').toSorted((a, b) => a.runs - b.runs);
   const rows = states.map(({ id, runs }) => [
-    `<span title="${escaped(sentences.get(id) ?? '')}">${escaped(id)}</span>`,
+    `<span title="${escapeHtml(sentences.get(id) ?? '')}">${escapeHtml(id)}</span>`,
     runs === 0 ? '<span class="not-exercised">none</span>' : `${count(runs)} of ${count(seeds.done)}`,
     `<div class="share"><i style="width:${((100 * runs) / Math.max(1, seeds.done)).toFixed(1)}%"></i></div>`,
   ]);
@@ -92,7 +98,7 @@ export function propertyTable({ properties }: CampaignSummary, infos: readonly P
   const rows = checked
     .toSorted((a, b) => rank(a) - rank(b))
     .map(({ id, status, headline, sentence = '', exercised, runs }) => [
-      `<span class="${status}" role="img" aria-label="${status}">${STATUS_MARKS[status]}</span> ${escaped(headline === undefined ? id : `${headline.title} › ${id}`)}<small>${escaped(sentence)}</small>`,
+      `<span class="${status}" role="img" aria-label="${status}">${STATUS_MARKS[status]}</span> ${escapeHtml(headline === undefined ? id : `${headline.title} › ${id}`)}<small>${escapeHtml(sentence)}</small>`,
       count(exercised),
       count(runs),
     ]);
@@ -105,5 +111,5 @@ export function propertyTable({ properties }: CampaignSummary, infos: readonly P
 function collapsed(summary: string, lines: readonly string[]): string[] {
   return lines.length === 0
     ? []
-    : [`<details><summary>${escaped(summary)}</summary>`, ...lines, '</details>'];
+    : [`<details><summary>${escapeHtml(summary)}</summary>`, ...lines, '</details>'];
 }

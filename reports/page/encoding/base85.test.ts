@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { fromBase85, toBase85 } from './base85.ts';
 
-it('gives all bytes back, and is no markup', () => {
+it('round-trips any bytes through base 85, and produces no markup characters', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 40 }), (bytes) => {
       const text = toBase85(bytes);
@@ -14,7 +14,10 @@ it('gives all bytes back, and is no markup', () => {
   );
 });
 
-it.each([[[255]], [[255, 255, 255, 255]], [[0, 0, 0, 0, 255, 255, 255]]])('knows the bytes %j', (values) => {
-  const bytes = new Uint8Array(values);
-  expect(fromBase85(toBase85(bytes))).toEqual(bytes);
-});
+it.each([[[255]], [[255, 255, 255, 255]], [[0, 0, 0, 0, 255, 255, 255]]])(
+  'encodes the bytes %j as the expected text',
+  (values) => {
+    const bytes = new Uint8Array(values);
+    expect(fromBase85(toBase85(bytes))).toEqual(bytes);
+  },
+);

@@ -1,7 +1,7 @@
-/** Reads what a `ByteWriter` has written. */
+/** Reads the variable-length integers that a `ByteWriter` has written. */
 export class ByteReader {
   private readonly bytes: Uint8Array;
-  /** The next first byte of a number, and the next of the others. */
+  /** The offset of the next number's first byte. `other` is the offset of the next continuation byte. */
   private first = 4;
   private other: number;
 
@@ -11,7 +11,7 @@ export class ByteReader {
       bytes.length < 4 ? 4 : 4 + new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength).getUint32(0);
   }
 
-  /** The next number. */
+  /** Reads the next number. */
   number(): number {
     let byte = this.bytes[this.first++];
     let value = 0;
@@ -26,7 +26,7 @@ export class ByteReader {
   }
 }
 
-/** Undoes `unsigned`. */
+/** Decodes a zigzag-encoded integer. It is the inverse of `unsigned`. */
 export function signed(value: number): number {
   return value % 2 === 0 ? value / 2 : -(value + 1) / 2;
 }

@@ -1,12 +1,12 @@
 /**
- * Numbers as bytes: the smaller a number, the fewer. A column of similar numbers then compresses well. The first bytes of all
- * numbers stand before the others, because the two are of different kinds: that saves another twentieth.
+ * Writes non-negative integers in a variable-length encoding, so that a column of similar numbers compresses
+ * well. The first bytes of all numbers are stored before the continuation bytes, which saves another 5 %.
  */
 export class ByteWriter {
-  private readonly firsts = new Bytes();
-  private readonly others = new Bytes();
+  private readonly firsts = new ByteBuffer();
+  private readonly others = new ByteBuffer();
 
-  /** An integer from 0 to 2^53−1. */
+  /** Writes an integer from 0 to 2^53−1. */
   number(value: number): void {
     let bytes = this.firsts;
     let rest = value;
@@ -18,7 +18,9 @@ export class ByteWriter {
     bytes.add(rest);
   }
 
-  /** The bytes so far, after the number of those that come first. */
+  /**
+   * Returns the encoded bytes: the count of first bytes, then the first bytes, then the continuation bytes.
+   */
   finish(): Uint8Array {
     const [firsts, others] = [this.firsts.all(), this.others.all()];
     const all = new Uint8Array(4 + firsts.length + others.length);
@@ -29,8 +31,8 @@ export class ByteWriter {
   }
 }
 
-/** Bytes that grow in number. */
-class Bytes {
+/** A growable byte buffer. */
+class ByteBuffer {
   private bytes = new Uint8Array(1024);
   private length = 0;
 
@@ -48,7 +50,7 @@ class Bytes {
   }
 }
 
-/** A number of either sign as one that is not negative: 0, −1, 1, −2 … become 0, 1, 2, 3 … */
+/** Zigzag-encodes an integer: 0, −1, 1, −2 … become 0, 1, 2, 3 … */
 export function unsigned(value: number): number {
   return value >= 0 ? 2 * value : -2 * value - 1;
 }

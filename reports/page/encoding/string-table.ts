@@ -1,9 +1,9 @@
-/** Each text once, by number: most of what a run says, it says again and again. */
+/** Interns strings and numbers them, because a run repeats most of its texts many times. */
 export class StringTable {
   readonly texts: string[] = [];
   private readonly numbers = new Map<string, number>();
 
-  /** The number of a text. */
+  /** Returns a text's index, adding the text if it is new. */
   numberOf(text: string): number {
     const known = this.numbers.get(text);
     if (known !== undefined) return known;

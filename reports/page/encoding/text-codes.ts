@@ -1,16 +1,17 @@
-/** So many of the newest texts are named by their age. */
+/** This many of the newest texts are encoded by their age. */
 const RECENT = 64;
 
 /**
- * The code of a text, where `known` texts came before: 0 for a new one, its age for a recent one, since messages are received soon
- * after they were sent, and its number for any other, since some are written again and again.
+ * Encodes a text's index, given that `known` texts came before. A new text is 0. A recent text is encoded by
+ * its age, because messages are received soon after they are sent. Any other text is encoded by its index,
+ * because some recur throughout a run.
  */
 export function textCode(number: number, known: number): number {
   const age = known - number;
   return age < RECENT ? age : number + RECENT;
 }
 
-/** Undoes `textCode`. */
+/** Decodes a text's index. It is the inverse of `textCode`. */
 export function textNumber(code: number, known: number): number {
   return code < RECENT ? known - code : code - RECENT;
 }

@@ -2,10 +2,11 @@ import { signed } from './byte-reader.ts';
 import { unsigned } from './byte-writer.ts';
 
 /**
- * Many integers in states are the time of their last change. These are the codes of a value's changes with each difference less
- * the time that has passed since the value changed last, which leaves almost nothing there. Null for other values: as long as they
- * are, they often repeat those of another one, and then compress well as they are.
- * `distances`: from event to event; `times`: when each event happened.
+ * Re-encodes the changes of an integer that holds a timestamp, by subtracting the elapsed time from each
+ * difference, which leaves almost zero. Returns null unless that halves the size: other values often repeat
+ * those of another field, and compress better unchanged.
+ *
+ * `distances` has the number of events between changes, and `times` has the time of each event.
  */
 export function withoutTime(
   codes: readonly number[],

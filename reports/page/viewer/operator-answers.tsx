@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import type { DecodedRun } from '../decoded-run.ts';
-import { isThere, plainAt, valueAt } from '../decoded-state.ts';
+import { existsAt, plainAt, valueAt } from '../decoded-state.ts';
 
 /** What an operator would see of a node after the selected event: what it lists, its health, its warnings. */
 export function OperatorAnswers({
@@ -15,7 +15,7 @@ export function OperatorAnswers({
   const state = run.states[node];
   const answers = state === undefined ? null : valueAt(state, ['operator']);
   if (answers === null || answers.events.length === 0) return null;
-  const told = isThere(answers, event) ? answers.parts.filter((answer) => isThere(answer, event)) : [];
+  const told = existsAt(answers, event) ? answers.parts.filter((answer) => existsAt(answer, event)) : [];
   return (
     <>
       <h2>Operator view of {run.nodes[node]?.name}</h2>
@@ -27,7 +27,7 @@ export function OperatorAnswers({
             <dd>
               {plainAt(answer, event) ??
                 answer.parts
-                  .filter((part) => isThere(part, event))
+                  .filter((part) => existsAt(part, event))
                   .map((part) => (
                     <p key={part.key}>
                       <b>{part.key}</b> {plainAt(part, event)}

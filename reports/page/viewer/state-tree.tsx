@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { count } from '../../../sim/format/text/number-format.ts';
 import type { DecodedRun } from '../decoded-run.ts';
-import { changeAt, isThere, plainAt, valueAt } from '../decoded-state.ts';
+import { changeAt, existsAt, plainAt, valueAt } from '../decoded-state.ts';
 import type { ValueHistory } from '../decoded-state.ts';
 import { LIST } from '../page-data.ts';
 import { change } from './keys.ts';
@@ -78,7 +78,7 @@ export function StateTree({
             : `States are known up to event ${count(run.statesUntil)}: there are too many.`}
         </p>
       )}
-      {whole === null || !isThere(whole, event) ? (
+      {whole === null || !existsAt(whole, event) ? (
         <p class="none">{event > run.statesUntil ? '' : 'It is down, and has no state.'}</p>
       ) : (
         <Value value={whole} path={['state']} tree={{ event, latest, field, chooseField }} />
@@ -99,7 +99,7 @@ function Value({
   const plain = plainAt(value, tree.event);
   if (plain !== null) return <span class="plain">{plain === '' ? '""' : plain}</span>;
   const isList = value.shapes[changeAt(value, tree.event)] === LIST;
-  const parts = value.parts.filter((part) => isThere(part, tree.event));
+  const parts = value.parts.filter((part) => existsAt(part, tree.event));
   const shown = parts.slice(-ITEMS_SHOWN);
   if (parts.length === 0) return <span class="plain">{isList ? 'empty list' : 'empty'}</span>;
   return (
