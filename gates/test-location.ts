@@ -1,5 +1,5 @@
 import { relative } from 'node:path';
-import { shellWord } from '../reports/index.ts';
+import { shellQuote } from '../reports/index.ts';
 
 /** The test that a gate is in. */
 export interface TestLocation {
@@ -23,13 +23,13 @@ export function commandOf(
   { test, file, runner }: TestLocation,
   variables: Readonly<Record<string, string>>,
 ): string {
-  const set = Object.entries(variables).map(([name, value]) => `${name}=${shellWord(value)}`);
+  const set = Object.entries(variables).map(([name, value]) => `${name}=${shellQuote(value)}`);
   // Runners look for a pattern in the names of suites and test, with spaces between them.
   const pattern = test.split(' > ').map(literal).join('.+');
   const words =
     runner === 'node:test'
-      ? ['node --test', `--test-name-pattern=${shellWord(pattern)}`, shellWord(file)]
-      : [runner === 'jest' ? 'npx jest' : 'npx vitest run', shellWord(file), '-t', shellWord(pattern)];
+      ? ['node --test', `--test-name-pattern=${shellQuote(pattern)}`, shellQuote(file)]
+      : [runner === 'jest' ? 'npx jest' : 'npx vitest run', shellQuote(file), '-t', shellQuote(pattern)];
   return [...set, ...words].join(' ');
 }
 

@@ -64,7 +64,7 @@ export {
   replayCommand,
   runDirectory,
   seedArguments,
-  shellWord,
+  shellQuote,
   whyCommand,
 } from './seed.ts';
 export { mermaidDiagram } from './exports/mermaid-diagram.ts';

@@ -1,34 +1,42 @@
 import { seedsToConfirm } from './campaign/confirming-seeds.ts';
 import { COMMAND } from './command-name.ts';
-import { decisionCommand, replayCommand, seedArguments, shellWord } from './seed.ts';
+import { decisionCommand, replayCommand, seedArguments, shellQuote } from './seed.ts';
 import type { Seed } from './seed.ts';
 
-/** A gate over a system that only its test has: the command cannot make its runs. */
+/**
+ * Describes how to rerun a gate whose system exists only inside its test, so that the `lockstep` command
+ * cannot run it.
+ */
 export interface GateCommand {
   /** The command that runs this test alone. */
   readonly test: string;
 }
 
-/** What makes a run again, beside its seed: options of the command, or a test. */
+/**
+ * The information that, together with a seed, repeats a run: either command-line options or a test command.
+ */
 export type Rerun = readonly string[] | GateCommand;
 
-/** The command that makes a run again. */
+/** Returns the command that repeats the run of a seed. */
 export function runCommand(seed: Seed, rerun: Rerun): string {
   if ('test' in rerun) return gateCommand(seed, 1, rerun);
-  return [COMMAND, seedArguments(seed), ...rerun.map(shellWord)].join(' ');
+  return [COMMAND, seedArguments(seed), ...rerun.map(shellQuote)].join(' ');
 }
 
-/** The command that makes the run of a scenario's file, with the seed that this holds. */
+/** Returns the command that runs a scenario file with the seed stored in it. */
 export function scenarioCommand(rerun: readonly string[]): string {
-  return [COMMAND, ...rerun.map(shellWord)].join(' ');
+  return [COMMAND, ...rerun.map(shellQuote)].join(' ');
 }
 
-/** The command that finds out why clients waited in such a run. */
+/** Returns the command that explains why clients waited in the run of a seed. */
 export function explainCommand(seed: Seed, rerun: readonly string[]): string {
-  return [COMMAND, 'explain', seedArguments(seed), ...rerun.map(shellWord)].join(' ');
+  return [COMMAND, 'explain', seedArguments(seed), ...rerun.map(shellQuote)].join(' ');
 }
 
-/** The command that makes a page of such a run, to look at what happens in it; null for a test, which makes none. */
+/**
+ * Returns the command that writes the HTML report of a seed's run, or null for a test, which cannot write
+ * one.
+ */
 export function pageCommand(seed: Seed, rerun: Rerun): string | null {
   return 'test' in rerun ? null : `${runCommand(seed, rerun)} --report`;
 }
@@ -36,22 +44,28 @@ export function pageCommand(seed: Seed, rerun: Rerun): string | null {
 /** The command of a campaign over these seeds. */
 export function campaignCommand(from: number, to: number, rerun: Rerun): string {
   if ('test' in rerun) return gateCommand(from, to - from + 1, rerun);
-  return [COMMAND, `--seeds ${from}..${to}`, ...rerun.map(shellWord)].join(' ');
+  return [COMMAND, `--seeds ${from}..${to}`, ...rerun.map(shellQuote)].join(' ');
 }
 
-/** The command that shows whether a failure is gone which so many of the runs had. `next`: the first seed after them. */
+/**
+ * Returns the command that confirms the fix of a bug that failed `failures` of `runs` runs. `next` is the
+ * first seed after those runs.
+ */
 export function confirmingCommand(failures: number, runs: number, next: number, rerun: Rerun): string {
   if ('test' in rerun) return gateCommand(next, seedsToConfirm(failures, runs), rerun);
-  return [COMMAND, `--until-sure ${failures}/${runs}`, ...rerun.map(shellWord)].join(' ');
+  return [COMMAND, `--until-sure ${failures}/${runs}`, ...rerun.map(shellQuote)].join(' ');
 }
 
-/** The command that replays the trace of such a run. */
+/** Returns the command that replays a trace. */
 export function replayRunCommand(trace: string, rerun: Rerun): string {
-  if ('test' in rerun) return `LOCKSTEP_REPLAY=${shellWord(trace)} ${rerun.test}`;
+  if ('test' in rerun) return `LOCKSTEP_REPLAY=${shellQuote(trace)} ${rerun.test}`;
   return replayCommand(trace, mutantOf(rerun));
 }
 
-/** The command that says with which event its failure became likely; null for a test, which cannot find out. */
+/**
+ * Returns the `why` command, which finds the event that made a failure likely, or null for a test, which
+ * cannot run it.
+ */
 export function decisionRunCommand(trace: string, rerun: Rerun): string | null {
   return 'test' in rerun ? null : decisionCommand(trace, mutantOf(rerun));
 }
@@ -61,5 +75,5 @@ function mutantOf(rerun: readonly string[]): string | undefined {
 }
 
 function gateCommand(seed: Seed, runs: number, { test }: GateCommand): string {
-  return `LOCKSTEP_GATE_SEED=${shellWord(String(seed))} LOCKSTEP_GATE_RUNS=${runs} ${test}`;
+  return `LOCKSTEP_GATE_SEED=${shellQuote(String(seed))} LOCKSTEP_GATE_RUNS=${runs} ${test}`;
 }

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { MAX_SEED, parseSeed, runDirectory, seedArguments, shellWord } from './seed.ts';
+import { MAX_SEED, parseSeed, runDirectory, seedArguments, shellQuote } from './seed.ts';
 
 describe('a seed', () => {
   it('is a number exactly in canonical decimal form from 0 to 2^53−1', () => {
@@ -22,7 +22,7 @@ describe('a seed', () => {
       expect(parseSeed(text)).toBe(text);
   });
 
-  it('comes back from a shell as it went in', () => {
+  it('survives quoting for a shell unchanged', () => {
     for (const seed of [42, 'plain', 'two words', "it's", '$HOME `x` "y" \\', '-5', 'a\nb', 'ü']) {
       const printed = execFileSync('sh', ['-c', `printf '%s\\0' ${seedArguments(seed)}`]).toString();
       expect(
@@ -36,12 +36,12 @@ describe('a seed', () => {
   });
 
   it('quotes only what must be quoted', () => {
-    expect(['a/b.c', 'a b', ''].map(shellWord)).toEqual(['a/b.c', "'a b'", "''"]);
+    expect(['a/b.c', 'a b', ''].map(shellQuote)).toEqual(['a/b.c', "'a b'", "''"]);
   });
 });
 
 describe('the directory of a run', () => {
-  it('is one plain name, and another one for every other seed', () => {
+  it('is a plain file name that differs for every seed', () => {
     expect(runDirectory('chaos', 42)).toBe('chaos-42');
     expect(runDirectory('chaos', '../../etc')).toBe('chaos-..%2F..%2Fetc');
     fc.assert(

@@ -5,7 +5,7 @@ import { printable } from './terminal/printable.ts';
 export { MAX_SEED, parseSeed } from '../sim/format/seed.ts';
 export type { Seed } from '../sim/format/seed.ts';
 
-/** The seed in one line, with its control characters shown by their numbers. */
+/** Formats a seed as one line, with control characters shown as code points. */
 export function seedText(seed: Seed): string {
   return printable(String(seed)).replaceAll('\n', '\\u{a}');
 }
@@ -13,11 +13,11 @@ export function seedText(seed: Seed): string {
 /** The seed as options of the command line, quoted for a POSIX shell where it must be. */
 export function seedArguments(seed: Seed): string {
   const text = String(seed);
-  return text.startsWith('-') ? `--seed=${shellWord(text)}` : `--seed ${shellWord(text)}`;
+  return text.startsWith('-') ? `--seed=${shellQuote(text)}` : `--seed ${shellQuote(text)}`;
 }
 
-/** A word as a POSIX shell reads it back, with control characters by their numbers. */
-export function shellWord(text: string): string {
+/** Quotes a text as a single argument for a POSIX shell. Control characters are written as octal escapes. */
+export function shellQuote(text: string): string {
   if (/^[A-Za-z0-9_./:=@%+,-]+$/.test(text)) return text;
   if (!/[\p{Cc}\p{Cf}]/u.test(text)) return `'${text.replaceAll("'", `'\\''`)}'`;
   const escaped = text.replace(/[%\\']|[\p{Cc}\p{Cf}]/gu, (sign) => {
@@ -48,7 +48,10 @@ function fileNamePart(text: string): string {
     : `${escaped.slice(0, MAX_NAME_LENGTH)}~${fingerprint(escaped)}`;
 }
 
-/** File names may have 255 bytes; the scenario's name stands before the seed. */
+/**
+ * The maximum length of each part of a directory name. File names may have 255 bytes, and hold both the
+ * scenario's name and the seed.
+ */
 const MAX_NAME_LENGTH = 100;
 
 /** Distinguishes long names with a common beginning: 32 bits of FNV-1a. */
@@ -58,19 +61,19 @@ function fingerprint(text: string): string {
   return (hash >>> 0).toString(16).padStart(8, '0');
 }
 
-/** The command that replays a trace, with the known bug in the code that it was written with. */
+/** Returns the command that replays a trace, including the known bug with which it was recorded. */
 export function replayCommand(trace: string, mutant: string | undefined): string {
-  return `${COMMAND} replay ${shellWord(trace)}${bugOption(mutant)}`;
+  return `${COMMAND} replay ${shellQuote(trace)}${bugOption(mutant)}`;
 }
 
-/** The command that names the event with which the failure of a trace became likely. */
+/** Returns the `why` command, which finds the event that made a trace's failure likely. */
 export function decisionCommand(trace: string, mutant: string | undefined): string {
-  return `${COMMAND} why ${shellWord(trace)}${bugOption(mutant)}`;
+  return `${COMMAND} why ${shellQuote(trace)}${bugOption(mutant)}`;
 }
 
-/** The command that shows on a page where the failure of a trace was decided. */
+/** Returns the `why --report` command, which also shows the decisive event in an HTML report. */
 export function whyCommand(trace: string, mutant: string | undefined): string {
-  return `${COMMAND} why ${shellWord(trace)} --report${bugOption(mutant)}`;
+  return `${COMMAND} why ${shellQuote(trace)} --report${bugOption(mutant)}`;
 }
 
 function bugOption(mutant: string | undefined): string {

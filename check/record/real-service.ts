@@ -6,7 +6,7 @@ import { packageRootOf } from '../../programs/runtime/modules/project-layout.ts'
 import { pathOf } from '../../programs/runtime/program-options.ts';
 import type { ProgramCall } from '../../programs/runtime/program.ts';
 import { isCommand } from '../../programs/runtime/start/program-code.ts';
-import { shellWord } from '../../reports/index.ts';
+import { shellQuote } from '../../reports/index.ts';
 import { readEnvFile } from '../project/env-file.ts';
 import type { Variables } from '../project/env-file.ts';
 
@@ -26,7 +26,7 @@ export function variablesOf(call: ProgramCall): Variables {
 /** How a node's program starts on the real machine. */
 export async function realStartOf(call: ProgramCall): Promise<Migration> {
   const { entry, options, folder } = call;
-  const args = (options.args ?? []).map(shellWord);
+  const args = (options.args ?? []).map(shellQuote);
   const command = (words: readonly string[]): Migration => ({
     kind: 'command',
     command: [...words, ...args].join(' '),
@@ -35,7 +35,7 @@ export async function realStartOf(call: ProgramCall): Promise<Migration> {
   });
   if (isCommand(entry, folder)) return command([entry]);
   const file = pathOf(entry, folder);
-  if (/\.[cm]?js$/.test(file)) return command(['node', shellWord(file)]);
+  if (/\.[cm]?js$/.test(file)) return command(['node', shellQuote(file)]);
   return {
     kind: 'script',
     file,

@@ -7,7 +7,7 @@ import { inheritedEnv, runInSandbox } from '../../programs/databases/shared/migr
 import type { Launch, Outcome, Sandbox } from '../../programs/databases/shared/migration/sandbox.ts';
 import { ProgramError } from '../../programs/runtime/program-error.ts';
 import type { ProgramCall } from '../../programs/runtime/program.ts';
-import { formatCount, shellWord } from '../../reports/index.ts';
+import { formatCount, shellQuote } from '../../reports/index.ts';
 import { writeFileWhole } from '../../runner/files/output-file.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import type { Host } from '../../runner/host/host.ts';
@@ -46,7 +46,7 @@ export async function recordTests(
   // Test runners set NODE_ENV only if it is unset.
   const forTests = Object.fromEntries(Object.entries(variables).filter(([name]) => name !== 'NODE_ENV'));
   // One word is a line for the shell.
-  const line = command.length === 1 ? command.join('') : command.map(shellWord).join(' ');
+  const line = command.length === 1 ? command.join('') : command.map(shellQuote).join(' ');
   const interrupt = new AbortController();
   const stopListening = host.onInterrupt(() => interrupt.abort());
   let log = '';

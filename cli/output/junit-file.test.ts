@@ -10,7 +10,7 @@ import {
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { campaignDocumentSchema, errorDocumentSchema } from '../../reports/testing/document-schemas.ts';
-import { outcomes, schemaMistakes, testCase, xmlRoot } from '../../reports/testing/junit-reader.ts';
+import { outcomes, schemaErrors, testCase, xmlRoot } from '../../reports/testing/junit-reader.ts';
 import { FakeBackend, resultOf } from '../testing/fake-backend.ts';
 import { Sandbox } from '../testing/sandbox.ts';
 
@@ -34,7 +34,7 @@ describe('--junit', () => {
   it('of a run that passes is valid, in a folder that is made, beside what is printed', async () => {
     expect(await run('--seed', '17', '--quiet')).toBe(0);
     expect(sandbox.stdout).toMatch(/^passed {2}chaos, seed 17/);
-    expect(await schemaMistakes(written())).toEqual([]);
+    expect(await schemaErrors(written())).toEqual([]);
     expect(suiteName()).toBe('chaos-17');
     expect(outcomes(written())).toMatchObject({ completed: 'passed', 'one-leader-per-term': 'passed' });
     expect(readdirSync(join(sandbox.directory, 'results/a'))).toEqual(['r.xml']);
@@ -64,7 +64,7 @@ describe('--junit', () => {
     bench.shrinks = 3;
     expect(await run('--seeds', '1..3', '--json')).toBe(1);
     expect(campaignDocumentSchema.parse(JSON.parse(sandbox.stdout)).verdict).toBe('violated');
-    expect(await schemaMistakes(written())).toEqual([]);
+    expect(await schemaErrors(written())).toEqual([]);
     const [failure] = testCase(written(), 'one-leader-per-term').children;
     expect(failure?.attributes['message']).toBe(
       'seed 2: Term 7 has two leaders: ctrl1 and ctrl3. (1 of 3 runs)',
@@ -133,7 +133,7 @@ describe('--junit', () => {
       if (bench.runs.length >= 5) sandbox.pressCtrlC();
     };
     expect(await run('--seeds', '1..1000')).toBe(130);
-    expect(await schemaMistakes(written())).toEqual([]);
+    expect(await schemaErrors(written())).toEqual([]);
     expect(outcomes(written())).toMatchObject({ completed: 'error', 'one-leader-per-term': 'failure' });
     const [error] = testCase(written(), 'completed').children;
     expect(error?.attributes['message']).toMatch(/ interrupted after \d of 1,000 seeds, violated so far/);
@@ -197,7 +197,7 @@ describe('--junit', () => {
       stderr: '',
     });
     expect(await run('mutants', '--seeds', '1..4')).toBe(1);
-    expect(await schemaMistakes(written())).toEqual([]);
+    expect(await schemaErrors(written())).toEqual([]);
     expect(outcomes(written())).toEqual({
       completed: 'passed',
       'no-noop': 'passed',
@@ -238,7 +238,7 @@ describe('--junit', () => {
       return { ...result, violation: { ...result.violation, message: 'a \u001b[31m\0<b> ]]>\nc' } };
     };
     expect(await run('--seed', '1')).toBe(1);
-    expect(await schemaMistakes(written())).toEqual([]);
+    expect(await schemaErrors(written())).toEqual([]);
     const [failure] = testCase(written(), 'one-leader-per-term').children;
     expect(failure?.attributes['message']).toBe('seed 1: a \\u{1b}[31m\\u{0}<b> ]]> c');
   });

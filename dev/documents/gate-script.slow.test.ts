@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { outcomes, schemaMistakes } from '../../reports/testing/junit-reader.ts';
+import { outcomes, schemaErrors } from '../../reports/testing/junit-reader.ts';
 import { EXIT } from '../../cli/exit-code.ts';
 import { readRequest } from '../../cli/arguments/read-request.ts';
 
@@ -76,7 +76,7 @@ describe('the recipe of a gate, docs/examples/gate.sh (C5),', () => {
       const folder = join(directory, 'results/junit');
       expect(readdirSync(folder).sort()).toEqual(['fresh-calm.xml', 'regression-3.xml']);
       const documents = readdirSync(folder).map((name) => readFileSync(join(folder, name), 'utf8'));
-      expect(await schemaMistakes(...documents)).toEqual([]);
+      expect(await schemaErrors(...documents)).toEqual([]);
       for (const document of documents) {
         expect(outcomes(document)).toMatchObject({ completed: 'passed', 'one-leader-per-term': 'passed' });
       }

@@ -1,5 +1,5 @@
 import type { DecodedRun } from '../page/decoded-run.ts';
-import { colourOf } from '../page/story.ts';
+import { roleHistoryOf } from '../page/story.ts';
 
 /** One entry of a trace in Chrome's JSON format, which Perfetto reads. Times are microseconds. */
 type ChromeEvent = Readonly<Record<string, unknown>>;
@@ -56,7 +56,7 @@ function* faults({ faults: injected, times, eventCount }: DecodedRun): Generator
 function* roleSlices(run: DecodedRun): Generator<ChromeEvent> {
   const { nodes, times, eventCount } = run;
   for (const node of nodes.keys()) {
-    const value = colourOf(run, node);
+    const value = roleHistoryOf(run, node);
     if (value === null) continue;
     for (const [at, event] of value.events.entries()) {
       if (value.shapes[at] !== 0) continue;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { CampaignSummary } from '../campaign/campaign-summary.ts';
 import { CampaignTally } from '../campaign/campaign-tally.ts';
-import { outcomes, schemaMistakes, testCase, xmlRoot } from '../testing/junit-reader.ts';
+import { outcomes, schemaErrors, testCase, xmlRoot } from '../testing/junit-reader.ts';
 import { sampleShrunk } from '../testing/sample-shrunk.ts';
 import { passedResult, sampleProperties, sampleViolation, violatedResult } from '../testing/sample.ts';
 import { campaignSuite } from './campaign-suite.ts';
@@ -77,7 +77,7 @@ describe('the JUnit suite of a campaign', () => {
       each.seed === 3 ? { ...each, shrunk: sampleShrunk } : each,
     );
     const xml = xmlOf({ ...summary, failures: shrunk });
-    expect(await schemaMistakes(xml)).toEqual([]);
+    expect(await schemaErrors(xml)).toEqual([]);
     expect(outcomes(xml)).toMatchObject({ completed: 'passed', 'one-leader-per-term': 'failure' });
     const [failure] = testCase(xml, 'one-leader-per-term').children;
     expect(failure?.attributes).toEqual({

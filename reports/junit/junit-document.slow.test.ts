@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { outcomes, schemaMistakes, testCase, xmlRoot } from '../testing/junit-reader.ts';
+import { outcomes, schemaErrors, testCase, xmlRoot } from '../testing/junit-reader.ts';
 import { junitDocument } from './junit-document.ts';
 import type { JunitCase, JunitOutcome, JunitSuite } from './junit-suite.ts';
 import { suiteWithError, emptySuite } from './junit-suite.ts';
@@ -86,14 +86,14 @@ describe('the document of --junit', () => {
   });
 
   it('is valid against the JUnit schema for any content', { timeout: 120_000 }, async () => {
-    expect(await schemaMistakes(junitDocument([suite]))).toEqual([]);
+    expect(await schemaErrors(junitDocument([suite]))).toEqual([]);
     // Validate many documents at once, because the validator's start takes longer than its work.
     const documents = fc.array(fc.array(someSuite, { minLength: 1, maxLength: 2 }).map(junitDocument), {
       minLength: 50,
       maxLength: 50,
     });
     const property = fc.asyncProperty(documents, async (each) => {
-      expect(await schemaMistakes(...each)).toEqual([]);
+      expect(await schemaErrors(...each)).toEqual([]);
     });
     // Shrinking would start the validator for each attempt. The next test shrinks without it.
     await fc.assert(property, { numRuns: 3, endOnFailure: true, seed: 1 });
@@ -123,7 +123,7 @@ describe('the document of --junit', () => {
     ];
     for (const each of broken) {
       expect(each).not.toBe(xml);
-      expect(await schemaMistakes(each)).not.toEqual([]);
+      expect(await schemaErrors(each)).not.toEqual([]);
     }
   });
 });
@@ -146,6 +146,6 @@ describe('a JUnit suite that ended with an error', () => {
       suiteWithError(emptySuite('chaos'), 'scenario', 'found -5s', 'mine.yaml:3:5'),
     ]);
     expect(outcomes(xml)).toEqual({ completed: 'error' });
-    expect(await schemaMistakes(xml)).toEqual([]);
+    expect(await schemaErrors(xml)).toEqual([]);
   });
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { MutantsSummary } from '../mutants/mutants-summary.ts';
-import { outcomes, schemaMistakes, testCase } from '../testing/junit-reader.ts';
+import { outcomes, schemaErrors, testCase } from '../testing/junit-reader.ts';
 import { junitDocument } from './junit-document.ts';
 import { mutantsSuite } from './mutants-suite.ts';
 
@@ -22,7 +22,7 @@ const summary: MutantsSummary = {
 describe('the JUnit suite of a search for known bugs', () => {
   it('passes a bug that is found, and fails one that is missed', async () => {
     const xml = junitDocument([mutantsSuite(summary, [])]);
-    expect(await schemaMistakes(xml)).toEqual([]);
+    expect(await schemaErrors(xml)).toEqual([]);
     expect(outcomes(xml)).toEqual({ completed: 'passed', 'no-noop': 'passed', 'vote-twice': 'failure' });
     expect(testCase(xml, 'completed').attributes['time']).toBe('90.000');
     expect(testCase(xml, 'no-noop').children[0]?.text).toBe(

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { FailureTimeline } from '../failure/failure-timeline.ts';
 import type { FailureContext } from '../failure/failure-timeline.ts';
 import type { RunReport } from '../run/run-report.ts';
-import { outcomes, schemaMistakes, testCase } from '../testing/junit-reader.ts';
+import { outcomes, schemaErrors, testCase } from '../testing/junit-reader.ts';
 import { sampleShrunk } from '../testing/sample-shrunk.ts';
 import {
   passedReport,
@@ -27,7 +27,7 @@ const xmlOf = (report: RunReport, context: FailureContext | null): string =>
 describe('the JUnit suite of a single run', () => {
   it('has a case for each property', async () => {
     const xml = xmlOf(passedReport, null);
-    expect(await schemaMistakes(xml)).toEqual([]);
+    expect(await schemaErrors(xml)).toEqual([]);
     expect(outcomes(xml)).toEqual({
       completed: 'passed',
       'one-leader-per-term': 'passed',
@@ -45,7 +45,7 @@ describe('the JUnit suite of a single run', () => {
 
   it('includes the whole failure report and the shrunk scenario in a failure', async () => {
     const xml = xmlOf({ ...violatedReport, shrunk: sampleShrunk }, context());
-    expect(await schemaMistakes(xml)).toEqual([]);
+    expect(await schemaErrors(xml)).toEqual([]);
     expect(outcomes(xml)).toMatchObject({ completed: 'passed', 'one-leader-per-term': 'failure' });
     const [failure] = testCase(xml, 'one-leader-per-term').children;
     expect(failure?.attributes['message']).toBe('seed two words: Term 7 has two leaders: ctrl1 and ctrl3.');

@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest';
 import { violatedReport } from '../testing/sample.ts';
 import { pageRunOf } from './page-run.ts';
-import { STEPS_MAX } from './story.ts';
+import { MAX_STEPS } from './story.ts';
 
 it("fills the page's chain up to its limit, even if one event has two steps", () => {
   const last = violatedReport.result.violation?.event ?? 0;
-  const events = Array.from({ length: STEPS_MAX + 5 }, (_, at) => last - at);
+  const events = Array.from({ length: MAX_STEPS + 5 }, (_, at) => last - at);
   const chain = events.map((n) => ({ n, at: n, node: 'a', words: 'sends a message' }));
   const lost = { n: last, at: last, node: null, words: 'the message is lost' };
   const page = pageRunOf({ ...violatedReport, rerun: null }, { chain: [...chain, lost] }, 'found');
-  expect(page.chain).toEqual(events.slice(0, STEPS_MAX).reverse());
+  expect(page.chain).toEqual(events.slice(0, MAX_STEPS).reverse());
 });
 
 it('names the headline that a violation belongs to', () => {

@@ -11,7 +11,7 @@ import { runChecklist, runInjected } from '../checklist/run-checklist.ts';
 import { clientLines } from '../terminal/client-lines.ts';
 import { mostUsefulFirst } from '../terminal/attention-summary.ts';
 import { replayOf } from '../terminal/failure-summary.ts';
-import { STEPS_MAX } from './story.ts';
+import { MAX_STEPS } from './story.ts';
 import { formatVersions } from '../text/versions.ts';
 import { violationTexts } from '../text/violation-texts.ts';
 import type { PageRun, PageViolation } from './page-data.ts';
@@ -91,7 +91,7 @@ function mostImportantEvents(chain: readonly ChainStep[], last: number): readonl
     .sort((a, b) => weightOf(b) - weightOf(a) || b.n - a.n)
     .map(({ n }) => n);
   // One event can have two steps: the sending of a message, and its loss.
-  return [...new Set(events)].slice(0, STEPS_MAX).sort((a, b) => a - b);
+  return [...new Set(events)].slice(0, MAX_STEPS).sort((a, b) => a - b);
 }
 
 /**

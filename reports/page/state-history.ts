@@ -6,30 +6,39 @@ import type { StringTable } from './encoding/string-table.ts';
 import { withoutTime } from './encoding/time-codes.ts';
 import { FIRST_TEXT, GONE, LIST, OBJECT } from './page-data.ts';
 
-/** Deeper values are written as one text. */
-const DEPTH_MAX = 12;
+/** Values that are nested deeper than this are recorded as `…`. */
+const MAX_DEPTH = 12;
 
-/** Longer lists are cut off. */
-const ITEMS_MAX = 1_000;
+/** The maximum number of recorded items of a list. */
+const MAX_ITEMS = 1_000;
 
-/** Longer texts are cut off. */
-const TEXT_MAX = 400;
+/** The maximum length of a recorded string. */
+const MAX_TEXT_LENGTH = 400;
 
-/** Integers whose differences stay exact. */
-const INTEGER_MAX = 2 ** 50;
+/** The bound below which differences between integers stay exact. Larger numbers are recorded as text. */
+const MAX_INTEGER = 2 ** 50;
 
-/** The shape of what has no parts. */
+/** The shape code of a scalar value. */
 const PLAIN = 0;
 
-/** A value within a state, and how it has changed. */
-class Branch {
-  readonly children = new Map<string, Branch>();
-  /** Event and code of each change, one after the other. */
+/** One value within a node's state, with its change history and its nested values. */
+class ValueNode {
+  readonly children = new Map<string, ValueNode>();
+  /**
+   * The changes as a flat list of pairs: the number of events since the previous change, and the new value's
+   * code.
+   */
   readonly changes: number[] = [];
   shape: typeof GONE | typeof PLAIN | typeof OBJECT | typeof LIST = GONE;
-  /** What it was last: a plain value, or the object itself, which states share as long as it does not change. */
+  /**
+   * The last recorded value. For an object it is the reference, which successive states share while the
+   * object is unchanged.
+   */
   last: unknown = undefined;
-  /** Of a list, how long it was: a list may be extended in place where no state sees it. */
+  /**
+   * The last recorded length of a list. A list may be appended to in place, so its identity does not prove
+   * that it is unchanged.
+   */
   length = 0;
   private integer = 0;
   private event = 0;
@@ -46,36 +55,36 @@ class Branch {
   }
 }
 
-/** The history of everything that a node's states have contained: only what changes is kept. */
+/** Records all states of one node as a tree of values, storing only the changes. */
 export class StateHistory {
   changes = 0;
   private readonly texts: StringTable;
-  private readonly root = new Branch();
+  private readonly root = new ValueNode();
 
   constructor(texts: StringTable) {
     this.texts = texts;
   }
 
-  /** What the node is from this event on. */
+  /** Records the node's state from this event on. */
   record(event: number, value: unknown): void {
     this.put(this.root, event, value, 0);
   }
 
   /**
-   * Writes each value with its key, the number of values in it, and the events of its changes; and what it became to `codes`.
-   * `times`: when each event happened.
+   * Writes each value's key, number of children and change events to `out`, and its new values to `codes`.
+   * `times` has the time of each event.
    */
   write(out: ByteWriter, codes: ByteWriter, times: readonly Micros[]): void {
     this.writeBranch(this.root, '', [out, codes], times);
   }
 
   private writeBranch(
-    { children, changes }: Branch,
+    { children, changes }: ValueNode,
     key: string,
     columns: readonly [ByteWriter, ByteWriter],
     times: readonly Micros[],
   ): void {
-    const [out, became] = columns;
+    const [out, codeColumn] = columns;
     const codes = changes.filter((_, i) => i % 2 === 1);
     const distances = changes.filter((_, i) => i % 2 === 0);
     const timed = withoutTime(codes, distances, times);
@@ -83,22 +92,22 @@ export class StateHistory {
     out.number(children.size);
     out.number(2 * codes.length + (timed === null ? 0 : 1));
     for (const distance of distances) out.number(distance);
-    for (const code of timed ?? codes) became.number(code);
+    for (const code of timed ?? codes) codeColumn.number(code);
     for (const [name, child] of children) this.writeBranch(child, name, columns, times);
   }
 
-  private put(branch: Branch, event: number, value: unknown, depth: number): void {
+  private put(branch: ValueNode, event: number, value: unknown, depth: number): void {
     if (typeof value === 'object' && value !== null) {
-      if (depth < DEPTH_MAX) this.putObject(branch, event, value, depth);
+      if (depth < MAX_DEPTH) this.putObject(branch, event, value, depth);
       else this.putPlain(branch, event, '…');
     } else if (value === undefined || typeof value === 'function') this.end(branch, event);
     else this.putPlain(branch, event, value);
   }
 
-  private putPlain(branch: Branch, event: number, value: unknown): void {
+  private putPlain(branch: ValueNode, event: number, value: unknown): void {
     if (branch.shape === PLAIN && Object.is(branch.last, value)) return;
     this.endChildren(branch, event);
-    const isInteger = Number.isInteger(value) && Math.abs(value as number) < INTEGER_MAX;
+    const isInteger = Number.isInteger(value) && Math.abs(value as number) < MAX_INTEGER;
     const code = isInteger
       ? branch.integerCode(value as number)
       : FIRST_TEXT + 2 * this.texts.numberOf(textOf(value));
@@ -106,7 +115,7 @@ export class StateHistory {
     branch.last = value;
   }
 
-  private putObject(branch: Branch, event: number, value: object, depth: number): void {
+  private putObject(branch: ValueNode, event: number, value: object, depth: number): void {
     const isSame = branch.last === value;
     const items = listOf(value);
     if (isSame && (items === null || items.length === branch.length)) return;
@@ -122,7 +131,7 @@ export class StateHistory {
   }
 
   private putFields(
-    branch: Branch,
+    branch: ValueNode,
     event: number,
     fields: Readonly<Record<string, unknown>>,
     depth: number,
@@ -132,49 +141,49 @@ export class StateHistory {
   }
 
   private putItems(
-    branch: Branch,
+    branch: ValueNode,
     event: number,
     items: ArrayLike<unknown>,
     from: number,
     depth: number,
   ): void {
-    const count = Math.min(items.length, ITEMS_MAX);
+    const count = Math.min(items.length, MAX_ITEMS);
     for (let i = from; i < count; i += 1)
       this.put(childOf(branch, String(i)), event, items[i] ?? null, depth);
-    for (let i = count; i < Math.min(branch.length, ITEMS_MAX); i += 1)
+    for (let i = count; i < Math.min(branch.length, MAX_ITEMS); i += 1)
       this.end(childOf(branch, String(i)), event);
     branch.length = items.length;
   }
 
-  private end(branch: Branch, event: number): void {
+  private end(branch: ValueNode, event: number): void {
     if (branch.shape === GONE) return;
     this.endChildren(branch, event);
     this.become(branch, GONE, event, GONE);
     branch.last = undefined;
   }
 
-  private endChildren(branch: Branch, event: number): void {
+  private endChildren(branch: ValueNode, event: number): void {
     if (branch.shape !== OBJECT && branch.shape !== LIST) return;
     for (const child of branch.children.values()) this.end(child, event);
     branch.length = 0;
   }
 
-  private become(branch: Branch, shape: Branch['shape'], event: number, code: number): void {
+  private become(branch: ValueNode, shape: ValueNode['shape'], event: number, code: number): void {
     branch.change(event, code);
     branch.shape = shape;
     this.changes += 1;
   }
 }
 
-function childOf(branch: Branch, name: string): Branch {
+function childOf(branch: ValueNode, name: string): ValueNode {
   const known = branch.children.get(name);
   if (known !== undefined) return known;
-  const child = new Branch();
+  const child = new ValueNode();
   branch.children.set(name, child);
   return child;
 }
 
-/** The items of what is shown as a list; null for anything else. */
+/** Returns the items of an array, set or typed array, or null for any other object. */
 function listOf(value: object): ArrayLike<unknown> | null {
   if (Array.isArray(value)) return value as readonly unknown[];
   if (value instanceof Set) return [...(value as ReadonlySet<unknown>)];
@@ -187,7 +196,7 @@ function fieldsOf(value: ReadonlyMap<unknown, unknown>): Readonly<Record<string,
 
 function textOf(value: unknown): string {
   const isPlain = typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean';
-  // A line of a trace can write any value, but is about an object.
+  // `traceLine` can serialise any value, but needs an object around it.
   const text = isPlain ? String(value) : traceLine({ value }).slice('{"value":'.length, -1);
-  return text.length > TEXT_MAX ? `${text.slice(0, TEXT_MAX)}…` : text;
+  return text.length > MAX_TEXT_LENGTH ? `${text.slice(0, MAX_TEXT_LENGTH)}…` : text;
 }

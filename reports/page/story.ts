@@ -3,37 +3,37 @@ import { SCALAR_STATE_KEY, changeAt, factsAt, plainAt, valueAt } from './decoded
 import type { ValueHistory } from './decoded-state.ts';
 import type { PageStep } from './page-data.ts';
 
-/** Most steps of a story: it has to fit onto one screen. */
-export const STEPS_MAX = 14;
+/** The maximum number of steps in the sequence diagram, which must fit on one screen. */
+export const MAX_STEPS = 14;
 
-/** How many of its last changes are told of a node. */
+/** The number of a node's latest role changes that the diagram shows. */
 const LAST_CHANGES = 3;
 
-/** One step of the way to a violation. */
+/** One step of the sequence diagram that leads to a violation. */
 export interface StoryStep {
   readonly event: PageEvent;
-  /** With a save, what it began with: both are one step. */
+  /** For the completion of a save, the event that started it. Both form one step. */
   readonly began: PageEvent | null;
   /** The event that sent what this step receives, if it is known. */
   readonly sentBy: PageEvent | null;
-  /** What has changed at its node, in words. */
+  /** Descriptions of the step's changes at its node. */
   readonly changes: readonly string[];
-  /** The step as the causal chain describes it. Absent: the event's own text is shown. */
+  /** The step as the causal chain describes it. If absent, the event's own text is shown. */
   readonly described?: PageStep;
   readonly isFault: boolean;
   readonly isViolation: boolean;
 }
 
-/** The way to a violation, in few steps. */
+/** The few steps that lead to a violation, as the sequence diagram of the HTML report shows them. */
 export interface Story {
   readonly steps: readonly StoryStep[];
-  /** The nodes that take part, by position. */
+  /** The indexes of the nodes that take part. */
   readonly nodes: readonly number[];
 }
 
 /**
- * Chooses the events that explain a violation: those on the way from a fault to it, the last changes of the nodes concerned,
- * and the messages that led to these. A run that violates nothing has no story.
+ * Selects the events that explain a violation: the causal chain, the latest changes of the nodes involved,
+ * and the messages that caused those changes. Returns null for a run without a violation.
  */
 export function storyOf(run: DecodedRun): Story | null {
   const { violation, chain, steps: described } = run.run;
@@ -43,31 +43,31 @@ export function storyOf(run: DecodedRun): Story | null {
     const steps = described.map((step) => describedStep(run, step, step.event === last));
     return { steps, nodes: participants(run, steps) };
   }
-  const told = new Set([last, ...chain]);
+  const required = new Set([last, ...chain]);
   const chosen = new Set<number>();
   for (const events of candidates(run, last)) {
     for (const n of events) {
-      if (chosen.size >= STEPS_MAX) break;
-      if (n > 0 && n <= last && (told.has(n) || !run.isRoutine(n))) chosen.add(n);
+      if (chosen.size >= MAX_STEPS) break;
+      if (n > 0 && n <= last && (required.has(n) || !run.isRoutine(n))) chosen.add(n);
     }
   }
-  const steps = merged(
+  const steps = mergeSaves(
     run,
     [...chosen].sort((a, b) => a - b),
   ).map(({ event, began }) => stepOf(run, event, began, event.n === last));
   return { steps, nodes: participants(run, steps) };
 }
 
-/** Events that may be told, the most important ones first. */
+/** Yields groups of candidate events for the diagram, the most important first. */
 function* candidates(run: DecodedRun, last: number): Generator<readonly number[]> {
   const { chain } = run.run;
   yield [last];
   yield [...chain].reverse();
   yield [run.run.nearestPass?.event.n ?? 0];
   const concerned = concernedNodes(run, last);
-  const turns = concerned.flatMap((node) => lastChanges(colourOf(run, node), last, LAST_CHANGES));
-  yield newestFirst(turns);
-  yield causesOf(run, [last, ...chain, ...turns]);
+  const roleChanges = concerned.flatMap((node) => lastChanges(roleHistoryOf(run, node), last, LAST_CHANGES));
+  yield newestFirst(roleChanges);
+  yield causesOf(run, [last, ...chain, ...roleChanges]);
   const facts = concerned.flatMap((node) =>
     (valueAt(run.states[node] ?? NOTHING, ['facts'])?.parts ?? []).flatMap((fact) =>
       lastChanges(fact, last, 1),
@@ -80,8 +80,8 @@ function* candidates(run: DecodedRun, last: number): Generator<readonly number[]
       .filter(({ nodes }) => nodes.length === 0 || nodes.some((node) => concerned.includes(node)))
       .map(({ event }) => event),
   ).slice(0, 2);
-  // A short run is told whole.
-  if (run.eventCount <= 2 * STEPS_MAX)
+  // A short run is shown in full.
+  if (run.eventCount <= 2 * MAX_STEPS)
     yield Array.from({ length: last }, (_, i) => last - i).filter((n) => (run.times[n] ?? 0) > 0);
 }
 
@@ -99,8 +99,8 @@ function concernedNodes({ run, nodes, nodeOf }: DecodedRun, last: number): reado
   return [...new Set(found)].filter((node) => node >= 0);
 }
 
-/** What a node is in a word, such as its role: the first of its facts. */
-export function colourOf({ states }: DecodedRun, node: number): ValueHistory | null {
+/** Returns the history of a node's first table field, which is usually its role and determines its colour. */
+export function roleHistoryOf({ states }: DecodedRun, node: number): ValueHistory | null {
   return valueAt(states[node] ?? NOTHING, ['facts'])?.parts[0] ?? null;
 }
 
@@ -118,8 +118,8 @@ function newestFirst(events: readonly number[]): readonly number[] {
   return [...new Set(events)].sort((a, b) => b - a);
 }
 
-/** Makes the end of a save, and what it began with, one step. */
-function merged(
+/** Merges the start and the completion of each save into one step. */
+function mergeSaves(
   run: DecodedRun,
   chosen: readonly number[],
 ): readonly { readonly event: PageEvent; readonly began: PageEvent | null }[] {
@@ -133,13 +133,16 @@ function merged(
     });
 }
 
-/** Its sentence lists all changes, so the node's line is labelled only with a new role. */
+/**
+ * Builds a step from the causal chain's description. That description lists all changes, so the node's
+ * lifeline is labelled only with a new role.
+ */
 function describedStep(run: DecodedRun, described: PageStep, isViolation: boolean): StoryStep {
   const event = run.event(described.event);
   let began = event;
   while (began.kind === 'durable' && began.cause > 0) began = run.event(began.cause);
   const step = stepOf(run, event, began === event ? null : began, isViolation);
-  const role = plainAt(colourOf(run, event.node), event.n);
+  const role = plainAt(roleHistoryOf(run, event.node), event.n);
   return { ...step, described, changes: step.changes.filter((change) => change === role) };
 }
 
@@ -156,17 +159,17 @@ function stepOf(run: DecodedRun, event: PageEvent, began: PageEvent | null, isVi
   };
 }
 
-/** The facts of its node that an event has changed: `leader`, `term 3`. */
+/** Describes the fields that an event changed at its node, such as `leader` or `term 3`. */
 function changesOf(run: DecodedRun, { n, node }: PageEvent): readonly string[] {
   const state = run.states[node];
   if (state === undefined) return [];
   const [before, after] = [factsAt(state, n - 1), factsAt(state, n)];
-  const first = colourOf(run, node)?.key;
+  const first = roleHistoryOf(run, node)?.key;
   const condition = plainAt(valueAt(state, ['is']), n);
-  const words = [...after]
+  const descriptions = [...after]
     .filter(([name, value]) => before.get(name) !== value)
     .map(([name, value]) => (name === first || name === SCALAR_STATE_KEY ? value : `${name} ${value}`));
-  return condition === null || condition === 'up' ? words : [condition];
+  return condition === null || condition === 'up' ? descriptions : [condition];
 }
 
 function participants(run: DecodedRun, steps: readonly StoryStep[]): readonly number[] {

@@ -1,46 +1,55 @@
 import type { Cause, Disturbance, Fault, Micros } from '../../sim/index.ts';
 import type { Seed } from '../seed.ts';
 
-/** What experiments have told of the waits of a run. */
+/** The causes of clients' waits in a run, as determined by rerunning it with parts of its plan removed. */
 export interface Explanation {
   readonly scenario: string;
-  /** The scenario that ran under that name instead; absent: none. */
+  /** The name of the scenario that ran in place of the requested one, if any. */
   readonly substitute?: string;
   readonly seed: Seed;
-  /** How long clients waited without a fault, at most. Null: nothing could have disturbed them, or time was up before. */
+  /**
+   * The longest waits of clients without any fault. Null if nothing could have disturbed them, or if time ran
+   * out before they were measured.
+   */
   readonly usual: { readonly start: Micros; readonly outage: Micros; readonly answer: Micros } | null;
-  /** Times in which they waited longer, and a long outage that needs no fault, the longest first. */
+  /**
+   * The waits that were longer than without faults, and any long outage that needs no fault, the longest
+   * first.
+   */
   readonly waits: readonly ExplainedWait[];
-  /** Those whose causes were not found in time. */
+  /** The waits whose causes were not found within the time limit. */
   readonly open: readonly OpenWait[];
-  /** Runs that were made for it, and how long that took. */
+  /** The number of runs that the search made. `realMs` is their wall-clock time. */
   readonly runs: number;
   readonly realMs: number;
-  /** Why the search has ended: because all was known, time was up, or Ctrl-C was pressed. */
+  /** Why the search stopped: it finished, time ran out, or the user pressed Ctrl-C. */
   readonly ending: 'complete' | 'time' | 'interrupted';
 }
 
-/** A time in which clients waited. */
+/** A period in which clients waited, without an explanation. */
 export interface OpenWait extends Omit<Disturbance, 'clients'> {
-  /** Their names. */
+  /** The names of the clients that waited. */
   readonly clients: readonly string[];
 }
 
-/** Why clients waited. */
+/** A period in which clients waited, with its causes. */
 export interface ExplainedWait extends OpenWait, Pick<Cause, 'because' | 'since' | 'again' | 'left'> {
   readonly parts: readonly ExplainedPart[];
   readonly remedies: readonly Pick<Cause['remedies'][number], 'setting' | 'value' | 'isTime' | 'isDefault'>[];
 }
 
-/** A fault, or what an operator asked for. */
+/** A fault or an operator request that contributed to a wait. */
 export interface ExplainedPart {
   readonly at: Micros;
-  /** Its position among the faults or the requests of the plan. */
+  /** The index of the fault or request in the plan. */
   readonly position: number;
   readonly fault?: Fault;
   readonly request?: unknown;
-  /** By name of a node that it strikes: the role that this had then, where the role matters and not the name. */
+  /**
+   * The role that each targeted node had at the time, by node name. Present if the role matters rather than
+   * the name.
+   */
   readonly roles?: Readonly<Record<string, string>>;
-  /** What it was, in words. */
+  /** The description of the fault or request. */
   readonly words: string;
 }

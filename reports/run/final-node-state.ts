@@ -2,6 +2,9 @@
 export interface FinalNodeState {
   readonly node: string;
   readonly condition: 'running' | 'paused' | 'saving' | 'down';
-  /** What the protocol knows of it, the same names for all nodes in the same order: role, term, commit. */
+  /**
+   * The node's protocol fields, such as role, term and commit index. All nodes have the same fields in the
+   * same order.
+   */
   readonly facts: Readonly<Record<string, string>>;
 }

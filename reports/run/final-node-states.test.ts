@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { SECOND, always, createWorld, defineSystem } from '../../sim/index.ts';
 import { finalNodeStates } from './final-node-states.ts';
 
-/** What is shown of the only node of a system, whose state is always this. */
+/** Returns the displayed fields of a system's only node, which always has the given state. */
 function shownOf(state: object): ReturnType<typeof finalNodeStates> {
   const system = defineSystem({
     nodes: { a: { timers: [], start: () => state, step: () => state } },
@@ -22,7 +22,7 @@ it('names the fields that it does not show', () => {
   expect(shown?.facts).not.toHaveProperty('i');
 });
 
-it('shows what a state holds, also lists and tables, as far as there is room', () => {
+it('shows the values of a state, including lists and objects, truncated to fit', () => {
   const state = {
     leads: true,
     holder: null,

@@ -2,17 +2,17 @@ import { traceLine } from '../../sim/index.ts';
 import type { NodeIndex, ProcessTypes, SystemWords, Violation, WorldView } from '../../sim/index.ts';
 import type { FinalNodeState } from './final-node-state.ts';
 
-/** Most fields of a state that are shown; of the others, only the names are. */
+/** The maximum number of state fields that are shown. Further fields are only named. */
 const FACTS_SHOWN = 8;
 
 /**
- * The states of the members now, and of the other nodes that a violation names. Without words for states the plain fields
- * are shown, whatever they mean.
+ * Returns the current states of the members, and of other nodes that a violation names. If the system has no
+ * `state` formatter, the raw fields are shown.
  */
 export function finalNodeStates<T extends ProcessTypes>(
   view: WorldView<T>,
   violation: Pick<Violation, 'node' | 'others'> | null,
-  words: SystemWords = {},
+  formatters: SystemWords = {},
 ): FinalNodeState[] {
   const named = violation === null ? [] : [violation.node, ...violation.others];
   const nodeStates: FinalNodeState[] = [];
@@ -20,18 +20,18 @@ export function finalNodeStates<T extends ProcessTypes>(
     const isMember = view.isMember(node);
     if (!isMember && !named.includes(view.name(node))) continue;
     const state: unknown = view.state(node);
-    const facts = factsOf(state, words);
+    const facts = factsOf(state, formatters);
     if (facts === undefined && !isMember) continue;
     nodeStates.push({
       node: view.name(node),
       condition: conditionOf(view, node),
-      facts: { ...labelOf(state, words), ...facts },
+      facts: { ...labelOf(state, formatters), ...facts },
     });
   }
   return nodeStates;
 }
 
-/** Whether a node is up, and what it does. */
+/** Returns whether a node is down, paused, saving or running. */
 function conditionOf<T extends ProcessTypes>(
   view: WorldView<T>,
   node: NodeIndex,
@@ -41,18 +41,19 @@ function conditionOf<T extends ProcessTypes>(
   return view.savingSince(node) >= 0 ? 'saving' : 'running';
 }
 
-/** What the state is called, as the first of its facts. */
-function labelOf(state: unknown, words: SystemWords): Readonly<Record<string, string>> {
-  const named = state === undefined ? undefined : words.label?.(state);
+/** Returns the state's label as a field named `state`, or no field if the system has no labels. */
+function labelOf(state: unknown, formatters: SystemWords): Readonly<Record<string, string>> {
+  const named = state === undefined ? undefined : formatters.label?.(state);
   return named === undefined ? {} : { state: named };
 }
 
-function factsOf(state: unknown, words: SystemWords): Readonly<Record<string, string>> | undefined {
-  if (words.state !== undefined) return state === undefined ? undefined : words.state(state);
+function factsOf(state: unknown, formatters: SystemWords): Readonly<Record<string, string>> | undefined {
+  if (formatters.state !== undefined) return state === undefined ? undefined : formatters.state(state);
   if (state === undefined) return {};
-  if (typeof state !== 'object' || state === null || Array.isArray(state)) return { value: inBrief(state) };
+  if (typeof state !== 'object' || state === null || Array.isArray(state))
+    return { value: formatBrief(state) };
   const facts = Object.entries(state).flatMap(([name, value]: [string, unknown]) =>
-    value === undefined || typeof value === 'function' ? [] : [[name, inBrief(value)] as const],
+    value === undefined || typeof value === 'function' ? [] : [[name, formatBrief(value)] as const],
   );
   const others = facts.slice(FACTS_SHOWN).map(([name]) => name);
   return {
@@ -61,12 +62,12 @@ function factsOf(state: unknown, words: SystemWords): Readonly<Record<string, st
   };
 }
 
-/** Longest text of data within a state; the trace has all of it. */
-const BRIEF = 40;
+/** The maximum length of a displayed value. The trace has the whole value. */
+const MAX_BRIEF_LENGTH = 40;
 
-function inBrief(value: unknown): string {
+function formatBrief(value: unknown): string {
   if (typeof value !== 'object' || value === null) return String(value);
-  // A line of a trace is about an object.
+  // `traceLine` needs an object around the value.
   const text = traceLine({ value }).slice('{"value":'.length, -1).replaceAll('"', '');
-  return text.length <= BRIEF ? text : `${text.slice(0, BRIEF - 1)}…`;
+  return text.length <= MAX_BRIEF_LENGTH ? text : `${text.slice(0, MAX_BRIEF_LENGTH - 1)}…`;
 }

@@ -1,14 +1,14 @@
-/** Something that the command knows by name. */
+/** A scenario, property or known bug, as the `list` command shows it. */
 export interface ListedEntry {
   readonly id: string;
-  /** One sentence. */
+  /** A one-sentence description. */
   readonly summary: string;
   readonly requirements: readonly string[];
-  /** Of a property: always, eventually or sometimes. */
+  /** A property's kind: `always`, `eventually` or `sometimes`. */
   readonly kind?: string;
 }
 
-/** All entries of one sort. */
+/** One list of the `list` command: all scenarios, all properties or all known bugs. */
 export interface Listing {
   readonly subject: 'scenarios' | 'properties' | 'mutants';
   readonly entries: readonly ListedEntry[];

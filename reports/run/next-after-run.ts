@@ -4,12 +4,12 @@ import { campaignCommand, pageCommand } from '../rerun.ts';
 import type { Rerun } from '../rerun.ts';
 import type { RunReport } from './run-report.ts';
 
-/** Last seed of the campaign that is proposed. */
+/** The last seed of the suggested campaign. */
 const NEXT_SEEDS = 200;
 
 /**
- * The command to go on with after a run that violated nothing: a campaign, or the page of the run if it has tested nothing, for other
- * seeds would test as little. Undefined: there is a page already.
+ * Returns the command to suggest after a passing run: normally a campaign. If the run tested nothing, other
+ * seeds would not help, so it suggests the run's HTML report, or returns undefined if that already exists.
  */
 export function nextAfterRun(report: RunReport, rerun: Rerun): string | undefined {
   const evidence = evidenceOf(report);

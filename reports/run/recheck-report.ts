@@ -1,13 +1,16 @@
-/** The second look at a shrunk scenario that passes under another simulator than the one that wrote it. */
+/**
+ * The result of rerunning a shrunk scenario with varied timings, because it passed under a different
+ * simulator version than the one that wrote it.
+ */
 export interface RecheckReport {
   /** Id of the property that the scenario violated when it was written. */
   readonly property: string;
-  /** Digest of the simulator that wrote it; null if the file does not record it. */
+  /** The digest of the simulator that wrote the scenario, or null if the file does not record it. */
   readonly recordedSimulator: string | null;
   /** Digest of this simulator. */
   readonly simulator: string;
-  /** Runs made with other seeds and timings of its plan. */
+  /** The number of runs that were made with other seeds and timings. */
   readonly runs: number;
-  /** Whether the last of them violated the property. */
+  /** Whether the last of those runs violated the property. */
   readonly reproduced: boolean;
 }

@@ -6,49 +6,57 @@ import type { Explanation } from './explanation.ts';
 import type { RecheckReport } from './recheck-report.ts';
 import type { KeptTest, ShrunkReport } from './shrunk-report.ts';
 
-/** Everything that is reported of one run, in whatever form. */
+/** All data about one run from which its terminal, JSON, JUnit and HTML reports are produced. */
 export interface RunReport extends RunEvidence {
   /** The scenario's name. */
   readonly scenario: string;
-  /** The scenario that ran under that name instead; absent: none. */
+  /** The name of the scenario that ran in place of the requested one, if any. */
   readonly substitute?: string;
   readonly seed: Seed;
-  /** Members of the cluster, spares included. */
+  /** The number of cluster members, including spares. */
   readonly nodes: number;
-  /** How many of these do nothing but ask others: people count them among the clients. Absent: none. */
+  /** The number of `nodes` that only send requests, which reports count as clients. Default: 0. */
   readonly clientNodes?: number;
   /** What a member is called, in the singular. Default: `node`. */
   readonly nodeNoun?: string;
-  /** Clients around it; operators and balancers are not among them. */
+  /** The number of clients, excluding operators and load balancers. */
   readonly clients: number;
   readonly plan: FaultPlan;
-  /** What is known of the properties checked; a result's property may be missing here. */
+  /** The metadata of the checked properties. A property in `result` may be missing here. */
   readonly properties: readonly PropertyInfo[];
   readonly result: RunResult;
-  /** Real time that the run took. */
+  /** The run's wall-clock time in milliseconds. */
   readonly realMs: number;
-  /** The command that makes the same run again; null where replaying its trace is all there is. */
+  /** The command that repeats the run, or null if it can only be replayed from its trace. */
   readonly rerun: string | null;
-  /** Ids of the properties that a campaign of its scenario must have exercised; absent: not known. */
+  /** The ids of the properties that a campaign of this scenario must exercise, if known. */
   readonly required?: readonly string[];
-  /** The command to go on with if nothing was violated; absent: none. */
+  /** The command to suggest after a passing run, if any. */
   readonly next?: string;
-  /** Why its clients waited; absent: nobody has asked. */
+  /** The explanation of clients' waits, if one was requested. */
   readonly explanation?: Explanation;
-  /** The command that finds out; absent: they did not wait longer than without faults, or it is not known. */
+  /**
+   * The command that explains clients' waits. Present if they are known to have waited longer than without
+   * faults.
+   */
   readonly explain?: string;
-  /** The command that replays its trace, where that is not the simulator's own. */
+  /** The command that replays the trace, if it is not the standard `replay` command. */
   readonly replay?: string;
-  /** The known bug that was in the code; absent: none. */
+  /** The id of the known bug that was patched into the code, if any. */
   readonly mutant?: string;
   readonly files: RunFiles;
   /** The system's own part of the report, where the run was observed for one. */
   readonly operator?: ReportText;
-  /** What the system says of the run in a form of its own; absent: its findings are all there is. */
+  /**
+   * Returns the system's own presentation of the run's findings. If absent, `findings` are listed as they
+   * are.
+   */
   readonly account?: () => RunAccount;
-  /** Whether its scenario is what shrinking has left, and was not shrunk again; absent: no. */
+  /**
+   * Whether the scenario is itself a result of shrinking, and was therefore not shrunk again. Default: false.
+   */
   readonly alreadyShrunk?: boolean;
-  /** What shrinking has made of it; absent: it was not asked for, or has led to nothing. */
+  /** The result of shrinking. Absent if shrinking was not requested or did not succeed. */
   readonly shrunk?: ShrunkReport;
   /** The regression test that `--keep` has written for a shrunk scenario that passes. That of a failure is part of `shrunk`. */
   readonly kept?: KeptTest;

@@ -3,35 +3,35 @@ import type { ChainStep } from '../failure/chain-steps.ts';
 import type { NearestPass } from '../failure/nearest-pass.ts';
 import type { Seed } from '../seed.ts';
 
-/** The smallest run that was found to fail as another one did. */
+/** The result of shrinking: the smallest run that was found to fail in the same way as the original. */
 export interface ShrunkReport {
-  /** The seed with which {@link ShrunkReport.scenario} gives it. */
+  /** The seed with which {@link ShrunkReport.scenario} reproduces the run. */
   readonly seed: Seed;
   readonly violation: Violation;
   readonly before: RunSize;
   readonly after: RunSize;
-  /** Runs that were made to find it, and the real time that took. */
+  /** The number of runs that shrinking made. `realMs` is their wall-clock time. */
   readonly attempts: number;
   readonly realMs: number;
-  /** Whether it is known that nothing more can be spared, or time was up, or Ctrl-C was pressed. */
+  /** Why shrinking stopped: nothing more could be removed, time ran out, or the user pressed Ctrl-C. */
   readonly ending: 'nothing-left' | 'out-of-time' | 'interrupted';
-  /** What its scenario's file says. */
+  /** The content of the shrunk scenario file. */
   readonly text: string;
-  /** The way from its fault to its violation. */
+  /** The causal chain of the shrunk run. */
   readonly chain: readonly ChainStep[];
-  /** Where a run that passes departs from it. Absent: none is known. */
+  /** The point at which the nearest passing run diverges from the shrunk one, if one is known. */
   readonly nearestPass?: NearestPass;
-  /** Absent: time was up before it was measured. */
+  /** How reliably the shrunk scenario fails. Absent if time ran out before that was measured. */
   readonly robustness?: Robustness;
-  /** The command that makes it. */
+  /** The command that runs the shrunk scenario. */
   readonly rerun: string;
-  /** The command that replays its trace, where that is not the simulator's own. */
+  /** The command that replays the trace, if it is not the standard `replay` command. */
   readonly replay?: string;
-  /** Paths of its scenario's file, its trace and its report. */
+  /** The path of the shrunk scenario file. `trace` and `report` are paths too. */
   readonly scenario: string;
   readonly trace: string;
   readonly report: string;
-  /** The page that shows it, beside the run that it was made from. */
+  /** The path of the HTML report, which shows the shrunk run together with the original. */
   readonly page?: string;
   /** The regression test that `--keep` has written. */
   readonly kept?: KeptTest;
@@ -50,11 +50,11 @@ export interface KeptTest {
 
 /** How reliably a shrunk scenario fails in the same way. */
 export interface Robustness {
-  /** Runs behind each of the two counts. */
+  /** The number of runs behind each of the counts `seeds` and `timings`. */
   readonly runs: number;
-  /** Failures with the seeds 1 to `runs`. */
+  /** The number of failures among the seeds 1 to `runs`. */
   readonly seeds: number;
-  /** Failures when each seed also scales each interval of the plan by up to ± `percent`. */
+  /** The number of failures when each seed also scales every interval of the plan by up to ± `percent`. */
   readonly timings: number;
   readonly percent: number;
 }
@@ -62,9 +62,9 @@ export interface Robustness {
 /** How large a run is. */
 export interface RunSize {
   readonly faults: number;
-  /** What clients and operators ask for. */
+  /** The number of requests by clients and operators. */
   readonly requests: number;
-  /** Members, spares included. */
+  /** The number of members, including spares. */
   readonly nodes: number;
   readonly clients: number;
   /** Virtual time up to the violation. */

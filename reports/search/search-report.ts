@@ -4,10 +4,10 @@ import { runDocument } from '../json/run-document.ts';
 import type { RunReport } from '../run/run-report.ts';
 import type { Seed } from '../seed.ts';
 
-/** Why a search is over. `depth`: it has checked every way of the length that was asked for. */
+/** The reason why a search stopped. `depth` means that it checked every path up to the requested length. */
 export type SearchEnding = 'violated' | 'complete' | 'depth' | 'time' | 'interrupted';
 
-/** What has come of a search of every order. */
+/** The result of a search of every event order (`explore`). */
 export interface SearchReport {
   readonly scenario: string;
   readonly seed: Seed;
@@ -19,7 +19,10 @@ export interface SearchReport {
   readonly unchecked: readonly string[];
   readonly ending: SearchEnding;
   readonly progress: SearchProgress;
-  /** What has occurred in the search. `bounds`: those that have ruled out a step. */
+  /**
+   * The labels, messages and timers that occurred in the search. `bounds` lists the bounds that excluded a
+   * step.
+   */
   readonly reached: Coverage & { readonly bounds: readonly BoundName[] };
   /** Declared timers that never fired, and what only runs of seeds reach. Null after a violation or an interrupt. */
   readonly neverReached: Coverage | null;
@@ -27,13 +30,16 @@ export interface SearchReport {
   readonly threads: number;
   readonly memoryBytes: number;
   readonly lacksMemoryForThreads: boolean;
-  /** A seed that violates an invariant, although the search has found nothing. `rerun`: the command for its run. */
+  /**
+   * A seed that violates an invariant although the search found nothing, or null. `rerun` is the command for
+   * its run.
+   */
   readonly failedSeed: {
     readonly seed: number;
     readonly property: string;
     readonly rerun: string | null;
   } | null;
-  /** The run of the order that was found, and the path of its scenario file. */
+  /** The run of the violating order and the path of its scenario file, or null if none was found. */
   readonly failure: {
     readonly report: RunReport;
     readonly context: FailureContext;
@@ -41,12 +47,15 @@ export interface SearchReport {
   } | null;
 }
 
-/** Whether timing matters to the system: a search tries only one for each order. */
+/**
+ * Whether the system reads its clocks. A search tries only one timing for each order, so it may then miss
+ * bugs.
+ */
 export function readsClocks({ progress: { needs } }: SearchReport): boolean {
   return needs.includes('now') || needs.includes('times');
 }
 
-/** `--json` of a search. */
+/** Converts the result of a search to its `--json` output. */
 export function searchDocument(report: SearchReport): object {
   const { scenario, seed, bounds, ending, checked, unchecked, threads, failure } = report;
   const { states, transitions, depth, walks, isFull, alike, neverExercised, found } = report.progress;

@@ -1,8 +1,8 @@
 import { count, formatCount, duration, formatApproximate } from '../../sim/format/text/number-format.ts';
 import type { Bound, BoundName, SearchBounds } from '../../sim/index.ts';
 import { chainLines } from '../terminal/chain-lines.ts';
-import { headed, wrapped } from '../terminal/columns.ts';
-import { replayOf, some, violationLines } from '../terminal/failure-summary.ts';
+import { formatHeading, wrapped } from '../terminal/columns.ts';
+import { replayOf, optionalLine, violationLines } from '../terminal/failure-summary.ts';
 import type { Paint } from '../terminal/paint.ts';
 import { SUMMARY_WIDTH, summaryFacts } from '../terminal/summary-facts.ts';
 import { readsClocks } from './search-report.ts';
@@ -11,10 +11,10 @@ import type { SearchReport } from './search-report.ts';
 const ONE_TIMING =
   'the system reads them, but they advanced only when a timer fired, by its max delay: seeds try other timings';
 
-/** Names per list in the terminal; `--json` has all. */
+/** The maximum number of names per list in the terminal. `--json` has all of them. */
 const MAX_NAMES = 12;
 
-/** What a search has come to; the first line says it alone. */
+/** Formats the result of a search for the terminal. The first line alone gives the verdict. */
 export function searchSummary(report: SearchReport, paint: Paint): string[] {
   const { failure, progress, scenario } = report;
   const violation = failure?.report.result.violation ?? null;
@@ -27,7 +27,7 @@ export function searchSummary(report: SearchReport, paint: Paint): string[] {
   const length = progress.found?.order.length ?? 0;
   const steps = formatCount(length, 'step');
   return [
-    ...headed(
+    ...formatHeading(
       `${paint.bold(paint.red('VIOLATED'))}  ${paint.bold(violation.property)}`,
       `${scenario}, in ${steps}`,
     ),
@@ -38,10 +38,10 @@ export function searchSummary(report: SearchReport, paint: Paint): string[] {
     ...summaryFacts(
       [
         ['steps', [failure.file]],
-        ['report', some(files.report)],
-        ['run', some(rerun)],
-        ['html', some(files.page)],
-        ['replay', some(replay ?? replayOf(files.trace, mutant))],
+        ['report', optionalLine(files.report)],
+        ['run', optionalLine(rerun)],
+        ['html', optionalLine(files.page)],
+        ['replay', optionalLine(replay ?? replayOf(files.trace, mutant))],
       ],
       paint.dim,
     ),
@@ -55,7 +55,10 @@ function seedLines({ failedSeed }: SearchReport, paint: Paint): string[] {
     [
       [
         'seed',
-        [...wrapped(text, SUMMARY_WIDTH).map((line) => paint.yellow(line)), ...some(failedSeed.rerun)],
+        [
+          ...wrapped(text, SUMMARY_WIDTH).map((line) => paint.yellow(line)),
+          ...optionalLine(failedSeed.rerun),
+        ],
       ],
     ],
     paint.dim,
@@ -96,8 +99,8 @@ function factsOf(report: SearchReport): (readonly [string, string[]])[] {
   const speed =
     realMs >= 1000 && transitions > 0 ? `, ${formatApproximate((1000 * states) / realMs)} states/s` : '';
   const facts = [
-    ['path', wayOf(report)],
-    ['stopped', stopOf(report)],
+    ['path', describePath(report)],
+    ['stopped', describeStop(report)],
     [
       'bounds',
       formatBounds(report.bounds) + (report.isNarrowed ? "; only states within the system's limits" : ''),
@@ -128,7 +131,7 @@ function factsOf(report: SearchReport): (readonly [string, string[]])[] {
   return facts.map(([name, text]) => [name, text === '' ? [] : wrapped(text, SUMMARY_WIDTH)]);
 }
 
-/** The bounds that have ruled out a step; empty if none has. */
+/** Describes the bounds that excluded a step, or returns an empty string if none did. */
 function reachedBoundsOf({ bounds, reached }: SearchReport): string {
   const { requests, crashes, timers, duplicates } = bounds;
   const limit = (name: BoundName, bound: Bound, one: string, many = `${one}s`): string[] =>
@@ -165,14 +168,14 @@ function neverReachedOf({ neverReached }: SearchReport): string[] {
   ];
 }
 
-function wayOf({ progress: { found, depth, transitions } }: SearchReport): string {
+function describePath({ progress: { found, depth, transitions } }: SearchReport): string {
   if (found === null) return '';
   if (found.isShortest) return 'the shortest within the bounds';
   const shorter = transitions === 0 ? '' : `; there is none of ${formatCount(depth, 'step')} or fewer`;
   return `from a random walk, minimized${shorter}`;
 }
 
-function stopOf({ ending, progress, memoryBytes }: SearchReport): string {
+function describeStop({ ending, progress, memoryBytes }: SearchReport): string {
   const limit = `${count(Math.round(memoryBytes / 2 ** 20))} MB`;
   const reasons = [
     ...(progress.isFull
@@ -185,16 +188,16 @@ function stopOf({ ending, progress, memoryBytes }: SearchReport): string {
 }
 
 function formatBounds({ requests, crashes, timers, duplicates }: Required<SearchBounds>): string {
-  const inWords = (bound: Bound, one: string, many = `${one}s`): string =>
+  const formatBound = (bound: Bound, one: string, many = `${one}s`): string =>
     bound === 'any' ? `any ${many}` : bound === 0 ? `no ${many}` : formatCount(bound, one, many);
   const ofTimers =
     typeof timers === 'object'
-      ? Object.entries(timers).map(([name, bound]) => inWords(bound, `${name} timer`))
-      : [inWords(timers, 'timer')];
+      ? Object.entries(timers).map(([name, bound]) => formatBound(bound, `${name} timer`))
+      : [formatBound(timers, 'timer')];
   return [
-    inWords(requests, 'request'),
-    inWords(crashes, 'crash', 'crashes'),
+    formatBound(requests, 'request'),
+    formatBound(crashes, 'crash', 'crashes'),
     ...ofTimers,
-    inWords(duplicates, 'duplicate'),
+    formatBound(duplicates, 'duplicate'),
   ].join(', ');
 }

@@ -26,7 +26,7 @@ const counts = {
   nonMembers: [{ status: 'removed', nodes: 1 }] as const,
 };
 
-describe('what needs attention', () => {
+describe('the warnings of a run', () => {
   const linesOf = (fields: object): readonly string[] => {
     const lines = runReport({ ...passedReport, ...fields }, plainPaint);
     return [lines[1] ?? '', ...lines.slice(lines.indexOf('Needs attention'), -2)];
@@ -36,7 +36,7 @@ describe('what needs attention', () => {
     return linesOf({ account: () => ({ summary: [], sections, facts: {}, documents }) });
   };
 
-  it('stands below the verdict in short, and at the end with reasons and remedies', () => {
+  it('are summarised below the verdict, and listed at the end with reasons and hints', () => {
     const lines = inSections([
       { title: 'Requests', inShort: '13 refused requests', entries: [['0:03.000000', finding]] },
       { title: 'Nodes', inShort: '1 node', entries: [['ctrl3', { text: 'is alone' }]] },
@@ -54,7 +54,7 @@ Needs attention
     );
   });
 
-  it('is bounded, and fits into 80 columns, however much there is', () => {
+  it('are limited in number, and fit into 80 columns', () => {
     const entries = Array.from({ length: 40 }, () => ['0:03.000000', finding] as const);
     const lines = inSections([{ title: 'Requests', inShort: '40 requests', entries }]);
     expect(lines).toContain('  and 34 more, which --json lists');
@@ -62,7 +62,7 @@ Needs attention
     expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(80);
   });
 
-  it('is a list where the system has no form of its own, and stands in the document', () => {
+  it('are a plain list if the system has no format of its own, and appear in the JSON output', () => {
     const report = { ...passedReport, findings: [finding] };
     expect(linesOf(report).slice(0, 3)).toEqual([
       'Needs attention (see the end): 1 remark',
@@ -75,7 +75,7 @@ Needs attention
   });
 });
 
-describe('what needs attention in a campaign', () => {
+describe('the warnings of a campaign', () => {
   const frame = { scenario: 'chaos', from: 1, to: 9, properties: sampleProperties, required: [] };
   const { result } = passedReport;
   const run = { result, observations: new Map<string, number[]>(), faults: 1, skipped: 0, files: {} };
@@ -85,7 +85,7 @@ describe('what needs attention in a campaign', () => {
   const resumed = CampaignTally.from(frame, tally.state());
   resumed.add({ ...run, seed: 3, counts });
 
-  it('is counted by kind, whether the campaign was resumed or not', () => {
+  it('are counted by kind, whether or not the campaign was resumed', () => {
     const document = campaignDocumentSchema.parse(campaignDocument(resumed.summary(1)));
     expect(document.refusedRequests).toEqual([
       { request: 'join', reason: 'ALREADY_INITIALIZED', times: 26, runs: 2, firstSeed: 2 },
@@ -94,7 +94,7 @@ describe('what needs attention in a campaign', () => {
     expect(document.nonMembers).toEqual([{ status: 'removed', nodes: 2, runs: 2, firstSeed: 2 }]);
   });
 
-  it('is a short table', () => {
+  it('are shown as a short table', () => {
     const lines = campaignReport(resumed.summary(1), [], plainPaint);
     const at = lines.findIndex((line) => line.includes('nodes outside the cluster'));
     expect(lines.slice(at + 1, at + 5)).toEqual([
@@ -105,7 +105,7 @@ describe('what needs attention in a campaign', () => {
     ]);
   });
 
-  it('includes outages and unserved operations, with the worst seed, after a resumption as well', () => {
+  it('include outages and unserved operations with the worst seed, also after resuming', () => {
     const outage = (seconds: number): Pick<TalliedRun, 'findings' | 'counts'> => ({
       findings: [{ kind: 'single-voter', subjects: [], text: `ctrl1 after ${seconds} s` }],
       counts: { unserved: { asked: 100, unserved: 30 }, outage: { from: 0, length: seconds * 1_000_000 } },
@@ -125,7 +125,7 @@ describe('what needs attention in a campaign', () => {
     expect(campaignAttentionLines(summary.attention)).toEqual(['ctrl1 after 12 s (3 runs, e.g. seed 1)']);
   });
 
-  it('is nothing in a record that was written before it was counted', () => {
+  it('are empty for a record of an older release, which did not count them', () => {
     const written = JSON.stringify(tally.state(), (name, value: unknown) => {
       return name === 'attention' ? undefined : value;
     });

@@ -6,10 +6,10 @@ import type { Cell, Column } from './columns.ts';
 import type { Paint } from './paint.ts';
 import { count, formatCount, duration } from '../../sim/format/text/number-format.ts';
 
-/** Most entries of a list that are shown: some runs have many requests refused on purpose. */
+/** The maximum number of entries shown per list. Some runs have many requests refused on purpose. */
 const SHOWN = 6;
 
-/** Widest text of an entry, so that no line is longer than 80 characters. */
+/** The maximum width of an entry's text, so that no line exceeds 80 characters. */
 const WIDTH = 62;
 
 const LAYOUT: readonly Column[] = [
@@ -17,13 +17,13 @@ const LAYOUT: readonly Column[] = [
   { title: '', align: 'left' },
 ];
 
-/** Below the verdict: that there is more to read than the verdict; nothing where there is not. */
+/** Returns the line below the verdict that announces the run's warnings, or no line if there are none. */
 export function attentionLine(report: RunReport, paint: Paint): string[] {
   const parts = sectionsOf(report).map(({ inShort }) => inShort);
   return parts.length === 0 ? [] : [paint.yellow(`Needs attention (see the end): ${parts.join(', ')}`)];
 }
 
-/** What needs attention in a run: why, and what to do. */
+/** Formats the warnings of a run, each with its reason and hint. */
 export function attentionReport(report: RunReport, paint: Paint): string[] {
   const sections = sectionsOf(report);
   if (sections.length === 0) return [];
@@ -59,7 +59,10 @@ function sectionLines({ title, entries }: FindingSection, paint: Paint): string[
   ];
 }
 
-/** The same of a campaign, by kind: the report of the first seed has the reason and the remedy. */
+/**
+ * Formats the warnings of a campaign as a table by kind. The report of the first seed has the reasons and
+ * hints.
+ */
 export function attentionTable(
   { refused, nonMembers, unserved, outages }: AttentionSummary,
   paint: Paint,

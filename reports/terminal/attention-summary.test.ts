@@ -16,13 +16,13 @@ const finding = (text: string, fields: Partial<Finding> = {}): Finding => {
 const explained = (text: string): Finding =>
   finding(text, { reason: `found ${text}`, remedy: 'Wait, then retry.' });
 
-describe('what needs attention', () => {
-  it('begins with the worst that was observed, and then has what can be repaired', () => {
+describe('the warnings in a summary', () => {
+  it('begin with the worst observation, followed by the findings that have a hint', () => {
     const found = [explained('a'), finding('b'), finding('c'), explained('d')];
     expect(mostUsefulFirst(found).map(({ text }) => text)).toEqual(['b', 'a', 'd', 'c']);
   });
 
-  it('is not what clients of a campaign did not get', () => {
+  it("do not include the unserved requests of a campaign's clients", () => {
     const unserved = { asked: 900, unserved: 33, runs: 4, firstSeed: 3 };
     const outages = { runs: 2, longest: { from: 0, length: 15_500_000 }, seed: 1 };
     const attention = { refused: [], nonMembers: [], unserved, outages };
@@ -33,7 +33,7 @@ describe('what needs attention', () => {
     ]);
   });
 
-  it('stands in full with its reason and its remedy', () => {
+  it('are shown in full, with reason and hint', () => {
     const hint = 'Start another node; or lower the number of nodes that each of them waits for at the start.';
     expect(findingLines([finding('c1 is alone', { reason: 'nobody was found', remedy: hint })])).toEqual([
       'c1 is alone',
@@ -43,7 +43,7 @@ describe('what needs attention', () => {
     ]);
   });
 
-  it('names everything before it explains anything, and what is left out is counted', () => {
+  it('are all named before any is explained, and omitted ones are counted', () => {
     const found = (texts: string): Finding[] => [...texts].map(explained);
     expect(findingLines(found('ABCDEFG'))).toHaveLength(7);
     expect(findingLines(found('ABCDEF')).slice(0, 4)).toEqual([
@@ -55,7 +55,7 @@ describe('what needs attention', () => {
     expect(findingLines(found('ABCDEFGHIJ')).slice(-2)).toEqual(['G', 'and 3 more, with --verbose']);
   });
 
-  it('begins the first finding if there is no room for all of it', () => {
+  it('show the beginning of the first finding if all of it does not fit', () => {
     expect(findingLines([finding('long '.repeat(40))], 2)).toEqual([
       expect.stringMatching(/^long long .* …$/),
       'and more, with --verbose',
@@ -64,7 +64,7 @@ describe('what needs attention', () => {
 });
 
 describe('the summary of a run that passed', () => {
-  it('is twenty lines at most of 80 columns, however much there is to say', () => {
+  it('has at most 20 lines of 80 columns, however many findings there are', () => {
     const required = Array.from({ length: 40 }, (_, i) => `property-${i}`);
     const properties = [
       ...passedReport.result.properties,

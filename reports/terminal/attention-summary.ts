@@ -1,41 +1,41 @@
 import type { AttentionSummary } from '../campaign/attention-tally.ts';
 import type { Finding } from '../../sim/index.ts';
-import { hanging } from './columns.ts';
+import { wrapHanging } from './columns.ts';
 import { count, formatCount, duration } from '../../sim/format/text/number-format.ts';
 import { outcomeOf } from '../../sim/format/text/outcome.ts';
 import { SUMMARY_WIDTH } from './summary-facts.ts';
 import { outageFaultLines } from './client-lines.ts';
 
-/** Most lines. `--verbose` has all. */
-const LINES = 8;
+/** The maximum number of lines for warnings. `--verbose` shows all. */
+const MAX_LINES = 8;
 
-/** That there is more says nothing if nothing is named. */
-const MIN_COUNT = 2;
+/** The minimum number of lines, so that at least one warning is named before "and more". */
+const MIN_LINES = 2;
 
-/** What is found of a run in the order in which it is useful. */
+/** Sorts a run's findings for a summary: the worst observation, then those with a hint, then the rest. */
 export function mostUsefulFirst(findings: readonly Finding[]): readonly Finding[] {
-  // What can be repaired comes before what was only observed, but for the first of that, which is the worst.
+  // Findings without a hint are ordered by severity, so the first of them is the worst.
   const [first, ...others] = findings.filter(({ remedy: hint }) => hint === undefined);
   const repairs = findings.filter(({ remedy: hint }) => hint !== undefined);
   return [...(first === undefined ? [] : [first]), ...repairs, ...others];
 }
 
-/** What needs attention in a run, in as many lines as there is `room` for. */
-export function findingLines(findings: readonly Finding[], room = LINES): string[] {
+/** Formats the warnings of a run in at most `room` lines. */
+export function findingLines(findings: readonly Finding[], room = MAX_LINES): string[] {
   const entries = findings.map(({ text, reason, remedy: hint }) => ({
     what: text,
     details: [...(reason === undefined ? [] : [reason]), ...(hint === undefined ? [] : [`→ ${hint}`])],
   }));
-  return fitted(entries, Math.max(MIN_COUNT, Math.min(room, LINES)));
+  return fitEntries(entries, Math.max(MIN_LINES, Math.min(room, MAX_LINES)));
 }
 
-/** Something that needs attention; the reason and the remedy follow if there is space. */
+/** One warning. Its `details`, the reason and the hint, are shown if there is room. */
 interface Entry {
   readonly what: string;
   readonly details?: readonly string[];
 }
 
-/** What clients of a campaign did not get, and where that was worst. */
+/** Formats a campaign's unserved requests and outages, with example seeds. */
 export function campaignClientLines({ unserved, outages }: AttentionSummary): string[] {
   return [
     ...(unserved === undefined
@@ -49,10 +49,10 @@ export function campaignClientLines({ unserved, outages }: AttentionSummary): st
           `outages in ${formatCount(outages.runs, 'run')}, longest ${duration(outages.longest.length / 1000)} (seed ${outages.seed})`,
           ...outageFaultLines(outages.longest),
         ]),
-  ].flatMap((line) => hanging(line, SUMMARY_WIDTH));
+  ].flatMap((line) => wrapHanging(line, SUMMARY_WIDTH));
 }
 
-/** What needs attention in a campaign: how often, and where it was seen first. */
+/** Formats the warnings of a campaign, each with its count and an example seed. */
 export function campaignAttentionLines({ refused, nonMembers, remarks = [] }: AttentionSummary): string[] {
   const texts = [
     ...remarks.map(({ text, runs, firstSeed, remedy: hint }) => {
@@ -67,24 +67,24 @@ export function campaignAttentionLines({ refused, nonMembers, remarks = [] }: At
       return `${count(times)} × ${verb} ${outcomeOf(code)}: ${code} (first: seed ${firstSeed})`;
     }),
   ];
-  return fitted(texts.map((entry) => (typeof entry === 'string' ? { what: entry } : entry)));
+  return fitEntries(texts.map((entry) => (typeof entry === 'string' ? { what: entry } : entry)));
 }
 
-/** As many entries as fit, and then as many details. */
-function fitted(entries: readonly Entry[], most = LINES): string[] {
-  const titles = entries.map(({ what }) => hanging(what, SUMMARY_WIDTH));
+/** Formats as many entries as fit into `maxLines`, and then adds as many of their details as still fit. */
+function fitEntries(entries: readonly Entry[], maxLines = MAX_LINES): string[] {
+  const titles = entries.map(({ what }) => wrapHanging(what, SUMMARY_WIDTH));
   const heightOf = (shown: number): number => {
     return titles.slice(0, shown).flat().length + (shown < titles.length ? 1 : 0);
   };
   let shown = titles.length;
-  while (heightOf(shown) > most) shown -= 1;
+  while (heightOf(shown) > maxLines) shown -= 1;
   if (shown === 0 && entries[0] !== undefined) {
-    const begun = hanging(entries[0].what, SUMMARY_WIDTH - 2).slice(0, most - 1);
+    const begun = wrapHanging(entries[0].what, SUMMARY_WIDTH - 2).slice(0, maxLines - 1);
     return [...begun.slice(0, -1), `${begun.at(-1)} …`, 'and more, with --verbose'];
   }
-  let room = most - heightOf(shown);
+  let room = maxLines - heightOf(shown);
   const lines = titles.slice(0, shown).flatMap((title, i) => {
-    const details = (entries[i]?.details ?? []).flatMap((text) => hanging(text, SUMMARY_WIDTH - 2));
+    const details = (entries[i]?.details ?? []).flatMap((text) => wrapHanging(text, SUMMARY_WIDTH - 2));
     if (details.length > room) return title;
     room -= details.length;
     return [...title, ...details.map((line) => `  ${line}`)];

@@ -29,23 +29,23 @@ const text = (tally: CampaignTally): string =>
   `${campaignReport(tally.summary(5_000), rerun, plainPaint).join('\n')}\n`;
 
 describe('the report of a campaign', () => {
-  it('that passed', async () => {
+  it('matches the expected text when all runs passed', async () => {
     await expect(text(tallied(() => false, []))).toMatchFileSnapshot('../golden/campaign-passed.txt');
   });
 
-  it('that found failures', async () => {
+  it('matches the expected text when runs failed', async () => {
     await expect(text(tallied((seed) => seed % 3 === 0, []))).toMatchFileSnapshot(
       '../golden/campaign-violated.txt',
     );
   });
 
-  it('that never exercised what it must', async () => {
+  it('names a required property that was never exercised', async () => {
     await expect(text(tallied(() => false, ['leader-returns']))).toMatchFileSnapshot(
       '../golden/campaign-vacuous.txt',
     );
   });
 
-  it('says in how many runs something of the scenario could not happen', () => {
+  it('counts the runs in which parts of the scenario were skipped', () => {
     const tally = tallied(
       () => false,
       [],
@@ -62,7 +62,7 @@ describe('the report of a campaign', () => {
     expect(campaignDocument(none.summary(1))).not.toHaveProperty('skipped');
   });
 
-  it('that was cut short does not call vacuous what it might still have exercised', () => {
+  it('is not vacuous if it was interrupted before a required property was exercised', () => {
     const summary = tallied(() => false, ['leader-returns'], 20, 3).summary(5_000, 'interrupted');
     expect(summary.verdict).toBe('passed');
     const report = campaignReport(summary, rerun, plainPaint).join('\n');
@@ -81,7 +81,7 @@ describe('the report of a campaign', () => {
 });
 
 describe('the verdict of a campaign in one line', () => {
-  it('says how far it came when it did not end by itself', () => {
+  it('says how many seeds were done if the campaign was interrupted', () => {
     const tally = tallied((seed) => seed === 9, [], 20, 8);
     expect(campaignVerdictLine(tally.summary(1, 'interrupted'), plainPaint)).toBe(
       'INTERRUPTED  chaos: interrupted after 8 of 20 seeds, passed so far: no failure, 44 min of virtual time',

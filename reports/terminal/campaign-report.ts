@@ -13,11 +13,11 @@ import { count, formatCount, duration } from '../../sim/format/text/number-forma
 import { requestTable } from './request-table.ts';
 import { untestedLines } from './summary-facts.ts';
 import { shrunkLine } from './shrunk-tables.ts';
-import { pace } from './speed.ts';
+import { formatSpeed } from './speed.ts';
 import { violationTexts } from '../text/violation-texts.ts';
 import { scenarioTitle } from '../text/scenario-title.ts';
 
-/** Failures listed for each property. */
+/** The maximum number of failures that are listed for each kind. */
 const FAILURES_LISTED = 5;
 
 /** The report of a campaign, as lines of at most about 100 columns. */
@@ -25,7 +25,7 @@ export function campaignReport(summary: CampaignSummary, rerun: Rerun, paint: Pa
   return [campaignVerdictLine(summary, paint), ...campaignTables(summary, rerun, paint)];
 }
 
-/** What the verdict on a campaign rests on; begins with an empty line. */
+/** Formats the tables that support a campaign's verdict, beginning with an empty line. */
 export function campaignTables(summary: CampaignSummary, rerun: Rerun, paint: Paint): string[] {
   return [
     '',
@@ -40,11 +40,11 @@ export function campaignTables(summary: CampaignSummary, rerun: Rerun, paint: Pa
     ...remarkList(summary.attention, paint),
     ...skippedLines(summary),
     '',
-    `${pace(summary.events, summary.virtualMs, summary.realMs)}  ${paint.dim('hash')} ${summary.hash}`,
+    `${formatSpeed(summary.events, summary.virtualMs, summary.realMs)}  ${paint.dim('hash')} ${summary.hash}`,
   ];
 }
 
-/** Why a campaign has shown nothing although nothing was violated. */
+/** Explains why a campaign without violations is vacuous. */
 function vacuousTables({ verdict, vacuous, properties, sentences }: CampaignSummary): string[] {
   if (verdict !== 'vacuous') return [];
   const idle = properties.filter(({ status, required }) => required && status === 'not-exercised');
@@ -55,7 +55,7 @@ function vacuousTables({ verdict, vacuous, properties, sentences }: CampaignSumm
   ];
 }
 
-/** What the scenario asks for by name, and seeds did not have. */
+/** Reports the scenario's faults and requests that had to be skipped. */
 function skippedLines({ skipped: { items, runs } }: CampaignSummary): string[] {
   if (items === 0) return [];
   const what = `${formatCount(items, 'fault or request', 'faults and requests')} of the scenario`;
@@ -70,18 +70,18 @@ export function campaignVerdictLine(summary: CampaignSummary, paint: Paint): str
   const failures = failed === 0 ? 'no failure' : formatCount(failed, 'failure');
   const seen = summary.untilCovered ? `, ${formatSeen(summary.coverage)}` : '';
   const shown = `${failures}, ${duration(virtualMs)} of virtual time${seen}`;
-  const word = paint.bold(verdictWord(summary, paint));
-  if (summary.end !== 'ended') return `${word}  ${scenario}: ${howFar(summary)}: ${shown}`;
+  const label = paint.bold(verdictLabel(summary, paint));
+  if (summary.end !== 'ended') return `${label}  ${scenario}: ${describeInterruption(summary)}: ${shown}`;
   const last = seeds.from + Math.max(seeds.done - 1, 0);
-  return `${word}  ${scenario}: ${formatCount(seeds.done, 'run')} (seeds ${seeds.from}..${last}), ${shown}`;
+  return `${label}  ${scenario}: ${formatCount(seeds.done, 'run')} (seeds ${seeds.from}..${last}), ${shown}`;
 }
 
 function formatSeen({ seen, wanted }: Coverage): string {
   return seen === wanted ? `all of ${count(wanted)} seen` : `${count(seen)} of ${count(wanted)} seen`;
 }
 
-/** How far an interrupted campaign came, and its verdict so far: never vacuous. */
-function howFar({ end, seeds, ranged, verdict }: CampaignSummary): string {
+/** Describes how far an interrupted campaign got, with its verdict so far, which is never vacuous. */
+function describeInterruption({ end, seeds, ranged, verdict }: CampaignSummary): string {
   const how = end === 'interrupted' ? 'interrupted' : 'aborted by an error';
   const of = ranged
     ? `${count(seeds.done)} of ${formatCount(seeds.to - seeds.from + 1, 'seed')}`
@@ -89,7 +89,7 @@ function howFar({ end, seeds, ranged, verdict }: CampaignSummary): string {
   return `${how} after ${of}, ${seeds.done === 0 ? 'no results' : `${verdict} so far`}`;
 }
 
-function verdictWord({ verdict, end }: CampaignSummary, paint: Paint): string {
+function verdictLabel({ verdict, end }: CampaignSummary, paint: Paint): string {
   switch (verdict) {
     case 'violated':
       return paint.red('VIOLATED');
@@ -105,9 +105,9 @@ function verdictWord({ verdict, end }: CampaignSummary, paint: Paint): string {
 }
 
 function propertyTable({ properties, end }: CampaignSummary, paint: Paint): string[] {
-  const judged = properties.filter(({ kind }) => kind !== 'sometimes');
-  if (judged.length === 0) return [];
-  const rows = judged.map((property): Cell[] => [
+  const checked = properties.filter(({ kind }) => kind !== 'sometimes');
+  if (checked.length === 0) return [];
+  const rows = checked.map((property): Cell[] => [
     mark(property, end, paint),
     property.id,
     { text: property.kind, paint: paint.dim },
@@ -141,10 +141,10 @@ function exercised(
   paint: Paint,
 ): Cell[] {
   if (runs > 0) return [`${count(times)} ×`, count(runs)];
-  const words: Cell = { text: 'not exercised', paint: paint.yellow };
+  const cell: Cell = { text: 'not exercised', paint: paint.yellow };
   return required && end === 'ended'
-    ? [words, '0', { text: 'but required', paint: paint.yellow }]
-    : [words, '0'];
+    ? [cell, '0', { text: 'but required', paint: paint.yellow }]
+    : [cell, '0'];
 }
 
 function failureLists(summary: CampaignSummary, rerun: Rerun, paint: Paint): string[] {
@@ -163,8 +163,8 @@ function failureLists(summary: CampaignSummary, rerun: Rerun, paint: Paint): str
       ...(sentence === undefined ? [] : [paint.dim(`  ${sentence}`)]),
       ...failureTable(listed, paint),
       ...(more.length === 0 ? [] : [`  also seeds ${seedList(more)}`]),
-      ...first(listed, rerun, paint),
-      ...failures.flatMap((failure) => smallest(failure, paint)),
+      ...firstFailureCommands(listed, rerun, paint),
+      ...failures.flatMap((failure) => shrunkLines(failure, paint)),
     ];
   });
 }
@@ -181,8 +181,8 @@ function failureTable(failures: readonly CampaignFailure[], paint: Paint): strin
   return columns(layout, rows, paint.dim);
 }
 
-/** What shrinking has made of a failure, in short: its file says the rest. */
-function smallest({ seed, shrunk }: CampaignFailure, paint: Paint): string[] {
+/** Summarises the shrunk form of a failure, with its scenario file and command. */
+function shrunkLines({ seed, shrunk }: CampaignFailure, paint: Paint): string[] {
   if (shrunk === undefined) return [];
   return [
     `  seed ${seed}, ${shrunkLine(shrunk)}`,
@@ -197,7 +197,7 @@ function smallest({ seed, shrunk }: CampaignFailure, paint: Paint): string[] {
   ];
 }
 
-function first(failures: readonly CampaignFailure[], rerun: Rerun, paint: Paint): string[] {
+function firstFailureCommands(failures: readonly CampaignFailure[], rerun: Rerun, paint: Paint): string[] {
   const [failure] = failures;
   if (failure === undefined) return [];
   const { seed, files } = failure;
@@ -214,7 +214,10 @@ function seedList(seeds: readonly string[]): string {
     : shown.join(', ');
 }
 
-/** Which states a campaign has seen, how often and in how many runs, and which it has not; nothing where it looks for none. */
+/**
+ * Formats a table of the `sometimes` properties, with how often and in how many runs each was reached. It is
+ * empty if there are none.
+ */
 function coverageTable({ properties, end }: CampaignSummary, paint: Paint): string[] {
   const states = properties.filter(({ kind }) => kind === 'sometimes');
   if (states.length === 0) return [];

@@ -34,8 +34,8 @@ function summaryOf(violated: (seed: number) => boolean, required: readonly strin
 const linesOf = (summary: CampaignSummary): string[] =>
   campaignSummary(summary, ['--nodes', '3'], plainPaint);
 
-describe('the last lines of a campaign', () => {
-  it('that passed are twenty at most of 80 columns, and propose the next seeds', () => {
+describe('the summary of a campaign', () => {
+  it('has at most 20 lines of 80 columns after a pass, and suggests the next seeds', () => {
     const lines = linesOf(summaryOf(() => false));
     expect(lines[0]).toMatch(/^PASSED {2}chaos: 20 runs/);
     expect(lines.length).toBeLessThanOrEqual(20);
@@ -44,23 +44,23 @@ describe('the last lines of a campaign', () => {
     expect(lines.at(-1)).toBe('  next       npm run sim -- --seeds 21..40 --nodes 3');
   });
 
-  it('that was vacuous say what it should have exercised', () => {
+  it('names the required properties that a vacuous campaign did not exercise', () => {
     const text = linesOf(summaryOf(() => false, ['leader-returns']))
       .join(' ')
       .replace(/\s+/g, ' ');
     expect(text).toMatch(/^VACUOUS .* required, but never exercised: leader-returns: Once a majority works/);
   });
 
-  it('that failed do not list what their violations kept them from exercising', () => {
+  it('does not list unexercised properties after a failure', () => {
     expect(linesOf(summaryOf(() => true, ['leader-returns'])).join('\n')).not.toContain('required, but');
   });
 
-  it('that failed end with the first failure, its causal chain and its replay', async () => {
+  it('ends with the first failure, its causal chain and its replay command', async () => {
     const lines = linesOf(summaryOf((seed) => seed % 3 === 0));
     await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot('../golden/campaign-summary-violated.txt');
   });
 
-  it('say where shrinking had no more time, and have each report once', () => {
+  it('says when shrinking ran out of time, and names each report once', () => {
     const summary = summaryOf((seed) => [3, 6].includes(seed));
     const shrunk = { ...sampleShrunk, ending: 'out-of-time' } as const;
     const failures = summary.failures.map((failure) => ({
@@ -73,7 +73,7 @@ describe('the last lines of a campaign', () => {
     expect(lines.filter((line) => line.endsWith('.txt'))).toEqual(['6.txt', 'report     3.txt']);
   });
 
-  it('that failed end with the failure that was shrunk to the least', () => {
+  it('ends with the failure whose shrunk run is the smallest', () => {
     const summary = summaryOf((seed) => [3, 6, 9].includes(seed));
     const shrunkTo = [undefined, 2, 1];
     const failures = summary.failures.map((failure, at) => {
@@ -87,7 +87,7 @@ describe('the last lines of a campaign', () => {
     ]);
   });
 
-  it('that failed end with the smallest run where there is one', () => {
+  it('ends with the shrunk run if there is one', () => {
     const summary = summaryOf((seed) => seed === 3);
     const failures = summary.failures.map((failure) => ({ ...failure, shrunk: sampleShrunk }));
     const lines = linesOf({ ...summary, failures });
@@ -99,7 +99,7 @@ describe('the last lines of a campaign', () => {
     ]);
   });
 
-  it('do not mention nodes where shrinking has removed none', () => {
+  it('does not mention nodes if shrinking removed none', () => {
     const summary = summaryOf((seed) => seed === 3);
     const after = { ...sampleShrunk.after, nodes: sampleShrunk.before.nodes };
     const failures = summary.failures.map((failure) => ({ ...failure, shrunk: { ...sampleShrunk, after } }));

@@ -13,12 +13,12 @@ import {
   runCommand,
 } from '../rerun.ts';
 import type { Rerun } from '../rerun.ts';
-import { answerLines } from './response-lines.ts';
+import { responseLines } from './response-lines.ts';
 import { campaignAttentionLines, campaignClientLines } from './attention-summary.ts';
 import { campaignVerdictLine } from './campaign-report.ts';
 import { checklistLines } from './checklist-lines.ts';
-import { clipped, folded, hanging, headed, wrapped } from './columns.ts';
-import { some, violationLines } from './failure-summary.ts';
+import { truncate, wrapAtCommas, wrapHanging, formatHeading, wrapped } from './columns.ts';
+import { optionalLine, violationLines } from './failure-summary.ts';
 import type { Paint } from './paint.ts';
 import { count, formatCount, duration } from '../../sim/format/text/number-format.ts';
 import { robustnessLines, shrunkLine } from './shrunk-tables.ts';
@@ -32,11 +32,11 @@ import {
 } from './summary-facts.ts';
 import { violationTexts } from '../text/violation-texts.ts';
 
-/** Most kinds of failures that are named, and seeds of each; `--verbose` has more. */
-const KINDS = 4;
-const SEEDS = 5;
+/** The maximum number of failure kinds that are named, and of seeds for each. `--verbose` shows more. */
+const MAX_KINDS = 4;
+const MAX_SEEDS = 5;
 
-/** Most required properties that are named with what they say. */
+/** The maximum number of required properties that are listed with their descriptions. */
 const REQUIRED_NAMED = 3;
 
 /** The last lines of a campaign: the verdict, what was checked, what failed or needs attention, the next command. */
@@ -44,7 +44,7 @@ export function campaignSummary(summary: CampaignSummary, rerun: Rerun, paint: P
   const { events, realMs, hash, injected, checklist } = summary;
   const clearest = clearestFailure(summary.failures);
   return [
-    ...folded(campaignVerdictLine(summary, paint)),
+    ...wrapAtCommas(campaignVerdictLine(summary, paint)),
     ...summaryFacts(
       [
         ['time', timeLines(injected)],
@@ -55,16 +55,16 @@ export function campaignSummary(summary: CampaignSummary, rerun: Rerun, paint: P
     ...checklistLines(checklist, paint),
     ...summaryFacts(
       [
-        ['coverage', [...statesLines(summary), ...missed(summary)]],
+        ['coverage', [...statesLines(summary), ...missedGoalLines(summary)]],
         ['vacuous', vacuousLines(summary.vacuous)],
         ['failed', failedLines(summary, clearest)],
-        ['responses', answerLines(summary.measures, summary.evidence)],
+        ['responses', responseLines(summary.measures, summary.evidence)],
         ['clients', campaignClientLines(summary.attention)],
-        ['warnings', campaignAttentionLines(untold(summary))],
+        ['warnings', campaignAttentionLines(remainingWarnings(summary))],
         ['runs', [`${count(events)} events in ${duration(realMs)}, hash ${hash}`]],
-        ['html', some(summary.page)],
-        ['next', some(nextCampaign(summary, rerun))],
-        ['retest', some(confirmingCampaign(summary, rerun))],
+        ['html', optionalLine(summary.page)],
+        ['next', optionalLine(nextCampaign(summary, rerun))],
+        ['retest', optionalLine(confirmingCampaign(summary, rerun))],
       ],
       paint.dim,
     ),
@@ -72,7 +72,7 @@ export function campaignSummary(summary: CampaignSummary, rerun: Rerun, paint: P
   ];
 }
 
-/** How many of the states to be seen were, where the checklist does not name them. */
+/** Formats the count of reached states, for the `sometimes` properties that the checklist does not name. */
 function statesLines({ properties, checklist }: CampaignSummary): string[] {
   const states = statesSeenIn(
     properties.filter(({ id }) => !checklist.rows.some(({ property }) => property === id)),
@@ -80,12 +80,17 @@ function statesLines({ properties, checklist }: CampaignSummary): string[] {
   return states.states === 0 ? [] : [formatStates(states)];
 }
 
-/** A required property that fewer of the runs exercised was hardly tested, if there were enough of them. */
-const HARDLY = 0.05;
-const RUNS_TO_JUDGE = 20;
+/**
+ * A required property counts as rarely exercised below this fraction of the runs, provided that there were
+ * enough runs.
+ */
+const RARE_FRACTION = 0.05;
+const MIN_RUNS_FOR_RATES = 20;
 
-/** What was to be exercised, or seen, and was not, or hardly; nothing as long as there is more to come. */
-function missed(summary: CampaignSummary): string[] {
+/**
+ * Lists the coverage goals that were missed or rarely exercised. It lists nothing for an unfinished campaign.
+ */
+function missedGoalLines(summary: CampaignSummary): string[] {
   const { end, untilCovered, coverage, properties, sentences } = summary;
   if (end !== 'ended') return [];
   if (untilCovered) return missedLines('not seen', coverage.missing);
@@ -104,32 +109,32 @@ function missed(summary: CampaignSummary): string[] {
 }
 
 function hardlyExercised({ properties, seeds: { done } }: CampaignSummary): string[] {
-  if (done < RUNS_TO_JUDGE) return [];
-  const rare = properties.filter(({ required, runs }) => required && runs < HARDLY * done);
+  if (done < MIN_RUNS_FOR_RATES) return [];
+  const rare = properties.filter(({ required, runs }) => required && runs < RARE_FRACTION * done);
   const named = rare.map(({ id, runs }) => `${id} in ${formatCount(runs, 'run')}`);
   return missedLines('rarely exercised', named);
 }
 
 /**
- * Of each kind of failure: how often and with which seeds, what the clearest was, and what it was shrunk to. `told`: the one whose steps
- * and files follow.
+ * Formats each kind of failure with its count, its seeds, its clearest message and its shrunk run. `detailed`
+ * is the failure whose steps and files are shown afterwards.
  */
-function failedLines({ kinds, failures }: CampaignSummary, told?: CampaignFailure): string[] {
-  const shown = kinds.slice(0, KINDS).flatMap(({ signature, property, failures: times }) => {
+function failedLines({ kinds, failures }: CampaignSummary, detailed?: CampaignFailure): string[] {
+  const shown = kinds.slice(0, MAX_KINDS).flatMap(({ signature, property, failures: times }) => {
     const alike = failures.filter(({ violation }) => signatureOf(violation) === signature);
-    const seeds = alike.slice(0, SEEDS).map(({ seed }) => String(seed));
+    const seeds = alike.slice(0, MAX_SEEDS).map(({ seed }) => String(seed));
     if (times > seeds.length) seeds.push('…');
     const clearest = clearestFailure(alike);
     return [
-      ...hanging(
+      ...wrapHanging(
         `${property} in ${formatCount(times, 'run')}: ${times === 1 ? 'seed' : 'seeds'} ${seeds.join(', ')}`,
         SUMMARY_WIDTH,
       ),
-      ...(clearest === undefined ? [] : [clipped(`  ${messageOf(clearest)}`, SUMMARY_WIDTH)]),
-      ...alike.flatMap((failure) => shrunkLines(failure, failure !== told)),
+      ...(clearest === undefined ? [] : [truncate(`  ${messageOf(clearest)}`, SUMMARY_WIDTH)]),
+      ...alike.flatMap((failure) => shrunkLines(failure, failure !== detailed)),
     ];
   });
-  const more = kinds.length - KINDS;
+  const more = kinds.length - MAX_KINDS;
   return more > 0 ? [...shown, `and ${formatCount(more, 'more kind')} of failures`] : shown;
 }
 
@@ -150,10 +155,7 @@ function shrunkLines({ shrunk }: CampaignFailure, withReport: boolean): string[]
   ];
 }
 
-/**
- * A failure as the report of a single run shows it; where it was shrunk, the smallest run that fails in the
- * same way.
- */
+/** Formats a failure as the summary of a single run does, using its shrunk run if there is one. */
 function failureLines(
   { seed, violation, files, chain = [], shrunk }: CampaignFailure,
   { sentences }: CampaignSummary,
@@ -167,7 +169,7 @@ function failureLines(
   const replay = shrunk?.replay ?? (trace === undefined ? undefined : replayRunCommand(trace, rerun));
   return [
     '',
-    ...headed(paint.bold(violation.property), `seed ${seed}${size}`),
+    ...formatHeading(paint.bold(violation.property), `seed ${seed}${size}`),
     ...violationLines(
       { violation: smallest.violation, sentence, waitingFor: null, chain: smallest.chain },
       paint,
@@ -175,13 +177,13 @@ function failureLines(
     ...summaryFacts(
       [
         ['fails', shrunk === undefined ? [] : robustnessLines(shrunk)],
-        ['report', some(smallest.report)],
-        // A test can only replay what shrinking has left.
+        ['report', optionalLine(smallest.report)],
+        // A test can only replay a shrunk run's trace, not run its scenario.
         ['run', shrunk?.replay === undefined ? [smallest.rerun] : []],
-        ['html', some(smallest.page)],
-        ['replay', some(replay)],
+        ['html', optionalLine(smallest.page)],
+        ['replay', optionalLine(replay)],
         // The smallest run gives the clearest answer.
-        ['why', shrunk === undefined ? [] : some(decisionRunCommand(shrunk.trace, rerun))],
+        ['why', shrunk === undefined ? [] : optionalLine(decisionRunCommand(shrunk.trace, rerun))],
       ],
       paint.dim,
     ),
@@ -189,26 +191,30 @@ function failureLines(
 }
 
 /** The findings that the summary lists: not those that another line has, nor the expected effects of generated faults. */
-function untold({ attention, evidence, isRoutine }: CampaignSummary): CampaignSummary['attention'] {
+function remainingWarnings({
+  attention,
+  evidence,
+  isRoutine,
+}: CampaignSummary): CampaignSummary['attention'] {
   const remarks = withoutRepeatedRemarks(attention.remarks ?? [], evidence);
   if (!isRoutine) return { ...attention, remarks };
   return { refused: [], nonMembers: [], remarks: remarks.filter(({ kind }) => kind === NOTHING_TESTED) };
 }
 
 /**
- * After a campaign that violated nothing, the same one over the next seeds; or the page of its first run, if others would test as
- * little as these.
+ * Returns the command to suggest after a campaign without violations: the same campaign over the next seeds,
+ * or the HTML report of its first run if more seeds would test just as little.
  */
 function nextCampaign(summary: CampaignSummary, rerun: Rerun): string | null {
   const { seeds, end, failed, verdict, vacuous, evidence } = summary;
   if (failed > 0 || end !== 'ended' || seeds.done === 0) return null;
-  const isLuck = vacuous.length > 0 ? mayBeChance(evidence) : seeds.done < RUNS_TO_JUDGE;
-  if (verdict === 'vacuous' && !isLuck) return pageCommand(seeds.from, rerun);
+  const isChance = vacuous.length > 0 ? mayBeChance(evidence) : seeds.done < MIN_RUNS_FOR_RATES;
+  if (verdict === 'vacuous' && !isChance) return pageCommand(seeds.from, rerun);
   const first = seeds.from + seeds.done;
   return campaignCommand(first, first + seeds.done - 1, rerun);
 }
 
-/** The campaign that shows whether a fix has worked, also for the rarest kind of failure. */
+/** Returns the command of the campaign that confirms a fix, sized for the rarest kind of failure. */
 function confirmingCampaign(summary: CampaignSummary, rerun: Rerun): string | null {
   const { kinds, seeds, end, untilFailure } = summary;
   if (kinds.length === 0 || end !== 'ended' || untilFailure === true) return null;

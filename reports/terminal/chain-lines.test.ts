@@ -3,7 +3,7 @@ import type { ChainStep } from '../failure/chain-steps.ts';
 import { chainLines } from './chain-lines.ts';
 import { plainPaint } from './paint.ts';
 
-it('leaves something of each thing that a step says, where there is room for two lines', () => {
+it('keeps a part of every phrase of a step when it is shortened to two lines', () => {
   const asked = `receives select count(*) from loans where ${'member = 1 and '.repeat(9)}true from library`;
   const told = 'transaction 8 reads loans: 1 row: 1';
   const chain = Array.from({ length: 9 }, (_, n): ChainStep => {

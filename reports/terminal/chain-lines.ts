@@ -1,55 +1,60 @@
 import { weightOf } from '../failure/chain-steps.ts';
 import type { ChainStep } from '../failure/chain-steps.ts';
 import type { Cell } from './columns.ts';
-import { TERMINAL_WIDTH, clipped, columns, wrapped, wrappedInto } from './columns.ts';
+import { TERMINAL_WIDTH, truncate, columns, wrapped, wrapToLines } from './columns.ts';
 import type { Paint } from './paint.ts';
 import { changeLines, stateLines } from './state-lines.ts';
 import { formatCount, moment } from '../../sim/format/text/number-format.ts';
 
-/** Most lines of a chain in a summary. */
+/** The maximum number of lines of a causal chain in a summary. */
 export const CHAIN_LINES = 16;
 
-/** Most lines of one step: the first of these with which the chain has room. */
+/** The line limits for one step, tried in order until the whole chain fits. */
 const LINES_OF_STEP = [5, 3, 2] as const;
 
 interface ShownStep {
   readonly name: string;
   readonly time: string;
   readonly isFault: boolean;
-  /** The greater, the longer it is kept where there is little room. */
+  /** The step's priority. Steps with a lower one are omitted first. */
   readonly weight: number;
   readonly lines: readonly string[];
 }
 
 /**
- * The way from a fault to a violation. Where it takes more lines than `most`, those steps are left out that tell least, the
- * earliest first. `isNumbered`: steps have their numbers in the place of their times.
+ * Formats a causal chain. If it needs more than `maxLines`, the least important steps are omitted, the
+ * earliest first. With `isNumbered`, steps show their ordinal instead of their time.
  */
 export function chainLines(
   chain: readonly ChainStep[],
   paint: Paint,
-  most = Infinity,
+  maxLines = Infinity,
   isNumbered = false,
 ): string[] {
   const states = chain.at(-1)?.states;
   // A chain that shows states was selected to be read whole.
   return states === undefined
-    ? stepLines(chain, paint, most, isNumbered)
+    ? stepLines(chain, paint, maxLines, isNumbered)
     : [...stepLines(chain, paint, Infinity, isNumbered), ...stateLines(states, paint)];
 }
 
-function stepLines(chain: readonly ChainStep[], paint: Paint, most: number, isNumbered: boolean): string[] {
+function stepLines(
+  chain: readonly ChainStep[],
+  paint: Paint,
+  maxLines: number,
+  isNumbered: boolean,
+): string[] {
   const layouts = LINES_OF_STEP.map((lines) => shownSteps(chain, lines, isNumbered));
-  const steps = layouts.find((each) => lineCount(each) <= most) ?? layouts.at(-1) ?? [];
+  const steps = layouts.find((each) => lineCount(each) <= maxLines) ?? layouts.at(-1) ?? [];
   let left = 0;
-  // The effect of a fault with which all begins belongs to it.
+  // If the chain begins with a fault, keep its first effect too.
   const begin = steps[0]?.isFault === true ? 2 : 0;
   let gap = begin;
-  while (steps.length > 3 && lineCount(steps) + (left > 0 ? 1 : 0) > most) {
+  while (steps.length > 3 && lineCount(steps) + (left > 0 ? 1 : 0) > maxLines) {
     const weights = steps.slice(begin, -1).map(({ weight }) => weight);
-    const spared = begin + Math.max(0, weights.indexOf(Math.min(...weights)));
-    gap = left === 0 ? spared : Math.min(gap, spared);
-    steps.splice(spared, 1);
+    const omitted = begin + Math.max(0, weights.indexOf(Math.min(...weights)));
+    gap = left === 0 ? omitted : Math.min(gap, omitted);
+    steps.splice(omitted, 1);
     left += 1;
   }
   const rows = steps.flatMap(({ name, time, isFault, lines }, i): Cell[][] => [
@@ -68,15 +73,15 @@ function stepLines(chain: readonly ChainStep[], paint: Paint, most: number, isNu
   return columns(layout, rows, paint.bold);
 }
 
-/** The steps with so many lines each at the most. */
-function shownSteps(chain: readonly ChainStep[], most: number, isNumbered: boolean): ShownStep[] {
+/** Formats each step in at most `maxLines` lines. */
+function shownSteps(chain: readonly ChainStep[], maxLines: number, isNumbered: boolean): ShownStep[] {
   const names = chain.map(({ node, isDeadline }) => node ?? (isDeadline === true ? '' : 'fault'));
   const times = chain.map(({ at }, i) => (isNumbered ? String(i + 1) : moment(at)));
   const width = Math.max(20, TERMINAL_WIDTH - 2 - widest(times) - 2 - widest(names) - 2);
   return chain.map((step, i) => {
     const lines =
       step.changes === undefined
-        ? shortened(step.words, { width, most, isLast: i === chain.length - 1 })
+        ? shorten(step.words, { width, maxLines, isLast: i === chain.length - 1 })
         : [...wrapped(step.words, width), ...changeLines(step.changes, width)];
     const [name = '', time = ''] = [names[i], times[i]];
     return { name, time, isFault: step.node === null, weight: weightOf(step), lines };
@@ -91,35 +96,45 @@ function widest(texts: readonly string[]): number {
   return Math.max(0, ...texts.map((text) => text.length));
 }
 
-/** Details in parentheses. After these words, they are what is said, as in `values (1, 2)` of SQL. */
+/**
+ * Matches a detail in parentheses that can be omitted. Parentheses after an SQL keyword, as in `values (1,
+ * 2)`, are essential and do not match.
+ */
 const ASIDE = /(?<!\b(?:values|in|where|and|or|not|exists|any)) \((?!lost|cut)[^()]*\)/gi;
 
 /**
- * The words in so few lines. Where there is little room, details in parentheses are left out that would take another one, but for the
+ * Fits a step's description into `maxLines`. To save a line it drops details in parentheses, except for the
  * fate of a message.
  */
-function shortened(
-  words: string,
-  { width, most, isLast }: { readonly width: number; readonly most: number; readonly isLast: boolean },
+function shorten(
+  description: string,
+  {
+    width,
+    maxLines,
+    isLast,
+  }: { readonly width: number; readonly maxLines: number; readonly isLast: boolean },
 ): string[] {
-  const full = wrapped(words, width);
-  if (full.length <= (isLast || most > 2 ? most : 1)) return full;
-  // Of data that is cut off anyway, nothing is better than half.
-  const brief = words.replace(ASIDE, '').replace(/ [{[]\S*…(?= )/g, '');
-  return wrappedInto(most, withoutEnds(brief, width, most), width);
+  const full = wrapped(description, width);
+  if (full.length <= (isLast || maxLines > 2 ? maxLines : 1)) return full;
+  // Data that is already truncated is better dropped than shown in part.
+  const brief = description.replace(ASIDE, '').replace(/ [{[]\S*…(?= )/g, '');
+  return wrapToLines(maxLines, truncatePhrases(brief, width, maxLines), width);
 }
 
-/** What is left of something that was said, at least. */
+/** The minimum width to which a phrase is truncated. */
 const MIN_WIDTH = 24;
 const CUT_AT_ONCE = 4;
 
-/** The longest things that are said lose their ends, so that something is left of each: what follows may matter more. */
-function withoutEnds(words: string, width: number, most: number): string {
-  const said = words.split('; ');
-  while (wrapped(said.join('; '), width).length > most) {
-    const longest = said.reduce((a, b) => (b.length > a.length ? b : a));
-    if (said.length === 1 || longest.length <= MIN_WIDTH) break;
-    said[said.indexOf(longest)] = clipped(longest, [...longest].length - CUT_AT_ONCE);
+/**
+ * Truncates the longest phrases of a description until it fits, so that a part of each remains: a later
+ * phrase may matter more.
+ */
+function truncatePhrases(description: string, width: number, maxLines: number): string {
+  const phrases = description.split('; ');
+  while (wrapped(phrases.join('; '), width).length > maxLines) {
+    const longest = phrases.reduce((a, b) => (b.length > a.length ? b : a));
+    if (phrases.length === 1 || longest.length <= MIN_WIDTH) break;
+    phrases[phrases.indexOf(longest)] = truncate(longest, [...longest].length - CUT_AT_ONCE);
   }
-  return said.join('; ');
+  return phrases.join('; ');
 }

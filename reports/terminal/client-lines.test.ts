@@ -6,8 +6,8 @@ const SECOND = 1_000_000;
 const nothing = { attempts: [], programs: [] };
 const level = { asked: 72_197, served: 70_683, p50: 9_720, p99: 462_000 };
 
-describe('what a report says of clients', () => {
-  it('is how much was served, never rounded up to all, and how soon', () => {
+describe('the client lines of a report', () => {
+  it('give the served fraction, never rounded up to 100 %, and the latency', () => {
     expect(clientLines(level, nothing)).toEqual([
       ['97.9 % of 72,197 requests served', 'latency p50 9.72 ms, p99 462 ms'],
     ]);
@@ -21,7 +21,7 @@ describe('what a report says of clients', () => {
     expect(clientLines(undefined, nothing)).toEqual([]);
   });
 
-  it('has the times of reads and of writes, and why the rest was not served', () => {
+  it('give the latencies of reads and writes, and the reason for unserved requests', () => {
     const [reads, writes] = [
       { asked: 7, served: 7, p50: 4_010, p99: 6_120 },
       { asked: 2, served: 1, p50: 820_000, p99: 820_000 },
@@ -39,14 +39,14 @@ describe('what a report says of clients', () => {
   it.each([
     [0, 'during a fault: crash db at 0:05'],
     [23.5, '23.5 s of it after the last fault had ended: crash db at 0:05'],
-  ])('names the fault that the longest outage outlasted by %d s', (seconds, line) => {
+  ])('name the fault that the longest outage outlasted by %d s', (seconds, line) => {
     const fault = { name: 'crash db', at: 5 * SECOND, outlastedBy: seconds * SECOND };
     const longest = { from: 5 * SECOND, length: 24 * SECOND, fault };
     const outages = { times: 1, longest, all: [longest] };
     expect(clientLines({ asked: 1, served: 1, outages }, nothing).at(-1)).toEqual([line]);
   });
 
-  it('has the number of outages, their total and the longest', () => {
+  it('give the number of outages, their total length and the longest', () => {
     const outage = (minute: number, seconds: number) => ({
       from: minute * 60 * SECOND,
       length: seconds * SECOND,

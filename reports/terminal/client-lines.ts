@@ -15,15 +15,18 @@ import type { Paint } from './paint.ts';
 /** The table lists the clients with the lowest share of served requests. */
 const MAX_CLIENTS = 10;
 
-/** What clients got: lines with their parts. */
+/**
+ * Summarises the availability, latency and outages that clients observed. Each line is returned as a list of
+ * phrases.
+ */
 export function clientLines(
   service: ServiceLevel | undefined,
   { attempts }: Evidence,
 ): readonly (readonly string[])[] {
   if (service === undefined) return [];
   const { outages } = service;
-  const [most] = attempts.find(({ kind }) => kind === 'operations')?.failures ?? [];
-  const reason = most === undefined ? '' : `, ${count(most.times)} × ${most.reason}`;
+  const [commonest] = attempts.find(({ kind }) => kind === 'operations')?.failures ?? [];
+  const reason = commonest === undefined ? '' : `, ${count(commonest.times)} × ${commonest.reason}`;
   return [
     [`${formatShare(service)}${reason}`, ...formatLatencies(service)],
     ...(outages === undefined
@@ -40,7 +43,7 @@ export function outageFaultLines({ fault }: Outage): string[] {
   return [`${durationOfMicros(fault.outlastedBy)} of it after the last fault had ended: ${name}`];
 }
 
-/** How each client fared, where there are several. */
+/** Formats a table of the requests and latencies of each client, if there are several. */
 export function clientTable(service: ServiceLevel | undefined, paint: Paint): string[] {
   const { clients = [] } = service ?? {};
   if (clients.length === 0) return [];
@@ -65,13 +68,13 @@ export function clientTable(service: ServiceLevel | undefined, paint: Paint): st
   ];
 }
 
-/** Nothing is rounded up to all. */
+/** Formats the fraction of served requests, rounded down so that it never wrongly reads 100 %. */
 function formatShare({ asked, served }: ServedOperations): string {
   if (served === asked) return `${asked === 1 ? '' : 'all '}${formatCount(asked, 'request')} served`;
   return `${percentage(Math.floor((served * 1000) / asked) / 1000)} of ${formatCount(asked, 'request')} served`;
 }
 
-/** The median and the p99, which is the maximum of fewer than a hundred. */
+/** Formats the median and the p99. With fewer than 100 samples, the p99 is labelled as the maximum. */
 function formatLatency({ served, p50, p99 }: ServedOperations): string | null {
   if (p50 === undefined || p99 === undefined) return null;
   if (served === 1) return durationOfMicros(p50);

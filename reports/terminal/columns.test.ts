@@ -6,7 +6,7 @@ import { plainPaint } from './paint.ts';
 const asIs = plainPaint.bold;
 
 describe('columns', () => {
-  it('are as wide as their content, right or left, and break what is too wide', () => {
+  it('are as wide as their content, align left or right, and wrap cells that are too wide', () => {
     const layout = [
       { title: 'n', align: 'right' },
       { title: 'What', align: 'left', maxWidth: 10 },
@@ -32,7 +32,7 @@ describe('columns', () => {
     expect(columns([{ title: '', align: 'left' }], rows, asIs)).toHaveLength(200_000);
   });
 
-  it('measure what is seen, not what paints it', () => {
+  it('do not count colour codes in their width', () => {
     const painted = { text: 'ab', paint: (text: string) => `<${text}>` };
     const layout = [
       { title: '', align: 'left' },
@@ -80,7 +80,7 @@ describe('wrapped text', () => {
 });
 
 describe('facts', () => {
-  it('wrap what is read, and keep in one line what is copied', () => {
+  it('wrap prose, but keep commands on one line', () => {
     const long = 'word '.repeat(30).trim();
     expect(facts([['name', long]], asIs).length).toBe(2);
     expect(facts([['name', long]], asIs, 'copied')).toEqual([`  name  ${long}`]);

@@ -7,8 +7,8 @@ export type { Cell, Column };
 const GAP = '  ';
 
 /**
- * Lays rows out in columns as wide as their content, indented by two. A cell that is too wide for its column goes on
- * below itself. No line ends with spaces.
+ * Lays out rows in columns as wide as their content, indented by two spaces. A cell wraps if it exceeds its
+ * column's maximum width. No line has trailing spaces.
  */
 export function columns(
   layout: readonly Column[],
@@ -17,7 +17,7 @@ export function columns(
 ): string[] {
   const titles = layout.map(({ title }): Cell => ({ text: title, paint: paintTitle }));
   const titled = titles.every((title) => textOf(title) === '') ? [...rows] : [titles, ...rows];
-  const broken = titled.map((row) => layout.map((column, i) => broke(row[i] ?? '', column)));
+  const broken = titled.map((row) => layout.map((column, i) => wrapCell(row[i] ?? '', column)));
   const widths = layout.map((_, i) => {
     let widest = 0;
     for (const row of broken) for (const cell of row[i] ?? []) widest = Math.max(widest, length(cell));
@@ -26,16 +26,19 @@ export function columns(
   return broken.flatMap((row) => {
     const height = Math.max(1, ...row.map((cell) => cell.length));
     return Array.from({ length: height }, (_, line) => {
-      const cells = layout.map((column, i) => set(row[i]?.[line] ?? '', column, widths[i] ?? 0));
+      const cells = layout.map((column, i) => padCell(row[i]?.[line] ?? '', column, widths[i] ?? 0));
       return `  ${cells.join(GAP)}`.trimEnd();
     });
   });
 }
 
-/** Widest text beside a name. */
+/** The maximum width of a value in `facts`. */
 const FACT_WIDTH = 86;
 
-/** Names on the left, what there is to say of them on the right; `copied` is for texts that must stay in one line. */
+/**
+ * Lays out names on the left and their values on the right. With `copied`, values such as commands are not
+ * wrapped.
+ */
 export function facts(
   rows: readonly (readonly [name: string, text: string])[],
   paintName: Ink,
@@ -65,7 +68,7 @@ export function wrapped(text: string, width: number): string[] {
 }
 
 /** Breaks a text as {@link wrapped} does; the lines after the first are indented by two. */
-export function hanging(text: string, width: number): string[] {
+export function wrapHanging(text: string, width: number): string[] {
   const [first = '', ...rest] = wrapped(text, width);
   return rest.length === 0
     ? [first]
@@ -75,8 +78,8 @@ export function hanging(text: string, width: number): string[] {
 /** Width of a terminal that every line of a summary fits into, but for commands and paths. */
 export const TERMINAL_WIDTH = 80;
 
-/** Breaks a painted line behind commas where it is too wide; the lines after the first are indented by two. */
-export function folded(line: string, width = TERMINAL_WIDTH): string[] {
+/** Wraps a coloured line after commas if it is too wide. Continuation lines are indented by two spaces. */
+export function wrapAtCommas(line: string, width = TERMINAL_WIDTH): string[] {
   const lines: string[] = [];
   for (const part of line.split(/(?<=,) /)) {
     const last = lines.at(-1);
@@ -87,14 +90,14 @@ export function folded(line: string, width = TERMINAL_WIDTH): string[] {
   return lines;
 }
 
-/** A painted title with what it is about; where that is too wide for one line, on the next. */
-export function headed(title: string, about: string): string[] {
+/** Formats a coloured title followed by its subject, which moves to a second line if both do not fit. */
+export function formatHeading(title: string, about: string): string[] {
   const line = `${title}  ${about}`;
   return stripVTControlCharacters(line).length > TERMINAL_WIDTH ? [title, `  ${about}`] : [line];
 }
 
-/** The text, cut off where it is wider than `width`. */
-export function clipped(text: string, width: number): string {
+/** Truncates a text to `width` characters, ending it with an ellipsis. */
+export function truncate(text: string, width: number): string {
   const signs = [...text];
   return signs.length <= width
     ? text
@@ -104,20 +107,21 @@ export function clipped(text: string, width: number): string {
         .trimEnd()}…`;
 }
 
-/** Breaks a text as {@link wrapped} does, into at most this many lines: the last one is cut off if there is more. */
-export function wrappedInto(most: number, text: string, width: number): string[] {
+/** Wraps a text into at most `maxLines` lines, and truncates the last one if necessary. */
+export function wrapToLines(maxLines: number, text: string, width: number): string[] {
   const lines = wrapped(text, width);
-  const shown = lines.length > most ? [...lines.slice(0, most - 1), lines.slice(most - 1).join(' ')] : lines;
-  return shown.map((line) => clipped(line, width));
+  const shown =
+    lines.length > maxLines ? [...lines.slice(0, maxLines - 1), lines.slice(maxLines - 1).join(' ')] : lines;
+  return shown.map((line) => truncate(line, width));
 }
 
-function broke(cell: Cell, { maxWidth }: Column): Cell[] {
+function wrapCell(cell: Cell, { maxWidth }: Column): Cell[] {
   if (maxWidth === undefined) return [cell];
   const lines = wrapped(textOf(cell), maxWidth);
   return typeof cell === 'string' ? lines : lines.map((text) => ({ text, paint: cell.paint }));
 }
 
-function set(cell: Cell, { align }: Column, width: number): string {
+function padCell(cell: Cell, { align }: Column, width: number): string {
   const text = textOf(cell);
   const space = ' '.repeat(width - length(cell));
   const painted = typeof cell === 'string' || text === '' ? text : cell.paint(text);

@@ -3,35 +3,38 @@ import type { FailureShare } from '../../sim/index.ts';
 import type { DescribedEvent } from '../failure/described-event.ts';
 import { seedText } from '../seed.ts';
 import type { Seed } from '../seed.ts';
-import { headed, wrappedInto } from './columns.ts';
+import { formatHeading, wrapToLines } from './columns.ts';
 import type { Paint } from './paint.ts';
 import { SUMMARY_WIDTH, summaryFacts } from './summary-facts.ts';
 import { scenarioTitle } from '../text/scenario-title.ts';
 
-/** With which event a failure became likely. */
+/** The result of the `why` command: the event after which a run's failure became likely. */
 export interface DecisiveEvent {
   readonly scenario: string;
-  /** The scenario that ran under that name instead; absent: none. */
+  /** The name of the scenario that ran in place of the requested one, if any. */
   readonly substitute?: string;
   readonly seed: Seed;
-  /** Id of the property that the run violates, and the number of the event after which that was seen. */
+  /**
+   * The id of the violated property. `last` is the number of the event after which the violation was
+   * detected.
+   */
   readonly property: string;
   readonly last: number;
-  /** Whether the run fails from its start on, whatever happens in it. */
+  /** Whether the run fails from the start, whatever happens in it. */
   readonly isCertain: boolean;
-  /** The events from which it is known to be one: a single one, unless time was up before. */
+  /** The range of events that contains the decisive one. It is a single event unless time ran out. */
   readonly events: { readonly first: DescribedEvent; readonly last: DescribedEvent };
-  /** How often the run failed again when it went another way before and after them. */
+  /** The failure rates of reruns that branch off before and after that range. */
   readonly rise: readonly [before: FailureShare, after: FailureShare];
-  /** Continuations that were made, and the real time that took. */
+  /** The number of reruns that were made. `realMs` is their wall-clock time. */
   readonly runs: number;
   readonly realMs: number;
-  /** Path of the page that shows it. */
+  /** The path of the HTML report, if one was written. */
   readonly page?: string;
   readonly next?: string;
 }
 
-/** The event with which a failure became likely, for people. */
+/** Formats the result of the `why` command for the terminal. */
 export function decisiveEventReport(found: DecisiveEvent, paint: Paint): string[] {
   const { seed, property, last, isCertain, events, rise, runs, realMs, page, next } = found;
   const { first, last: latest } = events;
@@ -60,7 +63,7 @@ export function decisiveEventReport(found: DecisiveEvent, paint: Paint): string[
       ];
   const place = isCertain ? 'from the start' : `${numbers} of ${count(last)}`;
   return [
-    ...headed(
+    ...formatHeading(
       `${paint.bold(head)}  ${paint.bold(place)}`,
       `${property}, ${scenarioTitle(found)}, seed ${seedText(seed)}`,
     ),
@@ -70,7 +73,7 @@ export function decisiveEventReport(found: DecisiveEvent, paint: Paint): string[
 
 function eventLines({ at, node, words }: DescribedEvent): string[] {
   const text = [moment(at), node, words.replace(/^FAULT /, '')].filter((part) => part !== null).join('  ');
-  return wrappedInto(3, text, SUMMARY_WIDTH);
+  return wrapToLines(3, text, SUMMARY_WIDTH);
 }
 
 function formatShare({ runs, failed }: FailureShare): string {

@@ -9,24 +9,24 @@ import {
 import type { PageWait } from '../page/page-data.ts';
 import type { ExplainedPart, ExplainedWait, Explanation, OpenWait } from '../run/explanation.ts';
 import { seedText } from '../seed.ts';
-import { hanging, headed } from './columns.ts';
+import { wrapHanging, formatHeading } from './columns.ts';
 import type { Paint } from './paint.ts';
 import { SUMMARY_WIDTH, summaryFacts } from './summary-facts.ts';
 import { scenarioTitle } from '../text/scenario-title.ts';
 
-/** Most clients that are named. */
+/** The maximum number of clients that are named. */
 const MAX_NAMES = 3;
 
-/** Why clients waited, for people. */
+/** Formats the explanation of clients' waits for the terminal. */
 export function explanationReport(explanation: Explanation, paint: Paint): string[] {
   const { seed } = explanation;
   return [
-    ...headed(verdictOf(explanation, paint), `${scenarioTitle(explanation)}, seed ${seedText(seed)}`),
+    ...formatHeading(verdictOf(explanation, paint), `${scenarioTitle(explanation)}, seed ${seedText(seed)}`),
     ...summaryFacts(explanationFacts(explanation), paint.dim),
   ];
 }
 
-/** Named by the times at which clients began to wait. */
+/** Returns the rows of an explanation, each labelled with the time at which the wait began. */
 function explanationFacts({
   usual,
   waits,
@@ -41,13 +41,15 @@ function explanationFacts({
     ...byCause(waits).map(
       ([wait, ...others]) => [minuteAndSecond(wait.from), linesOf(wait, others)] as const,
     ),
-    ...open.map((time) => [minuteAndSecond(time.from), hanging(formatOpen(time), SUMMARY_WIDTH)] as const),
-    ['usual', usual === null ? [] : hanging(formatUsual(usual), SUMMARY_WIDTH)],
+    ...open.map(
+      (time) => [minuteAndSecond(time.from), wrapHanging(formatOpen(time), SUMMARY_WIDTH)] as const,
+    ),
+    ['usual', usual === null ? [] : wrapHanging(formatUsual(usual), SUMMARY_WIDTH)],
     ['tried', [ending === 'complete' ? tried : `${tried}; ${left}`]],
   ];
 }
 
-/** The same for the page of the run. */
+/** Converts the explanation of clients' waits to the form that the HTML report embeds. */
 export function waitsOfPage({ waits, open }: Explanation): readonly PageWait[] {
   return [
     ...waits.map((wait) => ({
@@ -85,7 +87,7 @@ function verdictOf({ usual, waits, open, ending }: Explanation, paint: Paint): s
   return `${paint.bold('NO WAIT')}  no client waited longer than without faults`;
 }
 
-/** The waits, those together that have the same causes. */
+/** Groups the waits that have the same causes. */
 function byCause(waits: readonly ExplainedWait[]): (readonly [ExplainedWait, ...ExplainedWait[]])[] {
   const groups = new Map<string, [ExplainedWait, ...ExplainedWait[]]>();
   for (const wait of waits) {
@@ -98,20 +100,20 @@ function byCause(waits: readonly ExplainedWait[]): (readonly [ExplainedWait, ...
   return [...groups.values()];
 }
 
-/** `others`: with the same causes. */
+/** Formats a wait with its causes. `others` are further waits with the same causes. */
 function linesOf(wait: ExplainedWait, others: readonly ExplainedWait[]): string[] {
   const [what = '', ...proof] = sentencesOf(wait);
   const causes = wait.because === 'chance' || wait.parts.length > MOST_PARTS ? [] : wait.parts;
   return [
-    ...hanging(
+    ...wrapHanging(
       causes.length === 0 || wait.because === 'unknown' ? what : `${what}, because of`,
       SUMMARY_WIDTH,
     ),
-    ...causes.flatMap((part) => hanging(formatPart(part), SUMMARY_WIDTH)),
-    ...proof.flatMap((sentence) => hanging(sentence, SUMMARY_WIDTH)),
+    ...causes.flatMap((part) => wrapHanging(formatPart(part), SUMMARY_WIDTH)),
+    ...proof.flatMap((sentence) => wrapHanging(sentence, SUMMARY_WIDTH)),
     ...(others.length === 0
       ? []
-      : hanging(
+      : wrapHanging(
           `the same for ${others.map((other) => `${durationOfMicros(lengthOf(other))} from ${minuteAndSecond(other.from)}`).join(', for ')}`,
           SUMMARY_WIDTH,
         )),
@@ -123,7 +125,7 @@ function formatPart({ at, words, roles = {} }: ExplainedPart): string {
   return `${minuteAndSecond(at)}  ${words}${those.length === 0 ? '' : ` (${those.join(', ')})`}`;
 }
 
-/** What happened, and what shows that its causes are the ones. */
+/** Returns a sentence that describes a wait, followed by the evidence for its causes. */
 function sentencesOf(wait: ExplainedWait): string[] {
   const { because, parts, since, again, left, remedies } = wait;
   const what = formatWait(wait);

@@ -15,7 +15,7 @@ function contextOf(
 }
 
 describe('the report of a failure', () => {
-  it('tells the property, expected and seen, what led there, the faults, and how to see it again', async () => {
+  it('shows the property, the expected and actual values, the causes, the faults and the replay command', async () => {
     const lines = failureReport(violatedReport, contextOf(sampleEvents), plainPaint);
     await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot('../golden/run-violated.txt');
   });
@@ -25,7 +25,7 @@ describe('the report of a failure', () => {
     expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(100);
   });
 
-  it('says so when no fault had struck, and when there is nothing to tell', () => {
+  it('says so if no fault was injected, and if there are no relevant events', () => {
     const text = failureReport(violatedReport, contextOf([]), plainPaint).join('\n');
     expect(text).toContain('No faults injected');
     expect(text).toMatch(/relevant events of ctrl3, ctrl1\n {2}none/);
@@ -39,7 +39,7 @@ describe('the report of a failure', () => {
     expect(text).toContain('FAULT crash ctrl5, back after 8 s; ctrl5 goes down');
   });
 
-  it('says what a run that got stuck waits for', () => {
+  it('says what a stalled run is waiting for', () => {
     const result = {
       ...violatedReport.result,
       stalled: true,
@@ -49,7 +49,7 @@ describe('the report of a failure', () => {
     expect(text).toMatch(/stuck +no progress: the run ended early\n +waits for +client1: an answer to put 5/);
   });
 
-  it('refuses a run that violated nothing', () => {
+  it('throws for a run without a violation', () => {
     const report = { ...violatedReport, result: { ...violatedReport.result, violation: null } };
     expect(() => failureReport(report, contextOf([]), plainPaint)).toThrow('needs a violation');
   });

@@ -12,7 +12,7 @@ import { columns, facts } from './columns.ts';
 import { operatorReport } from './operator-section.ts';
 import type { Ink, Paint } from './paint.ts';
 import { capitalize, count, formatCount, moment } from '../../sim/format/text/number-format.ts';
-import { speed } from './speed.ts';
+import { formatRunSpeed } from './speed.ts';
 import { formatVersions } from '../text/versions.ts';
 import { violationTexts } from '../text/violation-texts.ts';
 import { scenarioTitle } from '../text/scenario-title.ts';
@@ -24,16 +24,19 @@ export function failureReport(report: RunReport, context: FailureContext, paint:
   const { chain } = context;
   return [
     `${paint.bold(paint.red('VIOLATED'))}  ${paint.bold(violation.property)}`,
-    ...matter(report, violation, paint),
+    ...violationDetails(report, violation, paint),
     ...(chain.length === 0 ? [] : ['', paint.bold('Causal chain'), ...chainLines(chain, paint)]),
     ...events(report, context, paint),
   ];
 }
 
-/** What the summary of such a run does not have; begins with an empty line. */
+/** Formats the details of a failed run that its summary omits, beginning with an empty line. */
 export function failureTables(report: RunReport, context: FailureContext, paint: Paint): string[] {
   const { violation } = report.result;
-  return [...(violation === null ? [] : matter(report, violation, paint)), ...events(report, context, paint)];
+  return [
+    ...(violation === null ? [] : violationDetails(report, violation, paint)),
+    ...events(report, context, paint),
+  ];
 }
 
 function events(report: RunReport, context: FailureContext, paint: Paint): string[] {
@@ -49,14 +52,14 @@ function events(report: RunReport, context: FailureContext, paint: Paint): strin
     '',
     ...fileLines(report, paint),
     '',
-    `${speed(report)}  ${paint.dim('hash')} ${report.result.hash}`,
+    `${formatRunSpeed(report)}  ${paint.dim('hash')} ${report.result.hash}`,
   ];
 }
 
-/** A name and what there is to say of it. */
+/** A label and its value. */
 type Fact = [name: string, text: string];
 
-function matter(report: RunReport, violation: Violation, paint: Paint): string[] {
+function violationDetails(report: RunReport, violation: Violation, paint: Paint): string[] {
   const { stalled, waitingFor } = report.result;
   const sentence = report.properties.find(({ id }) => id === violation.property)?.sentence;
   const skipped = formatSkipped(report.plan);

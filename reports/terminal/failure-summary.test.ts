@@ -13,12 +13,12 @@ const context = timeline.context(sampleViolation, sampleNodeStates);
 
 const linesOf = (context: FailureContext): string[] => failureSummary(violatedReport, context, plainPaint);
 
-describe('the last lines of a failure', () => {
-  it('are the property, what was expected and what was, the way there, and the command that replays it', async () => {
+describe('the summary of a failed run', () => {
+  it('shows the property, the expected and actual values, the causal chain and the replay command', async () => {
     await expect(`${linesOf(context).join('\n')}\n`).toMatchFileSnapshot('../golden/failure-summary.txt');
   });
 
-  it('have sixteen lines of a long chain at most, with its beginning and its end, in 80 columns', () => {
+  it('shortens a long chain to 16 lines of 80 columns, keeping its beginning and its end', () => {
     const chain = Array.from({ length: 40 }, (_, i) => ({
       n: i,
       at: i * 1_000_000,
@@ -36,7 +36,7 @@ describe('the last lines of a failure', () => {
     expect(Math.max(...steps.map((line) => line.length))).toBeLessThanOrEqual(80);
   });
 
-  it('have faults and what the violation needs also from the middle of a long chain', () => {
+  it('keeps faults and needed steps from the middle of a long chain', () => {
     const chain = Array.from({ length: 30 }, (_, n): ChainStep => {
       const step = { n, at: n * 1_000_000, node: 'ctrl1', words: `step ${n}` };
       if (n === 9) return { ...step, node: null };

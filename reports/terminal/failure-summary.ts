@@ -5,31 +5,34 @@ import type { FailureContext } from '../failure/failure-timeline.ts';
 import type { RunReport } from '../run/run-report.ts';
 import { replayCommand, seedText } from '../seed.ts';
 import { CHAIN_LINES, chainLines } from './chain-lines.ts';
-import { headed, wrappedInto } from './columns.ts';
+import { formatHeading, wrapToLines } from './columns.ts';
 import type { Paint } from './paint.ts';
 import { SUMMARY_WIDTH, summaryFacts } from './summary-facts.ts';
 import { formatVersions } from '../text/versions.ts';
 import { violationTexts } from '../text/violation-texts.ts';
 import { scenarioTitle } from '../text/scenario-title.ts';
 
-/** Most lines of one text; the report has it whole. */
+/** The maximum number of lines for one text. The full report has the whole text. */
 const LINES = 3;
-/** The same of what was found, and of the hint. */
+/** The maximum number of lines for the violation's message, and for its hint. */
 const LINES_FOUND = 5;
 
-/** Most entries of one clue. */
+/** The maximum number of entries of one clue. */
 const CLUE_LINES = 4;
 
 const ALREADY_SHRUNK = 'already; --shrink-for 60s looks for a smaller run';
 
-/** The last lines of a run that violated a property: what should be, what was, the way there, and how to replay it. */
+/**
+ * Formats the summary of a failed run: the expected and actual values, the causal chain, and the replay
+ * command.
+ */
 export function failureSummary(report: RunReport, { chain }: FailureContext, paint: Paint): string[] {
   const { result, files, rerun, seed } = report;
   const { violation, waitingFor } = result;
   if (violation === null) throw new Error('a summary of a failure needs a violation');
   const sentence = report.properties.find(({ id }) => id === violation.property)?.sentence;
   return [
-    ...headed(
+    ...formatHeading(
       `${paint.bold(paint.red('VIOLATED'))}  ${paint.bold(violation.property)}`,
       `${scenarioTitle(report)}, seed ${seedText(seed)}`,
     ),
@@ -38,11 +41,11 @@ export function failureSummary(report: RunReport, { chain }: FailureContext, pai
     ...summaryFacts(
       [
         ['shrunk', report.alreadyShrunk === true ? [ALREADY_SHRUNK] : []],
-        ['report', some(files.report)],
-        ['run', some(rerun)],
-        ['html', some(files.page)],
-        ['replay', some(report.replay ?? replayOf(files.trace, report.mutant))],
-        ['explain', some(report.explain)],
+        ['report', optionalLine(files.report)],
+        ['run', optionalLine(rerun)],
+        ['html', optionalLine(files.page)],
+        ['replay', optionalLine(report.replay ?? replayOf(files.trace, report.mutant))],
+        ['explain', optionalLine(report.explain)],
       ],
       paint.dim,
     ),
@@ -51,26 +54,26 @@ export function failureSummary(report: RunReport, { chain }: FailureContext, pai
 
 /** The line of the headline that a violation fails, if there is one. */
 export function failedHeadline(violation: Violation, { properties }: RunReport, paint: Paint): string[] {
-  return some(headlineOf(violation, properties)).map((title) => `  ${paint.red('✗')} ${title}`);
+  return optionalLine(headlineOf(violation, properties)).map((title) => `  ${paint.red('✗')} ${title}`);
 }
 
 /** What a report says about a violation. */
 interface ReportedViolation {
   readonly violation: Violation;
-  /** What the property says. */
+  /** The description of the violated property. */
   readonly sentence: string | undefined;
   readonly waitingFor: string | null;
   readonly chain: readonly ChainStep[];
 }
 
-/** What should be and what was, and the way there; ends with an empty line. */
+/** Formats a violation's expected and actual values and its causal chain, ending with an empty line. */
 export function violationLines(
   { violation, sentence, waitingFor, chain }: ReportedViolation,
   paint: Paint,
 ): string[] {
   const { message, expected, seen } = violationTexts(violation);
-  const text = (words: string | null | undefined, lines = LINES): string[] =>
-    some(words).flatMap((each) => wrappedInto(lines, each, SUMMARY_WIDTH));
+  const text = (value: string | null | undefined, lines = LINES): string[] =>
+    optionalLine(value).flatMap((each) => wrapToLines(lines, each, SUMMARY_WIDTH));
   return [
     ...summaryFacts(
       [
@@ -99,7 +102,7 @@ export function replayOf(trace: string | undefined, mutant: string | undefined):
   return trace === undefined ? undefined : replayCommand(trace, mutant);
 }
 
-/** A list of the one that there is, or of none. */
-export function some(text: string | null | undefined): string[] {
+/** Wraps a text in a list, which is empty if the text is null or undefined. */
+export function optionalLine(text: string | null | undefined): string[] {
   return text === null || text === undefined ? [] : [text];
 }

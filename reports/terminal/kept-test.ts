@@ -1,5 +1,5 @@
 import type { KeptTest } from '../run/shrunk-report.ts';
-import { some } from './failure-summary.ts';
+import { optionalLine } from './failure-summary.ts';
 import type { Paint } from './paint.ts';
 import { summaryFacts } from './summary-facts.ts';
 
@@ -11,7 +11,7 @@ export function keptTestLines({ scenario, test, command, install }: KeptTest, pa
       [
         ['scenario', [scenario]],
         ['test', [test]],
-        ['install', some(install)],
+        ['install', optionalLine(install)],
         ['run', [command]],
       ],
       paint.dim,

@@ -3,15 +3,15 @@ import type { Cell } from './columns.ts';
 import { columns } from './columns.ts';
 import type { Paint } from './paint.ts';
 
-/** Widest summary; a longer one goes on below itself. */
+/** The maximum width of a description. A longer one wraps. */
 const SUMMARY_WIDTH = 56;
 
-/** Lists of what there is, as lines. */
+/** Formats the output of the `list` command. */
 export function listReport(listings: readonly Listing[], paint: Paint): string[] {
-  return listings.flatMap((listing, i) => [...(i === 0 ? [] : ['']), ...one(listing, paint)]);
+  return listings.flatMap((listing, i) => [...(i === 0 ? [] : ['']), ...listingLines(listing, paint)]);
 }
 
-function one({ subject, entries }: Listing, paint: Paint): string[] {
+function listingLines({ subject, entries }: Listing, paint: Paint): string[] {
   if (entries.length === 0) return [paint.bold(title(subject)), '  none'];
   const withKind = entries.some(({ kind }) => kind !== undefined);
   const withRequirements = entries.some(({ requirements }) => requirements.length > 0);
@@ -19,7 +19,7 @@ function one({ subject, entries }: Listing, paint: Paint): string[] {
     { title: title(subject), align: 'left' },
     ...(withKind ? [{ title: 'Kind', align: 'left' } as const] : []),
     {
-      title: subject === 'properties' ? 'Description' : 'Description',
+      title: 'Description',
       align: 'left',
       maxWidth: SUMMARY_WIDTH,
     },

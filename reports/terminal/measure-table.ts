@@ -6,13 +6,16 @@ import { columns } from './columns.ts';
 import type { Paint } from './paint.ts';
 import { count, exactPercentage } from '../../sim/format/text/number-format.ts';
 
-/** The measures of a run or a campaign under headings of their own, shares last; nothing where there are none. */
+/**
+ * Formats the measures of a run or a campaign as tables, with the ratios last. Returns no lines if there are
+ * no measures.
+ */
 export function measureTable(measures: Readonly<Record<string, Measure>>, paint: Paint): string[] {
   const summaries: Cell[][] = [];
   const shares: Cell[][] = [];
   for (const name of Object.keys(measures).sort()) {
     const measure = measures[name];
-    // The summary has them.
+    // The summary already shows the counts of responses.
     if (measure === undefined || name.startsWith(ANSWERS_WITH)) continue;
     if (isShare(measure)) shares.push(shareRow(name, measure));
     else summaries.push(summaryRow(name, measure));

@@ -25,10 +25,10 @@ export function mutantsReport(
   const missed = findings.filter(({ first }) => first === null);
   const rows = findings.map((finding): Cell[] => rowOf(finding, paint));
   const good = interrupted === true ? paint.yellow('INTERRUPTED') : paint.green('FOUND');
-  const word = missed.length === 0 ? good : paint.red('MISSED');
+  const label = missed.length === 0 ? good : paint.red('MISSED');
   const bugs = interrupted === true ? 'known bugs that were tried' : 'known bugs';
   const range = `seeds ${count(seeds.from)}..${count(seeds.to)}, ${duration(realMs)}`;
-  const verdict = `${word}  ${count(findings.length - missed.length)} of ${count(findings.length)} ${bugs} are found (${range})`;
+  const verdict = `${label}  ${count(findings.length - missed.length)} of ${count(findings.length)} ${bugs} are found (${range})`;
   if (quiet) return [verdict];
   const missedLines = missed.flatMap(({ id, summary, miss }) => [
     `  ${id}: ${summary}`,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { colourPaint, paintFor, plainPaint } from './paint.ts';
 
-describe('colours', () => {
+describe('the decision to use colours', () => {
   it.each([
     ['on a terminal', true, {}, colourPaint],
     ['not in a pipe', false, {}, plainPaint],

@@ -4,7 +4,7 @@ export type { Ink, Paint };
 
 const asIs: Ink = (text) => text;
 
-/** For pipes, files, and users who set NO_COLOR. */
+/** Leaves text uncoloured, for pipes, files, and users who set NO_COLOR. */
 export const plainPaint: Paint = { bold: asIs, dim: asIs, red: asIs, green: asIs, yellow: asIs, cyan: asIs };
 
 /** ANSI escapes of the sixteen basic colours, which follow the terminal's own theme. */
@@ -25,6 +25,6 @@ interface PaintConditions {
 
 /** Colours on a terminal only, and none where NO_COLOR is set to anything (https://no-color.org) or the terminal is dumb. */
 export function paintFor({ isTerminal, environment }: PaintConditions): Paint {
-  const refused = (environment['NO_COLOR'] ?? '') !== '' || environment['TERM'] === 'dumb';
-  return isTerminal && !refused ? colourPaint : plainPaint;
+  const isDisabled = (environment['NO_COLOR'] ?? '') !== '' || environment['TERM'] === 'dumb';
+  return isTerminal && !isDisabled ? colourPaint : plainPaint;
 }

@@ -1,10 +1,16 @@
-/** Characters that command a terminal or change the direction of the text; line feeds and tabs are none of them. */
+/**
+ * Matches the characters that control a terminal or change the text direction, except for line feeds and
+ * tabs.
+ */
 const COMMANDS = /[^\P{Cc}\n\t]|\p{Cf}/gu;
 
-/** The colours of {@link Paint}. */
+/** Matches the colour escape sequences of {@link Paint}. */
 const COLOUR = /(\u001b\[\d{1,2}m)/;
 
-/** The text with every such character shown by its number: what stands in a file or a name must not command the terminal. */
+/**
+ * Replaces control characters with their code points, so that text from a file or a name cannot control the
+ * terminal.
+ */
 export function printable(text: string): string {
   return text.replace(COMMANDS, (sign) => `\\u{${(sign.codePointAt(0) ?? 0).toString(16)}}`);
 }
@@ -14,7 +20,7 @@ export function printableFile(lines: readonly string[]): string {
   return `${printable(lines.join('\n'))}\n`;
 }
 
-/** {@link printable} for a text with colours, which stay. */
+/** Escapes control characters as {@link printable} does, but keeps colour codes. */
 export function printableInColour(text: string): string {
   return text
     .split(COLOUR)

@@ -2,18 +2,20 @@ import { formatCount } from '../../sim/format/text/number-format.ts';
 import type { RecheckReport } from '../run/recheck-report.ts';
 import { wrapped } from './columns.ts';
 
-/** Columns of a line. */
+/** The maximum width of a line. */
 const WIDTH = 80;
 
 const REASON = 'The code has changed since this scenario was shrunk.';
 
-/** What a campaign of such a scenario says first. */
+/** The note that a campaign prints first if its scenario was shrunk with different code. */
 export const STALE_CAMPAIGN_NOTE: readonly string[] = wrapped(
   `${REASON} A campaign varies only its seed. A single run of it that passes also tries other timings.`,
   WIDTH,
 );
 
-/** Says why a shrunk scenario was run with other timings, and what came of it. Ends with an empty line. */
+/**
+ * Explains why a shrunk scenario was rerun with other timings, and gives the result. Ends with an empty line.
+ */
 export function recheckLines({ property, runs, reproduced }: RecheckReport): string[] {
   const result = reproduced
     ? `Its own run passes, but the bug is still there: run ${runs} with another seed and timing violates ${property}. --keep stores a newly shrunk scenario.`

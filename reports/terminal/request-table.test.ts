@@ -4,7 +4,7 @@ import { evidenceOf } from '../campaign/evidence.ts';
 import { plainPaint } from './paint.ts';
 import { requestTable } from './request-table.ts';
 
-it('tells of each request how often it was made, and what came of it, the most frequent first', () => {
+it('lists each request with its count and outcomes, the most frequent first', () => {
   const counter = new AttemptCounter('requests');
   counter.succeed();
   counter.of('GET /').succeed();

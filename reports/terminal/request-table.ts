@@ -4,10 +4,12 @@ import type { Cell } from './columns.ts';
 import { columns } from './columns.ts';
 import type { Paint } from './paint.ts';
 
-/** Most reasons that are named for each. */
+/** The maximum number of failure reasons that are named for each request. */
 const REASONS = 4;
 
-/** Of each thing that the plan asked for, how often that was, how often it succeeded, and what came of it otherwise. */
+/**
+ * Formats a table of the plan's requests: how often each was sent, how often it succeeded, and why it failed.
+ */
 export function requestTable({ attempts }: Evidence, paint: Paint): string[] {
   const requests = attempts.find(({ kind }) => kind === 'requests')?.alike ?? [];
   if (requests.length === 0) return [];

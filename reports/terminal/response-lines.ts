@@ -4,14 +4,14 @@ import { ANSWERS_WITH, NOT_MADE } from '../../sim/format/text/measure-name.ts';
 import { count } from '../../sim/format/text/number-format.ts';
 import type { Evidence } from '../campaign/evidence.ts';
 import { describeNeverSucceeded } from '../campaign/never-succeeded.ts';
-import { folded, hanging } from './columns.ts';
+import { wrapAtCommas, wrapHanging } from './columns.ts';
 import { SUMMARY_WIDTH } from './summary-facts.ts';
 
 /**
- * How often requests were answered with what, the most frequent first, and which of them never succeeded: if all say 404, whatever
- * holds has shown little.
+ * Formats the counts of responses by status, the most frequent first, and names the requests that never
+ * succeeded. If every response is a 404, a passing run proves little.
  */
-export function answerLines(measures: Readonly<Record<string, Measure>>, evidence: Evidence): string[] {
+export function responseLines(measures: Readonly<Record<string, Measure>>, evidence: Evidence): string[] {
   const kinds = Object.keys(measures)
     .sort()
     .flatMap((name) => {
@@ -22,7 +22,7 @@ export function answerLines(measures: Readonly<Record<string, Measure>>, evidenc
     .sort((a, b) => Number(a.kind === NOT_MADE) - Number(b.kind === NOT_MADE) || b.times - a.times);
   if (kinds.length === 0) return [];
   return [
-    ...folded(kinds.map(({ kind, times }) => `${count(times)} × ${kind}`).join(', '), SUMMARY_WIDTH),
-    ...describeNeverSucceeded(evidence).flatMap((sentence) => hanging(sentence, SUMMARY_WIDTH)),
+    ...wrapAtCommas(kinds.map(({ kind, times }) => `${count(times)} × ${kind}`).join(', '), SUMMARY_WIDTH),
+    ...describeNeverSucceeded(evidence).flatMap((sentence) => wrapHanging(sentence, SUMMARY_WIDTH)),
   ];
 }

@@ -2,18 +2,18 @@ import { evidenceOf } from '../campaign/evidence.ts';
 import { withoutRepeatedRemarks, nothingTested } from '../campaign/nothing-tested.ts';
 import type { RunReport } from '../run/run-report.ts';
 import { runChecklist, runInjected } from '../checklist/run-checklist.ts';
-import { answerLines } from './response-lines.ts';
+import { responseLines } from './response-lines.ts';
 import { findingLines, mostUsefulFirst } from './attention-summary.ts';
 import { checklistLines } from './checklist-lines.ts';
 import { clientLines } from './client-lines.ts';
-import { folded, hanging } from './columns.ts';
-import { replayOf, some } from './failure-summary.ts';
+import { wrapAtCommas, wrapHanging } from './columns.ts';
+import { replayOf, optionalLine } from './failure-summary.ts';
 import type { Paint } from './paint.ts';
 import { count, duration } from '../../sim/format/text/number-format.ts';
 import { passedLine } from './run-tables.ts';
 import { SUMMARY_WIDTH, injectedLines, summaryFacts, timeLines, vacuousLines } from './summary-facts.ts';
 
-/** Findings get the room that the other lines leave of these. */
+/** The target length of a summary in lines. Findings get the lines that the other parts leave. */
 const MAX_LINES = 20;
 
 /** The last lines of a run that violated nothing: the verdict, what was checked, what needs attention, the next command. */
@@ -25,7 +25,7 @@ export function runSummary(report: RunReport, paint: Paint): string[] {
   const vacuous = nothingTested(evidence);
   const injected = runInjected(report);
   const head = [
-    ...folded(passedLine(report, paint)),
+    ...wrapAtCommas(passedLine(report, paint)),
     ...summaryFacts(
       [
         ['time', timeLines(injected)],
@@ -42,15 +42,15 @@ export function runSummary(report: RunReport, paint: Paint): string[] {
       ...Object.entries(account?.facts ?? {}).map(
         ([title, lines]) => [title, lines.flatMap(onOneLineOrMore)] as const,
       ),
-      ['responses', answerLines(result.measures, evidence)],
+      ['responses', responseLines(result.measures, evidence)],
     ],
     paint.dim,
   );
   const after = summaryFacts(
     [
       ['run', [`${count(result.events)} events in ${duration(realMs)}, hash ${result.hash}`]],
-      ['html', some(files.page)],
-      ['replay', rerun === null ? [] : some(replayOf(files.trace, mutant))],
+      ['html', optionalLine(files.page)],
+      ['replay', rerun === null ? [] : optionalLine(replayOf(files.trace, mutant))],
       ['next', next === undefined ? [] : [next]],
       ['explain', explain === undefined ? [] : [explain]],
     ],
@@ -69,5 +69,5 @@ export function runSummary(report: RunReport, paint: Paint): string[] {
 
 function onOneLineOrMore(parts: readonly string[]): string[] {
   const line = parts.join('; ');
-  return (line.length <= SUMMARY_WIDTH ? [line] : parts).flatMap((text) => hanging(text, SUMMARY_WIDTH));
+  return (line.length <= SUMMARY_WIDTH ? [line] : parts).flatMap((text) => wrapHanging(text, SUMMARY_WIDTH));
 }

@@ -11,7 +11,7 @@ const golden = (name: string): string => `../golden/${name}.txt`;
 const text = (lines: readonly string[]): string => `${lines.join('\n')}\n`;
 
 describe('the report of a passing run', () => {
-  it('tells the verdict, the properties, what happened, the measures and the speed', async () => {
+  it('shows the verdict, the properties, the event counts, the measures and the speed', async () => {
     await expect(text(runReport(passedReport, plainPaint))).toMatchFileSnapshot(golden('run-passed'));
   });
 
@@ -27,13 +27,13 @@ describe('the report of a passing run', () => {
     expect(coloured.replace(escapes, '')).toBe(text(runReport(passedReport, plainPaint)));
   });
 
-  it('says that it got stuck, and what it waits for', () => {
+  it('says that the run stalled, and what it is waiting for', () => {
     const result = { ...passedReport.result, stalled: true, waitingFor: 'client1: an answer' } as const;
     const lines = text(runReport({ ...passedReport, result }, plainPaint));
     expect(lines).toMatch(/stuck +no progress: the run ended early\n +waits for +client1: an answer/);
   });
 
-  it('says what of the scenario could not happen, in the document too', () => {
+  it('reports the skipped parts of the scenario, in the JSON output too', () => {
     const isolation = { at: 20_000_000, fault: { kind: 'isolate', node: 'ctrl6' } } as const;
     const request = { at: 30_000_000, node: 'client9', body: {} };
     const plan = {
@@ -59,7 +59,7 @@ describe('the report of a passing run', () => {
     expect(runDocument(report).plan).toEqual({ faults: 1, skipped: 2 });
   });
 
-  it('says that nothing went wrong in the world when there were no faults', () => {
+  it('says so if there were no faults', () => {
     const counts = { ...passedReport.result.counts, faults: {} };
     const calm = { ...passedReport, result: { ...passedReport.result, counts, measures: {} } };
     expect(text(runReport(calm, plainPaint))).toMatch(/faults +none/);
@@ -71,7 +71,7 @@ describe('the verdict in one line', () => {
     expect(verdictLine(passedReport, plainPaint)).toBe('passed  chaos, seed 42  hash 00c0ffee12345678');
   });
 
-  it('names the property when one was', () => {
+  it('names the property if one was violated', () => {
     expect(verdictLine(violatedReport, plainPaint)).toBe(
       'violated  chaos, seed two words  one-leader-per-term: Term 7 has two leaders: ctrl1 and ctrl3.',
     );

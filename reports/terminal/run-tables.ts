@@ -13,7 +13,7 @@ import type { Paint } from './paint.ts';
 import { count, formatCount, duration } from '../../sim/format/text/number-format.ts';
 import { requestTable } from './request-table.ts';
 import { untestedLines } from './summary-facts.ts';
-import { speed } from './speed.ts';
+import { formatRunSpeed } from './speed.ts';
 import { violationTexts } from '../text/violation-texts.ts';
 import { faultsCounted } from '../text/fault-count.ts';
 import { formatSkipped } from '../text/skipped.ts';
@@ -32,8 +32,8 @@ export function passedLine(report: RunReport, paint: Paint): string {
     formatCount(clients + clientNodes, 'client'),
   ].join(', ');
   const length = `${duration(result.virtualMicros / 1000)} of virtual time`;
-  const word = isVacuous(report) ? paint.yellow('VACUOUS') : paint.green('PASSED');
-  return `${paint.bold(word)}  ${scenarioTitle(report)}, seed ${seedText(seed)}: ${size}, ${length}`;
+  const label = isVacuous(report) ? paint.yellow('VACUOUS') : paint.green('PASSED');
+  return `${paint.bold(label)}  ${scenarioTitle(report)}, seed ${seedText(seed)}: ${size}, ${length}`;
 }
 
 /** Whether a run that violated nothing has tested nothing. */
@@ -41,7 +41,7 @@ function isVacuous(report: RunReport): boolean {
   return nothingTested(evidenceOf(report)).length > 0;
 }
 
-/** What the verdict on such a run rests on; begins with an empty line. */
+/** Formats the tables that support a passing run's verdict, beginning with an empty line. */
 export function runTables(report: RunReport, paint: Paint): string[] {
   const { result } = report;
   const ofKind = (kind: PropertyKind): PropertyResult[] =>
@@ -59,7 +59,7 @@ export function runTables(report: RunReport, paint: Paint): string[] {
     ...attentionReport(report, paint),
     ...untestedLines(nothingTested(evidenceOf(report))),
     '',
-    `${speed(report)}  ${paint.dim('hash')} ${result.hash}`,
+    `${formatRunSpeed(report)}  ${paint.dim('hash')} ${result.hash}`,
   ];
 }
 
@@ -67,8 +67,8 @@ export function runTables(report: RunReport, paint: Paint): string[] {
 export function verdictLine(report: RunReport, paint: Paint): string {
   const { seed, result } = report;
   const run = `${scenarioTitle(report)}, seed ${seedText(seed)}`;
-  const word = isVacuous(report) ? paint.yellow('vacuous') : paint.green('passed');
-  if (result.violation === null) return `${word}  ${run}  ${paint.dim('hash')} ${result.hash}`;
+  const label = isVacuous(report) ? paint.yellow('vacuous') : paint.green('passed');
+  if (result.violation === null) return `${label}  ${run}  ${paint.dim('hash')} ${result.hash}`;
   return `${paint.red('violated')}  ${run}  ${result.violation.property}: ${violationTexts(result.violation).message}`;
 }
 
@@ -101,7 +101,7 @@ function cells({ status, id, exercised }: PropertyResult, paint: Paint): Cell[] 
   }
 }
 
-/** What happened in the world, in a few lines of counts. */
+/** Formats the counts of a run's faults, messages, crashes and requests, and the states that it reached. */
 function whatHappened(
   { plan, result, required = [], isRoutine, account }: RunReport,
   paint: Paint,
@@ -123,7 +123,7 @@ function whatHappened(
     ['nodes', `${stops}, ${work}`],
     ['clients', `${formatCount(counts.requests, 'request')}, ${formatCount(counts.responses, 'response')}`],
   ];
-  // Otherwise the summary has them.
+  // For a run that is not routine, the summary already shows these facts.
   if (isRoutine === true) {
     for (const [title, lines] of Object.entries(account?.().facts ?? {}))
       if (lines.length > 0) rows.push([title, lines.flat().join('; ')]);

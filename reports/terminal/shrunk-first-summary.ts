@@ -1,23 +1,23 @@
 import type { RunReport } from '../run/run-report.ts';
 import type { ShrunkReport } from '../run/shrunk-report.ts';
 import { decisionCommand, replayCommand, seedText } from '../seed.ts';
-import { folded, headed } from './columns.ts';
-import { failedHeadline, replayOf, some, violationLines } from './failure-summary.ts';
+import { wrapAtCommas, formatHeading } from './columns.ts';
+import { failedHeadline, replayOf, optionalLine, violationLines } from './failure-summary.ts';
 import type { Paint } from './paint.ts';
-import { effort, nearestPassLines, robustnessLines, shrunkLine } from './shrunk-tables.ts';
+import { formatShrinkEffort, nearestPassLines, robustnessLines, shrunkLine } from './shrunk-tables.ts';
 import { summaryFacts } from './summary-facts.ts';
 import { scenarioTitle } from '../text/scenario-title.ts';
 
 /**
- * A failure for readers who see its report only after it was shrunk: the smallest run that fails in the same way, how to replay
- * it, and then where the run before shrinking is.
+ * Formats a failure for readers who see it only after shrinking, as in a test: first the shrunk run with its
+ * replay command, and then the files of the original run.
  */
 export function shrunkFirstSummary(report: RunReport, shrunk: ShrunkReport, paint: Paint): string[] {
   const { seed, properties, files, rerun, mutant } = report;
   const { violation, chain } = shrunk;
   const sentence = properties.find(({ id }) => id === violation.property)?.sentence;
   return [
-    ...headed(
+    ...formatHeading(
       `${paint.bold(paint.red('VIOLATED'))}  ${paint.bold(violation.property)}`,
       `${scenarioTitle(report)}, seed ${seedText(seed)}, ${shrunkLine(shrunk)}`,
     ),
@@ -27,10 +27,10 @@ export function shrunkFirstSummary(report: RunReport, shrunk: ShrunkReport, pain
       [
         ['diverges', nearestPassLines(shrunk.nearestPass)],
         ['fails', robustnessLines(shrunk)],
-        ['html', some(shrunk.page)],
+        ['html', optionalLine(shrunk.page)],
         ['replay', [shrunk.replay ?? replayCommand(shrunk.trace, mutant)]],
         ['why', shrunk.replay === undefined ? [decisionCommand(shrunk.trace, mutant)] : []],
-        // Where the command cannot run the system, it cannot run a scenario of it either.
+        // If the command cannot load the system, it cannot run the shrunk scenario either.
         ['run', shrunk.replay === undefined ? [shrunk.rerun] : []],
         ['scenario', [shrunk.scenario]],
         ['report', [shrunk.report]],
@@ -38,12 +38,12 @@ export function shrunkFirstSummary(report: RunReport, shrunk: ShrunkReport, pain
       paint.dim,
     ),
     '',
-    ...folded(`Shrunk ${effort(shrunk)}. Original run:`),
+    ...wrapAtCommas(`Shrunk ${formatShrinkEffort(shrunk)}. Original run:`),
     ...summaryFacts(
       [
-        ['replay', some(report.replay ?? replayOf(files.trace, mutant))],
-        ['run', some(rerun)],
-        ['report', some(files.report)],
+        ['replay', optionalLine(report.replay ?? replayOf(files.trace, mutant))],
+        ['run', optionalLine(rerun)],
+        ['report', optionalLine(files.report)],
       ],
       paint.dim,
     ),

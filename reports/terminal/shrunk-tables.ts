@@ -4,21 +4,21 @@ import type { NearestPass } from '../failure/nearest-pass.ts';
 import type { RunSize, ShrunkReport } from '../run/shrunk-report.ts';
 import { decisionCommand, replayCommand } from '../seed.ts';
 import { CHAIN_LINES, chainLines } from './chain-lines.ts';
-import { columns, facts, folded, wrappedInto } from './columns.ts';
+import { columns, facts, wrapAtCommas, wrapToLines } from './columns.ts';
 import type { Cell } from './columns.ts';
-import { some } from './failure-summary.ts';
+import { optionalLine } from './failure-summary.ts';
 import type { Paint } from './paint.ts';
 import { capitalize, count, formatCount, duration, moment } from '../../sim/format/text/number-format.ts';
 import { SUMMARY_WIDTH, summaryFacts } from './summary-facts.ts';
 
-/** A longer file is opened rather than read here. */
+/** A shrunk scenario with more lines than this is not printed. */
 const LINES_SHOWN = 60;
 
 /** The result of shrinking: how much smaller the run is, its causal chain, its file, and the command that runs it. */
 export function shrunkSummary(shrunk: ShrunkReport, mutant: string | undefined, paint: Paint): string[] {
   const { chain, scenario, trace, page, rerun, replay, nearestPass } = shrunk;
   return [
-    ...folded(`${paint.bold(capitalize(shrunkLine(shrunk)))} ${effort(shrunk)}`),
+    ...wrapAtCommas(`${paint.bold(capitalize(shrunkLine(shrunk)))} ${formatShrinkEffort(shrunk)}`),
     ...chainLines(chain, paint, CHAIN_LINES),
     '',
     ...summaryFacts(
@@ -26,9 +26,9 @@ export function shrunkSummary(shrunk: ShrunkReport, mutant: string | undefined, 
         ['diverges', nearestPassLines(nearestPass)],
         ['fails', robustnessLines(shrunk)],
         ['scenario', [scenario]],
-        // Where the command cannot run the system, it cannot run a scenario of it either.
+        // If the command cannot load the system, it cannot run the shrunk scenario either.
         ['run', replay === undefined ? [rerun] : []],
-        ['html', some(page)],
+        ['html', optionalLine(page)],
         ['replay', [replay ?? replayCommand(trace, mutant)]],
         ['why', replay === undefined ? [decisionCommand(trace, mutant)] : []],
         ['keep', replay === undefined && shrunk.kept === undefined ? [`${rerun} --keep`] : []],
@@ -38,7 +38,10 @@ export function shrunkSummary(shrunk: ShrunkReport, mutant: string | undefined, 
   ];
 }
 
-/** What the summary does not have: the sizes, and the scenario's file. Begins with an empty line. */
+/**
+ * Formats the details of shrinking that the summary omits: the sizes, and the scenario file. Begins with an
+ * empty line.
+ */
 export function shrunkTables(shrunk: ShrunkReport, paint: Paint): string[] {
   return [
     '',
@@ -59,7 +62,7 @@ export function nearestPassLines(nearest: NearestPass | undefined): string[] {
     `failing: ${place(nearest.event)} ${difference.failing}`,
     `passing: ${difference.passing === null ? 'no such fault at this time' : `${place(nearest.instead)} ${difference.passing}`}`,
   ];
-  return lines.flatMap((line) => wrappedInto(1, line, SUMMARY_WIDTH));
+  return lines.flatMap((line) => wrapToLines(1, line, SUMMARY_WIDTH));
 }
 
 /** How reliably the shrunk scenario fails. */
@@ -69,15 +72,15 @@ export function robustnessLines({ robustness }: ShrunkReport): string[] {
   return [`with ${seeds} of ${runs} seeds, and ${timings} of ${runs} with timings varied by ${percent} %`];
 }
 
-/** In one line, for --quiet. Nodes are named if there are fewer of them. */
+/** Summarises the result of shrinking in one line. It mentions nodes only if some were removed. */
 export function shrunkLine({ before, after }: ShrunkReport): string {
-  const of = (from: number, to: number, word: string): string => `${formatCount(to, word)} of ${count(from)}`;
+  const of = (from: number, to: number, noun: string): string => `${formatCount(to, noun)} of ${count(from)}`;
   const faults = `shrunk to ${of(before.faults, after.faults, 'fault')}`;
   return after.nodes === before.nodes ? faults : `${faults} and ${of(before.nodes, after.nodes, 'node')}`;
 }
 
 /** How many runs shrinking took, how long, and why it ended. */
-export function effort({ attempts, realMs, ending }: ShrunkReport): string {
+export function formatShrinkEffort({ attempts, realMs, ending }: ShrunkReport): string {
   const made = `in ${formatCount(attempts, 'run')}, ${duration(realMs)}`;
   switch (ending) {
     case 'nothing-left':

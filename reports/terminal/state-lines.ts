@@ -21,13 +21,13 @@ export function stateLines(states: readonly NodeFieldList[], paint: Paint): stri
   if (states.length === 0) return [];
   const rows = states.map(({ node, fields }) => {
     const items = Object.entries(fields).map(([name, value]) => `${name}: ${value}`);
-    return [node, packed(items)] as const;
+    return [node, packItems(items)] as const;
   });
   return ['', `  ${paint.bold('State at the violation')}`, ...summaryFacts(rows, paint.dim)];
 }
 
 /** Puts as many items on each line as fit, and splits only an item that is wider than a line. */
-function packed(items: readonly string[]): string[] {
+function packItems(items: readonly string[]): string[] {
   const lines: string[] = [];
   for (const item of items) {
     const joined = `${lines.at(-1) ?? ''}; ${item}`;

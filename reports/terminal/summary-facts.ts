@@ -1,52 +1,55 @@
 import { formatInjected, formatPhases } from '../checklist/injected.ts';
 import type { Injected } from '../checklist/injected.ts';
 import type { Ink } from './paint.ts';
-import { TERMINAL_WIDTH, folded, hanging, wrappedInto } from './columns.ts';
+import { TERMINAL_WIDTH, wrapAtCommas, wrapHanging, wrapToLines } from './columns.ts';
 
-/** A name, and the lines beside it. */
+/** One row of a summary: a label, and the lines beside it. */
 type SummaryFact = readonly [name: string, lines: readonly string[]];
 
-/** Width of the names. */
-const NAME = 9;
+/** The width of the label column. */
+const LABEL_WIDTH = 9;
 
-/** Widest text beside a name, so that it fits into a terminal; commands and paths may be wider. */
-export const SUMMARY_WIDTH = TERMINAL_WIDTH - 2 - NAME - 2;
+/**
+ * The maximum width of the text beside a label, so that it fits into a terminal. Commands and paths may be
+ * wider.
+ */
+export const SUMMARY_WIDTH = TERMINAL_WIDTH - 2 - LABEL_WIDTH - 2;
 
-/** The facts of a summary; one without lines is left out. */
+/** Lays out the labelled rows of a summary, omitting rows that have no lines. */
 export function summaryFacts(rows: readonly SummaryFact[], paintName: Ink): string[] {
   return rows.flatMap(([name, lines]) =>
     lines.map((line, i) => {
       const title = i === 0 ? name : '';
-      return `  ${paintName(title)}${' '.repeat(Math.max(0, NAME - title.length))}  ${line}`;
+      return `  ${paintName(title)}${' '.repeat(Math.max(0, LABEL_WIDTH - title.length))}  ${line}`;
     }),
   );
 }
 
 /** The network's latency and the faults by kind. */
 export function injectedLines(injected: Injected): string[] {
-  return folded(formatInjected(injected), SUMMARY_WIDTH);
+  return wrapAtCommas(formatInjected(injected), SUMMARY_WIDTH);
 }
 
 /** How the virtual time of a run divides into its duration and its recovery. */
 export function timeLines(injected: Injected | null): string[] {
   const phases = injected === null ? null : formatPhases(injected);
-  return phases === null ? [] : folded(phases, SUMMARY_WIDTH);
+  return phases === null ? [] : wrapAtCommas(phases, SUMMARY_WIDTH);
 }
 
-/** Why nothing was tested. */
+/** Formats the reasons why nothing was tested, for a summary. */
 export function vacuousLines(reasons: readonly string[]): string[] {
-  return reasons.flatMap((reason) => hanging(reason, SUMMARY_WIDTH));
+  return reasons.flatMap((reason) => wrapHanging(reason, SUMMARY_WIDTH));
 }
 
-/** The same in a report of its own tables. */
+/** Formats the reasons why nothing was tested, for the full report. */
 export function untestedLines(reasons: readonly string[]): string[] {
   return reasons.length === 0 ? [] : ['', 'Nothing was tested:', ...reasons.map((reason) => `  ${reason}`)];
 }
 
-/** Most lines that name what was not exercised. */
+/** The maximum number of lines that list unexercised properties. */
 const MISSED_LINES = 2;
 
-/** What was not exercised, by name, behind the words that say why it matters. */
-export function missedLines(words: string, ids: readonly string[]): string[] {
-  return ids.length === 0 ? [] : wrappedInto(MISSED_LINES, `${words}: ${ids.join(', ')}`, SUMMARY_WIDTH);
+/** Formats a list of unexercised properties after a label, such as `not seen`. */
+export function missedLines(label: string, ids: readonly string[]): string[] {
+  return ids.length === 0 ? [] : wrapToLines(MISSED_LINES, `${label}: ${ids.join(', ')}`, SUMMARY_WIDTH);
 }

@@ -6,14 +6,14 @@ import { columns } from './columns.ts';
 import type { Cell } from './columns.ts';
 import type { Paint } from './paint.ts';
 
-/** Widest description of an event, so that most lines fit into a terminal. */
-const WORDS_WIDTH = 56;
+/** The maximum width of an event's description, so that most lines fit into a terminal. */
+const DESCRIPTION_WIDTH = 56;
 
-/** A part of a run. */
+/** A time range of a run, and the nodes to show within it. */
 export interface EventWindow {
   readonly from: Micros;
   readonly to: Micros;
-  /** Only what concerns these nodes; empty: all of them. */
+  /** The nodes whose events are shown. Empty means all nodes. */
   readonly nodes: readonly string[];
 }
 
@@ -37,7 +37,7 @@ export function windowLines(
   const layout = [
     { title: '', align: 'right' },
     { title: '', align: 'left' },
-    { title: '', align: 'left', maxWidth: WORDS_WIDTH },
+    { title: '', align: 'left', maxWidth: DESCRIPTION_WIDTH },
   ] as const;
   return columns(layout, rows, paint.bold);
 }

@@ -1,6 +1,9 @@
 import { z } from 'zod';
 
-/** The shapes of `--json` as the design has them, strict: nothing missing, nothing more. */
+/**
+ * The schema of a seed. All schemas in this file are strict, so a missing or extra field in `--json` fails a
+ * test.
+ */
 const seed = z.union([z.int().min(0), z.string().min(1)]);
 const hash = z.string().regex(/^[0-9a-f]{16}$/);
 const kind = z.enum(['always', 'eventually', 'sometimes']);
@@ -150,7 +153,7 @@ const evidence = {
     .optional(),
 };
 
-/** One run, and a replay. */
+/** The schema of the `--json` output of a run or a replay. */
 export const runDocumentSchema = z.strictObject({
   ...evidence,
   schema: z.literal(1),
@@ -229,7 +232,7 @@ export const runDocumentSchema = z.strictObject({
   files,
 });
 
-/** A campaign. */
+/** The schema of the `--json` output of a campaign. */
 export const campaignDocumentSchema = z.strictObject({
   ...evidence,
   schema: z.literal(1),
@@ -294,7 +297,7 @@ const listed = z.strictObject({
   kind: kind.optional(),
 });
 
-/** What there is. */
+/** The schema of the output of `list --json`. */
 export const listDocumentSchema = z.strictObject({
   schema: z.literal(1),
   scenarios: z.array(listed).optional(),
@@ -304,7 +307,7 @@ export const listDocumentSchema = z.strictObject({
 
 const scalar = z.union([z.string(), z.number(), z.boolean(), z.null()]);
 
-/** Whether a history is linearizable. */
+/** The schema of the output of `check-history --json`. */
 export const historyDocumentSchema = z.strictObject({
   schema: z.literal(1),
   verdict: z.enum(['linearizable', 'not-linearizable', 'unknown', 'vacuous']),
@@ -331,7 +334,7 @@ export const historyDocumentSchema = z.strictObject({
   windowLinearizableFrom: scalar.optional(),
 });
 
-/** Why there is no result. */
+/** The schema of the `--json` output of an error. */
 export const errorDocumentSchema = z.strictObject({
   schema: z.literal(1),
   error: z.strictObject({

@@ -4,26 +4,26 @@ import { validateXML } from 'xmllint-wasm';
 
 const SCHEMA = readFileSync(new URL('junit.xsd', import.meta.url), 'utf8');
 
-/** An element of a document, as a parser sees it that knows nothing of how it was written. */
+/** An XML element as an independent parser reads it. */
 interface XmlElement {
   readonly name: string;
   readonly attributes: Readonly<Record<string, string>>;
   readonly children: readonly XmlElement[];
-  /** All text directly in it. */
+  /** The text content directly inside the element. */
   readonly text: string;
 }
 
-/** What libxml's validator has against the documents, by our schema; empty: nothing. */
-export async function schemaMistakes(...documents: readonly string[]): Promise<readonly string[]> {
+/** Validates documents against the JUnit schema with libxml, and returns the error messages. */
+export async function schemaErrors(...documents: readonly string[]): Promise<readonly string[]> {
   const xml = documents.map((contents, at) => ({ fileName: `${at}.xml`, contents }));
   const { errors } = await validateXML({ xml, schema: SCHEMA });
   return errors.map(({ rawMessage }) => rawMessage);
 }
 
 /**
- * Reads a document.
+ * Parses an XML document, and returns its root element.
  *
- * @throws {Error} if it is not well-formed
+ * @throws {Error} if the document is not well-formed
  */
 export function xmlRoot(xml: string): XmlElement {
   interface Open {

@@ -1,7 +1,7 @@
 import type { ShrunkReport } from '../run/shrunk-report.ts';
 import { sampleViolation } from './sample.ts';
 
-/** What shrinking might have made of the failing run. */
+/** A sample result of shrinking the sample failure. */
 export const sampleShrunk: ShrunkReport = {
   seed: 7,
   violation: sampleViolation,

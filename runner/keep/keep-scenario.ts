@@ -3,7 +3,7 @@ import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isScalar, parseDocument } from 'yaml';
-import { shellWord } from '../../reports/index.ts';
+import { shellQuote } from '../../reports/index.ts';
 import type { KeptTest } from '../../reports/index.ts';
 import { isScenarioPath } from '../files/inputs.ts';
 import { writeFileWhole } from '../files/output-file.ts';
@@ -69,7 +69,7 @@ export function keepScenario({ scenario, text, property }: KeptFailure, director
   writeUnlessPresent(resolve(directory, keptScenario), keptText);
   writeUnlessPresent(resolve(directory, test), testText(property, fromTest, convention));
 
-  const command = `${COMMANDS[convention.runner]} ${shellWord(test)}`;
+  const command = `${COMMANDS[convention.runner]} ${shellQuote(test)}`;
   const lacksPeer = convention.runner === 'vitest' && !isInstalled('fast-check', directory);
   const install = `${packageManagerOf(directory).add} -D fast-check@4`;
   return { scenario: keptScenario, test, command, ...(lacksPeer && { install }) };

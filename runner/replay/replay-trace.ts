@@ -3,7 +3,7 @@ import {
   FailureTimeline,
   evidenceIn,
   replayRunCommand,
-  shellWord,
+  shellQuote,
   substituteOf,
 } from '../../reports/index.ts';
 import type { FailureContext, RunReport, Seed } from '../../reports/index.ts';
@@ -170,7 +170,7 @@ async function guarded<T>(file: string, action: () => Promise<T>): Promise<T> {
       `internal error in Lockstep, in the replay of ${file}: ${messageOf(error)}`,
       {
         cause: error,
-        notes: [`Reproduce it with: ${COMMAND} replay ${shellWord(file)}`],
+        notes: [`Reproduce it with: ${COMMAND} replay ${shellQuote(file)}`],
       },
     );
   }

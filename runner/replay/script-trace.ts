@@ -1,5 +1,5 @@
 import { programLabels } from '../../programs/runtime/labels/labels.ts';
-import { shellWord, vocabularyOf } from '../../reports/index.ts';
+import { shellQuote, vocabularyOf } from '../../reports/index.ts';
 import type { Trace } from '../../sim/index.ts';
 import type { OpenTrace, PreparedRun } from '../backend/simulation-backend.ts';
 import { CommandError } from '../host/command-error.ts';
@@ -53,5 +53,5 @@ export function openScriptTrace(trace: Trace, { place }: ScriptConfiguration, fi
 /** How the script is run again: most are tests of vitest. */
 function commandOf(place = 'the one that reported this file'): string {
   const [, test] = /^(.*\.(?:test|spec)\.\w+):\d+$/.exec(place) ?? [];
-  return test === undefined ? place : `npx vitest run ${shellWord(test)}`;
+  return test === undefined ? place : `npx vitest run ${shellQuote(test)}`;
 }

@@ -1,4 +1,4 @@
-import { shellWord } from '../../reports/index.ts';
+import { shellQuote } from '../../reports/index.ts';
 import { CommandError } from '../host/command-error.ts';
 
 /** What the header of a trace holds that a gate over drawn values has written: only the test can make its run. */
@@ -26,6 +26,6 @@ export function testOnly({ command }: TestConfiguration, file: string): CommandE
   const run = typeof command === 'string' ? command : 'npx vitest run';
   return new CommandError('trace', 'this run comes from a test, which replays it', {
     position: { file },
-    notes: [`Replay it with: LOCKSTEP_REPLAY=${shellWord(file)} ${run}`],
+    notes: [`Replay it with: LOCKSTEP_REPLAY=${shellQuote(file)} ${run}`],
   });
 }

@@ -1,4 +1,4 @@
-import { COMMAND, withActualCommand, formatCount, duration, shellWord } from '../../../reports/index.ts';
+import { COMMAND, withActualCommand, formatCount, duration, shellQuote } from '../../../reports/index.ts';
 import { MAX_LINES_BYTES } from '../../../runner/files/input-file.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
 import { interruptible } from '../../../runner/host/interrupt.ts';
@@ -123,7 +123,7 @@ function otherBeginning(
     ofAll === undefined
       ? `This response is correct if ${objects} starts with ${value}, but then a later one is wrong. To see that one, pass the initial value:`
       : `The history is linearizable if ${objects} starts with ${value}. If it does, pass the initial value:`,
-    `  ${COMMAND} check-history ${shellWord(file)} --model ${model} ${initialOption(initial)}`,
+    `  ${COMMAND} check-history ${shellQuote(file)} --model ${model} ${initialOption(initial)}`,
     '',
   ];
 }

@@ -1,4 +1,4 @@
-import { shellWord } from '../../../reports/index.ts';
+import { shellQuote } from '../../../reports/index.ts';
 import type { Scalar } from '../../../sim/index.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
 
@@ -15,7 +15,7 @@ export function initialValue(text: string): Scalar {
 /** The option that says it again. */
 export function initialOption(value: Scalar): string {
   const isPlain = typeof value === 'string' && parsed(value) === value && value !== 'nil';
-  return `--initial=${shellWord(isPlain ? value : JSON.stringify(value))}`;
+  return `--initial=${shellQuote(isPlain ? value : JSON.stringify(value))}`;
 }
 
 function parsed(text: string): Scalar | object {

@@ -1,7 +1,7 @@
 import { join, resolve } from 'node:path';
 import { MergedTrace, RecordingError, RecordingReplay, readRecording } from '../../../live/index.ts';
 import type { StepDifference } from '../../../live/index.ts';
-import { COMMAND, withActualCommand, shellWord } from '../../../reports/index.ts';
+import { COMMAND, withActualCommand, shellQuote } from '../../../reports/index.ts';
 import { OutputFile } from '../../../runner/files/output-file.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
 import { interruptible } from '../../../runner/host/interrupt.ts';
@@ -60,7 +60,7 @@ export function replayRecordings(
       return `${show.paint.green('SAME')}  ${file}: ${name} replays all ${steps} steps as recorded (${times})`;
     });
     const shown =
-      path === null ? [] : [`  trace      ${path}`, `  show       ${COMMAND} show ${shellWord(path)}`];
+      path === null ? [] : [`  trace      ${path}`, `  show       ${COMMAND} show ${shellQuote(path)}`];
     show.lines(show.quiet ? heads : [...heads, ...shown]);
     return EXIT.passed;
   });

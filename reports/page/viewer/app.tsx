@@ -17,7 +17,7 @@ import { Timeline } from './timeline.tsx';
 
 const RUN_NAMES = { found: 'original run', shrunk: 'shrunk run' } as const;
 
-/** The whole page. One moment is selected, and every part shows it. */
+/** The root component of the HTML report. It holds the selected event, which all other components show. */
 export function App({
   runs,
   waits,
@@ -29,7 +29,7 @@ export function App({
   const [selection, setSelection] = useState<Selection>(
     () => selectionIn(location.hash, runs) ?? startOf(runs, main),
   );
-  // The timeline begins with the run as it was found, below the smallest one.
+  // The timeline initially shows the original run, below the diagram of the shrunk one.
   const [shown, setShown] = useState(() =>
     selectionIn(location.hash, runs) === null && runs.has('found') ? 'found' : selection.role,
   );
@@ -54,7 +54,8 @@ export function App({
     [runs, selection.role],
   );
 
-  // Keys and addresses count from the first paint on, so these listeners cannot wait until after it.
+  // Key presses and URL changes must work from the first paint, so the listeners are added in a layout
+  // effect.
   useLayoutEffect(() => {
     const follow = (): void => {
       const named = selectionIn(location.hash, runs);

@@ -1,8 +1,8 @@
 import type { DecodedRun } from '../decoded-run.ts';
 import { changeAt } from '../decoded-state.ts';
-import { colourOf } from '../story.ts';
+import { roleHistoryOf } from '../story.ts';
 
-/** What nodes are called in most protocols, and the colour of each. */
+/** The role names that most protocols use, each with the CSS colour name for it. */
 const KNOWN: ReadonlyMap<string, string> = new Map([
   ['leader', 'lead'],
   ['primary', 'lead'],
@@ -13,26 +13,32 @@ const KNOWN: ReadonlyMap<string, string> = new Map([
   ['pre-candidate', 'preparing'],
 ]);
 
-/** Colours for other words, in the order in which they appear. All differ for people who are colour-blind, too. */
+/**
+ * The colours for other role names, assigned in order of appearance. Colour-blind readers can distinguish
+ * them too.
+ */
 const OTHERS = ['other-1', 'other-2', 'other-3', 'other-4'];
 
-/** The colours of what the nodes are, by that word. Empty if there are too many to tell them apart. */
+/**
+ * Maps each role name in a run to a CSS colour name. The map is empty if there are too many roles to
+ * distinguish.
+ */
 export function paletteOf(run: DecodedRun): ReadonlyMap<string, string> {
-  const words = new Set<string>();
+  const roles = new Set<string>();
   run.nodes.forEach((_, node) => {
-    const value = colourOf(run, node);
-    value?.plain.forEach((word, at) => {
-      if (value.shapes[at] === 0 && words.size < 10) words.add(String(word));
+    const value = roleHistoryOf(run, node);
+    value?.plain.forEach((role, at) => {
+      if (value.shapes[at] === 0 && roles.size < 10) roles.add(String(role));
     });
   });
-  const others = [...words].filter((word) => !KNOWN.has(word));
+  const others = [...roles].filter((role) => !KNOWN.has(role));
   if (others.length > OTHERS.length) return new Map();
-  return new Map([...words].map((word) => [word, KNOWN.get(word) ?? OTHERS[others.indexOf(word)] ?? 'calm']));
+  return new Map([...roles].map((role) => [role, KNOWN.get(role) ?? OTHERS[others.indexOf(role)] ?? 'calm']));
 }
 
-/** What a node is after an event, in a word; null: it is down, or there is no word. */
-export function wordAt(run: DecodedRun, node: number, event: number): string | null {
-  const value = colourOf(run, node);
+/** Returns a node's role after an event, or null if the node is down or has no role. */
+export function roleAt(run: DecodedRun, node: number, event: number): string | null {
+  const value = roleHistoryOf(run, node);
   if (value === null) return null;
   const at = changeAt(value, event);
   return at < 0 || value.shapes[at] !== 0 ? null : String(value.plain[at]);

@@ -6,7 +6,7 @@ import type { ValueHistory } from '../decoded-state.ts';
 import { effectsOfEvent } from '../event-effects.ts';
 import { EVENT_KINDS } from '../page-data.ts';
 import type { FaultSpan, PageWait } from '../page-data.ts';
-import { colourOf } from '../story.ts';
+import { roleHistoryOf } from '../story.ts';
 import { ticksIn } from './time-window.ts';
 import type { TimeWindow } from './time-window.ts';
 
@@ -17,16 +17,19 @@ export const LANE = 44;
 /** Height of the line below the lanes that gives the scale of the event rate. */
 const FOOTER = 16;
 
-/** With more messages in view, lanes show how much happens instead: so many lines could not be told apart. */
-const ARROWS_MAX = 3_000;
+/**
+ * The maximum number of visible events for which messages are drawn. Above it, the lanes show the event rate
+ * instead.
+ */
+const MAX_ARROWS = 3_000;
 
-/** Messages that leave within the window can arrive after it. */
+/** The number of events after the window that are searched for messages sent within it. */
 const BEYOND = 300;
 
-/** Width of a bar that says how much happens, in pixels. */
+/** The width of one bar of the event rate, in pixels. */
 const BAR = 6;
 
-/** About so many events are enough to see how much happens. */
+/** The approximate number of events that are sampled to estimate the event rate. */
 const SAMPLED = 20_000;
 
 const DROP = EVENT_KINDS.indexOf('drop');
@@ -34,13 +37,13 @@ const DROP = EVENT_KINDS.indexOf('drop');
 /** Everything that the drawing depends on. */
 export interface TimelineDrawing {
   readonly run: DecodedRun;
-  /** Why clients waited: the faults that they waited for are marked. */
+  /** The explained waits of clients. The faults that caused them are highlighted. */
   readonly waits: readonly PageWait[];
   readonly window: TimeWindow;
   readonly selected: number | null;
   readonly palette: ReadonlyMap<string, string>;
   readonly width: number;
-  /** The value of a colour of the page, by its name. */
+  /** Resolves one of the page's CSS colour names to its value. */
   readonly ink: (name: string) => string;
 }
 
@@ -52,18 +55,18 @@ export function drawTimeline(context: CanvasRenderingContext2D, drawing: Timelin
   drawFaults(context, drawing);
   const first = Math.max(1, eventAt(run, window.from));
   const last = eventAt(run, window.to);
-  const isDense = last - first > ARROWS_MAX;
+  const isDense = last - first > MAX_ARROWS;
   if (isDense) drawActivity(context, drawing, first, last);
   else drawMessages(context, drawing, first, last);
   run.nodes.forEach((_, node) => {
     drawLane(context, drawing, node);
   });
   if (!isDense) drawLosses(context, drawing, first, last);
-  drawEnd(context, drawing);
+  drawViolation(context, drawing);
   drawSelection(context, drawing);
 }
 
-/** Height of the whole drawing. */
+/** Returns the height of the timeline in pixels. */
 export function heightOf({ nodes }: DecodedRun): number {
   return AXIS + LANE * nodes.length + FOOTER;
 }
@@ -73,7 +76,7 @@ export function lanesOf(run: DecodedRun, { nodes }: FaultSpan): readonly number[
   return nodes.length === 0 ? [...run.nodes.keys()] : nodes;
 }
 
-/** The position of a moment. */
+/** Returns the x coordinate of a virtual time, in pixels. */
 export function xOf(
   { window: { from, to }, width }: Pick<TimelineDrawing, 'window' | 'width'>,
   at: number,
@@ -81,7 +84,7 @@ export function xOf(
   return ((at - from) / (to - from)) * width;
 }
 
-/** The middle of a node's lane. */
+/** Returns the y coordinate of the middle of a node's lane, in pixels. */
 export function yOf(node: number): number {
   return AXIS + (node + 0.5) * LANE;
 }
@@ -119,7 +122,7 @@ function drawFaults(context: CanvasRenderingContext2D, drawing: TimelineDrawing)
   }
 }
 
-/** How much happens at each node, in bars along time. */
+/** Draws each node's event rate as a bar chart over time. */
 function drawActivity(
   context: CanvasRenderingContext2D,
   drawing: TimelineDrawing,
@@ -130,8 +133,8 @@ function drawActivity(
   const columns = Math.ceil(width / BAR);
   const counts = new Uint32Array(columns * run.nodes.length);
   const scale = columns / (window.to - window.from);
-  let most = 1;
-  // Always the same ones, so that bars do not flicker while the timeline moves.
+  let maxCount = 1;
+  // Always sample the same events, so that the bars do not flicker while the timeline moves.
   const step = Math.ceil((last - first) / SAMPLED);
   for (let n = Math.ceil(first / step) * step; n <= last; n += step) {
     const node = run.nodeOf[n] ?? -1;
@@ -139,17 +142,17 @@ function drawActivity(
     if (node < 0 || column < 0 || column >= columns) continue;
     const count = (counts[node * columns + column] ?? 0) + 1;
     counts[node * columns + column] = count;
-    if (count > most) most = count;
+    if (count > maxCount) maxCount = count;
   }
   context.fillStyle = ink('activity');
   for (let at = 0; at < counts.length; at += 1) {
     const count = counts[at] ?? 0;
     if (count === 0) continue;
     // Edges between two pixels take several times as long to draw.
-    const height = Math.ceil((13 * count) / most);
+    const height = Math.ceil((13 * count) / maxCount);
     context.fillRect((at % columns) * BAR, yOf(Math.floor(at / columns)) + 6, BAR, height);
   }
-  const perSecond = most * step * scale * 1e6;
+  const perSecond = maxCount * step * scale * 1e6;
   context.fillRect(0, heightOf(run) - 13, BAR, 13);
   context.fillStyle = ink('soft');
   context.font = '12px system-ui, sans-serif';
@@ -187,7 +190,7 @@ function drawLosses(
   context.strokeStyle = ink('lost');
   context.beginPath();
   for (let n = first; n <= last; n += 1) {
-    for (const target of run.lostOf(n)) lost(context, drawing, n, target);
+    for (const target of run.lostOf(n)) traceLostMessage(context, drawing, n, target);
     if (run.kinds[n] === DROP) cross(context, xOf(drawing, run.times[n] ?? 0), yOf(run.nodeOf[n] ?? 0));
   }
   context.stroke();
@@ -211,7 +214,12 @@ function arrow(context: CanvasRenderingContext2D, drawing: TimelineDrawing, n: n
   context.lineTo(x - dx * 6 + dy * 3, y - dy * 6 - dx * 3);
 }
 
-function lost(context: CanvasRenderingContext2D, drawing: TimelineDrawing, n: number, target: number): void {
+function traceLostMessage(
+  context: CanvasRenderingContext2D,
+  drawing: TimelineDrawing,
+  n: number,
+  target: number,
+): void {
   const { run } = drawing;
   const [x, y] = [xOf(drawing, run.times[n] ?? 0), yOf(run.nodeOf[n] ?? 0)];
   const down = target > (run.nodeOf[n] ?? 0) ? 1 : -1;
@@ -227,31 +235,31 @@ function cross(context: CanvasRenderingContext2D, x: number, y: number): void {
   context.lineTo(x - 3, y + 3);
 }
 
-/** The line of a node, in the colour of what it is; thin while it is down. */
+/** Draws a node's line in the colour of its role. The line is thin while the node is down. */
 function drawLane(context: CanvasRenderingContext2D, drawing: TimelineDrawing, node: number): void {
   const { run, palette, ink } = drawing;
   const state = run.states[node];
   if (state === undefined) return;
   const y = yOf(node);
-  spans(drawing, valueAt(state, ['is']), (left, right, condition) => {
+  forEachSpan(drawing, valueAt(state, ['is']), (left, right, condition) => {
     context.fillStyle = ink(condition === 'paused' ? 'fault' : condition === 'up' ? 'calm' : 'line');
     const height = condition === 'up' ? 4 : 2;
     context.fillRect(left, y - height / 2, right - left, height);
   });
-  spans(drawing, colourOf(run, node), (left, right, word) => {
-    const colour = palette.get(word ?? '');
-    if (word === null || colour === undefined) return;
+  forEachSpan(drawing, roleHistoryOf(run, node), (left, right, label) => {
+    const colour = palette.get(label ?? '');
+    if (label === null || colour === undefined) return;
     const height = colour === 'lead' ? 9 : 5;
     context.fillStyle = ink(colour);
     context.fillRect(left, y - height / 2, Math.max(1, right - left), height);
   });
 }
 
-/** Calls for each time within the window in which a value stays the same; null: there is none. */
-function spans(
+/** Calls `each` for every visible period in which a value is constant, with null if the value is absent. */
+function forEachSpan(
   drawing: TimelineDrawing,
   value: ValueHistory | null,
-  each: (left: number, right: number, word: string | null) => void,
+  each: (left: number, right: number, label: string | null) => void,
 ): void {
   if (value === null) return;
   const { run, window, width } = drawing;
@@ -261,13 +269,13 @@ function spans(
     if (left > width) return;
     const next = value.events[at + 1];
     const right = next === undefined ? end : xOf(drawing, run.times[next] ?? 0);
-    const word = value.shapes[at] === 0 ? String(value.plain[at]) : null;
-    each(Math.max(0, left), Math.min(width, right), word);
+    const label = value.shapes[at] === 0 ? String(value.plain[at]) : null;
+    each(Math.max(0, left), Math.min(width, right), label);
   }
 }
 
-/** The violation, or the end of the run. */
-function drawEnd(context: CanvasRenderingContext2D, drawing: TimelineDrawing): void {
+/** Draws a vertical line at the violation, if there is one. */
+function drawViolation(context: CanvasRenderingContext2D, drawing: TimelineDrawing): void {
   const { run, ink } = drawing;
   const violation = run.run.violation?.event;
   if (violation === undefined) return;
@@ -275,7 +283,7 @@ function drawEnd(context: CanvasRenderingContext2D, drawing: TimelineDrawing): v
   context.fillRect(xOf(drawing, run.times[violation] ?? 0) - 1, AXIS - 6, 2, 6 + LANE * run.nodes.length);
 }
 
-/** The selected event, with the message that led to it and those that it sent. */
+/** Highlights the selected event, the message that caused it, and the messages that it sent. */
 function drawSelection(context: CanvasRenderingContext2D, drawing: TimelineDrawing): void {
   const { run, selected, ink } = drawing;
   if (selected === null) return;

@@ -6,13 +6,13 @@ import { factsAt } from '../decoded-state.ts';
 import { effectsOfEvent } from '../event-effects.ts';
 import { RunName } from './run-name.tsx';
 
-/** Most effects that are listed. */
+/** The maximum number of effects that are listed. */
 const EFFECTS_SHOWN = 8;
 
-/** Most fields of a state that are compared. */
+/** The maximum number of state fields that are compared. */
 const FACTS_COMPARED = 12;
 
-/** Most nodes that are compared. */
+/** The maximum number of nodes that are compared. */
 const NODES_COMPARED = 3;
 
 /** The run, the number of the event to describe, and a function that selects another event. */
@@ -76,8 +76,8 @@ export function EventDetails({
       </p>
       {event.effects.length > 0 && (
         <ul class="did">
-          {event.effects.map((words, at) => (
-            <li key={at}>{words}</li>
+          {event.effects.map((effect, at) => (
+            <li key={at}>{effect}</li>
           ))}
         </ul>
       )}
@@ -111,7 +111,7 @@ export function EventDetails({
   );
 }
 
-/** An event in one line, which selects it; with the time between it and another one. */
+/** A one-line button that selects an event, and shows its time relative to `from`. */
 export function EventLink({ run, event: n, select, from }: Details & { readonly from: number }): JSX.Element {
   const event = run.event(n);
   const distance = event.at - from;
@@ -134,7 +134,7 @@ export function EventLink({ run, event: n, select, from }: Details & { readonly 
   );
 }
 
-/** A column of the comparison: a node, at some event. */
+/** One column of the comparison table: a node's fields before and after an event. */
 interface Column {
   readonly title: string;
   readonly facts: ReadonlyMap<string, string>;
@@ -142,8 +142,8 @@ interface Column {
 }
 
 /**
- * The states of the nodes that an event concerns. The sender is shown as it was when it sent the message: by the time that it
- * arrives, it can be something else.
+ * A table of the states of the nodes that an event concerns. The sender is also shown as it was when it sent
+ * the message, because it may have changed since.
  */
 function Comparison({
   run,
@@ -186,7 +186,7 @@ function Comparison({
   );
 }
 
-/** A value, after what it was before the event if that was something else. */
+/** A table cell with a field's value, preceded by the old value if the event changed it. */
 function Fact({
   is,
   was,
@@ -205,11 +205,11 @@ function Fact({
 function columnsOf(run: DecodedRun, { n, node, from, cause }: PageEvent): readonly Column[] {
   const violation = run.run.violation?.nodes.map((name) => run.nodes.findIndex((each) => each.name === name));
   const nodes = [...new Set([node, ...(violation ?? []), from])].filter((each) => each >= 0);
-  const columnOf = (each: number, at: number, words = ''): Column[] => {
+  const columnOf = (each: number, at: number, suffix = ''): Column[] => {
     const state = run.states[each];
     if (state === undefined) return [];
-    const title = `${run.nodes[each]?.name ?? ''}${words}`;
-    return [{ title, facts: factsAt(state, at), before: factsAt(state, words === '' ? at - 1 : at) }];
+    const title = `${run.nodes[each]?.name ?? ''}${suffix}`;
+    return [{ title, facts: factsAt(state, at), before: factsAt(state, suffix === '' ? at - 1 : at) }];
   };
   const columns = nodes.slice(0, NODES_COMPARED).flatMap((each) => columnOf(each, n));
   const sender = from >= 0 && cause > 0 ? columnOf(from, cause, ' when it sent this') : [];

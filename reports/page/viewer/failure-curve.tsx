@@ -8,13 +8,13 @@ import type { TimeWindow } from './time-window.ts';
 const HEIGHT = 44;
 const MARGIN = 5;
 
-/** A share of continuations at the moment after which they began. */
+/** The fraction of reruns that failed when they branched off after an event. */
 interface Point {
   readonly event: number;
   readonly share: number;
 }
 
-/** How often the run failed again when it went another way from a moment on, along the same time as the timeline. */
+/** A chart, aligned with the timeline, of how often reruns fail if they branch off at each point in time. */
 export function FailureCurve({
   run,
   curve,
@@ -34,7 +34,7 @@ export function FailureCurve({
   const [before, after] = decisive;
   const x = ({ event }: Point): number => xOf({ window, width }, run.times[event] ?? 0);
   const y = ({ share }: Point): number => HEIGHT - MARGIN - share * (HEIGHT - 2 * MARGIN);
-  // The share that was measured after an event holds until the next one that was looked at.
+  // The rate measured after an event holds until the next measured event.
   const line = points.map(
     (point, at) => `${at === 0 ? 'M' : 'H'}${x(point)}${at === 0 ? ' ' : 'V'}${y(point)}`,
   );
@@ -75,7 +75,7 @@ function pointsOf({ run, eventCount }: DecodedRun, curve: readonly FailureShare[
   return points.length === 0 ? [] : [...points, { event: end, share: 1 }];
 }
 
-/** The neighbours between which the share rises most for each event in between. */
+/** Returns the two adjacent points between which the failure rate rises most per event. */
 function steepest(points: readonly Point[]): readonly [Point, Point] | null {
   let [found, steepness]: [readonly [Point, Point] | null, number] = [null, 0];
   for (const [at, after] of points.entries()) {

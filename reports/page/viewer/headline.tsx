@@ -46,7 +46,7 @@ export function Headline({
       {shrunk !== null && (
         <p class="which-run">
           <strong>Shrunk run</strong>{' '}
-          <span>{`${shrunkWords(found, shrunk)}, fails ${whenFound(shrunk)}:`}</span>
+          <span>{`${formatShrunkSize(found, shrunk)}, fails ${whenFound(shrunk)}:`}</span>
         </p>
       )}
       <h1>{message}</h1>
@@ -106,7 +106,7 @@ function Checklist({ run: { checklist } }: { readonly run: PageRun }): JSX.Eleme
   );
 }
 
-/** The injected faults and the clients' results, of the run that the seed gave. */
+/** Lists the injected faults and the clients' results of the original run. */
 function Facts({ run: { injected, clients } }: { readonly run: PageRun }): JSX.Element {
   const facts = Object.entries({ Injected: injected, Clients: clients?.join('; ') });
   return (
@@ -118,7 +118,7 @@ function Facts({ run: { injected, clients } }: { readonly run: PageRun }): JSX.E
   );
 }
 
-/** What needs attention beside the verdict, each with what to do about it. */
+/** A collapsed list of the run's warnings, each with its hint. */
 function Findings({ run: { findings = [] } }: { readonly run: PageRun }): JSX.Element | null {
   return findings.length === 0 ? null : (
     <details>
@@ -135,7 +135,7 @@ function Findings({ run: { findings = [] } }: { readonly run: PageRun }): JSX.El
   );
 }
 
-function shrunkWords(found: DecodedRun, shrunk: DecodedRun): string {
+function formatShrunkSize(found: DecodedRun, shrunk: DecodedRun): string {
   return `${formatCount(shrunk.run.faultCount, 'fault')} of ${count(found.run.faultCount)}`;
 }
 
@@ -143,7 +143,7 @@ function whenFound(run: DecodedRun): string {
   return `at ${moment(run.times[run.eventCount] ?? 0)}, after ${formatCount(simulatedEvents(run), 'event')}`;
 }
 
-/** The command that makes the run again which the diagram shows. */
+/** Shows the command that repeats a run, with a button to copy it. */
 function Commands({ run }: { readonly run: PageRun }): JSX.Element | null {
   const command = run.replay ?? run.rerun;
   return command === null ? null : (

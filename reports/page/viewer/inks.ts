@@ -1,7 +1,8 @@
-/** The colours of the page's style sheet, for drawing: the value of a colour by its name. */
+/** Returns a function that resolves the style sheet's colour names to values for drawing on a canvas. */
 export function inksOf(element: HTMLElement): (name: string) => string {
   const known = new Map<string, string>();
-  // A custom property is a text that depends on the theme; only as the colour of something it becomes a colour.
+  // A custom property is only a theme-dependent string. The browser resolves it once it is used as an
+  // element's colour.
   const styles = getComputedStyle(element);
   const before = element.style.color;
   return (name) => {

@@ -12,16 +12,16 @@ const KEYS = [
   ['Home End', 'first, last event'],
 ] as const;
 
-/** All that the keyboard does. */
+/** The footer that lists the keyboard shortcuts. */
 export function KeyHelp(): JSX.Element {
   return (
     <footer class="keys">
-      {KEYS.map(([keys, words]) => (
+      {KEYS.map(([keys, description]) => (
         <span key={keys}>
           {keys.split(' ').map((key) => (
             <kbd key={key}>{key}</kbd>
           ))}{' '}
-          {words}
+          {description}
         </span>
       ))}
     </footer>

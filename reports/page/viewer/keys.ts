@@ -5,20 +5,20 @@ import { effectsOfEvent } from '../event-effects.ts';
 import type { Story } from '../story.ts';
 import type { Selection } from './selection.ts';
 
-/** What the keyboard moves through. */
-interface Moment {
+/** The page state that keyboard navigation reads and changes. */
+interface NavigationState {
   readonly run: DecodedRun;
   readonly selection: Selection;
   readonly story: Story | null;
   /** The node whose states are shown. */
   readonly node: number;
-  /** The field that was chosen in its state. */
+  /** The path of the field that is selected in the node's state, if any. */
   readonly field: readonly string[] | null;
   select(event: number): void;
 }
 
-/** Listens to the keyboard until the function returned is called. */
-export function listenToKeys(moment: Moment): () => void {
+/** Adds the keyboard shortcuts, and returns a function that removes them. */
+export function listenToKeys(moment: NavigationState): () => void {
   const onKey = (pressed: KeyboardEvent): void => {
     const { target, key } = pressed;
     if (pressed.ctrlKey || pressed.metaKey || pressed.altKey) return;
@@ -39,8 +39,11 @@ export function listenToKeys(moment: Moment): () => void {
   };
 }
 
-/** The event that a key leads to; 0: there is none in that direction; null: it is no key of the page. */
-function eventFor(key: string, { run, selection, story, node, field }: Moment): number | null {
+/**
+ * Returns the event that a key navigates to: 0 if there is none in that direction, or null if the key is not
+ * a shortcut.
+ */
+function eventFor(key: string, { run, selection, story, node, field }: NavigationState): number | null {
   const { event } = selection;
   switch (key) {
     case 'ArrowLeft':
@@ -61,7 +64,7 @@ function eventFor(key: string, { run, selection, story, node, field }: Moment): 
       return sameNode(run, event, 1);
     case 'p':
     case 'n':
-      return change(run.states[node], field ?? ['facts'], event, key === 'n');
+      return adjacentChange(run.states[node], field ?? ['facts'], event, key === 'n');
     case 'c':
       return run.causes[event] ?? 0;
     case 'e':
@@ -77,8 +80,11 @@ function sameNode(run: DecodedRun, event: number, step: 1 | -1): number {
   return 0;
 }
 
-/** The event before or after which a value, or any part of it, was something else. */
-export function change(
+/**
+ * Returns the number of the next or previous event that changed the value at a path or anything nested in it,
+ * or 0 if there is none.
+ */
+export function adjacentChange(
   state: ValueHistory | undefined,
   path: readonly string[],
   event: number,

@@ -20,9 +20,9 @@ export function Legend({
   ];
   return (
     <ul class="legend">
-      {keys.map(([name, look]) => (
-        <li key={`${name} ${look}`}>
-          <i class={look} />
+      {keys.map(([name, className]) => (
+        <li key={`${name} ${className}`}>
+          <i class={className} />
           {name}
         </li>
       ))}

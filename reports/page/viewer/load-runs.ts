@@ -3,7 +3,7 @@ import type { DecodedRun } from '../decoded-run.ts';
 import { fromBase85 } from '../encoding/base85.ts';
 import type { PageWait } from '../page-data.ts';
 
-/** The runs that the page holds, by role; nothing is requested from anywhere. */
+/** Decodes the runs that are embedded in the page, keyed by role. It makes no network request. */
 export async function loadRuns(): Promise<ReadonlyMap<string, DecodedRun>> {
   const blocks = [...document.querySelectorAll<HTMLScriptElement>('script[data-run]')];
   const runs = await Promise.all(
@@ -15,7 +15,10 @@ export async function loadRuns(): Promise<ReadonlyMap<string, DecodedRun>> {
   return new Map(runs);
 }
 
-/** Why clients of the run as it was found waited; empty: nobody has asked. */
+/**
+ * Decodes the embedded explanations of clients' waits in the original run. The list is empty if none were
+ * requested.
+ */
 export async function loadWaits(): Promise<readonly PageWait[]> {
   const block = document.querySelector<HTMLScriptElement>('script[data-waits]');
   if (block === null) return [];

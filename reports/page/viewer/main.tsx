@@ -3,7 +3,7 @@ import { App } from './app.tsx';
 import { loadRuns, loadWaits } from './load-runs.ts';
 import styles from './page.css';
 
-/** Starts the page once all of it has been read. */
+/** Renders the report. It must be called after the whole document has been parsed. */
 async function start(): Promise<void> {
   const style = document.createElement('style');
   style.textContent = styles;

@@ -2,17 +2,17 @@ import type { JSX } from 'preact';
 import type { DecodedRun } from '../decoded-run.ts';
 import { factsAt, plainAt, valueAt } from '../decoded-state.ts';
 import { inFlight } from '../event-effects.ts';
-import { paletteOf, wordAt } from './colours.ts';
-import { OperatorAnswers } from './operator-answers.tsx';
+import { paletteOf, roleAt } from './colours.ts';
+import { OperatorView } from './operator-answers.tsx';
 import { RunName } from './run-name.tsx';
 
-/** Most facts of a node that have a column. */
+/** The maximum number of state fields that get a column. */
 const FACTS_SHOWN = 10;
 
-/** Most messages in flight that are listed. */
+/** The maximum number of in-flight messages that are listed. */
 const MESSAGES_SHOWN = 12;
 
-/** All nodes after the selected event, and the messages between them. */
+/** A table of all nodes' states after the selected event, and the messages in flight. */
 export function NodeTable({
   run,
   runName,
@@ -27,10 +27,12 @@ export function NodeTable({
   readonly inspect: (node: number) => void;
 }): JSX.Element {
   const facts = run.states.map((state) => [factsAt(state, event - 1), factsAt(state, event)] as const);
-  const hasWords = run.states.some((state) => (valueAt(state, ['facts'])?.parts.length ?? 0) > 0);
-  const told = run.states.map((state) => !hasWords || (valueAt(state, ['facts'])?.parts.length ?? 0) > 0);
+  const hasFormattedFields = run.states.some((state) => (valueAt(state, ['facts'])?.parts.length ?? 0) > 0);
+  const showsFields = run.states.map(
+    (state) => !hasFormattedFields || (valueAt(state, ['facts'])?.parts.length ?? 0) > 0,
+  );
   const names = [
-    ...new Set(facts.flatMap(([, after], node) => (told[node] === true ? [...after.keys()] : []))),
+    ...new Set(facts.flatMap(([, after], node) => (showsFields[node] === true ? [...after.keys()] : []))),
   ];
   const columns = names.slice(0, FACTS_SHOWN);
   const palette = paletteOf(run);
@@ -56,7 +58,7 @@ export function NodeTable({
           <tbody>
             {run.nodes.map(({ name }, node) => {
               const [before, after] = facts[node] ?? [new Map(), new Map()];
-              const colour = palette.get(wordAt(run, node, event) ?? '');
+              const colour = palette.get(roleAt(run, node, event) ?? '');
               return (
                 <tr key={name} aria-selected={node === inspected}>
                   <th scope="row">
@@ -73,7 +75,7 @@ export function NodeTable({
                   <td>{plainAt(valueAt(run.states[node] ?? EMPTY, ['is']), event) ?? 'not started'}</td>
                   {columns.map((fact) => (
                     <td key={fact} class={before.get(fact) === after.get(fact) ? '' : 'changed'}>
-                      {told[node] === true ? (after.get(fact) ?? '') : ''}
+                      {showsFields[node] === true ? (after.get(fact) ?? '') : ''}
                     </td>
                   ))}
                 </tr>
@@ -82,7 +84,7 @@ export function NodeTable({
           </tbody>
         </table>
       </div>
-      <OperatorAnswers run={run} event={event} node={inspected} />
+      <OperatorView run={run} event={event} node={inspected} />
       <Messages run={run} event={event} />
     </section>
   );

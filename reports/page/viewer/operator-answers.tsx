@@ -2,8 +2,11 @@ import type { JSX } from 'preact';
 import type { DecodedRun } from '../decoded-run.ts';
 import { existsAt, plainAt, valueAt } from '../decoded-state.ts';
 
-/** What an operator would see of a node after the selected event: what it lists, its health, its warnings. */
-export function OperatorAnswers({
+/**
+ * Shows what an operator would see of a node after the selected event: its listings, its health and its
+ * warnings.
+ */
+export function OperatorView({
   run,
   event,
   node,
@@ -13,20 +16,20 @@ export function OperatorAnswers({
   readonly node: number;
 }): JSX.Element | null {
   const state = run.states[node];
-  const answers = state === undefined ? null : valueAt(state, ['operator']);
-  if (answers === null || answers.events.length === 0) return null;
-  const told = existsAt(answers, event) ? answers.parts.filter((answer) => existsAt(answer, event)) : [];
+  const view = state === undefined ? null : valueAt(state, ['operator']);
+  if (view === null || view.events.length === 0) return null;
+  const sections = existsAt(view, event) ? view.parts.filter((section) => existsAt(section, event)) : [];
   return (
     <>
       <h2>Operator view of {run.nodes[node]?.name}</h2>
-      {told.length === 0 && <p class="none">The node does not respond.</p>}
+      {sections.length === 0 && <p class="none">The node does not respond.</p>}
       <dl class="operator">
-        {told.map((answer) => (
-          <div key={answer.key}>
-            <dt>{answer.key}</dt>
+        {sections.map((section) => (
+          <div key={section.key}>
+            <dt>{section.key}</dt>
             <dd>
-              {plainAt(answer, event) ??
-                answer.parts
+              {plainAt(section, event) ??
+                section.parts
                   .filter((part) => existsAt(part, event))
                   .map((part) => (
                     <p key={part.key}>

@@ -1,10 +1,10 @@
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { DecodedRun } from '../decoded-run.ts';
-import { moved, tickWords, wholeRun } from './time-window.ts';
+import { panWindow, formatTick, wholeRun } from './time-window.ts';
 import type { TimeWindow } from './time-window.ts';
 
-/** The whole run in one narrow strip, and the part of it that the timeline shows: zooming never loses the place. */
+/** A narrow strip that shows the whole run, and marks the part that is visible in the timeline. */
 export function Overview({
   run,
   window,
@@ -18,7 +18,7 @@ export function Overview({
   const length = whole.to - whole.from;
   const share = (at: number): string => `${(100 * (at - whole.from)) / length}%`;
   const violation = run.run.violation;
-  // The same elements each time: only the window moves.
+  // Reuse the elements, because only the window marker moves.
   const faults = useMemo(
     () =>
       run.faultSpans.map(({ plannedIn, from, until }) => (
@@ -36,12 +36,12 @@ export function Overview({
       aria-hidden="true"
       onPointerDown={({ offsetX, currentTarget }) => {
         const at = whole.from + (offsetX / currentTarget.clientWidth) * length;
-        show(moved(run, window, at - (window.from + window.to) / 2));
+        show(panWindow(run, window, at - (window.from + window.to) / 2));
       }}
     >
       {faults}
-      <time>{tickWords(0, whole)}</time>
-      <time>{tickWords(run.times[run.eventCount] ?? 0, whole)}</time>
+      <time>{formatTick(0, whole)}</time>
+      <time>{formatTick(run.times[run.eventCount] ?? 0, whole)}</time>
       {violation !== null && <i class="end" style={{ left: share(run.times[violation.event] ?? 0) }} />}
       <i
         class="window"

@@ -4,7 +4,10 @@ import { count } from '../../../sim/format/text/number-format.ts';
 import type { DecodedRun } from '../decoded-run.ts';
 import { eventsWith } from '../event-search.ts';
 
-/** Finds events by the words that describe them. Enter goes to the next one, Shift and Enter to the one before. */
+/**
+ * A search field for events by their descriptions. Enter selects the next match, and Shift+Enter the previous
+ * one.
+ */
 export function SearchBox({
   run,
   event,

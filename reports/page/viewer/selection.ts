@@ -1,12 +1,15 @@
 import type { DecodedRun } from '../decoded-run.ts';
 
-/** The moment that the page shows: the state of everything after an event of a run. */
+/** The selected run and event. The page shows the state after that event. */
 export interface Selection {
   readonly role: string;
   readonly event: number;
 }
 
-/** The moment that an address names: `#event=135`, or `#run=found&event=10464`. Null: none, or none that there is. */
+/**
+ * Parses the selection from a URL fragment, such as `#event=135` or `#run=found&event=10464`. Returns null if
+ * it names no existing event.
+ */
 export function selectionIn(hash: string, runs: ReadonlyMap<string, DecodedRun>): Selection | null {
   const fields = new URLSearchParams(hash.replace(/^#/, ''));
   const role = fields.get('run') ?? mainRole(runs);
@@ -16,17 +19,17 @@ export function selectionIn(hash: string, runs: ReadonlyMap<string, DecodedRun>)
   return { role, event };
 }
 
-/** The address of a moment within the page. */
+/** Formats a selection as a URL fragment. */
 export function hashOf({ role, event }: Selection, runs: ReadonlyMap<string, DecodedRun>): string {
   return role === mainRole(runs) ? `#event=${event}` : `#run=${role}&event=${event}`;
 }
 
-/** The run that explains the failure best: the smallest one. */
+/** Returns the role of the run that explains the failure best: the shrunk run if there is one. */
 export function mainRole(runs: ReadonlyMap<string, DecodedRun>): string {
   return runs.has('shrunk') ? 'shrunk' : 'found';
 }
 
-/** Where the page opens: at the violation, or at the end of the run. */
+/** Returns the initial selection: the violation, or else the end of the run. */
 export function startOf(runs: ReadonlyMap<string, DecodedRun>, role: string): Selection {
   const run = runs.get(role);
   const violation = run?.run.chain.at(-1) ?? run?.run.violation?.event;

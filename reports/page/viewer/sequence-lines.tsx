@@ -2,29 +2,29 @@ import type { JSX } from 'preact';
 import type { DecodedRun } from '../decoded-run.ts';
 import { plainAt, valueAt } from '../decoded-state.ts';
 import type { Story, StoryStep } from '../story.ts';
-import { wordAt } from './colours.ts';
+import { roleAt } from './colours.ts';
 
-/** Where a row is, in pixels from the first one. */
-export interface RowPlace {
+/** The position and height of a diagram row, in pixels from the first row. */
+export interface RowBounds {
   readonly top: number;
   readonly height: number;
 }
 
-/** Longest text beside a node's line. */
+/** The maximum length of a label beside a node's lifeline. */
 const CHANGE_LENGTH = 15;
 
-/** Most changes that are shown beside a line. */
+/** The maximum number of changes that are shown beside a lifeline. */
 const CHANGES_SHOWN = 2;
 
-/** An arrow ends so far from the middle of its event, and its tip is so long. */
+/** The gap between an arrow's tip and its event, in pixels. `TIP` is the length of the arrowhead. */
 const DISTANCE = 7;
 const TIP = 8;
 
-/** What the diagram is drawn from. `lane`: the width that a node has, in pixels. */
+/** The inputs of the sequence diagram. `lane` is the width per node in pixels. */
 interface Drawing {
   readonly run: DecodedRun;
   readonly story: Story;
-  readonly rows: readonly RowPlace[];
+  readonly rows: readonly RowBounds[];
   readonly lane: number;
   readonly palette: ReadonlyMap<string, string>;
 }
@@ -52,7 +52,7 @@ export function SequenceLines(drawing: Drawing): JSX.Element | null {
 }
 
 /** The middle of a row. */
-function middle(rows: readonly RowPlace[], row: number): number {
+function middle(rows: readonly RowBounds[], row: number): number {
   const place = rows[row];
   return place === undefined ? 0 : place.top + place.height / 2;
 }
@@ -73,8 +73,8 @@ function Lifeline({
     const from = row < 0 ? 0 : middle(rows, row);
     const to = row + 1 < rows.length ? middle(rows, row + 1) : bottom;
     const condition = state === undefined ? null : plainAt(valueAt(state, ['is']), event);
-    const word = wordAt(run, node, event);
-    const colour = condition === 'up' ? (palette.get(word ?? '') ?? 'plain') : (condition ?? 'absent');
+    const role = roleAt(run, node, event);
+    const colour = condition === 'up' ? (palette.get(role ?? '') ?? 'plain') : (condition ?? 'absent');
     parts.push(<path key={row} class={`life ${colour}`} d={`M${x} ${from}V${to}`} />);
   }
   return <>{parts}</>;
@@ -93,7 +93,7 @@ function Arrow({
   if (from === -1 || to === -1 || from === to) return null;
   const start = story.steps.findIndex(({ event: other, began }) => [other.n, began?.n].includes(sentBy.n));
   const before = story.steps.findLastIndex(({ event: other }) => other.n < sentBy.n);
-  // A message whose sending is no step of its own leaves between the steps around it.
+  // If the sending is not a step of the diagram, the arrow starts between the neighbouring steps.
   const y = start >= 0 ? middle(rows, start) : before < 0 ? 4 : middle(rows, before) + 10;
   const [x1, x2, y2] = [(from + 0.5) * lane, (to + 0.5) * lane, middle(rows, row)];
   const y1 = Math.min(y, y2);
@@ -113,7 +113,7 @@ function Arrow({
   );
 }
 
-/** The point of an event on the line of its node, and what has changed there. */
+/** An event's marker on its node's lifeline, labelled with the event's changes. */
 function Mark({
   story,
   rows,

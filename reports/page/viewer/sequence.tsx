@@ -8,9 +8,12 @@ import type { DecodedRun } from '../decoded-run.ts';
 import type { Story, StoryStep } from '../story.ts';
 import { paletteOf } from './colours.ts';
 import { SequenceLines } from './sequence-lines.tsx';
-import type { RowPlace } from './sequence-lines.tsx';
+import type { RowBounds } from './sequence-lines.tsx';
 
-/** The way to the violation, as a sequence diagram: time goes down, each node is a line, each step is a row with its sentence. */
+/**
+ * A sequence diagram of the steps to the violation. Time runs downwards, each node has a lifeline, and each
+ * step is a row with its description.
+ */
 export function Sequence({
   run,
   story,
@@ -20,19 +23,19 @@ export function Sequence({
 }: {
   readonly run: DecodedRun;
   readonly story: Story;
-  /** Says which run this is, if the page has two. */
+  /** The heading that names the run, or null if the page has only one. */
   readonly caption: string | null;
   readonly selected: number | null;
   readonly select: (event: number) => void;
 }): JSX.Element {
   const list = useRef<HTMLOListElement>(null);
   const names = useRef<HTMLDivElement>(null);
-  const [rows, setRows] = useState<readonly RowPlace[]>([]);
+  const [rows, setRows] = useState<readonly RowBounds[]>([]);
   const [lane, setLane] = useState(0);
   useLayoutEffect(() => {
     const element = list.current;
     if (element === null) return undefined;
-    // Sentences may need two lines, so the lines between the nodes follow the rows.
+    // A description may wrap, so the arrows are positioned from the measured rows.
     const measure = (): void => {
       setRows([...element.children].map((row) => placeOf(row as HTMLElement)));
       setLane(names.current?.firstElementChild?.getBoundingClientRect().width ?? 0);
@@ -80,7 +83,7 @@ export function Sequence({
                     <Sentence run={run} step={step} />
                   </span>
                   <Changes changes={step.described?.changes ?? []} />
-                  {nearestPass?.event.n === step.event.n && <Instead nearest={nearestPass} />}
+                  {nearestPass?.event.n === step.event.n && <PassingAlternative nearest={nearestPass} />}
                 </span>
               </button>
             </li>
@@ -91,8 +94,8 @@ export function Sequence({
   );
 }
 
-/** What a run does that is the same up to here, and passes. */
-function Instead({ nearest }: { readonly nearest: NearestPass }): JSX.Element | null {
+/** Shows the step that the nearest passing run takes at the point where it diverges. */
+function PassingAlternative({ nearest }: { readonly nearest: NearestPass }): JSX.Element | null {
   const { event, instead } = nearest;
   const difference = differenceOf(nearest);
   if (difference === null) return null;
@@ -120,7 +123,7 @@ function Changes({ changes }: { readonly changes: readonly FieldChange[] }): JSX
   );
 }
 
-function placeOf(row: HTMLElement): RowPlace {
+function placeOf(row: HTMLElement): RowBounds {
   return { top: row.offsetTop, height: row.offsetHeight };
 }
 
@@ -130,13 +133,13 @@ function classOf({ isFault, isViolation }: StoryStep): string {
 
 function Sentence({ run, step }: { readonly run: DecodedRun; readonly step: StoryStep }): JSX.Element {
   const { event, began, isFault, described } = step;
-  const told = event.effects.filter((words) => words !== 'saves');
+  const effects = event.effects.filter((description) => description !== 'saves');
   const opening = (began ?? event).text;
-  const words = described?.words ?? [opening, ...(isFault ? [] : told)].join('; ');
+  const description = described?.words ?? [opening, ...(isFault ? [] : effects)].join('; ');
   const name = run.nodes[event.node]?.name;
   return (
     <>
-      {isFault && <em>Fault</em>} {name !== undefined && <b>{name}</b>} {words}
+      {isFault && <em>Fault</em>} {name !== undefined && <b>{name}</b>} {description}
     </>
   );
 }

@@ -5,16 +5,16 @@ import type { DecodedRun } from '../decoded-run.ts';
 import { changeAt, existsAt, plainAt, valueAt } from '../decoded-state.ts';
 import type { ValueHistory } from '../decoded-state.ts';
 import { LIST } from '../page-data.ts';
-import { change } from './keys.ts';
+import { adjacentChange } from './keys.ts';
 import { RunName } from './run-name.tsx';
 
-/** Longer lists show their end only. */
+/** The maximum number of items shown of a list. Longer lists show only their end. */
 const ITEMS_SHOWN = 50;
 
-/** What the tree needs at each level. */
+/** The props that every level of the state tree needs. */
 interface Tree {
   readonly event: number;
-  /** The event at which the node changed last: what it changed is highlighted. */
+  /** The event that last changed the node. Its changes are highlighted. */
   readonly latest: number;
   readonly field: readonly string[] | null;
   readonly chooseField: (path: readonly string[]) => void;
@@ -37,8 +37,8 @@ export function StateTree({
 }): JSX.Element {
   const state = run.states[node];
   const whole = state === undefined ? null : valueAt(state, ['state']);
-  const latest = change(state, ['state'], event + 1, false);
-  const go = (forward: boolean): number => change(state, field ?? ['state'], event, forward);
+  const latest = adjacentChange(state, ['state'], event + 1, false);
+  const go = (forward: boolean): number => adjacentChange(state, field ?? ['state'], event, forward);
   const [before, after] = [go(false), go(true)];
   return (
     <section class="tree" aria-label="State">
@@ -144,7 +144,7 @@ function Part({
       </li>
     );
   }
-  // What is closed is not rendered: states can be large.
+  // Collapsed values are not rendered, because states can be large.
   const isShown = isChanged || isOpen;
   return (
     <li>

@@ -6,19 +6,19 @@ export interface TimeWindow {
   readonly to: number;
 }
 
-/** The shortest part that is shown: a few microseconds, in which single events can be told apart. */
+/** The minimum width of the visible window in microseconds, at which single events can be distinguished. */
 const MIN_WINDOW = 10;
 
-/** How many events the end of a failed run has. */
+/** The number of final events that the timeline initially shows of a failed run. */
 const EVENTS_AT_END = 160;
 
-/** The whole run, with a little room at its end. */
+/** Returns the window that shows the whole run, with a small margin. */
 export function wholeRun({ times, eventCount }: DecodedRun): TimeWindow {
   const end = Math.max(times[eventCount] ?? 0, MIN_WINDOW);
   return { from: -end * 0.01, to: end * 1.02 };
 }
 
-/** Where the timeline begins: with the end of a run that failed, or with all of one that passed. */
+/** Returns the initial window: the end of a failed run, or all of a passing one. */
 export function firstWindow(run: DecodedRun): TimeWindow {
   const { times, eventCount } = run;
   const violation = run.run.violation?.event;
@@ -28,8 +28,8 @@ export function firstWindow(run: DecodedRun): TimeWindow {
   return { from, to: to + Math.max(MIN_WINDOW, (to - from) * 0.04) };
 }
 
-/** Zooms by a factor, and keeps one moment where it is. */
-export function zoomed(
+/** Returns the window scaled by a factor, with the time `around` kept in place. */
+export function zoomWindow(
   run: DecodedRun,
   { from, to }: TimeWindow,
   factor: number,
@@ -41,17 +41,17 @@ export function zoomed(
   return within(whole, { from: around - width * share, to: around + width * (1 - share) });
 }
 
-/** Moves by a share of the window. */
-export function moved(run: DecodedRun, { from, to }: TimeWindow, by: number): TimeWindow {
+/** Returns the window shifted by `by` microseconds, within the bounds of the run. */
+export function panWindow(run: DecodedRun, { from, to }: TimeWindow, by: number): TimeWindow {
   return within(wholeRun(run), { from: from + by, to: to + by });
 }
 
-/** The window, moved if a moment is outside of it. */
-export function showing(run: DecodedRun, window: TimeWindow, at: number): TimeWindow {
+/** Returns the window, centred on the time `at` if that time is not already visible. */
+export function revealTime(run: DecodedRun, window: TimeWindow, at: number): TimeWindow {
   const { from, to } = window;
   const margin = (to - from) * 0.02;
   if (at >= from + margin && at <= to - margin) return window;
-  return moved(run, window, at - (from + to) / 2);
+  return panWindow(run, window, at - (from + to) / 2);
 }
 
 function within(whole: TimeWindow, { from, to }: TimeWindow): TimeWindow {
@@ -59,22 +59,25 @@ function within(whole: TimeWindow, { from, to }: TimeWindow): TimeWindow {
   return { from: from + shift, to: to + shift };
 }
 
-/** Round moments in the window, `count` of them or fewer. */
+/** Returns the round times within the window for the axis ticks, at most `count` of them. */
 export function ticksIn({ from, to }: TimeWindow, count: number): readonly number[] {
-  const least = (to - from) / Math.max(1, count);
-  const step = STEPS.find((each) => each >= least) ?? 600_000_000;
+  const minStep = (to - from) / Math.max(1, count);
+  const step = STEPS.find((each) => each >= minStep) ?? 600_000_000;
   const first = Math.max(0, Math.ceil(from / step) * step);
   return Array.from({ length: Math.max(0, Math.floor((to - first) / step) + 1) }, (_, i) => first + i * step);
 }
 
-/** 1, 2 and 5 times each power of ten up to a second, and then parts of minutes. */
+/**
+ * The possible tick intervals in microseconds: 1, 2 and 5 times each power of ten up to a second, and then
+ * round parts of minutes.
+ */
 const STEPS = [
   ...[1, 10, 100, 1e3, 1e4, 1e5].flatMap((unit) => [unit, 2 * unit, 5 * unit]),
   ...[1, 2, 5, 10, 20, 30, 60, 120, 300].map((seconds) => seconds * 1e6),
 ];
 
-/** A moment for the axis, as exact as its ticks need. */
-export function tickWords(at: number, { from, to }: TimeWindow): string {
+/** Formats a time for the axis, with as many decimals as the window's ticks need. */
+export function formatTick(at: number, { from, to }: TimeWindow): string {
   const digits = to - from > 2e7 ? 0 : Math.min(6, Math.max(1, 7 - Math.floor(Math.log10(to - from))));
   const seconds = (at / 1e6) % 60;
   const shown = seconds.toFixed(digits).padStart(digits === 0 ? 2 : digits + 3, '0');

@@ -12,19 +12,27 @@ import { inksOf } from './inks.ts';
 import { Legend } from './legend.tsx';
 import { Overview } from './overview.tsx';
 import { Waits } from './waits.tsx';
-import { firstWindow, moved, showing, tickWords, ticksIn, wholeRun, zoomed } from './time-window.ts';
+import {
+  firstWindow,
+  panWindow,
+  revealTime,
+  formatTick,
+  ticksIn,
+  wholeRun,
+  zoomWindow,
+} from './time-window.ts';
 import type { TimeWindow } from './time-window.ts';
 
-/** How much a key or a click on a button zooms. */
+/** The zoom factor of one key press or button click. */
 const ZOOM = 0.5;
 
-/** How far away from an event a click may be, in pixels. */
+/** The maximum distance between a click and the event that it selects, in pixels. */
 const REACH = 40;
 
-/** A pointer that has moved so far drags the timeline, in pixels. */
+/** The pointer movement in pixels above which a click counts as a drag. */
 const DRAG = 4;
 
-/** A run along true time: one lane for each node, with its role, its messages, and the faults. */
+/** A run on the simulator's time axis: one lane for each node, with its role, its messages and the faults. */
 export function Timeline({
   run,
   waits,
@@ -32,14 +40,14 @@ export function Timeline({
   select,
 }: {
   readonly run: DecodedRun;
-  /** Why clients waited in it. */
+  /** The explained waits of clients in this run. */
   readonly waits: readonly PageWait[];
   readonly selected: number | null;
   readonly select: (event: number) => void;
 }): JSX.Element {
   const canvas = useRef<HTMLCanvasElement>(null);
   const dragged = useRef(0);
-  /** To ask the style sheet for a colour takes longer than to draw with it. */
+  /** A cache of resolved colours, because resolving one takes longer than drawing with it. */
   const inks = useRef<ReturnType<typeof inksOf> | null>(null);
   const [width, setWidth] = useState(0);
   const [window, setWindow] = useState(() => firstWindow(run));
@@ -50,7 +58,7 @@ export function Timeline({
   const middle = selectedAt ?? (window.from + window.to) / 2;
 
   useLayoutEffect(() => {
-    if (selectedAt !== null) setWindow((current) => showing(run, current, selectedAt));
+    if (selectedAt !== null) setWindow((current) => revealTime(run, current, selectedAt));
   }, [run, selectedAt]);
   useLayoutEffect(() => watchWidth(canvas.current, setWidth), []);
   useLayoutEffect(() => {
@@ -60,30 +68,30 @@ export function Timeline({
     const draw = (): void => {
       const ratio = devicePixelRatio;
       const size = [Math.round(width * ratio), Math.round(height * ratio)] as const;
-      // A canvas that is given a size makes a new picture, even if the size is the same.
+      // Assigning a canvas's size reallocates it, even if the size is unchanged.
       if (element.width !== size[0] || element.height !== size[1]) [element.width, element.height] = size;
       context.setTransform(ratio, 0, 0, ratio, 0, 0);
       inks.current ??= inksOf(element);
       drawTimeline(context, { run, waits, window, selected, palette, width, ink: inks.current });
     };
-    const drawAnew = (): void => {
+    const redrawWithNewTheme = (): void => {
       inks.current = null;
       draw();
     };
     const frame = requestAnimationFrame(draw);
     const theme = matchMedia('(prefers-color-scheme: dark)');
-    theme.addEventListener('change', drawAnew);
+    theme.addEventListener('change', redrawWithNewTheme);
     return () => {
       cancelAnimationFrame(frame);
-      theme.removeEventListener('change', drawAnew);
+      theme.removeEventListener('change', redrawWithNewTheme);
     };
   }, [run, window, selected, palette, width, height]);
 
   useLayoutEffect(() => {
     const onKey = (pressed: KeyboardEvent): void => {
       if (pressed.target instanceof HTMLInputElement || pressed.ctrlKey || pressed.metaKey) return;
-      if (pressed.key === '+' || pressed.key === '=') setWindow((now) => zoomed(run, now, ZOOM, middle));
-      else if (pressed.key === '-') setWindow((now) => zoomed(run, now, 1 / ZOOM, middle));
+      if (pressed.key === '+' || pressed.key === '=') setWindow((now) => zoomWindow(run, now, ZOOM, middle));
+      else if (pressed.key === '-') setWindow((now) => zoomWindow(run, now, 1 / ZOOM, middle));
       else if (pressed.key === '0') setWindow(wholeRun(run));
     };
     addEventListener('keydown', onKey);
@@ -100,9 +108,9 @@ export function Timeline({
       const perPixel = (window.to - window.from) / width;
       if (turned.ctrlKey || turned.metaKey) {
         const around = window.from + turned.offsetX * perPixel;
-        setWindow((now) => zoomed(run, now, Math.exp(turned.deltaY / 300), around));
+        setWindow((now) => zoomWindow(run, now, Math.exp(turned.deltaY / 300), around));
       } else if (Math.abs(turned.deltaX) > Math.abs(turned.deltaY)) {
-        setWindow((now) => moved(run, now, turned.deltaX * perPixel));
+        setWindow((now) => panWindow(run, now, turned.deltaX * perPixel));
       } else return;
       turned.preventDefault();
     };
@@ -124,7 +132,7 @@ export function Timeline({
             type="button"
             aria-label="Zoom out"
             onClick={() => {
-              setWindow(zoomed(run, window, 1 / ZOOM, middle));
+              setWindow(zoomWindow(run, window, 1 / ZOOM, middle));
             }}
           >
             −
@@ -133,7 +141,7 @@ export function Timeline({
             type="button"
             aria-label="Zoom in"
             onClick={() => {
-              setWindow(zoomed(run, window, ZOOM, middle));
+              setWindow(zoomWindow(run, window, ZOOM, middle));
             }}
           >
             +
@@ -173,7 +181,7 @@ export function Timeline({
             }
             const by = timeAt(0) - timeAt(pointer.movementX);
             dragged.current += Math.abs(pointer.movementX);
-            setWindow((now) => moved(run, now, by));
+            setWindow((now) => panWindow(run, now, by));
           }}
           onPointerDown={() => {
             dragged.current = 0;
@@ -187,7 +195,7 @@ export function Timeline({
             if (event !== null) select(event);
           }}
           onDblClick={({ offsetX }) => {
-            setWindow(zoomed(run, window, ZOOM, timeAt(offsetX)));
+            setWindow(zoomWindow(run, window, ZOOM, timeAt(offsetX)));
           }}
         />
         <FaultLabels run={run} window={window} width={width} select={select} />
@@ -207,20 +215,23 @@ export function Timeline({
   );
 }
 
-function watchWidth(element: HTMLElement | null, tell: (width: number) => void): (() => void) | undefined {
+function watchWidth(
+  element: HTMLElement | null,
+  onResize: (width: number) => void,
+): (() => void) | undefined {
   const parent = element?.parentElement ?? null;
   if (parent === null) return undefined;
   const observer = new ResizeObserver(() => {
-    tell(parent.clientWidth);
+    onResize(parent.clientWidth);
   });
-  tell(parent.clientWidth);
+  onResize(parent.clientWidth);
   observer.observe(parent);
   return () => {
     observer.disconnect();
   };
 }
 
-/** The event that is closest to a point; null: there is none near. */
+/** Returns the event that is closest to a point of the canvas, or null if none is near. */
 function nearest(
   run: DecodedRun,
   place: { readonly window: TimeWindow; readonly width: number },
@@ -247,7 +258,7 @@ function Axis({ window, width }: { readonly window: TimeWindow; readonly width: 
         // Text at the very edge would be cut off.
         return left > width - 60 ? null : (
           <time key={at} style={{ left: `${left}px` }}>
-            {tickWords(at, window)}
+            {formatTick(at, window)}
           </time>
         );
       })}

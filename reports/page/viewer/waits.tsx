@@ -3,7 +3,9 @@ import { minuteAndSecond } from '../../../sim/format/text/number-format.ts';
 import type { DecodedRun } from '../decoded-run.ts';
 import type { PageWait } from '../page-data.ts';
 
-/** Why clients waited longer than without faults: each fault leads to its place in the timeline. */
+/**
+ * Lists the explanations of clients' waits. Each cause is a button that selects its fault in the timeline.
+ */
 export function Waits({
   run,
   waits,
