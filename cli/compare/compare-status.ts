@@ -1,6 +1,6 @@
 import { Command, CommanderError } from 'commander';
 import { CommandError } from '../../runner/host/command-error.ts';
-import { DEFAULT_SYSTEM, WAYS, compareInSlices } from '../../runner/built-in/default-system.ts';
+import { DEFAULT_SYSTEM, DETECTION_VARIANTS, compareInSlices } from '../../runner/built-in/default-system.ts';
 import { EXIT, exitCodeOf } from '../exit-code.ts';
 import { interruptible } from '../../runner/host/interrupt.ts';
 import { processHost } from '../process-host.ts';
@@ -41,7 +41,7 @@ async function main(args: readonly string[]): Promise<number> {
       : (): void => undefined;
     const machine = processHost(import.meta.url);
     const compared = await interruptible(machine, (interrupt) =>
-      inPieces(compareInSlices(scenario, seeds, WAYS, progress), async () => {
+      inPieces(compareInSlices(scenario, seeds, DETECTION_VARIANTS, progress), async () => {
         await machine.yieldNow();
         if (interrupt.pressed())
           throw new CommandError('interrupted', 'interrupted before all runs were compared');

@@ -1,10 +1,10 @@
 import { count, duration } from '../../reports/index.ts';
-import type { Compared } from '../../runner/built-in/default-system.ts';
+import type { VariantResult } from '../../runner/built-in/default-system.ts';
 
 const TITLES = ['', 'n', 'p50', 'p99', 'max', 'later than 3 s', 'correct, of all observations'] as const;
 
 /** The comparison as a Markdown table, its columns aligned. */
-export function comparisonTable(compared: readonly Compared[]): string[] {
+export function comparisonTable(compared: readonly VariantResult[]): string[] {
   const rows = [TITLES, ...compared.map(rowOf)];
   const widths = TITLES.map((_, column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)));
   const line = (cells: readonly string[]): string =>
@@ -13,7 +13,7 @@ export function comparisonTable(compared: readonly Compared[]): string[] {
   return [line(titles), line(widths.map((width) => '-'.repeat(width))), ...others.map(line)];
 }
 
-function rowOf({ name, convergence, late, right, observed }: Compared): readonly string[] {
+function rowOf({ name, convergence, late, right, observed }: VariantResult): readonly string[] {
   const share = observed === 0 ? '–' : `${shareOf(right, observed)} of ${count(observed)}`;
   if (convergence === null) return [name, '0', '–', '–', '–', '–', share];
   const { n, p50, p99, max } = convergence;

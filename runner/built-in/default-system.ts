@@ -42,8 +42,8 @@ export { clusterWords } from '../../scenarios/labels/cluster-labels.ts';
 
 // What `npm run compare` compares.
 export { compareInSlices } from '../../scenarios/compare/compare.ts';
-export type { Compared } from '../../scenarios/compare/compare.ts';
-export { WAYS } from '../../scenarios/compare/ways.ts';
+export type { VariantResult } from '../../scenarios/compare/compare.ts';
+export { DETECTION_VARIANTS } from '../../scenarios/compare/ways.ts';
 
 // What `lockstep controller` runs with.
 export { readController } from '../../scenarios/configuration/read-controller.ts';

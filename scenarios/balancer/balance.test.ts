@@ -12,13 +12,13 @@ describe('balance', () => {
     return names.map((name) => chosen.filter((each) => each === name).length);
   };
 
-  it('first fills one server, and the others share the clients', () => {
+  it('"first" fills one server, while the other algorithms spread the clients', () => {
     expect(spread('first')).toEqual([30, 0, 0]);
     expect(spread('source')).toEqual([10, 10, 10]);
     expect(spread('leastconn')).toEqual([10, 10, 10]);
   });
 
-  it('random takes the less busy of two, so that none is far ahead', () => {
+  it('"random" picks the less busy of two servers, so that the load stays even', () => {
     const counts = spread('random');
     expect(Math.max(...counts) - Math.min(...counts)).toBeLessThanOrEqual(4);
     expect(
@@ -26,7 +26,7 @@ describe('balance', () => {
     ).not.toEqual(simulatedChoices({ ...BALANCER_PROFILES.fast, mode: 'tcp' }, names, clients));
   });
 
-  it('random(1) looks at no load, and more draws leave the servers more even', () => {
+  it('"random(1)" ignores the load, and more draws balance the servers better', () => {
     const furthest = (draws: number): number => {
       const settings = { ...BALANCER_PROFILES.fast, mode: 'tcp', balance: 'random', draws } as const;
       const chosen = simulatedChoices(settings, names, clients);
@@ -40,7 +40,7 @@ describe('balance', () => {
   });
 });
 
-it('a plain check is printed without what looks for the leader', () => {
+it('a plain check is printed without the HTTP check for the leader', () => {
   const settings = { ...BALANCER_PROFILES.fast, mode: 'tcp', check: 'tcp', balance: 'source' } as const;
   const text = haproxyConfiguration(settings, []);
   expect(text).toContain('  balance source\n');

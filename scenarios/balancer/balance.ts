@@ -3,7 +3,10 @@ import type { BalancerState } from './balancer-state.ts';
 import { RANDOM_DRAWS } from './balancer-settings.ts';
 import { isUp } from './server-health.ts';
 
-/** Position of the server that a client's new connection goes to, by HAProxy's `balance`; -1 if none is up. */
+/**
+ * Returns the index of the server for a client's new connection, according to HAProxy's `balance`, or -1 if
+ * no server is up.
+ */
 export function serverFor(state: BalancerState, client: NodeIndex): number {
   const { fixed, backends, turn } = state;
   const up = backends.flatMap(({ health }, server) => (isUp(health, fixed.settings) ? [server] : []));
@@ -12,15 +15,15 @@ export function serverFor(state: BalancerState, client: NodeIndex): number {
     case 'first':
       return up[0] ?? -1;
     case 'source':
-      // Clients have one address after the other, and HAProxy takes the remainder.
+      // Clients have consecutive addresses, and HAProxy takes them modulo the number of servers.
       return up[client % up.length] ?? -1;
     case 'leastconn':
       return leastBusy(inTurn, state, client);
     case 'random': {
-      // Of those that are drawn, the one with the fewest connections is taken.
+      // Pick the drawn server with the fewest connections.
       const { draws = RANDOM_DRAWS } = fixed.settings;
       const drawn = Array.from({ length: draws }, (_, draw) => draw + 1).flatMap(
-        (draw) => up[scrambled(state, draws, draw) % up.length] ?? [],
+        (draw) => up[pseudoRandom(state, draws, draw) % up.length] ?? [],
       );
       return leastBusy(drawn, state, client);
     }
@@ -29,7 +32,10 @@ export function serverFor(state: BalancerState, client: NodeIndex): number {
   return inTurn[0] ?? -1;
 }
 
-/** The first of these with the fewest connections, without the one that the client is giving up; -1 for none. */
+/**
+ * Returns the first of the servers with the fewest connections, or -1 if the list is empty. The connection
+ * that the client is abandoning is not counted.
+ */
 function leastBusy(
   servers: readonly number[],
   { fixed, connections }: BalancerState,
@@ -45,8 +51,15 @@ function leastBusy(
   return servers[loads.indexOf(Math.min(...loads))] ?? -1;
 }
 
-/** A number that looks random: a process has no randomness but what its start gives it. */
-function scrambled({ fixed: { incarnation = 0 }, tag }: BalancerState, draws: number, draw: number): number {
+/**
+ * Returns a pseudo-random number. It is derived from the incarnation, because that is a process's only source
+ * of randomness.
+ */
+function pseudoRandom(
+  { fixed: { incarnation = 0 }, tag }: BalancerState,
+  draws: number,
+  draw: number,
+): number {
   let value = Math.imul(incarnation ^ Math.imul(draws * tag + draw, 0x9e3779b1), 0x85ebca6b);
   value = Math.imul(value ^ (value >>> 15), 0xc2b2ae35);
   return (value ^ (value >>> 16)) >>> 0;

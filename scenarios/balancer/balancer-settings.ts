@@ -1,58 +1,94 @@
 import { MILLISECOND, SECOND } from '../../sim/index.ts';
 import type { Micros } from '../../sim/index.ts';
 
-/** tcp: a client's connection stays with one server. http: every request goes to a server that is up. */
+/**
+ * The balancer's modes. In `tcp` mode, a client's connection stays with one server. In `http` mode, every
+ * request goes to a server that is up.
+ */
 export const BALANCER_MODES = ['tcp', 'http'] as const;
 
 /** One of {@link BALANCER_MODES}. */
 export type BalancerMode = (typeof BALANCER_MODES)[number];
 
-/** What a check is: an HTTP request that the leader alone answers with 200, or no more than a connection. */
+/**
+ * The kinds of health check: an HTTP request to which only the leader responds with 200, or just a TCP
+ * connection.
+ */
 export const BALANCER_CHECKS = ['http', 'tcp'] as const;
 
-/** How HAProxy's `balance` chooses a server for a connection. With equal weights, `static-rr` is `roundrobin`. */
-export const BALANCE_WORDS = ['roundrobin', 'static-rr', 'leastconn', 'first', 'source', 'random'] as const;
+/**
+ * The algorithms of HAProxy's `balance`, which chooses a server for a connection. With equal weights,
+ * `static-rr` is `roundrobin`.
+ */
+export const BALANCE_ALGORITHMS = [
+  'roundrobin',
+  'static-rr',
+  'leastconn',
+  'first',
+  'source',
+  'random',
+] as const;
 
-/** One of {@link BALANCE_WORDS}; `random` may have the number of servers that it draws, as in `random(3)`. */
-export type BalanceWord = (typeof BALANCE_WORDS)[number] | `random(${number})`;
+/**
+ * One of {@link BALANCE_ALGORITHMS}. `random` may specify the number of servers that it draws, as in
+ * `random(3)`.
+ */
+export type BalanceAlgorithm = (typeof BALANCE_ALGORITHMS)[number] | `random(${number})`;
 
-/** HAProxy's default: `random` is `random(2)`. */
+/** The number of servers that HAProxy's `random` draws by default. */
 export const RANDOM_DRAWS = 2;
 
-/** How many servers a `balance: random(N)` draws; null for another word. */
-export function drawsOf(word: string): number | null {
-  const [, draws] = /^random\(([1-9]\d?)\)$/.exec(word) ?? [];
+/** Returns the `N` of `random(N)`, or null for any other algorithm. */
+export function drawsOf(algorithm: string): number | null {
+  const [, draws] = /^random\(([1-9]\d?)\)$/.exec(algorithm) ?? [];
   return draws === undefined ? null : Number(draws);
 }
 
-/** The settings of a backend in HAProxy's words, the same for all of its servers. Durations are microseconds. */
+/** The settings of an HAProxy backend, which apply to all its servers. Durations are in microseconds. */
 export interface BalancerSettings {
-  /** From the end of a check to the start of the next. */
+  /** The interval from the end of a check to the start of the next. */
   readonly inter: Micros;
-  /** The same while a server is changing between up and down, or has not been checked; absent: `inter`. */
+  /**
+   * The check interval while a server is in transition between up and down, or has not been checked. Default:
+   * `inter`.
+   */
   readonly fastinter?: Micros;
-  /** The same while a server is down; absent: `inter`. */
+  /** The check interval while a server is down. Default: `inter`. */
   readonly downinter?: Micros;
-  /** As many checks in a row must fail before a server is down. */
+  /** The number of consecutive failed checks after which a server is marked down. */
   readonly fall: number;
-  /** As many checks in a row must pass before a server is up. */
+  /** The number of consecutive passed checks after which a server is marked up. */
   readonly rise: number;
-  /** `timeout check`: a server that is connected answers within this; absent: a whole check may take as long as `inter`. */
+  /**
+   * HAProxy's `timeout check`: the time for the response once the server is connected. By default, the whole
+   * check may take `inter`.
+   */
   readonly timeout?: Micros;
-  /** `timeout connect`, which limits checks only beside a `timeout`, and then `inter` does, too. */
+  /**
+   * HAProxy's `timeout connect`. It applies to checks only if `timeout` is set, and is then capped at
+   * `inter`.
+   */
   readonly connectTimeout?: Micros;
   readonly mode: BalancerMode;
-  /** A plain `check` without `option httpchk`: a server that takes connections passes. Absent: it must be the leader. */
+  /**
+   * Set for a plain `check` without `option httpchk`, which any server that accepts connections passes. By
+   * default, only the leader passes.
+   */
   readonly check?: 'tcp';
-  /** Absent: `roundrobin`. */
-  readonly balance?: Exclude<(typeof BALANCE_WORDS)[number], 'roundrobin' | 'static-rr'>;
-  /** So many servers `random` draws, of which it takes the least busy; absent: {@link RANDOM_DRAWS}. */
+  /** The balancing algorithm. Default: `roundrobin`. */
+  readonly balance?: Exclude<(typeof BALANCE_ALGORITHMS)[number], 'roundrobin' | 'static-rr'>;
+  /**
+   * The number of servers that `random` draws before it picks the least busy. Default: {@link RANDOM_DRAWS}.
+   */
   readonly draws?: number;
-  /** `on-marked-down shutdown-sessions`; absent: clients stay connected to a server that is marked down. */
+  /**
+   * HAProxy's `on-marked-down shutdown-sessions`. By default, clients stay connected to a server that is
+   * marked down.
+   */
   readonly shutdownSessions?: true;
 }
 
-/** What a profile settles. */
+/** The settings that a balancer profile defines. */
 type BalancerProfile = Pick<BalancerSettings, 'inter' | 'fall' | 'rise'>;
 
 /** HAProxy's defaults, and a profile that fails over within seconds. */
@@ -61,8 +97,8 @@ export const BALANCER_PROFILES = {
   fast: { inter: 500 * MILLISECOND, fall: 2, rise: 1 },
 } as const satisfies Readonly<Record<string, BalancerProfile>>;
 
-/** The path that the checks ask for: 200 from the leader alone (requirement S3.3). */
+/** The path that health checks request. Only the leader responds with 200 (requirement S3.3). */
 export const CHECK_TARGET = '/health-checks/controller/raft';
 
-/** What closes the connections to a server that is marked down. */
+/** The HAProxy option that closes the connections to a server when it is marked down. */
 export const SHUTDOWN_SESSIONS = 'on-marked-down shutdown-sessions';

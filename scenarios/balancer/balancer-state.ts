@@ -2,53 +2,53 @@ import type { NodeIndex } from '../../sim/index.ts';
 import type { BalancerSettings } from './balancer-settings.ts';
 import type { ServerHealth } from './server-health.ts';
 
-/** Everything that a load balancer knows. */
+/** The state of a simulated load balancer. */
 export interface BalancerState {
   readonly fixed: BalancerFixed;
-  /** One for each server, in the order of `fixed.servers`. */
+  /** The state of each server, in the order of `fixed.servers`. */
   readonly backends: readonly Backend[];
-  /** One for each client that has ever asked. */
+  /** One connection for each client that has ever sent a request. */
   readonly connections: readonly Connection[];
-  /** Position of the server that is tried first for the next connection. */
+  /** The index of the server that round robin tries first for the next connection. */
   readonly turn: number;
-  /** The last tag given out, to a check or to a request passed on. */
+  /** The last tag that was assigned to a check or a forwarded request. */
   readonly tag: number;
 }
 
-/** What never changes while it runs. */
+/** The balancer's constant configuration. */
 export interface BalancerFixed {
   readonly servers: readonly NodeIndex[];
   readonly settings: BalancerSettings;
-  /** Number of its start, from which `balance: random` draws. */
+  /** The balancer's incarnation, which seeds `balance: random`. */
   readonly incarnation?: number;
 }
 
 /** One server, as the balancer sees it. */
 export interface Backend {
   readonly health: ServerHealth;
-  /** Tag of the check under way; 0 for none. */
+  /** The tag of the check in progress, or 0 if there is none. */
   readonly check: number;
-  /** Whether the connection for it stands, so that the request has been sent. */
+  /** Whether the check's connection is established and its request has been sent. */
   readonly connected: boolean;
 }
 
-/** A client's connection. A client asks one thing at a time. */
+/** A client's connection to the balancer. It carries one request at a time. */
 export interface Connection {
   readonly client: NodeIndex;
-  /** Position of the server it goes to; -1 while it is closed. */
+  /** The index of the connection's server, or -1 while it is closed. */
   readonly server: number;
-  /** The client's tag of what it asks. */
-  readonly asked: number;
-  /** The balancer's tag of the same; 0 once it has been answered. */
+  /** The client's tag of its latest request. */
+  readonly clientTag: number;
+  /** The balancer's tag of the forwarded request, or 0 once it has a response. */
   readonly tag: number;
-  /** Whether the last answer was a refusal. */
+  /** Whether the last response was a refusal. */
   readonly refused: boolean;
 }
 
-/** What a client hears of the balancer itself: there is no server to go to, or its connection was closed. */
+/** An error from the balancer itself: no server is up, or the client's connection was closed. */
 export interface BalancerRefusal {
   readonly kind: 'balancer-refusal';
-  /** The client's tag of what it asked. */
+  /** The client's tag of the failed request. */
   readonly tag: number;
   readonly reason: 'NO_SERVER' | 'CLOSED';
 }

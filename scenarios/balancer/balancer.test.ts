@@ -12,7 +12,7 @@ type Message = ClusterTypes['Message'];
 const CLIENT = 7;
 const OTHER = 8;
 
-/** A balancer before two servers (nodes 0 and 1), with everything it does written down. */
+/** A test harness for a balancer in front of two servers (nodes 0 and 1). It records all effects. */
 class Standing {
   private readonly done: string[] = [];
   private readonly out: Outbox<ClusterTypes> = {
@@ -28,7 +28,7 @@ class Standing {
   private readonly process;
   private state: ClusterTypes['State'];
   private tag = 0;
-  /** What the last step has set. */
+  /** The timers that the last step set. */
   timers: readonly string[] = [];
   readonly atStart: readonly string[];
 
@@ -46,24 +46,24 @@ class Standing {
     return this.done.filter((line) => !line.includes(' in '));
   }
 
-  /** What happens when a server's next check begins. */
+  /** Starts a server's next check, and returns the effects. */
   connect(server: number): string[] {
     return this.step({ kind: 'timer', timer: server });
   }
 
-  /** What happens when the server has been connected to for it. */
+  /** Completes the check's connection, and returns the effects. */
   check(server: number): string[] {
     this.connect(server);
     return this.from(server, { kind: 'connected', tag: this.tagGiven });
   }
 
-  /** What happens when it answers the check under way. */
+  /** Responds to the check in progress, and returns the effects. */
   answer(server: number, status: 200 | 429): string[] {
     const tag = asBalancer(this.state)?.backends[server]?.check ?? 0;
     return this.from(server, { kind: 'http-response', tag, status, allow: null, body: null });
   }
 
-  /** Checks that are all answered so. */
+  /** Runs several checks that all get the same response. */
   checks(server: number, ...statuses: readonly (200 | 429)[]): this {
     for (const status of statuses) {
       this.check(server);
@@ -76,17 +76,17 @@ class Standing {
     return this.step({ kind: 'receive', from: node, message });
   }
 
-  /** A client asks something; where the request goes. */
+  /** Sends a client's request, and returns its destination. */
   ask(client: number, tag = (this.tag += 1)): string {
     return this.from(client, { kind: 'read', tag, query: { kind: 'get', key: 1 } }).join();
   }
 
-  /** The tag of the last check or request passed on. */
+  /** The tag of the last check or forwarded request. */
   get tagGiven(): number {
     return asBalancer(this.state)?.tag ?? 0;
   }
 
-  /** The tag under which the first client's request was passed on. */
+  /** The tag with which the first client's request was forwarded. */
   get connectionTag(): number {
     return asBalancer(this.state)?.connections[0]?.tag ?? 0;
   }
@@ -104,7 +104,7 @@ function told(message: Message): string {
 }
 
 describe('the load balancer (S3.3)', () => {
-  it('spreads the first checks over an interval, and starts each other an interval after the end of the one before', () => {
+  it('staggers the first checks over one interval, and starts each later check an interval after the previous one ends', () => {
     const standing = new Standing('tcp');
     expect(standing.atStart).toEqual(['check ctrl1 in 0 ms', 'check ctrl2 in 250 ms']);
     expect(standing.connect(0)).toEqual(['→0 connect']);
@@ -116,7 +116,7 @@ describe('the load balancer (S3.3)', () => {
     expect(standing.timers).toEqual(['check ctrl1 in 500 ms']);
   });
 
-  it('limits the connection and the answer, each for itself, where there is a timeout for checks', () => {
+  it('limits the connection and the response separately if a check timeout is set', () => {
     const limits = (connectTimeout: number): readonly string[] => {
       const standing = new Standing('tcp', { timeout: 800_000, connectTimeout });
       standing.connect(0);
@@ -128,7 +128,7 @@ describe('the load balancer (S3.3)', () => {
     expect(limits(900_000)).toEqual(['timeout ctrl1 in 500 ms', 'timeout ctrl1 in 800 ms']);
   });
 
-  it('waits for fastinter while a server changes, and for downinter while it is down', () => {
+  it('uses fastinter while a server is in transition, and downinter while it is down', () => {
     const standing = new Standing('tcp', { fall: 2, rise: 2, fastinter: 100_000, downinter: 900_000 });
     expect(standing.atStart).toEqual(['check ctrl1 in 0 ms', 'check ctrl2 in 50 ms']);
     const pauses = ([200, 429, 429, 429, 200, 200] as const).map((status) => {
@@ -138,7 +138,7 @@ describe('the load balancer (S3.3)', () => {
     expect(pauses).toEqual([500, 100, 900, 900, 100, 500].map((ms) => `check ctrl1 in ${String(ms)} ms`));
   });
 
-  it('takes 200 for passed, and everything else, silence included, for failed', () => {
+  it('treats status 200 as passed, and anything else, including silence, as failed', () => {
     const standing = new Standing('tcp').checks(0, 200).checks(1, 429);
     expect(standing.up).toBe('Ud');
     standing.check(0);
@@ -149,7 +149,7 @@ describe('the load balancer (S3.3)', () => {
     expect(standing.up).toBe('dd');
   });
 
-  it('takes no answer to a check that has timed out', () => {
+  it('ignores the response to a check that has timed out', () => {
     const standing = new Standing('tcp').checks(0, 200);
     for (const expected of ['UU', 'dU']) {
       standing.check(0);
@@ -160,7 +160,7 @@ describe('the load balancer (S3.3)', () => {
     }
   });
 
-  it('sends clients to the servers that are up, in turn, and answers NO_SERVER when none is', () => {
+  it('sends clients round robin to the servers that are up, and responds NO_SERVER if none is', () => {
     const standing = new Standing('http').checks(0, 200).checks(1, 200);
     expect([standing.ask(CLIENT), standing.ask(OTHER), standing.ask(CLIENT)]).toEqual([
       '→0 read',
@@ -183,7 +183,7 @@ describe('the load balancer (S3.3)', () => {
   });
 });
 
-it('passes on what operators ask, and returns the answer', () => {
+it("forwards operators' requests, and returns the response", () => {
   const standing = new Standing('tcp');
   const wish = { verb: 'transfer-leadership', to: null } as const;
   expect(standing.from(CLIENT, { kind: 'operate', tag: 5, wish })).toEqual(['→0 operate']);
@@ -203,12 +203,12 @@ describe('in tcp mode (S3.4)', () => {
     expect(answered(standing, 1).ask(CLIENT)).toBe('→0 read');
   });
 
-  it('opens another for a client that has given up waiting', () => {
+  it('opens a new connection for a client that has given up waiting', () => {
     const standing = new Standing('tcp');
     expect([standing.ask(CLIENT, 5), standing.ask(CLIENT, 5)]).toEqual(['→0 read', '→1 read']);
   });
 
-  it('opens another for a client that asks for something else after a refusal', () => {
+  it('opens a new connection for a client that sends a different request after a refusal', () => {
     const standing = new Standing('tcp');
     const refused = (tag: number): Message => ({ kind: 'refused', tag, reason: 'NOT_LEADER', leader: 1 });
     standing.ask(CLIENT, 5);
@@ -218,7 +218,7 @@ describe('in tcp mode (S3.4)', () => {
     expect(standing.ask(CLIENT, 6)).toBe('→1 read');
   });
 
-  it('keeps it even when that is marked down', () => {
+  it('keeps a connection even if its server is marked down', () => {
     const standing = new Standing('tcp').checks(0, 200);
     standing.ask(CLIENT, 5);
     standing.checks(0, 429).check(0);
@@ -238,7 +238,7 @@ describe('in tcp mode (S3.4)', () => {
     expect(standing.ask(CLIENT, 5)).toBe('→1 read');
   });
 
-  it('lets a request in http mode go on that is under way', () => {
+  it('lets a request in progress continue in http mode', () => {
     const standing = new Standing('http').checks(0, 200);
     standing.ask(CLIENT, 5);
     standing.checks(0, 429).check(0);
@@ -249,8 +249,8 @@ describe('in tcp mode (S3.4)', () => {
   });
 });
 
-describe('the same in HAProxy’s words', () => {
-  it('is this configuration', () => {
+describe('the equivalent HAProxy configuration', () => {
+  it('matches the golden text', () => {
     const servers = [
       { name: 'ctrl1', address: '192.0.2.1:1280' },
       { name: 'ctrl2', address: '192.0.2.2:1280' },
@@ -293,7 +293,7 @@ describe('the same in HAProxy’s words', () => {
 });
 
 describe('a plain check', () => {
-  it('is passed with the connection, and asks nothing', () => {
+  it('passes once the connection is established, and sends no request', () => {
     const balancer = new Standing('tcp', { check: 'tcp', rise: 1 });
     expect(balancer.check(0)).toEqual([]);
     expect(balancer.timers).toEqual(['check ctrl1 in 500 ms']);

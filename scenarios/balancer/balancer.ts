@@ -6,18 +6,18 @@ import type { ClusterTypes } from '../raft-cluster/types.ts';
 import { serverFor } from './balance.ts';
 import { CHECK_TARGET } from './balancer-settings.ts';
 import type { Backend, BalancerFixed, BalancerState, Connection } from './balancer-state.ts';
-import { isReused, PASSED_ON } from './connections.ts';
-import type { PassedOn } from './connections.ts';
-import { connectLimit, pauseAfter } from './check-times.ts';
-import { checked, isUp, untried } from './server-health.ts';
+import { isReused, FORWARDED_KINDS } from './connections.ts';
+import type { ForwardedRequest } from './connections.ts';
+import { connectLimit, intervalAfter } from './check-times.ts';
+import { healthAfterCheck, isUp, initialHealth } from './server-health.ts';
 
 type Out = Outbox<ClusterTypes>;
 type Message = ClusterTypes['Message'];
 
 /**
- * A load balancer that checks every server for the leader and passes clients' requests on to those that are up, as HAProxy does
- * with `option httpchk` and `http-check expect status 200` (requirement S3.3), or with a plain `check`. The next check of a
- * server starts `inter` after the end of the one before.
+ * Returns a load balancer that health-checks every server and forwards clients' requests to those that are
+ * up. It behaves like HAProxy with `option httpchk` and `http-check expect status 200` (requirement S3.3), or
+ * with a plain `check`. A server's next check starts `inter` after the end of the previous one.
  */
 export function balancerProcess(fixed: BalancerFixed, names: readonly string[]): Process<ClusterTypes> {
   const { servers, settings } = fixed;
@@ -25,9 +25,9 @@ export function balancerProcess(fixed: BalancerFixed, names: readonly string[]):
   return {
     timers,
     start(_self: NodeIndex, _disk: Disk<ClusterTypes>, incarnation: number, _now: Micros, out: Out) {
-      // As HAProxy does, so that not all servers are asked at once.
-      const health = untried(settings);
-      const spread = pauseAfter(health, settings);
+      // Stagger the first checks, as HAProxy does.
+      const health = initialHealth(settings);
+      const spread = intervalAfter(health, settings);
       for (let i = 0; i < servers.length; i += 1) {
         const delay = Math.floor((spread * i) / servers.length);
         out.setTimer(i, delay, delay);
@@ -43,7 +43,7 @@ export function balancerProcess(fixed: BalancerFixed, names: readonly string[]):
         case 'request':
           return balancer;
         case 'receive':
-          return received(balancer, input.from, input.message, out);
+          return onMessage(balancer, input.from, input.message, out);
         case 'timer':
           return input.timer < servers.length
             ? beginCheck(balancer, input.timer, out)
@@ -67,7 +67,10 @@ function beginCheck(state: BalancerState, server: number, out: Out): BalancerSta
   return { fixed, backends: begun, connections, turn, tag };
 }
 
-/** The connection for a check stands: the time for the answer begins, if it has one of its own. */
+/**
+ * Sends a check's HTTP request once its connection is established, and starts the response timeout if there
+ * is one.
+ */
 function sendCheck(state: BalancerState, server: number, out: Out): BalancerState {
   const { fixed, backends, connections, turn, tag } = state;
   const { timeout } = fixed.settings;
@@ -77,37 +80,42 @@ function sendCheck(state: BalancerState, server: number, out: Out): BalancerStat
   out.send(node, { kind: 'http', tag: backend.check, method: 'GET', target: CHECK_TARGET });
   if (timeout !== undefined) out.setTimer(fixed.servers.length + server, timeout, timeout);
   const { health, check } = backend;
-  const asked = backends.map((each, i) => (i === server ? { health, check, connected: true } : each));
-  return { fixed, backends: asked, connections, turn, tag };
+  const updated = backends.map((each, i) => (i === server ? { health, check, connected: true } : each));
+  return { fixed, backends: updated, connections, turn, tag };
 }
 
-/** The check under way, if there is one, has passed or failed. */
+/** Completes the check in progress, if there is one, and updates the server's health. */
 function endCheck(state: BalancerState, server: number, passed: boolean, out: Out): BalancerState {
   const { fixed, backends, connections, turn, tag } = state;
   const backend = backends[server];
   if (backend === undefined || backend.check === 0) return state;
   const { settings, servers } = fixed;
   out.clearTimer(servers.length + server);
-  const health = checked(backend.health, passed, settings);
-  const pause = pauseAfter(health, settings);
+  const health = healthAfterCheck(backend.health, passed, settings);
+  const pause = intervalAfter(health, settings);
   out.setTimer(server, pause, pause);
   const after = backends.map((each, i) => (i === server ? { health, check: 0, connected: false } : each));
   const fell = isUp(backend.health, settings) && !isUp(health, settings);
-  const open = fell && settings.shutdownSessions === true ? shutDown(connections, server, out) : connections;
+  const open =
+    fell && settings.shutdownSessions === true ? closeConnections(connections, server, out) : connections;
   return { fixed, backends: after, connections: open, turn, tag };
 }
 
 /** `on-marked-down shutdown-sessions`: closes all connections to the server. */
-function shutDown(connections: readonly Connection[], server: number, out: Out): readonly Connection[] {
+function closeConnections(
+  connections: readonly Connection[],
+  server: number,
+  out: Out,
+): readonly Connection[] {
   return connections.map((connection) => {
     if (connection.server !== server) return connection;
-    const { client, asked, tag } = connection;
-    if (tag !== 0) out.send(client, { kind: 'balancer-refusal', tag: asked, reason: 'CLOSED' });
-    return { client, server: -1, asked, tag: 0, refused: false };
+    const { client, clientTag, tag } = connection;
+    if (tag !== 0) out.send(client, { kind: 'balancer-refusal', tag: clientTag, reason: 'CLOSED' });
+    return { client, server: -1, clientTag, tag: 0, refused: false };
   });
 }
 
-function received(state: BalancerState, from: NodeIndex, message: Message, out: Out): BalancerState {
+function onMessage(state: BalancerState, from: NodeIndex, message: Message, out: Out): BalancerState {
   if (message.kind === 'connected' || message.kind === 'http-response') {
     const server = state.backends.findIndex(({ check }) => check !== 0 && check === message.tag);
     if (server < 0) return state;
@@ -117,23 +125,28 @@ function received(state: BalancerState, from: NodeIndex, message: Message, out: 
       : sendCheck(state, server, out);
   }
   const response = asResponse(message);
-  if (response !== undefined) return passBack(state, response, out);
-  return isPassedOn(message) ? passOn(state, from, message, out) : state;
+  if (response !== undefined) return forwardResponse(state, response, out);
+  return isForwardedRequest(message) ? forwardRequest(state, from, message, out) : state;
 }
 
-/** What a controller answers a client. */
+/** A controller's response to a client. */
 type Response = RaftResponse<Replicated> | Extract<Message, { kind: 'joined' | 'operated' }>;
 
 function asResponse(message: Message): Response | undefined {
   return message.kind === 'joined' || message.kind === 'operated' ? message : asRaftResponse(message);
 }
 
-function isPassedOn(message: Message): message is PassedOn {
-  return PASSED_ON.includes(message.kind);
+function isForwardedRequest(message: Message): message is ForwardedRequest {
+  return FORWARDED_KINDS.includes(message.kind);
 }
 
-/** A client's request, to the server that its connection goes to, or to another one that is up. */
-function passOn(state: BalancerState, client: NodeIndex, request: PassedOn, out: Out): BalancerState {
+/** Forwards a client's request over its existing connection, or to a newly chosen server that is up. */
+function forwardRequest(
+  state: BalancerState,
+  client: NodeIndex,
+  request: ForwardedRequest,
+  out: Out,
+): BalancerState {
   const { fixed, backends, turn } = state;
   const known = state.connections.find((each) => each.client === client);
   const { mode } = fixed.settings;
@@ -147,20 +160,20 @@ function passOn(state: BalancerState, client: NodeIndex, request: PassedOn, out:
   }
   const tag = state.tag + 1;
   out.send(node, { ...request, tag });
-  const connections = withConnection(state, { client, server, asked: request.tag, tag, refused: false });
+  const connections = withConnection(state, { client, server, clientTag: request.tag, tag, refused: false });
   return { fixed, backends, connections, turn: kept >= 0 ? turn : server + 1, tag };
 }
 
-/** A server's answer, to the client that it is for, if that still waits for it. */
-function passBack(state: BalancerState, response: Response, out: Out): BalancerState {
+/** Returns a server's response to its client, if the client is still waiting for it. */
+function forwardResponse(state: BalancerState, response: Response, out: Out): BalancerState {
   const connection = state.connections.find(({ tag }) => tag !== 0 && tag === response.tag);
   if (connection === undefined) return state;
-  const { client, server, asked } = connection;
-  out.send(client, { ...response, tag: asked });
+  const { client, server, clientTag } = connection;
+  out.send(client, { ...response, tag: clientTag });
   const { fixed, backends, turn, tag } = state;
   const refused =
     response.kind === 'refused' || ('outcome' in response && response.outcome.kind === 'refused');
-  const connections = withConnection(state, { client, server, asked, tag: 0, refused });
+  const connections = withConnection(state, { client, server, clientTag, tag: 0, refused });
   return { fixed, backends, connections, turn, tag };
 }
 

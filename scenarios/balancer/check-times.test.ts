@@ -3,13 +3,13 @@ import { describe, expect, it } from 'vitest';
 import { MILLISECOND, SECOND } from '../../sim/index.ts';
 import { BALANCER_PROFILES } from './balancer-settings.ts';
 import type { BalancerSettings } from './balancer-settings.ts';
-import { downWithin, tooShort, upWithin } from './check-times.ts';
-import type { CheckAnswer } from './testing/checked-server.ts';
+import { downWithin, findShortLimit, upWithin } from './check-times.ts';
+import type { CheckResponse } from './testing/checked-server.ts';
 import { simulatedMarks } from './testing/simulated-marks.ts';
 
 const standard: BalancerSettings = { ...BALANCER_PROFILES.standard, mode: 'tcp' };
 
-/** What the messages of a simulated check take, and more. */
+/** An upper bound on the time that the messages of a simulated check take. */
 const ANSWERED = 10 * MILLISECOND;
 
 const duration = fc.integer({ min: 50, max: 3000 }).map((ms) => ms * MILLISECOND);
@@ -28,22 +28,22 @@ const anySettings = fc.record(
   { requiredKeys: ['inter', 'fall', 'rise', 'mode'] },
 );
 
-describe('how long a server is marked wrongly (S3.3)', () => {
-  it('is 12 s at most with HAProxy’s defaults if it is silent, and 6 s if it answers 429', () => {
+describe('the time for which a server is marked wrongly (S3.3)', () => {
+  it('is at most 12 s with HAProxy’s defaults if it is silent, and 6 s if it responds with 429', () => {
     expect(downWithin(standard, Infinity)).toBe(12 * SECOND);
     expect(downWithin(standard, ANSWERED)).toBe(6 * SECOND + 3 * ANSWERED);
     expect(upWithin(standard, ANSWERED)).toBe(6 * SECOND + 2 * ANSWERED);
   });
 
-  it.each<readonly [CheckAnswer, failing: number]>([
+  it.each<readonly [CheckResponse, failing: number]>([
     ['silence', Infinity],
     ['no-handshake', Infinity],
     [429, ANSWERED],
-  ])('is within the bounds with any settings where it fails by %s', (answer, failing) => {
+  ])('stays within the computed bounds for any settings if it fails by %s', (answer, failing) => {
     fc.assert(
       fc.property(anySettings, (settings) => {
-        const answers = [200, ...Array.from({ length: settings.fall }, () => answer)] as const;
-        const [down, up] = simulatedMarks(settings, [{ name: 'ctrl1', answers }], 60);
+        const responses = [200, ...Array.from({ length: settings.fall }, () => answer)] as const;
+        const [down, up] = simulatedMarks(settings, [{ name: 'ctrl1', responses }], 60);
         expect([down?.up, up?.up]).toEqual([false, true]);
         expect((down?.after ?? 0) * SECOND).toBeLessThanOrEqual(downWithin(settings, failing) + ANSWERED);
         expect((up?.after ?? 0) * SECOND).toBeLessThanOrEqual(upWithin(settings, ANSWERED));
@@ -53,10 +53,10 @@ describe('how long a server is marked wrongly (S3.3)', () => {
   });
 });
 
-it('a limit is too short if no answer can arrive within it', () => {
+it('a limit is too short if no response can arrive within it', () => {
   const ms = (each: number): number => each * MILLISECOND;
   const short = (settings: Partial<BalancerSettings>): unknown =>
-    tooShort({ ...standard, ...settings }, ms(100));
+    findShortLimit({ ...standard, ...settings }, ms(100));
   expect(short({ inter: ms(200) })).toEqual({ setting: 'inter', limit: ms(200), roundTrips: 2 });
   expect(short({ inter: ms(201) })).toBeNull();
   const timeout = ms(101);

@@ -3,27 +3,30 @@ import type { BalancerSettings } from './balancer-settings.ts';
 import { isFullyUp } from './server-health.ts';
 import type { ServerHealth } from './server-health.ts';
 
-/** From the end of a check that left the server with this health to the start of the next. */
-export function pauseAfter(health: ServerHealth, settings: BalancerSettings): Micros {
+/** Returns the interval until the next check of a server with the given health. */
+export function intervalAfter(health: ServerHealth, settings: BalancerSettings): Micros {
   const { inter, fastinter = inter, downinter = inter } = settings;
   if (isFullyUp(health, settings)) return inter;
   return health === 0 ? downinter : fastinter;
 }
 
-/** A server that is not connected this long after the start of a check has failed it. */
+/** Returns the time within which a check must connect to its server. */
 export function connectLimit({ inter, timeout, connectTimeout = inter }: BalancerSettings): Micros {
   return timeout === undefined ? inter : Math.min(inter, connectTimeout);
 }
 
-/** The longest that a check takes: then it has failed. Without a `timeout`, `inter` is the limit of the whole check. */
+/**
+ * Returns the maximum duration of a check, after which it fails. Without a `timeout`, `inter` limits the
+ * whole check.
+ */
 export function longestCheck(settings: BalancerSettings): Micros {
   return connectLimit(settings) + (settings.check === 'tcp' ? 0 : (settings.timeout ?? 0));
 }
 
 /**
- * The longest that a server stays up once it would pass no more checks, and fails each within `failing`. The last one that passed
- * is followed by `inter`. Then `fall` checks fail, with `fastinter` between two of them. Without an answer they take as long as
- * they can.
+ * Returns the longest time that a server stays marked up after it starts failing checks, each within
+ * `failing`. The last passed check is followed by `inter`, and then by `fall` failed checks that are
+ * `fastinter` apart. A check without a response takes its maximum duration.
  */
 export function downWithin(settings: BalancerSettings, failing: Micros): Micros {
   const { inter, fastinter = inter, fall } = settings;
@@ -31,9 +34,9 @@ export function downWithin(settings: BalancerSettings, failing: Micros): Micros 
 }
 
 /**
- * The longest that a server stays down once it would pass every check, each within `passing`. The check that is under way may
- * have begun too soon to pass, and fail as late as it can; `downinter` follows. Then `rise` checks pass, with `fastinter`
- * between two of them.
+ * Returns the longest time that a server stays marked down after it starts passing checks, each within
+ * `passing`. A check in progress may still fail after its maximum duration. It is followed by `downinter`,
+ * and then by `rise` passed checks that are `fastinter` apart.
  */
 export function upWithin(settings: BalancerSettings, passing: Micros): Micros {
   const { inter, fastinter = inter, downinter = inter, rise } = settings;
@@ -41,16 +44,22 @@ export function upWithin(settings: BalancerSettings, passing: Micros): Micros {
   return longest + downinter + (rise - 1) * fastinter + rise * Math.min(passing, longest);
 }
 
-/** A limit that no check keeps where a message takes so long, there and back: a setting with its value, and what it limits. */
+/** A balancer setting that is too short for any check to pass at a given round-trip time. */
 export interface ShortLimit {
   readonly setting: 'inter' | 'timeout' | 'connectTimeout';
   readonly limit: Micros;
-  /** A check connects, and then asks; a plain one only connects. */
+  /**
+   * The number of round trips that the setting must cover. An HTTP check connects and then sends a request; a
+   * plain check only connects.
+   */
   readonly roundTrips: 1 | 2;
 }
 
-/** Why a check cannot pass where a round trip takes so long; null if it can. */
-export function tooShort(settings: BalancerSettings, roundTrip: Micros): ShortLimit | null {
+/**
+ * Returns the setting that prevents any check from passing at this round-trip time, or null if checks can
+ * pass.
+ */
+export function findShortLimit(settings: BalancerSettings, roundTrip: Micros): ShortLimit | null {
   const { inter, timeout, check } = settings;
   if (timeout === undefined && check !== 'tcp') {
     return 2 * roundTrip < inter ? null : { setting: 'inter', limit: inter, roundTrips: 2 };

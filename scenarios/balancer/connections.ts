@@ -4,8 +4,8 @@ import type { NodeIndex } from '../../sim/index.ts';
 import type { BalancerState, Connection } from './balancer-state.ts';
 import { isUp } from './server-health.ts';
 
-/** The kinds of request that clients send through a load balancer: all that they have. */
-export const PASSED_ON: readonly string[] = [
+/** The kinds of request that the load balancer forwards, which are all kinds that clients send. */
+export const FORWARDED_KINDS: readonly string[] = [
   'open-session',
   'command',
   'read',
@@ -13,10 +13,10 @@ export const PASSED_ON: readonly string[] = [
   'transfer',
   'join',
   'operate',
-] satisfies readonly PassedOn['kind'][];
+] satisfies readonly ForwardedRequest['kind'][];
 
-/** A client's request. */
-export type PassedOn = RaftRequest<Replicated> | JoinRequest | OperateRequest;
+/** A client's request, which the load balancer forwards. */
+export type ForwardedRequest = RaftRequest<Replicated> | JoinRequest | OperateRequest;
 
 /** A client whose connection goes to a server that is down. */
 export interface HeldClient {
@@ -24,7 +24,10 @@ export interface HeldClient {
   readonly server: NodeIndex;
 }
 
-/** The clients that stay connected to servers marked down, as they do in tcp mode without `shutdown-sessions`. */
+/**
+ * Returns the clients that stay connected to servers that are marked down, as in tcp mode without
+ * `shutdown-sessions`.
+ */
 export function heldClients({ fixed, backends, connections }: BalancerState): readonly HeldClient[] {
   if (fixed.settings.mode !== 'tcp') return [];
   return connections.flatMap(({ client, server: position }) => {
@@ -36,9 +39,9 @@ export function heldClients({ fixed, backends, connections }: BalancerState): re
 }
 
 /**
- * Whether a client sends its next request over the connection that it has. A client that asks again before it was answered has
- * given its connection up, and so has one that asks for something else after a refusal.
+ * Whether a client sends its next request over its existing connection. It opens a new one if its previous
+ * request has no response yet, or if it sends a different request after a refusal.
  */
-export function isReused({ server, tag, asked, refused }: Connection, next: number): boolean {
-  return server >= 0 && tag === 0 && (!refused || asked === next);
+export function isReused({ server, tag, clientTag, refused }: Connection, next: number): boolean {
+  return server >= 0 && tag === 0 && (!refused || clientTag === next);
 }

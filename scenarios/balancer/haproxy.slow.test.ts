@@ -14,18 +14,18 @@ import { MILLISECOND, SECOND } from '../../sim/index.ts';
 import { BALANCER_PROFILES, SHUTDOWN_SESSIONS } from './balancer-settings.ts';
 import type { BalancerSettings } from './balancer-settings.ts';
 import { haproxyConfiguration } from './testing/haproxy-configuration.ts';
-import type { CheckAnswer, CheckedServer, Mark } from './testing/checked-server.ts';
+import type { CheckResponse, CheckedServer, ServerMark } from './testing/checked-server.ts';
 import { Haproxy, HAPROXY } from './testing/haproxy.ts';
 import { simulatedChoices } from './testing/simulated-choices.ts';
 import { simulatedMarks } from './testing/simulated-marks.ts';
 
-/** As far as marks are compared. */
+/** The parts of the up and down marks that are compared. */
 const SECONDS = 13.5;
 
-/** The articles' configuration. */
+/** The HAProxy configuration from the articles. */
 const articles: BalancerSettings = { ...BALANCER_PROFILES.standard, mode: 'tcp', connectTimeout: 5 * SECOND };
 
-/** What the articles' backend gets besides, for HAProxy and for the simulated one. */
+/** The additional backend settings, both for the real HAProxy and for the simulated one. */
 const CASES: readonly (readonly [
   name: string,
   lines: readonly string[],
@@ -42,7 +42,8 @@ const CASES: readonly (readonly [
     ['timeout check 3s', 'default-server fall 2'],
     { timeout: 3 * SECOND, fall: 2 },
   ],
-  // HAProxy 2.6 may notice a timeout check only when the time for the connection would have been over, so it is the longer one.
+  // HAProxy 2.6 may notice an expired `timeout check` only when the connect timeout ends, so `timeout check`
+  // is the longer one here.
   [
     'a timeout connect and a timeout check shorter than inter',
     ['timeout connect 1s', 'timeout check 1500ms'],
@@ -50,7 +51,7 @@ const CASES: readonly (readonly [
   ],
 ];
 
-/** A client's connection, as soon as HAProxy takes any. */
+/** Connects a client as soon as HAProxy accepts connections. */
 async function connected(address: string, greeting = 'hello', tries = 100): Promise<Socket> {
   const socket = connect(address);
   try {
@@ -65,12 +66,12 @@ async function connected(address: string, greeting = 'hello', tries = 100): Prom
   return socket;
 }
 
-/** They pass their first check, then fail as often as it takes, each in its own way. */
+/** The servers pass their first check, and then fail until they are marked down, each in a different way. */
 function failing(fall: number): readonly CheckedServer[] {
   return (['silence', 'no-handshake', 429] as const).map((answer, i) => {
     return {
       name: `ctrl${i + 1}`,
-      answers: [200, ...Array.from({ length: fall }, (): CheckAnswer => answer)],
+      answers: [200, ...Array.from({ length: fall }, (): CheckResponse => answer)],
     };
   });
 }
@@ -85,9 +86,9 @@ const MAX_STALL_MS = 200;
 async function measureMarks(
   lines: readonly string[],
   servers: readonly CheckedServer[],
-  simulated: readonly Mark[],
+  simulated: readonly ServerMark[],
   attempts = 3,
-): Promise<readonly Mark[]> {
+): Promise<readonly ServerMark[]> {
   const haproxy = await Haproxy.start(lines, servers);
   const delay = monitorEventLoopDelay();
   delay.enable();
@@ -129,7 +130,7 @@ it.each<Partial<BalancerSettings>>([{}, { check: 'tcp', balance: 'source' }])(
 );
 
 describe.concurrent('HAProxy with a plain check', () => {
-  it('keeps servers up that take connections, whatever they answer, as the simulated one does', async () => {
+  it('keeps servers up that accept connections, whatever they respond, like the simulated one', async () => {
     const settings = { ...articles, check: 'tcp' } as const;
     const servers = failing(20);
     expect(simulatedMarks(settings, servers, SECONDS)).toEqual([]);
@@ -154,7 +155,7 @@ describe.concurrent('HAProxy with a plain check', () => {
       true,
     );
     const sockets: Socket[] = [];
-    /** The server that a new client is sent to. */
+    /** Returns the server that a new client is sent to. */
     const chosen = async (client: number): Promise<string | undefined> => {
       const socket = await connected(
         haproxy.address,
@@ -198,7 +199,7 @@ describe.concurrent('HAProxy with the articles’ configuration', () => {
     ['keeps clients connected to a server that it marks down', [], 'open'],
     ['closes their connections with shutdown-sessions', [`default-server ${SHUTDOWN_SESSIONS}`], 'closed'],
   ])('%s (S3.4)', async (_name, lines, expected) => {
-    const answers = Array.from({ length: 20 }, (_, check): CheckAnswer => (check < 3 ? 200 : 429));
+    const answers = Array.from({ length: 20 }, (_, check): CheckResponse => (check < 3 ? 200 : 429));
     const servers = ['ctrl1', 'ctrl2', 'ctrl3'].map((name) => ({ name, answers }));
     // A busy machine delays checks. `inter` is also the timeout of their TLS handshake, and `timeout check` that of the response.
     const haproxy = await Haproxy.start(
@@ -209,7 +210,7 @@ describe.concurrent('HAProxy with the articles’ configuration', () => {
       const marking = haproxy.marks(servers.length, 60);
       const [marks, client] = await Promise.all([marking, connected(haproxy.address)]);
       expect(marks).toMatchObject(servers.map(({ name: server }) => ({ server, up: false })));
-      // What HAProxy closes as it marks the last one down arrives within this.
+      // The time within which clients see their connections closed after HAProxy marks the last server down.
       await Promise.race([once(client, 'close'), sleep(500)]);
       expect(client.destroyed ? 'closed' : 'open').toBe(expected);
       client.destroy();

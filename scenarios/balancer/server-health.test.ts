@@ -1,15 +1,15 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { checked, isUp, untried } from './server-health.ts';
+import { healthAfterCheck, isUp, initialHealth } from './server-health.ts';
 
 const standard = { fall: 3, rise: 2 };
 
-/** Whether the server is up after each check, `+` passed and `-` failed, from the start. */
+/** Returns whether the server is up after each check of a sequence, in which `+` passes and `-` fails. */
 function marks(checks: string, counts = standard): string {
-  let health = untried(counts);
+  let health = initialHealth(counts);
   return [...checks]
     .map((check) => {
-      health = checked(health, check === '+', counts);
+      health = healthAfterCheck(health, check === '+', counts);
       return isUp(health, counts) ? 'U' : 'd';
     })
     .join('');
@@ -17,7 +17,7 @@ function marks(checks: string, counts = standard): string {
 
 describe("a server's health, as HAProxy counts it (S3.3)", () => {
   it('is up before the first check, and down at the first check if that fails', () => {
-    expect(isUp(untried(standard), standard)).toBe(true);
+    expect(isUp(initialHealth(standard), standard)).toBe(true);
     expect(marks('-')).toBe('d');
   });
 
@@ -41,12 +41,12 @@ describe("a server's health, as HAProxy counts it (S3.3)", () => {
     const counts = fc.record({ fall: fc.integer({ min: 1, max: 5 }), rise: fc.integer({ min: 1, max: 5 }) });
     fc.assert(
       fc.property(counts, fc.array(fc.boolean()), (each, checks) => {
-        let health = untried(each);
+        let health = initialHealth(each);
         let up = true;
         let row = 0;
         let tried = false;
         for (const passed of checks) {
-          health = checked(health, passed, each);
+          health = healthAfterCheck(health, passed, each);
           row = passed === up ? 0 : row + 1;
           const needed = up ? (tried ? each.fall : 1) : each.rise;
           tried = true;

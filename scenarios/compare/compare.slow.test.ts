@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { openScenario } from '../generate/testing/open-scenario.ts';
 import { compareInSlices } from './compare.ts';
 import { comparisonTable } from '../../cli/compare/comparison-table.ts';
-import { WAYS } from './ways.ts';
+import { DETECTION_VARIANTS } from './ways.ts';
 import { atOnce } from '../../sim/index.ts';
 
-describe('the old online status beside the new one (S1.6)', () => {
-  it('golden: the table that the docs show', () => {
+describe('the comparison of the old and the new online status (S1.6)', () => {
+  it('produces the golden table that the docs show', () => {
     const convergence = { n: 1_234, min: 0, p50: 590, p99: 2_113, max: 2_315, mean: 700 };
     const table = comparisonTable([
       { name: 'as built', convergence, late: 0, right: 1_000, observed: 1_000 },
@@ -28,10 +28,10 @@ describe('the old online status beside the new one (S1.6)', () => {
     ]);
   });
 
-  it('makes the same runs in both ways: the new one is in time, the old one takes up to 15 s', () => {
+  it('shows on the same runs that the new status converges in time, while the old one takes up to 15 s', () => {
     let runs = 0;
     const [built, old] = atOnce(
-      compareInSlices(openScenario('status-convergence'), [7], WAYS, () => (runs += 1)),
+      compareInSlices(openScenario('status-convergence'), [7], DETECTION_VARIANTS, () => (runs += 1)),
     );
     expect(runs).toBe(2);
     expect(built?.convergence?.max).toBeLessThanOrEqual(3_000);

@@ -5,12 +5,15 @@ import type { Schema } from '../../sim/format/yaml/shape.ts';
 /** OpenZiti's transports. */
 export const SCHEMES = ['tls', 'tcp', 'dtls', 'udp', 'quic', 'ws', 'wss', 'transwarp', 'transwarptls'];
 
-/** Any host that a network may know, such as `CTRL_1`, but no placeholder such as `<HOST>`; an IPv6 address in brackets. */
+/**
+ * Matches any plausible host name, such as `CTRL_1`, or an IPv6 address in brackets. It rejects a placeholder
+ * such as `<HOST>`.
+ */
 const PATTERN = `^(${SCHEMES.join('|')}):(\\[[0-9A-Fa-f:.]+\\]|[\\w.\\-\\u0080-\\uffff]+):\\d{1,5}$`;
 const ADDRESS = new RegExp(PATTERN);
 const PORT_MAX = 65_535;
 
-/** Where a controller can be reached, in OpenZiti's notation. */
+/** The schema of a controller's address, in OpenZiti's notation. */
 export const address: Schema<string> = {
   expected: `an address such as tls:ctrl1.example:1280 (the scheme is ${SCHEMES.slice(0, -1).join(', ')} or ${SCHEMES.at(-1) ?? ''})`,
   read(node, place) {
@@ -23,7 +26,10 @@ export const address: Schema<string> = {
   jsonSchema: () => ({ type: 'string', pattern: PATTERN }),
 };
 
-/** What was meant without a scheme, or by a URL; null if neither is an address. */
+/**
+ * Suggests the intended address for a text that lacks its scheme or is a URL. Returns null if there is no
+ * valid suggestion.
+ */
 export function nearestAddress(written: string): string | null {
   const text = written.trim().replace(/\/+$/, '');
   const [, scheme = '', rest = ''] = /^(\w+):(?:\/\/)?(.*)$/.exec(text) ?? [];

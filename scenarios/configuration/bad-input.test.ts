@@ -11,13 +11,13 @@ function problemsOf(text: string): readonly Problem[] {
   return parsed.ok ? parsed.faults : parsed.problems;
 }
 
-describe("a controller's file that is wrong (S0.1, S4.1)", () => {
-  it('is shown in many ways', () => {
+describe('an invalid controller file (S0.1, S4.1)', () => {
+  it('is covered by many test cases', () => {
     expect(SETTING_MISTAKES.length + DOCUMENT_MISTAKES.length).toBeGreaterThanOrEqual(70);
   });
 
   it.each([...SETTING_MISTAKES, ...DOCUMENT_MISTAKES])(
-    'is told of $what at its line and column, with what was expected',
+    'with $what is reported at its line and column, with what was expected',
     ({ text, at, found, nearest, expected }) => {
       const problems = problemsOf(text);
       const [problem] = problems;
@@ -29,11 +29,14 @@ describe("a controller's file that is wrong (S0.1, S4.1)", () => {
     },
   );
 
-  it.each(IGNORED)('with $what is read, and the warning has its line and column', ({ text, at, message }) => {
-    const parsed = parseConfiguration('ctrl.yaml', text);
-    if (!parsed.ok) throw new Error(parsed.problems.map(describeProblem).join('\n'));
-    expect(parsed.ignored).toEqual([{ message, line: at[0], column: at[1] }]);
-  });
+  it.each(IGNORED)(
+    'with $what is accepted, with a warning at its line and column',
+    ({ text, at, message }) => {
+      const parsed = parseConfiguration('ctrl.yaml', text);
+      if (!parsed.ok) throw new Error(parsed.problems.map(describeProblem).join('\n'));
+      expect(parsed.ignored).toEqual([{ message, line: at[0], column: at[1] }]);
+    },
+  );
 
   it.each(SETTING_MISTAKES)('has one problem for $what', ({ text }) => {
     expect(problemsOf(text)).toHaveLength(1);
@@ -53,7 +56,7 @@ describe("a controller's file that is wrong (S0.1, S4.1)", () => {
     ]);
   });
 
-  it('never makes the reader fail, whatever it holds', () => {
+  it('never makes the parser throw, whatever it contains', () => {
     const keys = fc.constantFrom(
       'raft',
       'cluster',

@@ -3,36 +3,39 @@ import type { Node } from 'yaml';
 import { MILLISECOND, formatDuration } from '../../sim/index.ts';
 import type { YamlLocation } from '../../sim/format/yaml/place.ts';
 import type { Range } from '../../sim/format/yaml/quantity.ts';
-import { completed } from './defaults.ts';
+import { withDefaults } from './defaults.ts';
 import type { CompleteConfiguration } from './defaults.ts';
 import { keyIn, valueIn } from './key-in.ts';
 import type { ControllerConfiguration } from './configuration-shape.ts';
 
-/** hashicorp/raft takes no more in one message. */
+/** The largest `maxAppendEntries` that hashicorp/raft accepts. */
 const MAX_APPEND_ENTRIES = 1024;
 
-/** Nor does it start with a shorter timeout. */
+/** The shortest timeout that hashicorp/raft accepts. */
 const MIN_TIMEOUT = 5 * MILLISECOND;
 
-/** The longest in the documented conditions: 200 ms each way. */
+/** The longest round trip under the documented conditions: 200 ms each way. */
 const ROUND_TRIP = 400 * MILLISECOND;
 
 type Path = readonly [section: 'raft' | 'controller' | 'eviction', ...keys: string[]];
 
-/** One setting must not exceed another. */
-interface Order {
+/** A constraint that one setting must not exceed another. */
+interface OrderConstraint {
   readonly lower: Path;
   readonly upper: Path;
-  /** Nor be equal to it. */
+  /** Whether the two settings must also differ. */
   readonly strict: boolean;
-  /** Only where the lower one is stated: what it is by default follows from something else. */
+  /**
+   * Set if the constraint applies only when the lower setting is stated, because its default is derived from
+   * another setting.
+   */
   readonly ifStated?: true;
-  /** What would happen otherwise. */
+  /** The reason for the constraint, for the error message. */
   readonly why: string;
 }
 
-/** The first two are what hashicorp/raft refuses to start with. */
-const ORDERS: readonly Order[] = [
+/** The constraints between settings. hashicorp/raft refuses to start if one of the first two is violated. */
+const ORDER_CONSTRAINTS: readonly OrderConstraint[] = [
   {
     lower: ['raft', 'leaderLeaseTimeout'],
     upper: ['raft', 'heartbeatTimeout'],
@@ -79,12 +82,12 @@ const ORDERS: readonly Order[] = [
 ];
 
 /**
- * What no single value of a controller's own file can tell: whether its settings fit each other and what it leaves out.
- * Complains at the setting that is stated, where the other one is a default.
+ * Validates the rules that span several settings of a controller's file, including their defaults. A conflict
+ * with a default is reported at the setting that is stated.
  */
 export function checkConfiguration(stated: ControllerConfiguration, root: Node, top: YamlLocation): void {
-  const complete = completed(stated);
-  for (const { lower, upper, strict, ifStated, why } of ORDERS) {
+  const complete = withDefaults(stated);
+  for (const { lower, upper, strict, ifStated, why } of ORDER_CONSTRAINTS) {
     const low = valueAt(complete, lower);
     const high = valueAt(complete, upper);
     // Without `eviction.after` there is no eviction.
@@ -96,12 +99,12 @@ export function checkConfiguration(stated: ControllerConfiguration, root: Node, 
     if (lowNode !== undefined) {
       const but = strict ? 'less than' : 'at most';
       const byDefault = highNode === undefined ? ' by default' : '';
-      placeOf(top, root, lower).report(lowNode, {
+      locationOf(top, root, lower).report(lowNode, {
         expected: `${but} ${name(upper)}, ${formatDuration(high)}${byDefault}: ${why}`,
       });
     } else if (highNode !== undefined) {
       const but = strict ? 'more than' : 'at least';
-      placeOf(top, root, upper).report(highNode, {
+      locationOf(top, root, upper).report(highNode, {
         expected: `${but} ${name(lower)}, ${formatDuration(low)} by default (state it too, if it is to be shorter): ${why}`,
       });
     }
@@ -112,22 +115,23 @@ export function checkConfiguration(stated: ControllerConfiguration, root: Node, 
   for (const key of ['electionTimeout', 'heartbeatTimeout', 'leaderLeaseTimeout'] as const) {
     const node = nodeAt(root, ['raft', key]);
     if (node === undefined || (stated.raft?.[key]?.[0] ?? Infinity) >= MIN_TIMEOUT) continue;
-    placeOf(top, root, ['raft', key]).report(node, {
+    locationOf(top, root, ['raft', key]).report(node, {
       expected: `at least ${formatDuration(MIN_TIMEOUT)}: hashicorp/raft does not start otherwise`,
     });
   }
   const entries = ['raft', 'maxAppendEntries'] as const;
   const node = nodeAt(root, entries);
   if (node !== undefined && (valueAt(complete, entries) ?? 0) > MAX_APPEND_ENTRIES) {
-    placeOf(top, root, entries).report(node, {
+    locationOf(top, root, entries).report(node, {
       expected: `at most ${MAX_APPEND_ENTRIES}: hashicorp/raft does not start otherwise`,
     });
   }
 }
 
 /**
- * What proves that a controller is there is up to two intervals and a round trip old when the next proof arrives: the
- * heartbeat that it echoes waits for the next of its own, and the one after that was sent an interval later.
+ * Checks that the offline timeout exceeds the age that a proof of life can reach, which is two intervals and
+ * a round trip. A heartbeat is echoed with the peer's next heartbeat, and the next proof follows an interval
+ * later.
  */
 function checkHeartbeats(complete: CompleteConfiguration, root: Node, top: YamlLocation): void {
   const intervalPath = ['controller', 'heartbeat', 'interval'] as const;
@@ -140,19 +144,22 @@ function checkHeartbeats(complete: CompleteConfiguration, root: Node, top: YamlL
   const [intervalNode, timeoutNode] = [nodeAt(root, intervalPath), nodeAt(root, timeoutPath)];
   if (intervalNode !== undefined && timeout > ROUND_TRIP + 2 * MILLISECOND) {
     const byDefault = timeoutNode === undefined ? ' by default' : '';
-    const most = Math.floor((timeout - ROUND_TRIP) / 2);
-    placeOf(top, root, intervalPath).report(intervalNode, {
-      expected: `less than ${formatDuration(most)}, base_timeout being ${formatDuration(timeout)}${byDefault}: ${why}`,
+    const max = Math.floor((timeout - ROUND_TRIP) / 2);
+    locationOf(top, root, intervalPath).report(intervalNode, {
+      expected: `less than ${formatDuration(max)}, base_timeout being ${formatDuration(timeout)}${byDefault}: ${why}`,
     });
   } else if (timeoutNode !== undefined) {
     const byDefault = intervalNode === undefined ? ' by default' : '';
-    placeOf(top, root, timeoutPath).report(timeoutNode, {
+    locationOf(top, root, timeoutPath).report(timeoutNode, {
       expected: `more than ${formatDuration(oldest)}, interval being ${formatDuration(interval)}${byDefault}: ${why}`,
     });
   }
 }
 
-/** A node binds by its reservation, which it has before the entry is on its way: a step, and then the time to bind. */
+/**
+ * Checks that a reservation lasts until its node is bound. The node is reserved before the entry is proposed,
+ * so it must cover one step and the bind timeout.
+ */
 function checkReservation(complete: CompleteConfiguration, root: Node, top: YamlLocation): void {
   const keys = ['reservationTime', 'bindTimeout', 'stepTimeout'] as const;
   const paths = keys.map((key) => ['controller', 'join', key] as const);
@@ -164,7 +171,7 @@ function checkReservation(complete: CompleteConfiguration, root: Node, top: Yaml
   const why =
     'otherwise a node is no longer reserved when it may still be bound, and its join fails needlessly';
   const needs = `stepTimeout and bindTimeout together, ${formatDuration(step + bind)}`;
-  placeOf(top, root, path).report(node, {
+  locationOf(top, root, path).report(node, {
     expected:
       path[2] === 'reservationTime'
         ? `at least ${needs}: ${why}`
@@ -172,7 +179,7 @@ function checkReservation(complete: CompleteConfiguration, root: Node, top: Yaml
   });
 }
 
-/** A controller that has itself as a seed learns nothing from it. */
+/** Checks that a controller does not list itself as a seed. */
 function checkSeeds(
   { address: own, discovery }: ControllerConfiguration,
   root: Node,
@@ -193,23 +200,23 @@ function checkSeeds(
     });
 }
 
-/** The single value of a setting; undefined where it is left out, and has no default. */
+/** Returns the value of a setting, or undefined if it is omitted and has no default. */
 function valueAt(complete: CompleteConfiguration, [section, ...keys]: Path): number | undefined {
   let value: unknown = complete[section];
   for (const key of keys) value = (value as Readonly<Record<string, unknown>>)[key];
   return (value as Range | undefined)?.[0];
 }
 
-/** Where a setting is stated; undefined if it is not. */
+/** Returns the YAML node of a setting, or undefined if the file does not state it. */
 function nodeAt(root: Node, path: Path): Node | undefined {
-  return valueIn(root, ...written(root, path));
+  return valueIn(root, ...pathInFile(root, path));
 }
 
-function placeOf(top: YamlLocation, root: Node, path: Path): YamlLocation {
-  return written(root, path).reduce((place, key) => place.key(key), top);
+function locationOf(top: YamlLocation, root: Node, path: Path): YamlLocation {
+  return pathInFile(root, path).reduce((place, key) => place.key(key), top);
 }
 
-/** The path as the file has it: `raft` may be called `cluster`. */
-function written(root: Node, [section, ...keys]: Path): readonly string[] {
+/** Returns the path as the file spells it, because the section `raft` may be named `cluster`. */
+function pathInFile(root: Node, [section, ...keys]: Path): readonly string[] {
   return [section === 'raft' && keyIn(root, 'cluster') !== undefined ? 'cluster' : section, ...keys];
 }

@@ -7,18 +7,18 @@ import { UNREADABLE } from '../../sim/format/yaml/shape.ts';
 import type { Schema, ValueOf } from '../../sim/format/yaml/shape.ts';
 import { HOUR, MILLISECOND, SECOND } from '../../sim/index.ts';
 import { address } from './address-shape.ts';
-import { DRAWN, PLAIN } from './form.ts';
-import type { Form } from './form.ts';
-import { IDLE_CTRL_KEYS, IDLE_CTRL_OPTIONS, IDLE_RAFT_KEYS, IDLE_SECTIONS } from './idle-keys.ts';
+import { RANGE_VALUES, SINGLE_VALUES } from './form.ts';
+import type { ValueSchemas } from './form.ts';
+import { UNUSED_CTRL_KEYS, UNUSED_CTRL_OPTIONS, UNUSED_RAFT_KEYS, UNUSED_SECTIONS } from './idle-keys.ts';
 import { keyIn } from './key-in.ts';
 import type { ControllerConfig } from './settings.ts';
 
-/** `raft:` */
-function raftShape(form: Form) {
-  /** Shorter ones make no sense, and would flood a run with heartbeats, longer ones let nothing happen. */
+/** Returns the schema of the `raft` section. */
+function raftShape(form: ValueSchemas) {
+  /** Shorter timeouts would flood a run with heartbeats, and with longer ones nothing would happen. */
   const timeout = form.duration(MILLISECOND, HOUR);
-  /** OpenZiti ignores shorter ones; here they are a mistake (S4.1). */
-  const patience = form.duration(10 * SECOND, 24 * HOUR);
+  /** OpenZiti ignores shorter values, but here they are an error (S4.1). */
+  const leaderlessTimeout = form.duration(10 * SECOND, 24 * HOUR);
   return record(
     'the Raft settings of a controller',
     [
@@ -67,7 +67,7 @@ function raftShape(form: Form) {
       optional(
         'maxPending',
         form.count(1, 100_000),
-        'Max proposals, and most reads, waiting at a leader. Default 256.',
+        'Max proposals, and max reads, waiting at a leader. Default 256.',
       ),
       optional('maxSessions', form.count(1, 100_000), 'Max client sessions. Default 64.'),
       optional('maxApplyBatch', form.count(1, 100_000), 'Max entries applied in one batch. Default 64.'),
@@ -83,13 +83,13 @@ function raftShape(form: Form) {
       ),
       optional(
         'warnWhenLeaderlessFor',
-        patience,
+        leaderlessTimeout,
         'A controller that has known no leader for longer than this warns. Default 1m.',
       ),
       optional(
         'criticalWhenLeaderlessFor',
-        patience,
-        'The same at the second level. Default: five times warnWhenLeaderlessFor.',
+        leaderlessTimeout,
+        'A controller that has known no leader for longer than this reports a critical state. Default: five times warnWhenLeaderlessFor.',
       ),
       optional(
         'leaderlessEndsAfter',
@@ -97,18 +97,18 @@ function raftShape(form: Form) {
         'A leader must have been known for this long without a break to end a leaderless episode. Default: electionTimeout.',
       ),
     ],
-    form.idle(IDLE_RAFT_KEYS),
+    form.unused(UNUSED_RAFT_KEYS),
   );
 }
 
-/** What it says of Raft; the names are OpenZiti's where it has the setting. */
+/** The Raft settings of a controller's file. The names are OpenZiti's where it has the setting. */
 export type RaftSettings = ValueOf<ReturnType<typeof raftShape>>;
 
 /**
- * `controller:`. The articles' indentation is lost: `state_sync_interval` may stand beside `heartbeat:` or inside it, but
- * not in both places.
+ * Returns the schema of the `controller` section. The articles' indentation is ambiguous, so
+ * `state_sync_interval` may be next to `heartbeat:` or inside it, but not in both places.
  */
-function controllerShape(form: Form): Schema<ControllerConfig> {
+function controllerShape(form: ValueSchemas): Schema<ControllerConfig> {
   const timeout = form.duration(MILLISECOND, HOUR);
   const syncInterval = optional(
     'state_sync_interval',
@@ -184,8 +184,11 @@ function controllerShape(form: Form): Schema<ControllerConfig> {
   };
 }
 
-/** `discovery:`: where to look for the cluster, never who is in it (requirement S0.1). */
-function discoveryShape(form: Form) {
+/**
+ * Returns the schema of the `discovery` section, which says where to look for the cluster, but never who its
+ * members are (requirement S0.1).
+ */
+function discoveryShape(form: ValueSchemas) {
   const wait = form.duration(MILLISECOND, HOUR);
   return record(
     'where a controller looks for the others: { seeds, dns, registries, bootstrapExpect, retry }',
@@ -216,17 +219,20 @@ function discoveryShape(form: Form) {
           optional('min', wait, 'The shortest, used first. Default 1s.'),
           optional('max', wait, 'The longest; at least twice min. Default 1m.'),
         ]),
-        'How long it waits before it looks for the others again.',
+        'How long a controller waits before it retries discovery.',
       ),
     ],
   );
 }
 
-/** What it says of where to look for the others (requirement S0.1). */
+/** The discovery settings of a controller's file (requirement S0.1). */
 export type DiscoveryConfig = ValueOf<ReturnType<typeof discoveryShape>>;
 
-/** `eviction:`: when members that have gone are removed (requirement S0.4). */
-function evictionShape(form: Form) {
+/**
+ * Returns the schema of the `eviction` section, which says when unreachable members are removed (requirement
+ * S0.4).
+ */
+function evictionShape(form: ValueSchemas) {
   return record('when members that have gone are removed: { after, minVoters }', [
     optional(
       'after',
@@ -237,18 +243,21 @@ function evictionShape(form: Form) {
   ]);
 }
 
-/** What it says of members that have gone for good (requirement S0.4). */
+/** The settings for the removal of unreachable members (requirement S0.4). */
 export type EvictionConfig = ValueOf<ReturnType<typeof evictionShape>>;
 
-/** What a controller's file must hold, in words. */
-export const A_CONFIGURATION =
+/** A description of a controller's file, for error messages. */
+export const CONFIGURATION_DESCRIPTION =
   'the configuration of a controller: { raft, controller, discovery, eviction, ctrl }';
 
-/** A controller's YAML. `cluster:` is OpenZiti's newer name for `raft:`; both at once is a mistake. */
-function configurationShape(form: Form): Schema<ControllerConfiguration> {
+/**
+ * Returns the schema of a controller's YAML file. `cluster:` is OpenZiti's newer name for `raft:`, and
+ * stating both is an error.
+ */
+function configurationShape(form: ValueSchemas): Schema<ControllerConfiguration> {
   const raft = raftShape(form);
   const written = record(
-    A_CONFIGURATION,
+    CONFIGURATION_DESCRIPTION,
     [
       optional('raft', raft, 'Consensus.'),
       optional('cluster', raft, 'The newer name of raft.'),
@@ -271,17 +280,17 @@ function configurationShape(form: Form): Schema<ControllerConfiguration> {
                     'Where the others reach this controller. No effect in a simulation, where addresses follow from names.',
                   ),
                 ],
-                form.idle(IDLE_CTRL_OPTIONS),
+                form.unused(UNUSED_CTRL_OPTIONS),
               ),
               'Its options.',
             ),
           ],
-          form.idle(IDLE_CTRL_KEYS),
+          form.unused(UNUSED_CTRL_KEYS),
         ),
         "OpenZiti's control channel.",
       ),
     ],
-    form.idle(IDLE_SECTIONS),
+    form.unused(UNUSED_SECTIONS),
   );
   return {
     expected: written.expected,
@@ -312,26 +321,30 @@ function configurationShape(form: Form): Schema<ControllerConfiguration> {
   };
 }
 
-/** `config:` of a scenario, where values may be ranges. */
-export const drawnConfiguration = configurationShape(DRAWN);
+/** The schema of a scenario's `config`, whose values may be ranges. */
+export const drawnConfiguration = configurationShape(RANGE_VALUES);
 
-/** A controller's own file. */
-export const plainConfiguration = configurationShape(PLAIN);
+/** The schema of a controller's own file, whose values are single. */
+export const plainConfiguration = configurationShape(SINGLE_VALUES);
 
 /**
- * What a controller's YAML states. Durations are microseconds; what is absent was left out. A {@link Range} has two equal
- * ends in a controller's own file; in a scenario it is drawn from once for each seed.
+ * The settings that a controller's YAML states. Durations are in microseconds, and omitted keys are absent. A
+ * {@link Range} has equal ends in a controller's own file; in a scenario, each seed draws one value from it.
  */
 export interface ControllerConfiguration {
   readonly raft?: RaftSettings;
   readonly controller?: ControllerConfig;
   readonly discovery?: DiscoveryConfig;
   readonly eviction?: EvictionConfig;
-  /** Where this controller can be reached: `ctrl.options.advertiseAddress`. Only a controller's own file has it. */
+  /**
+   * The controller's own address, from `ctrl.options.advertiseAddress`. Only a controller's own file has it.
+   */
   readonly address?: string;
 }
 
-/** What a scenario states for one node: what need not be the same on all. */
+/**
+ * The settings that a scenario can state for a single node, because they need not be the same on all nodes.
+ */
 export interface NodeConfiguration {
   readonly raft?: Pick<
     RaftSettings,

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { describeProblem } from '../../sim/format/yaml/problem.ts';
-import { completed } from './defaults.ts';
+import { withDefaults } from './defaults.ts';
 import { parseConfiguration } from './parse-configuration.ts';
 import type { ControllerConfiguration } from './configuration-shape.ts';
 
@@ -16,7 +16,7 @@ function example(name: string): string {
 }
 
 describe("a controller's file", () => {
-  it('takes the settings of the articles as they stand there (S0.1, S1.7, S4.1)', () => {
+  it("accepts the articles' settings verbatim (S0.1, S1.7, S4.1)", () => {
     expect(configurationOf(example('articles'))).toEqual({
       raft: { warnWhenLeaderlessFor: [90_000_000, 90_000_000], reads: 'read-index' },
       controller: {
@@ -31,14 +31,14 @@ describe("a controller's file", () => {
     });
   });
 
-  it("takes a whole file of OpenZiti's, which calls raft cluster", () => {
+  it('accepts a complete OpenZiti file, in which raft is named cluster', () => {
     const { raft, address } = configurationOf(example('openziti'));
     expect(raft?.electionTimeout).toEqual([5_000_000, 5_000_000]);
     expect(address).toBe('tls:ctrl1.example.org:6262');
   });
 
-  it("has OpenZiti's defaults for what it leaves out", () => {
-    const { raft, controller, discovery, eviction } = completed(configurationOf('{}'));
+  it("uses OpenZiti's defaults for omitted keys", () => {
+    const { raft, controller, discovery, eviction } = withDefaults(configurationOf('{}'));
     expect(raft).toMatchObject({
       electionTimeout: [5_000_000, 5_000_000],
       heartbeatTimeout: [3_000_000, 3_000_000],
@@ -69,16 +69,16 @@ describe("a controller's file", () => {
     expect(eviction).toEqual({ minVoters: [3, 3] });
   });
 
-  it("is the same whether it states the defaults or not: OpenZiti's own example states them all", () => {
-    const { raft } = completed(configurationOf(example('openziti')));
-    // But for reads, which the example asks for in the way that suspended machines do not break.
-    expect(raft).toEqual({ ...completed({}).raft, reads: 'read-index' });
+  it("gives the same settings whether or not it states the defaults, as OpenZiti's example does", () => {
+    const { raft } = withDefaults(configurationOf(example('openziti')));
+    // The exception is `reads`: the example uses the mode that is safe for suspended machines.
+    expect(raft).toEqual({ ...withDefaults({}).raft, reads: 'read-index' });
   });
 
   it.each([
     ['beside heartbeat', 'controller:\n  heartbeat: { base_timeout: 2s }\n  state_sync_interval: 7s'],
     ['inside it', 'controller:\n  heartbeat:\n    base_timeout: 2s\n    state_sync_interval: 7s'],
-  ])('takes state_sync_interval %s (S1.7)', (_where, text) => {
+  ])('accepts state_sync_interval %s (S1.7)', (_where, text) => {
     expect(configurationOf(text).controller).toEqual({
       heartbeat: { base_timeout: [2_000_000, 2_000_000] },
       state_sync_interval: [7_000_000, 7_000_000],
@@ -92,7 +92,7 @@ describe("a controller's file", () => {
     ['0.5h', 1_800_000_000],
     ['10000ms', 10_000_000],
     ['.25m', 15_000_000],
-  ])('warns without a leader after %s, if it says so (S4.1)', (text, micros) => {
+  ])('can set the leaderless warning to %s (S4.1)', (text, micros) => {
     const { raft } = configurationOf(`raft: { warnWhenLeaderlessFor: ${text} }`);
     expect(raft?.warnWhenLeaderlessFor).toEqual([micros, micros]);
   });
@@ -103,7 +103,7 @@ describe("a controller's file", () => {
     });
   });
 
-  it('may hold whatever OpenZiti has and a simulation no use for, unchanged in what it says', () => {
+  it('may contain OpenZiti settings that the simulation does not use, without any effect', () => {
     const idle = [
       'v: 3',
       'edge: { api: [1, { a: b }] }',

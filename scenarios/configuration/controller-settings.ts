@@ -1,8 +1,8 @@
 import type { ControllerSettings, DiscoverySettings } from '../../core/controller/index.ts';
-import { completed, CONTROLLER_DEFAULTS } from './defaults.ts';
+import { withDefaults, CONTROLLER_DEFAULTS } from './defaults.ts';
 import type { ControllerConfiguration } from './configuration-shape.ts';
 
-/** What a controller's own file settles; the rest depends on where the controller runs. */
+/** The settings that a controller's own file determines. The rest depends on where the controller runs. */
 export interface StatedSettings {
   readonly controller: Omit<ControllerSettings, 'address' | 'discovery'>;
   readonly discovery: Pick<DiscoverySettings, 'bootstrapExpect' | 'retry'>;
@@ -11,11 +11,11 @@ export interface StatedSettings {
 }
 
 /**
- * The settings of a running controller that has this configuration. Where the file does not say otherwise, its reads do not
- * rely on a lease, because a real machine can be suspended.
+ * Returns the settings of a live controller with this configuration. Unless the file says otherwise, reads do
+ * not rely on a lease, because a real machine can be suspended.
  */
 export function controllerSettings(configuration: ControllerConfiguration): StatedSettings {
-  const { raft, controller, discovery, eviction } = completed(configuration);
+  const { raft, controller, discovery, eviction } = withDefaults(configuration);
   const { gossip, joinAs, join, operate, preference, version } = CONTROLLER_DEFAULTS;
   const { retry } = CONTROLLER_DEFAULTS;
   return {

@@ -18,7 +18,7 @@ import type {
 
 export { RAFT_DEFAULTS };
 
-/** The articles' settings, and for the rest OpenZiti's. */
+/** The default settings of a controller: those of the articles, and otherwise OpenZiti's. */
 export const CONTROLLER_DEFAULTS: AboveRaft = {
   heartbeat: { interval: 250 * MILLISECOND, baseTimeout: 2 * SECOND, dynamicAdjustment: true },
   stateSyncInterval: 5 * SECOND,
@@ -35,13 +35,13 @@ export const CONTROLLER_DEFAULTS: AboveRaft = {
   version: 'v2.0.0',
 };
 
-/** How much longer than the first level of the leaderless warning the second takes, where nothing is stated. */
+/** The default ratio of the critical leaderless threshold to the warning threshold. */
 export const CRITICAL_FACTOR = 5;
 
-/** How many heartbeats of a leader a heartbeat timeout holds, where nothing is stated. */
+/** The default number of a leader's heartbeats within one heartbeat timeout. */
 export const HEARTBEATS_PER_TIMEOUT = 10;
 
-/** A controller's YAML with everything that a file may leave out filled in. */
+/** A controller's configuration with the defaults filled in for all omitted keys. */
 export interface CompleteConfiguration extends ControllerConfiguration {
   readonly raft: Required<RaftSettings>;
   readonly controller: {
@@ -54,31 +54,31 @@ export interface CompleteConfiguration extends ControllerConfiguration {
   readonly eviction: EvictionConfig & Required<Pick<EvictionConfig, 'minVoters'>>;
 }
 
-/** What a controller whose file states this runs with: the defaults are what OpenZiti takes for a key that is not there. */
-export function completed(stated: ControllerConfiguration): CompleteConfiguration {
-  const heartbeatTimeout = stated.raft?.heartbeatTimeout ?? alone(RAFT_DEFAULTS.heartbeatTimeout);
-  const warn = stated.raft?.warnWhenLeaderlessFor ?? alone(CONTROLLER_DEFAULTS.leaderless.warnAfter);
+/** Fills in the defaults of a controller's configuration. They are OpenZiti's values for omitted keys. */
+export function withDefaults(stated: ControllerConfiguration): CompleteConfiguration {
+  const heartbeatTimeout = stated.raft?.heartbeatTimeout ?? exactRange(RAFT_DEFAULTS.heartbeatTimeout);
+  const warn = stated.raft?.warnWhenLeaderlessFor ?? exactRange(CONTROLLER_DEFAULTS.leaderless.warnAfter);
   const { heartbeat, join, retry, eviction, bootstrapExpect } = CONTROLLER_DEFAULTS;
-  const shortest = stated.discovery?.retry?.min ?? alone(retry.min);
+  const shortest = stated.discovery?.retry?.min ?? exactRange(retry.min);
   return {
     ...stated,
     raft: {
-      electionTimeout: alone(RAFT_DEFAULTS.electionTimeout),
-      leaderLeaseTimeout: alone(RAFT_DEFAULTS.leaderLeaseTimeout),
-      heartbeatInterval: alone(Math.max(1, Math.round(heartbeatTimeout[0] / HEARTBEATS_PER_TIMEOUT))),
+      electionTimeout: exactRange(RAFT_DEFAULTS.electionTimeout),
+      leaderLeaseTimeout: exactRange(RAFT_DEFAULTS.leaderLeaseTimeout),
+      heartbeatInterval: exactRange(Math.max(1, Math.round(heartbeatTimeout[0] / HEARTBEATS_PER_TIMEOUT))),
       clockDriftBound: RAFT_DEFAULTS.clockDriftPpm,
       reads: RAFT_DEFAULTS.reads,
-      maxAppendEntries: alone(RAFT_DEFAULTS.maxAppendEntries),
-      maxInflight: alone(RAFT_DEFAULTS.maxInflight),
-      snapshotThreshold: alone(RAFT_DEFAULTS.snapshotThreshold),
-      trailingLogs: alone(RAFT_DEFAULTS.trailingLogs),
-      maxPending: alone(RAFT_DEFAULTS.maxPending),
-      maxSessions: alone(RAFT_DEFAULTS.maxSessions),
-      maxApplyBatch: alone(RAFT_DEFAULTS.maxApplyBatch),
-      applyDelay: alone(RAFT_DEFAULTS.applyDelay),
+      maxAppendEntries: exactRange(RAFT_DEFAULTS.maxAppendEntries),
+      maxInflight: exactRange(RAFT_DEFAULTS.maxInflight),
+      snapshotThreshold: exactRange(RAFT_DEFAULTS.snapshotThreshold),
+      trailingLogs: exactRange(RAFT_DEFAULTS.trailingLogs),
+      maxPending: exactRange(RAFT_DEFAULTS.maxPending),
+      maxSessions: exactRange(RAFT_DEFAULTS.maxSessions),
+      maxApplyBatch: exactRange(RAFT_DEFAULTS.maxApplyBatch),
+      applyDelay: exactRange(RAFT_DEFAULTS.applyDelay),
       preferredLeader: false,
-      criticalWhenLeaderlessFor: alone(CRITICAL_FACTOR * warn[0]),
-      leaderlessEndsAfter: stated.raft?.electionTimeout ?? alone(RAFT_DEFAULTS.electionTimeout),
+      criticalWhenLeaderlessFor: exactRange(CRITICAL_FACTOR * warn[0]),
+      leaderlessEndsAfter: stated.raft?.electionTimeout ?? exactRange(RAFT_DEFAULTS.electionTimeout),
       ...stated.raft,
       heartbeatTimeout,
       warnWhenLeaderlessFor: warn,
@@ -86,35 +86,35 @@ export function completed(stated: ControllerConfiguration): CompleteConfiguratio
     controller: {
       ...stated.controller,
       heartbeat: {
-        base_timeout: alone(heartbeat.baseTimeout),
+        base_timeout: exactRange(heartbeat.baseTimeout),
         dynamic_adjustment: heartbeat.dynamicAdjustment,
-        interval: alone(heartbeat.interval),
+        interval: exactRange(heartbeat.interval),
         ...stated.controller?.heartbeat,
       },
       state_sync_interval:
-        stated.controller?.state_sync_interval ?? alone(CONTROLLER_DEFAULTS.stateSyncInterval),
+        stated.controller?.state_sync_interval ?? exactRange(CONTROLLER_DEFAULTS.stateSyncInterval),
       join: {
-        timeout: alone(join.timeout),
-        stepTimeout: alone(join.stepTimeout),
-        bindTimeout: alone(join.bindTimeout),
-        reservationTime: alone(join.reservationTime),
+        timeout: exactRange(join.timeout),
+        stepTimeout: exactRange(join.stepTimeout),
+        bindTimeout: exactRange(join.bindTimeout),
+        reservationTime: exactRange(join.reservationTime),
         ...stated.controller?.join,
       },
     },
     discovery: {
-      bootstrapExpect: alone(bootstrapExpect),
+      bootstrapExpect: exactRange(bootstrapExpect),
       ...stated.discovery,
-      // Whatever is stated, a controller waits twice the shortest at the longest, if not longer.
+      // The maximum backoff is at least twice the minimum, whatever the file states.
       retry: {
         min: shortest,
-        max: alone(Math.max(stated.discovery?.retry?.max?.[0] ?? retry.max, 2 * shortest[0])),
+        max: exactRange(Math.max(stated.discovery?.retry?.max?.[0] ?? retry.max, 2 * shortest[0])),
       },
     },
-    eviction: { minVoters: alone(eviction.minimumVoters), ...stated.eviction },
+    eviction: { minVoters: exactRange(eviction.minimumVoters), ...stated.eviction },
   };
 }
 
-/** A range of one value. */
-export function alone(value: number): Range {
+/** Returns the range that contains only this value. */
+export function exactRange(value: number): Range {
   return [value, value];
 }

@@ -1,12 +1,15 @@
 import { isMap, isScalar } from 'yaml';
 import type { YAMLMap, Pair, Scalar } from 'yaml';
 import type { YamlLocation } from '../../sim/format/yaml/place.ts';
-import { partsOf } from './key-in.ts';
+import { childrenOf } from './key-in.ts';
 
-/** Leaves the last of the keys that a mapping has several times, as yaml.v2 does, and notes the others. */
+/**
+ * Removes all but the last occurrence of each duplicate key, as Go's yaml.v2 does, and records a warning for
+ * each removed one.
+ */
 export function keepLastKeys(node: unknown, place: YamlLocation): void {
   if (isMap(node)) dropEarlier(node, place);
-  for (const [part, at] of partsOf(node, place)) keepLastKeys(part, at);
+  for (const [part, at] of childrenOf(node, place)) keepLastKeys(part, at);
 }
 
 function dropEarlier(node: YAMLMap, place: YamlLocation): void {

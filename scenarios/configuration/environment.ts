@@ -2,17 +2,20 @@ import { isMap, isScalar, isSeq } from 'yaml';
 import type { Scalar } from 'yaml';
 import type { Variables } from '../../sim/index.ts';
 import type { YamlLocation } from '../../sim/format/yaml/place.ts';
-import { partsOf } from './key-in.ts';
+import { childrenOf } from './key-in.ts';
 
-/** What Go's `os.ExpandEnv` takes for a variable: `$NAME`, `${NAME}`, or one special sign. It drops `${}` and a lone `${`. */
+/**
+ * Matches a variable as Go's `os.ExpandEnv` does: `$NAME`, `${NAME}`, or a single special character. `${}`
+ * and a lone `${` are dropped.
+ */
 const VARIABLE = /\$(?:\{([^}]*)\}|(\{)|([*#$@!?\-0-9]|\w+))/g;
 
-/** OpenZiti sets all of these to the first that has a value, and to `/tmp` if none has. */
+/** OpenZiti sets all these variables to the first one that has a value, or to `/tmp` if none has. */
 const TEMPORARY = ['TEMP', 'TMP', 'TMPDIR'];
 
 /**
- * Puts the values of variables into the texts of a file, as OpenZiti does: in values, never in keys. Returns the values that
- * name a variable which is not set: nothing stands for it there, and the place notes it.
+ * Expands environment variables in the values of a file, but not in its keys, as OpenZiti does. An unset
+ * variable expands to nothing and gets a warning. Returns the nodes that refer to an unset variable.
  */
 export function expandVariables(
   root: unknown,
@@ -22,19 +25,19 @@ export function expandVariables(
   const seen = new Set<unknown>();
   const incomplete = new Set<unknown>();
   const expand = (node: unknown, place: YamlLocation): void => {
-    // The value of an anchor also stands in the place of its aliases.
+    // An anchor's node is shared with its aliases, and must be expanded only once.
     if (seen.has(node)) return;
     seen.add(node);
     if (isScalar(node) && typeof node.value === 'string') {
       if (!expandText(node as Scalar<string>, environment, place)) incomplete.add(node);
     }
-    for (const [part, at] of partsOf(node, place)) expand(part, at);
+    for (const [part, at] of childrenOf(node, place)) expand(part, at);
   };
   expand(root, top);
   return incomplete;
 }
 
-/** Returns whether every variable of the text is set. */
+/** Expands the variables of one string, and returns whether all of them are set. */
 function expandText(node: Scalar<string>, environment: Variables, place: YamlLocation): boolean {
   const unset = new Set<string>();
   node.value = node.value.replace(VARIABLE, (_, braced?: string, lone?: string, bare?: string) => {
@@ -62,13 +65,13 @@ function valueOf(name: string, environment: Variables): string | undefined {
   );
 }
 
-/** Takes these values out of the mappings and lists that hold them: nothing can be said of what they would be. */
-export function leaveOut(values: ReadonlySet<unknown>, node: unknown): void {
+/** Removes the given nodes from their mappings and lists, because their values are unknown. */
+export function removeNodes(values: ReadonlySet<unknown>, node: unknown): void {
   if (isMap(node)) {
     node.items = node.items.filter(({ value }) => !values.has(value));
-    for (const { value } of node.items) leaveOut(values, value);
+    for (const { value } of node.items) removeNodes(values, value);
   } else if (isSeq(node)) {
     node.items = node.items.filter((item) => !values.has(item));
-    for (const item of node.items) leaveOut(values, item);
+    for (const item of node.items) removeNodes(values, item);
   }
 }

@@ -7,7 +7,7 @@ import { mapSchema } from '../../sim/format/yaml/shape.ts';
 import type { Schema } from '../../sim/format/yaml/shape.ts';
 import { goValueOf } from './go-value.ts';
 
-/** Not looked into. */
+/** A schema that accepts any value without inspecting it. */
 export const anything: Schema<null> = {
   expected: 'anything',
   read: () => null,
@@ -15,44 +15,50 @@ export const anything: Schema<null> = {
   jsonSchema: () => ({}),
 };
 
-/** How a value is stated: a scenario may give a range to draw from, a controller's own file gives one value. */
-export interface Form {
-  /** A duration within bounds, both included. */
+/**
+ * The value schemas for one kind of file. A scenario may state ranges, while a controller's own file states
+ * single values.
+ */
+export interface ValueSchemas {
+  /** Returns the schema of a duration within inclusive bounds. */
   duration(min: Micros, max: Micros): Schema<Range>;
-  /** A whole number within bounds, both included. */
+  /** Returns the schema of an integer within inclusive bounds. */
   count(min: number, max: number): Schema<Range>;
-  /** `true` or `false`. */
+  /** The schema of a boolean. */
   readonly truth: Schema<boolean>;
-  /** Keys without an effect: how far their values are looked into. */
-  idle(keys: readonly AnyField[]): readonly AnyField[];
+  /**
+   * Returns the fields for keys without an effect, with the validation that this kind of file applies to
+   * them.
+   */
+  unused(keys: readonly AnyField[]): readonly AnyField[];
 }
 
-/** In a scenario. */
-export const DRAWN: Form = {
+/** The value schemas for a configuration inside a scenario, which allow ranges. */
+export const RANGE_VALUES: ValueSchemas = {
   duration: durationRange,
   count: countRange,
   truth: booleanSchema,
-  idle: (keys) => keys,
+  unused: (keys) => keys,
 };
 
-/** In a controller's own file. */
-export const PLAIN: Form = {
-  duration: (min, max) => alone(single(durations, [min, max])),
-  count: (min, max) => alone(count(min, max)),
+/** The value schemas for a controller's own file. */
+export const SINGLE_VALUES: ValueSchemas = {
+  duration: (min, max) => asRange(single(durations, [min, max])),
+  count: (min, max) => asRange(count(min, max)),
   truth: {
     ...booleanSchema,
-    /** OpenZiti compares the text, and ignores its case: `True`, `yes` and `"true"` are true as well. */
+    /** OpenZiti compares the text case-insensitively, so `True`, `yes` and `"true"` are also true. */
     read(node, place) {
       const { text } = goValueOf(node);
       return /^(true|false)$/i.test(text) ? text.toLowerCase() === 'true' : booleanSchema.read(node, place);
     },
   },
-  // They are OpenZiti's, which has rules of its own for them.
-  idle: (keys) => keys.map((key) => ({ ...key, shape: anything })),
+  // These keys are validated separately, by OpenZiti's own rules.
+  unused: (keys) => keys.map((key) => ({ ...key, shape: anything })),
 };
 
-/** A single value, as a range of one. */
-function alone(shape: Schema<number>): Schema<Range> {
+/** Wraps the schema of a single number so that it yields a range with equal ends. */
+function asRange(shape: Schema<number>): Schema<Range> {
   return mapSchema(
     shape,
     (value) => [value, value] as const,

@@ -5,8 +5,8 @@ import { goDuration, goValueOf } from './go-value.ts';
 
 const UNITS = { ns: 1, us: 1e3, µs: 1e3, ms: 1e6, s: 1e9, m: 60e9, h: 3600e9 } as const;
 
-describe('a duration in Go', () => {
-  it('is the sum of its parts, with a sign before them', () => {
+describe('a Go duration', () => {
+  it('is the sum of its components, with an optional sign', () => {
     const part = fc.tuple(fc.nat(999), fc.nat(99), fc.constantFrom('ns', 'us', 'µs', 'ms', 's', 'm', 'h'));
     fc.assert(
       fc.property(
@@ -28,11 +28,11 @@ describe('a duration in Go', () => {
     );
   });
 
-  it.each(['', '5', '.s', '1d', '5 s', 's', '1e3ms', '--1s', '1s-', '2562048h'])('is never %j', (text) => {
+  it.each(['', '5', '.s', '1d', '5 s', 's', '1e3ms', '--1s', '1s-', '2562048h'])('cannot be %j', (text) => {
     expect(goDuration(text)).toBeNull();
   });
 
-  it.each(['0', '+0', '-0', '0s', '.0s', '0.h'])('may be none: %s', (text) => {
+  it.each(['0', '+0', '-0', '0s', '.0s', '0.h'])('can be zero: %s', (text) => {
     expect(Math.abs(goDuration(text) ?? 1)).toBe(0);
   });
 });
@@ -53,6 +53,6 @@ it.each([
   ['!!str 5', 'string', '5'],
   ['!path 5', 'string', '5'],
   ['5s', 'string', '5s'],
-])('%s is a value of Go: %s', (written, type, text) => {
+])('%s is parsed as the Go value %s', (written, type, text) => {
   expect(goValueOf(parseDocument(`a: ${written}`).get('a', true))).toEqual({ type, text });
 });

@@ -1,36 +1,38 @@
 import { isMap, isScalar, isSeq } from 'yaml';
 
-/** A value as a program in Go has it after yaml.v2 has read it: its type, and what `%v` prints of it. */
+/** A value as Go's yaml.v2 parses it: its type, and its text as `%v` prints it. */
 export interface GoValue {
   readonly type: 'nil' | 'bool' | 'int' | 'float' | 'string' | 'map' | 'list';
   readonly text: string;
 }
 
-/** Plain words that yaml.v2 takes for a truth value or for nothing, as YAML 1.1 does. */
-const WORDS: readonly (readonly [type: GoValue['type'], text: string, written: RegExp])[] = [
+/** The plain scalars that yaml.v2 parses as a boolean or as nil, following YAML 1.1. */
+const KEYWORDS: readonly (readonly [type: GoValue['type'], text: string, written: RegExp])[] = [
   ['bool', 'true', /^(y|Y|yes|Yes|YES|true|True|TRUE|on|On|ON)$/],
   ['bool', 'false', /^(n|N|no|No|NO|false|False|FALSE|off|Off|OFF)$/],
   ['nil', '<nil>', /^(~|null|Null|NULL)?$/],
 ];
 
-/** What a node of the YAML becomes in Go. */
+/** Returns the Go value of a YAML node. */
 export function goValueOf(node: unknown): GoValue {
   if (isMap(node)) return { type: 'map', text: 'a mapping' };
   if (isSeq(node)) return { type: 'list', text: 'a list' };
   if (!isScalar(node)) return { type: 'nil', text: '<nil>' };
   const { value, source, type, tag } = node;
   const isPlain = type === undefined || type === 'PLAIN';
-  // A variable is replaced in a text, which stays one.
+  // A string stays a string after its variables are expanded.
   const isReplaced = typeof value === 'string' && source !== undefined && value !== source;
   if (typeof value === 'string' && (!isPlain || isReplaced || (tag !== undefined && tag !== '!!int')))
     return { type: 'string', text: value };
   return plainValue(source ?? (typeof value === 'number' ? String(value) : ''));
 }
 
-/** Gives whole numbers the value that they have in Go: `1_000`, `0x10` and `010`, which is eight. */
-export function countAsGo(node: unknown): void {
-  if (isMap(node)) for (const { value } of node.items) countAsGo(value);
-  else if (isSeq(node)) node.items.forEach(countAsGo);
+/**
+ * Replaces each integer with the value that Go parses, for forms such as `1_000`, `0x10` and the octal `010`.
+ */
+export function normalizeIntegers(node: unknown): void {
+  if (isMap(node)) for (const { value } of node.items) normalizeIntegers(value);
+  else if (isSeq(node)) node.items.forEach(normalizeIntegers);
   else if (isScalar(node)) {
     const { type, text } = goValueOf(node);
     if (type !== 'int') return;
@@ -40,8 +42,8 @@ export function countAsGo(node: unknown): void {
 }
 
 function plainValue(written: string): GoValue {
-  const word = WORDS.find(([, , pattern]) => pattern.test(written));
-  if (word !== undefined) return { type: word[0], text: word[1] };
+  const keyword = KEYWORDS.find(([, , pattern]) => pattern.test(written));
+  if (keyword !== undefined) return { type: keyword[0], text: keyword[1] };
   const digits = written.replaceAll('_', '');
   if (/^[-+]?(0|[1-9]\d*|0x[\da-f]+|0b[01]+|0o?[0-7]+)$/i.test(digits)) {
     const sign = digits.startsWith('-') ? -1 : 1;
@@ -65,10 +67,10 @@ const UNITS: Readonly<Record<string, number>> = {
   h: 3600e9,
 };
 
-/** The longest duration of Go. */
+/** The exclusive upper bound of a Go duration, in nanoseconds. */
 const MAX_DURATION_NANOS = 9_223_372_036_854_775_808;
 
-/** Nanoseconds of a duration, as `time.ParseDuration` reads it; null for anything else. */
+/** Parses a duration into nanoseconds, as Go's `time.ParseDuration` does. Returns null if it is invalid. */
 export function goDuration(text: string): number | null {
   if (/^[-+]?0$/.test(text)) return 0;
   if (!/^[-+]?((\d+\.?\d*|\.\d+)(ns|us|µs|μs|ms|s|m|h))+$/.test(text)) return null;

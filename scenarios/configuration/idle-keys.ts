@@ -7,15 +7,15 @@ import { count, text, booleanSchema } from '../../sim/format/yaml/scalars.ts';
 import { anything } from './form.ts';
 
 /*
- * What OpenZiti has a setting for and the simulation no use: read and checked, so that a controller's own file can be given
- * as it is, and without any effect.
+ * OpenZiti's settings that the simulation does not use. They are parsed and validated, so that a controller's
+ * file can be used unchanged, but they have no effect.
  */
 
 const duration = single(durations, [MILLISECOND, 24 * HOUR]);
 const path = text('a path', '\\S(.*\\S)?', 1000);
 
-/** Keys of `raft:`. */
-export const IDLE_RAFT_KEYS: readonly AnyField[] = [
+/** The keys of `raft` that have no effect in a simulation. */
+export const UNUSED_RAFT_KEYS: readonly AnyField[] = [
   optional(
     'dataDir',
     path,
@@ -63,8 +63,8 @@ export const IDLE_RAFT_KEYS: readonly AnyField[] = [
   optional('bindAddress', address, 'Where this controller listens for the others. No effect.'),
 ];
 
-/** Keys of `ctrl:` beside the address. */
-export const IDLE_CTRL_KEYS: readonly AnyField[] = [
+/** The keys of `ctrl` that have no effect in a simulation. */
+export const UNUSED_CTRL_KEYS: readonly AnyField[] = [
   optional(
     'listener',
     text('where to listen, as in tls:0.0.0.0:1280', '\\S+'),
@@ -74,8 +74,8 @@ export const IDLE_CTRL_KEYS: readonly AnyField[] = [
   optional('dialer', anything, 'How OpenZiti dials. No effect: messages need no connection here.'),
 ];
 
-/** Keys of `ctrl.options:` beside the address. */
-export const IDLE_CTRL_OPTIONS: readonly AnyField[] = [
+/** The keys of `ctrl.options` that have no effect in a simulation. */
+export const UNUSED_CTRL_OPTIONS: readonly AnyField[] = [
   'connectTimeout',
   'connectTimeoutMs',
   'maxOutstandingConnects',
@@ -87,8 +87,8 @@ export const IDLE_CTRL_OPTIONS: readonly AnyField[] = [
   'writeTimeout',
 ].map((key) => optional(key, anything, "OpenZiti's. No effect."));
 
-/** Sections of a controller's file. */
-export const IDLE_SECTIONS: readonly AnyField[] = [
+/** The sections of a controller's file that have no effect in a simulation. */
+export const UNUSED_SECTIONS: readonly AnyField[] = [
   optional('v', count(3, 3), "Version of OpenZiti's format."),
   ...[
     'additionalTrustDomains',

@@ -2,13 +2,15 @@ import type { Node } from 'yaml';
 import type { YamlLocation } from '../../sim/format/yaml/place.ts';
 import { keyIn } from './key-in.ts';
 
-/** Keys of `cluster:` that OpenZiti does not have, and what was meant, if that is known. */
+/** The keys of `cluster` that OpenZiti does not have, each with the intended key if that is known. */
 const MISTAKEN: Readonly<Record<string, string | null>> = { peerDialer: 'dialer', restartSelf: null };
 
-/** Keys of `cluster:` that Lockstep takes for where a controller is, as OpenZiti once did. */
+/**
+ * The keys of `cluster` that Lockstep accepts as a controller's address, as older versions of OpenZiti did.
+ */
 const ADDRESSES = ['advertiseAddress', 'bindAddress'];
 
-/** Notes the keys that Lockstep knows and OpenZiti ignores. */
+/** Records a warning for each key that Lockstep accepts but OpenZiti ignores. */
 export function noteIgnoredKeys(root: Node, top: YamlLocation): void {
   const [raft, cluster] = [keyIn(root, 'raft'), keyIn(root, 'cluster')];
   if (raft !== undefined && cluster !== undefined)

@@ -2,7 +2,7 @@ import { isMap, isNode, isScalar, isSeq } from 'yaml';
 import type { Node, Scalar } from 'yaml';
 import type { YamlLocation } from '../../sim/format/yaml/place.ts';
 
-/** A key of a mapping with its value; undefined if the node is no mapping or has no such key. */
+/** Returns a key of a mapping with its value, or undefined if the node is not a mapping or lacks the key. */
 export function keyIn(
   node: Node | undefined,
   name: string,
@@ -14,13 +14,13 @@ export function keyIn(
   return undefined;
 }
 
-/** The value that these keys lead to, from the top down; undefined if one of them is not there. */
+/** Returns the value at a path of keys, or undefined if one of them is missing. */
 export function valueIn(root: Node | undefined, ...path: readonly string[]): Node | undefined {
   return path.reduce((node, key) => keyIn(node, key)?.value, root);
 }
 
-/** The values of a mapping or the items of a list, each with its place. */
-export function partsOf(
+/** Returns the values of a mapping or the items of a list, each with its location. */
+export function childrenOf(
   node: unknown,
   place: YamlLocation,
 ): readonly (readonly [part: unknown, place: YamlLocation])[] {

@@ -6,26 +6,29 @@ import { UNREADABLE } from '../../sim/format/yaml/shape.ts';
 import type { JsonSchema, Plain, Schema } from '../../sim/format/yaml/shape.ts';
 import type { YamlValue } from '../../sim/format/yaml/yaml-source.ts';
 import { drawnConfiguration } from './configuration-shape.ts';
-import { DRAWN } from './form.ts';
-import { IDLE_RAFT_KEYS } from './idle-keys.ts';
+import { RANGE_VALUES } from './form.ts';
+import { UNUSED_RAFT_KEYS } from './idle-keys.ts';
 import type { NodeConfiguration } from './configuration-shape.ts';
 
-/** What one node may have for itself. Leases, bounds and what the cluster agrees on rest on the rest being the same. */
+/**
+ * The keys that may differ between nodes. Leases, property bounds and consensus rely on all other settings
+ * being equal.
+ */
 const OWN_KEYS = [
   optional('preferredLeader', booleanSchema, 'Whether this node is a preferred leader.'),
-  optional('snapshotThreshold', DRAWN.count(1, 1_000_000), 'As in `config`.'),
-  optional('trailingLogs', DRAWN.count(0, 1_000_000), 'As in `config`.'),
-  optional('maxInflight', DRAWN.count(1, 1_000), 'As in `config`.'),
-  optional('maxPending', DRAWN.count(1, 100_000), 'As in `config`.'),
+  optional('snapshotThreshold', RANGE_VALUES.count(1, 1_000_000), 'As in `config`.'),
+  optional('trailingLogs', RANGE_VALUES.count(0, 1_000_000), 'As in `config`.'),
+  optional('maxInflight', RANGE_VALUES.count(1, 1_000), 'As in `config`.'),
+  optional('maxPending', RANGE_VALUES.count(1, 100_000), 'As in `config`.'),
 ] as const;
 
-const ownRaft = record('what one node has for itself of raft', OWN_KEYS, IDLE_RAFT_KEYS);
+const ownRaft = record('what one node has for itself of raft', OWN_KEYS, UNUSED_RAFT_KEYS);
 
 const written: Schema<NodeConfiguration> = record("one node's own configuration: { raft: { … } }", [
   optional('raft', ownRaft, 'Consensus.'),
 ]);
 
-/** A node's own part of the configuration. */
+/** The schema of one node's own settings. */
 const nodeConfiguration: Schema<NodeConfiguration> = {
   ...written,
   read(node, place) {
@@ -35,7 +38,7 @@ const nodeConfiguration: Schema<NodeConfiguration> = {
   },
 };
 
-/** `perNode:`: nodes by name. */
+/** The schema of `perNode`, which maps node names to their own settings. */
 export const perNodeShape: Schema<Readonly<Record<string, NodeConfiguration>>> = {
   expected: 'nodes with their own configuration, as in { ctrl3: { raft: { preferredLeader: true } } }',
   read(node, place) {
@@ -77,7 +80,9 @@ export const perNodeShape: Schema<Readonly<Record<string, NodeConfiguration>>> =
   }),
 };
 
-/** A shared setting that is set for one node is reported as that, not as an unknown key. */
+/**
+ * Reports a shared setting that is stated for one node with a specific message, instead of as an unknown key.
+ */
 function explainShared(node: YamlValue, place: YamlLocation, schema: Plain): void {
   if (!isMap(node)) return;
   const shared = ((schema as JsonSchema)['properties'] ?? {}) as JsonSchema;

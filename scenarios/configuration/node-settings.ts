@@ -1,24 +1,24 @@
 import { plainConfiguration } from './configuration-shape.ts';
-import { completed } from './defaults.ts';
+import { withDefaults } from './defaults.ts';
 import type { ControllerConfiguration } from './configuration-shape.ts';
 import type { Plain } from '../../sim/format/yaml/shape.ts';
 import type { NodeSettings, SettingLine } from '../../sim/index.ts';
 
-/** What a controller runs with that has this configuration. */
+/** Returns the effective settings of a controller with this configuration. */
 export function settingsOf(configuration: ControllerConfiguration): NodeSettings {
-  const settings = plainConfiguration.print(completed(configuration));
+  const settings = plainConfiguration.print(withDefaults(configuration));
   const stated = new Set(leavesOf(plainConfiguration.print(configuration), '').map(([name]) => name));
   const lines = leavesOf(settings, '').map(([name, value]): SettingLine => {
     return { name, value, stated: stated.has(name) };
   });
-  // No value of the key says so, hence nothing stands for it in the document.
+  // The key has no value that means "never", so the line must be added here.
   const never: SettingLine = { name: 'eviction.after', value: 'never', stated: false };
   const minimum = lines.findIndex(({ name }) => name === 'eviction.minVoters');
   if (!stated.has(never.name)) lines.splice(minimum, 0, never);
   return { settings, lines };
 }
 
-/** Every value with its path. */
+/** Returns every leaf value with its dotted path. */
 function leavesOf(value: Plain, path: string): readonly (readonly [name: string, value: string])[] {
   if (typeof value === 'object' && value !== null && !Array.isArray(value)) {
     return Object.entries(value).flatMap(([key, inner]) =>

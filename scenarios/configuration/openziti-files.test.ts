@@ -46,7 +46,7 @@ controller: { heartbeat: { base_timeout: &two 2s }, join: { stepTimeout: *two } 
     expect(configuration.controller?.join).toEqual({ stepTimeout: [2_000_000, 2_000_000] });
   });
 
-  it('may have sections with nothing in them', () => {
+  it('may have empty sections', () => {
     const { configuration } = read('ctrl:\n  options:\n    # maxQueuedConnects: 50\nraft:\ncontroller: ~\n');
     expect(configuration).toEqual({ raft: {}, controller: {} });
   });
@@ -71,7 +71,7 @@ controller: { heartbeat: { base_timeout: &two 2s }, join: { stepTimeout: *two } 
     ['tls:<HOST>:1280', null],
     ['tls:$(HOST):1280', null],
     ['tls:@HOST@:1280', null],
-  ])('has no address %s', (address, nearest) => {
+  ])('cannot have the address %s', (address, nearest) => {
     const parsed = parseConfiguration('ctrl.yml', `ctrl: { options: { advertiseAddress: '${address}' } }`);
     expect(parsed.ok ? [] : parsed.problems).toMatchObject([
       { path: 'ctrl.options.advertiseAddress', nearest },
@@ -86,7 +86,7 @@ controller: { heartbeat: { base_timeout: &two 2s }, join: { stepTimeout: *two } 
     },
   );
 
-  it('is stricter as part of a scenario', () => {
+  it('is parsed more strictly as part of a scenario', () => {
     const mistakesOf = (config: string): readonly string[] => {
       const text = `name: mine\nsummary: mine\nsystem: controllers\ncluster: { config: ${config} }\n`;
       const parsed = parseScenario('s.yaml', text, { properties: [] });
@@ -99,13 +99,13 @@ controller: { heartbeat: { base_timeout: &two 2s }, join: { stepTimeout: *two } 
   });
 });
 
-describe('variables of the environment', () => {
+describe('environment variables', () => {
   it.each<[string, string | undefined]>([
     ['tls:${HOST}:1280', 'tls:ctrl1:1280'],
     ['tls:$HOST:1280', 'tls:ctrl1:1280'],
     ['tls:${}${HOST}:1280', 'tls:ctrl1:1280'],
     ['tls:ctrl${ONE}:1${ONE}', 'tls:ctrl1:11'],
-  ])('have their values in %s', (written, address) => {
+  ])('are expanded in %s', (written, address) => {
     const { configuration, ignored } = read(`ctrl: { options: { advertiseAddress: '${written}' } }`, {
       HOST: 'ctrl1',
       ONE: '1',
@@ -114,7 +114,7 @@ describe('variables of the environment', () => {
     expect(ignored).toEqual([]);
   });
 
-  it('are named if they are not set, and what needs them is left out', () => {
+  it('are reported if they are unset, and the values that use them are omitted', () => {
     const text = 'cluster: { electionTimeout: "${SECONDS}s" }\nweb: [{ name: $NAME }]\n';
     const { configuration, ignored } = read(text);
     expect(configuration).toEqual({ raft: {} });
@@ -129,7 +129,7 @@ describe('variables of the environment', () => {
     ]);
   });
 
-  it('have no defaults, as they have in a shell', () => {
+  it('do not support shell-style defaults', () => {
     const { ignored } = read('db: "${DB:-/data}"', { DB: '/db' });
     expect(ignored.map(({ message }) => message)).toEqual([
       'db: OpenZiti substitutes an empty string for ${DB:-/data}: it has no shell-style defaults, only ${DB}',
@@ -146,7 +146,7 @@ describe('variables of the environment', () => {
     expect(ignored.map(({ message }) => message)).toEqual(['the unknown key $A is ignored']);
   });
 
-  it('never keep a file from being read, whatever stands in it', () => {
+  it('never make the parser throw, whatever the file contains', () => {
     const piece = fc.constantFrom('$', '{', '}', 'A', '${A}', '$B', '1', ' ', '*');
     fc.assert(
       fc.property(fc.array(piece, { maxLength: 12 }), fc.string(), (pieces, value) => {
@@ -207,7 +207,7 @@ describe('a value that only OpenZiti reads', () => {
     ['web: [{ options: { minTLSVersion: TLS1.4 } }]', 'TLS1.0'],
     ['web: [{ apis: [] }]', null],
     ['tls: { handshakeTimeout: ten }', null],
-  ])('keeps it from starting: %s', (text, nearest) => {
+  ])('prevents its start: %s', (text, nearest) => {
     const { faults } = read(text, { ENTRIES: '500' });
     expect(faults.map((fault) => fault.nearest)).toEqual([nearest]);
     expect(faults[0]?.expected).toContain('(OpenZiti does not start otherwise)');
@@ -226,19 +226,19 @@ describe('a value that only OpenZiti reads', () => {
     'cluster: { electionTimeout: "5s", snapshotThreshold: 0x1F4, trailingLogs: 1_000, logLevel: "OFF" }',
     'commandRateLimiter: { enabled: perhaps, maxQueued: 10 }',
     'edge: { api: { address: "${HOST}:1280" }, enrollment: { signingCert: { cert: "${CERT}" } } }',
-  ])('or does not: %s', (text) => {
+  ])('does not prevent its start: %s', (text) => {
     expect(read(text).faults).toEqual([]);
   });
 });
 
-it('has whole numbers in any form that YAML 1.1 has for them', () => {
+it('accepts integers in every YAML 1.1 notation', () => {
   const { raft } = read(
     'cluster: { trailingLogs: 010, snapshotThreshold: 1_000, maxAppendEntries: 0x20 }',
   ).configuration;
   expect(raft).toEqual({ trailingLogs: [8, 8], snapshotThreshold: [1000, 1000], maxAppendEntries: [32, 32] });
 });
 
-it('has the last of each key that stands there several times', () => {
+it('uses the last occurrence of a duplicate key', () => {
   const text =
     'cluster:\n  electionTimeout: 5\n  logLevel: loud\n  electionTimeout: 6s\n  logLevel: info\n  logLevel: warn';
   const { configuration, ignored } = read(text);
@@ -256,7 +256,7 @@ describe('a template', () => {
     ['{# by ops #}\nv: 3', 1, 1],
     ['v: 3\ndb: {{\n  db }}', 2, 5],
     ['%{ if clustered }\ncluster: {}\n%{ endif }', 1, 1],
-  ])('is called one: %j', (text, line, column) => {
+  ])('is recognized: %j', (text, line, column) => {
     const parsed = parseConfiguration('ctrl.yml', text);
     expect(parsed.ok ? [] : parsed.problems).toMatchObject([
       { line, column, expected: expect.stringContaining('a template, which has to be rendered') as string },
@@ -274,27 +274,27 @@ describe('a template', () => {
     ['v: 3\ndb: #@ data.values.db', 'with ytt'],
     ['#@data/values\n---\nv: 3', 'with ytt'],
     ['v: 3\n#@ if/end data.values.edge:\nedge: {}', 'with ytt'],
-  ])('is rendered with what it is written for: %j', (text, rendered) => {
+  ])('is reported with the tool that renders it: %j', (text, rendered) => {
     const parsed = parseConfiguration('ctrl.yml', text);
     expect(parsed.ok ? [] : parsed.problems.map(({ expected }) => expected)).toEqual([
       expect.stringContaining(rendered) as string,
     ]);
   });
 
-  it('is no longer one if that is in a comment', () => {
+  it('is not recognized by markers in a comment', () => {
     expect(read('# {{ .Home }}\n#@ops: ask first\ndb: ctrl.db # <% x %>').ignored).toEqual([]);
   });
 });
 
-describe('what OpenZiti does with a file', () => {
-  it('is to start a member of a cluster', () => {
+describe('the predicted start of OpenZiti', () => {
+  it('is as a member of a cluster', () => {
     expect(read(COMPLETE).start).toMatchObject({ outcome: 'cluster', reasons: [] });
   });
 
   it.each([
     ['db alone', COMPLETE.replace(/^cluster.*$/m, 'db: ctrl.db')],
     ['db beside raft, which it ignores', COMPLETE.replace('cluster:', 'db: ctrl.db\nraft:')],
-  ])('is to start a single controller with %s', (_, text) => {
+  ])('is as a single controller with %s', (_, text) => {
     expect(read(text).start).toMatchObject({ outcome: 'alone', reasons: [] });
   });
 
@@ -305,18 +305,18 @@ describe('what OpenZiti does with a file', () => {
     ['a folder', /\{ dataDir.*/, 'cluster.dataDir is missing'],
     ['an address', / {2}options.*/, 'ctrl.options.advertiseAddress is missing'],
     ['a cluster', /^cluster.*$/m, 'cluster is missing, and so is db'],
-  ])('is to refuse it without %s', (_, part, reason) => {
+  ])('is refused without %s', (_, part, reason) => {
     const { start } = read(COMPLETE.replace(part, ''));
     expect(start.outcome).toBe('refused');
     expect(start.reasons).toEqual([expect.stringContaining(reason) as string]);
   });
 
-  it('is to refuse raft without db: that name has had no effect since 1.4.0', () => {
+  it('is refused for raft without db, because raft has had no effect since 1.4.0', () => {
     const { start } = read(COMPLETE.replace('cluster:', 'raft:'));
     expect(start.reasons).toEqual([expect.stringContaining('since 1.4.0, OpenZiti ignores raft') as string]);
   });
 
-  it('is to refuse an address that only the section of the cluster has, and so is the remedy', () => {
+  it('is refused if only the cluster section has an address, with a hint for the fix', () => {
     const own = COMPLETE.replace(/ {2}options.*/, '').replace(
       'dataDir',
       'advertiseAddress: tls:c:1, dataDir',
@@ -338,7 +338,7 @@ describe('what OpenZiti does with a file', () => {
       ['web[0].apis[0].binding', 'web[0].bindPoints[0].address'],
     ],
     ['edge:\nweb: []\nprofile:\nnetwork: ~', []],
-  ])('is to refuse %s for what is missing there', (text, missing) => {
+  ])('is refused for %s, with the missing keys', (text, missing) => {
     const { start, faults } = read(`${COMPLETE}\n${text}`);
     expect(start.reasons.map((reason) => reason.replace(/ is missing: .*/, ''))).toEqual(missing);
     expect(faults).toEqual([]);

@@ -7,11 +7,11 @@ import { goDuration, goValueOf } from './go-value.ts';
 import type { GoValue } from './go-value.ts';
 import { keyIn } from './key-in.ts';
 
-/** What Go's `url.Parse` leaves as it is in the place of a host. */
+/** Matches the host names that Go's `url.Parse` accepts unchanged. */
 const HOST = /^[\w.~!$&'()*+,;=<>"\-\u0080-\uffff]*$/;
 
-/** What OpenZiti takes as a value. Whatever else stands there keeps it from starting. */
-export type Rule =
+/** A rule for the values that OpenZiti accepts for a key. Any other value prevents its start. */
+export type ValueRule =
   | { readonly is: 'anything' | 'text' | 'truth' | 'address' | 'host' | 'host and port' }
   /** An integer. `orFloat`: it may also be written as a float, such as `4.0`. */
   | {
@@ -22,83 +22,98 @@ export type Rule =
       readonly orFloat?: true;
     }
   | { readonly is: 'decimal' }
-  /** In nanoseconds. `text`: a number without a unit is no text, not even 0. */
+  /** A duration, with bounds in nanoseconds. With `text`, it must be a string, so even 0 needs a unit. */
   | { readonly is: 'duration'; readonly from?: number; readonly to?: number; readonly text?: true }
   | { readonly is: 'word'; readonly words: readonly string[]; readonly anyCase?: true }
-  /** `orNothing`: the key may stand there without a value. `elseIgnored`: so may anything that is no section. */
+  /**
+   * A mapping. With `orNothing`, the key may have no value. With `elseIgnored`, any other kind of value is
+   * ignored.
+   */
   | {
       readonly is: 'section';
       readonly keys: readonly NamedKey[];
       readonly orNothing?: true;
       readonly elseIgnored?: true;
     }
-  | { readonly is: 'list'; readonly of: Rule; readonly atLeastOne?: true; readonly elseIgnored?: true };
+  | { readonly is: 'list'; readonly of: ValueRule; readonly atLeastOne?: true; readonly elseIgnored?: true };
 
 /**
- * `needed`: what it is for, if OpenZiti does not start without it, or without the key `unless` beside it. `overriddenBy`: a key
- * beside which this one is not read.
+ * The rule for one key of a section. `needed` describes a required key, which is optional only if its sibling
+ * `unless` is present. The key is not read if its sibling `overriddenBy` is present.
  */
-export type Key = Rule & {
+export type KeyRule = ValueRule & {
   readonly needed?: string;
   readonly unless?: string;
   readonly overriddenBy?: string;
 };
 
 /** A key of a section, with its name. */
-export type NamedKey = readonly [name: string, key: Key];
+export type NamedKey = readonly [name: string, key: KeyRule];
 
-/** Takes what is wrong by these rules. */
-export interface Verdicts {
-  /** Keys without which OpenZiti does not start, in the order in which it looks for them. */
+/** The context of a validation against OpenZiti's rules. */
+export interface ValidationContext {
+  /**
+   * Collects the missing keys without which OpenZiti does not start, in the order in which it checks them.
+   */
   readonly missing: string[];
-  /** Values that cannot be told, because a variable is not set here. */
+  /** The nodes whose values are unknown, because they refer to an unset variable. */
   readonly unknown: ReadonlySet<unknown>;
 }
 
-/** What a variable cannot stand for: what it is replaced with stays a text. */
-const NEVER_TEXT: readonly Rule['is'][] = ['number', 'decimal', 'truth'];
+/** The kinds of value that a variable can never supply, because its expansion is always a string. */
+const NEVER_TEXT: readonly ValueRule['is'][] = ['number', 'decimal', 'truth'];
 
-/** Holds a value against its rule: complains at its place, and collects what is missing. */
-export function judge(rule: Rule, node: Node | undefined, place: YamlLocation, verdicts: Verdicts): void {
-  if (verdicts.unknown.has(node) && !NEVER_TEXT.includes(rule.is)) return;
+/** Validates a value against its rule. It reports problems at their locations, and collects missing keys. */
+export function validateValue(
+  rule: ValueRule,
+  node: Node | undefined,
+  place: YamlLocation,
+  context: ValidationContext,
+): void {
+  if (context.unknown.has(node) && !NEVER_TEXT.includes(rule.is)) return;
   const { type } = goValueOf(node);
   if (rule.is === 'section') {
-    if (isMap(node)) judgeKeys(rule.keys, node, place, verdicts);
+    if (isMap(node)) validateKeys(rule.keys, node, place, context);
     else if (rule.elseIgnored !== true && !(rule.orNothing === true && type === 'nil')) {
       const names = rule.keys.map(([name]) => name).join(', ');
-      complain(node, place, { expected: `a section${names === '' ? '' : `: { ${names} }`}` });
+      reportProblem(node, place, { expected: `a section${names === '' ? '' : `: { ${names} }`}` });
     }
   } else if (rule.is === 'list') {
     if (isSeq(node) && (node.items.length > 0 || rule.atLeastOne !== true))
       node.items.forEach((item, index) => {
-        judge(rule.of, isNode(item) ? item : undefined, place.item(index), verdicts);
+        validateValue(rule.of, isNode(item) ? item : undefined, place.item(index), context);
       });
-    else if (rule.elseIgnored !== true) complain(node, place, { expected: 'a non-empty list' });
+    else if (rule.elseIgnored !== true) reportProblem(node, place, { expected: 'a non-empty list' });
   } else {
     const value = goValueOf(node);
-    const complaint = complaintOf(rule, value);
-    if (complaint !== null) complain(node, place, quotedInstead(rule, node, value) ?? complaint);
+    const problem = validateScalar(rule, value);
+    if (problem !== null) reportProblem(node, place, missingQuotesProblem(rule, node, value) ?? problem);
   }
 }
 
-function judgeKeys(keys: readonly NamedKey[], node: Node, place: YamlLocation, verdicts: Verdicts): void {
+function validateKeys(
+  keys: readonly NamedKey[],
+  node: Node,
+  place: YamlLocation,
+  context: ValidationContext,
+): void {
   for (const [name, key] of keys) {
     if (key.overriddenBy !== undefined && keyIn(node, key.overriddenBy) !== undefined) continue;
     const found = keyIn(node, name);
     const at = place.key(name);
-    if (found !== undefined) judge(key, found.value, at, verdicts);
+    if (found !== undefined) validateValue(key, found.value, at, context);
     else if (key.needed !== undefined && (key.unless === undefined || keyIn(node, key.unless) === undefined))
-      verdicts.missing.push(`${at.path} is missing: ${key.needed}`);
+      context.missing.push(`${at.path} is missing: ${key.needed}`);
   }
 }
 
-/** What should stand there instead, and what was probably meant. */
+/** The expected value, and a suggested correction. */
 interface Problem {
   readonly expected: string;
   readonly nearest?: string;
 }
 
-function complain(node: Node | undefined, place: YamlLocation, { expected, nearest }: Problem): void {
+function reportProblem(node: Node | undefined, place: YamlLocation, { expected, nearest }: Problem): void {
   if (node === undefined) return;
   place.report(node, {
     expected: `${expected} (OpenZiti does not start otherwise)`,
@@ -106,21 +121,28 @@ function complain(node: Node | undefined, place: YamlLocation, { expected, neare
   });
 }
 
-/** A rule for a value that holds no others. */
-type PlainRule = Exclude<Rule, { is: 'section' | 'list' }>;
+/** A rule for a scalar value. */
+type ScalarRule = Exclude<ValueRule, { is: 'section' | 'list' }>;
 
-/** What is wrong if the word is right, but YAML 1.1 takes it for something else where it stands without quotation marks. */
-function quotedInstead(rule: PlainRule, node: Node | undefined, { type, text }: GoValue): Problem | null {
+/**
+ * Returns a specific problem for a valid word that YAML 1.1 parses as a boolean because it lacks quotation
+ * marks.
+ */
+function missingQuotesProblem(
+  rule: ScalarRule,
+  node: Node | undefined,
+  { type, text }: GoValue,
+): Problem | null {
   const written = isScalar(node) && type === 'bool' ? (node.source ?? '') : '';
-  if (written === '' || complaintOf(rule, { type: 'string', text: written }) !== null) return null;
+  if (written === '' || validateScalar(rule, { type: 'string', text: written }) !== null) return null;
   return {
     expected: `quotation marks around it, without which it is the boolean ${text}`,
     nearest: `"${written}"`,
   };
 }
 
-/** Null if the value is right. */
-function complaintOf(rule: PlainRule, { type, text }: GoValue): Problem | null {
+/** Validates a scalar against its rule. Returns the problem, or null if it is valid. */
+function validateScalar(rule: ScalarRule, { type, text }: GoValue): Problem | null {
   switch (rule.is) {
     case 'anything':
       return null;
@@ -189,7 +211,7 @@ function complaintOf(rule: PlainRule, { type, text }: GoValue): Problem | null {
     }
     case 'host and port': {
       if (type === 'string' && isHostAndPort(text.trim())) return null;
-      // Of a URL or an address with its scheme.
+      // Strip the scheme and path of a URL or address, to suggest a correction.
       const nearest = text.trim().replace(/^\w+:(\/\/)?|\/.*$/g, '');
       return {
         expected: 'a host and a port, such as ctrl1.example:1280',

@@ -1,43 +1,43 @@
-import type { NamedKey, Rule } from './openziti-rule.ts';
+import type { NamedKey, ValueRule } from './openziti-rule.ts';
 import { ifDefined } from '../../sim/format/yaml/given.ts';
 
 /*
- * What OpenZiti 2.0 requires of the sections that Lockstep has no use for, key by key, in the order in which it reads them.
- * Keys that are not here are ignored, or may have any value.
+ * OpenZiti 2.0's requirements for the sections that Lockstep does not use, key by key, in the order in which
+ * it reads them. Unlisted keys are ignored, or may have any value.
  */
 
 const MILLISECOND = 1e6;
 const MINUTE = 60e9;
 
-const text: Rule = { is: 'text' };
-const number: Rule = { is: 'number' };
-const duration: Rule = { is: 'duration' };
-/** A duration that has to be a text. */
-const written: Rule = { is: 'duration', text: true };
-const section = (...keys: readonly NamedKey[]): Rule => ({ is: 'section', keys });
-const optional = (...keys: readonly NamedKey[]): Rule => ({ is: 'section', keys, elseIgnored: true });
-/** A key without which OpenZiti does not start; `unless` another is beside it. */
-const needed = (name: string, rule: Rule, why: string, unless?: string): NamedKey => [
+const text: ValueRule = { is: 'text' };
+const number: ValueRule = { is: 'number' };
+const duration: ValueRule = { is: 'duration' };
+/** A duration that must be a string. */
+const durationString: ValueRule = { is: 'duration', text: true };
+const section = (...keys: readonly NamedKey[]): ValueRule => ({ is: 'section', keys });
+const optional = (...keys: readonly NamedKey[]): ValueRule => ({ is: 'section', keys, elseIgnored: true });
+/** Defines a key without which OpenZiti does not start, except if its sibling `unless` is present. */
+const requiredKey = (name: string, rule: ValueRule, why: string, unless?: string): NamedKey => [
   name,
   { ...rule, needed: why, ...ifDefined('unless', unless) },
 ];
-const numberFrom = (from: number, to?: number): Rule => ({ is: 'number', from, ...ifDefined('to', to) });
-/** A number that has its default if anything else stands there. */
-const bounded = (from: number, to: number): Rule => ({ is: 'number', from, to, elseDefault: true });
-const hostAndPort: Rule = { is: 'host and port' };
-const limiter = (from: number, to: number): Rule =>
+const numberFrom = (from: number, to?: number): ValueRule => ({ is: 'number', from, ...ifDefined('to', to) });
+/** Defines a bounded integer for which OpenZiti uses the default if the value has another type. */
+const bounded = (from: number, to: number): ValueRule => ({ is: 'number', from, to, elseDefault: true });
+const hostAndPort: ValueRule = { is: 'host and port' };
+const limiter = (from: number, to: number): ValueRule =>
   section(['minSize', numberFrom(from, to)], ['maxSize', numberFrom(from, to)]);
 
 const identity = section(
-  needed('cert', text, "the path of the controller's certificate"),
+  requiredKey('cert', text, "the path of the controller's certificate"),
   ['server_cert', text],
-  needed('key', text, 'the path of its key'),
+  requiredKey('key', text, 'the path of its key'),
   ['server_key', text],
   [
     'alt_server_certs',
     {
       is: 'list',
-      of: section(needed('server_cert', text, 'the path of a certificate'), ['server_key', text]),
+      of: section(requiredKey('server_cert', text, 'the path of a certificate'), ['server_key', text]),
     },
   ],
   ['ca', text],
@@ -58,15 +58,15 @@ const network = optional(
   ['hostMetrics', { is: 'section', keys: [['enabled', { is: 'truth' }]], orNothing: true }],
   ['pendingLinkTimeoutSeconds', number],
   ['minRouterCost', numberFrom(0, 65_535)],
-  ['routerConnectChurnLimit', written],
-  ['initialLinkLatency', written],
-  ['metricsReportInterval', written],
-  ['intervalAgeThreshold', written],
+  ['routerConnectChurnLimit', durationString],
+  ['initialLinkLatency', durationString],
+  ['metricsReportInterval', durationString],
+  ['intervalAgeThreshold', durationString],
   ['routerConnectConcurrency', numberFrom(1, 10_000)],
   ['routerConnectSetupTimeout', { is: 'duration', text: true, from: 1 }],
 );
 
-/** Beside what a simulation has a use for, which is checked as that. */
+/** The rules for `cluster`, in addition to the validation of the keys that the simulation uses. */
 const cluster = section(
   ['dataDir', text],
   ['snapshotThreshold', number],
@@ -80,16 +80,16 @@ const cluster = section(
 );
 
 const heartbeats = optional(
-  ['sendInterval', written],
-  ['checkInterval', written],
-  ['closeUnresponsiveTimeout', written],
+  ['sendInterval', durationString],
+  ['checkInterval', durationString],
+  ['closeUnresponsiveTimeout', durationString],
 );
 
 /** `ctrl.options`, most of which openziti/channel 5.0.27 reads. */
 const channel = optional(
   ['outQueueSize', { is: 'number', from: 0, orFloat: true }],
   ['connectTimeout', { is: 'duration', text: true, from: 30 * MILLISECOND, to: MINUTE }],
-  ['writeTimeout', written],
+  ['writeTimeout', durationString],
   ['newListener', { is: 'address' }],
   ['routerHeartbeats', heartbeats],
   ['peerHeartbeats', heartbeats],
@@ -99,73 +99,77 @@ const channel = optional(
 );
 
 const api = section(
-  needed('address', hostAndPort, 'where clients reach the controller, as in ctrl1.example:1280'),
-  ['sessionTimeout', written],
+  requiredKey('address', hostAndPort, 'where clients reach the controller, as in ctrl1.example:1280'),
+  ['sessionTimeout', durationString],
   ['activityUpdateBatchSize', numberFrom(1, 10_000)],
   ['activityUpdateInterval', { is: 'duration', text: true, from: MILLISECOND, to: 10 * MINUTE }],
 );
 
 const signingCert = section(
-  needed('cert', text, 'the path of the certificate that signs those of clients'),
-  needed('key', text, 'the path of its key'),
+  requiredKey('cert', text, 'the path of the certificate that signs those of clients'),
+  requiredKey('key', text, 'the path of its key'),
   ['ca', text],
 );
 
 const enrollment = section(
-  needed('signingCert', signingCert, 'write signingCert: { cert: PATH, key: PATH }'),
-  needed('edgeIdentity', section(['duration', written]), 'write edgeIdentity: { duration: 180m }'),
-  needed('edgeRouter', section(['duration', written]), 'write edgeRouter: { duration: 180m }'),
+  requiredKey('signingCert', signingCert, 'write signingCert: { cert: PATH, key: PATH }'),
+  requiredKey(
+    'edgeIdentity',
+    section(['duration', durationString]),
+    'write edgeIdentity: { duration: 180m }',
+  ),
+  requiredKey('edgeRouter', section(['duration', durationString]), 'write edgeRouter: { duration: 180m }'),
 );
 
 const edge: readonly NamedKey[] = [
-  needed('api', api, 'write api: { address: ctrl1.example:1280 }'),
+  requiredKey('api', api, 'write api: { address: ctrl1.example:1280 }'),
   [
     'oidc',
     section(
-      ['accessTokenDuration', written],
-      ['idTokenDuration', written],
-      ['refreshTokenDuration', written],
-      ['revocationMinTokenLifetime', written],
-      ['revocationBucketInterval', written],
+      ['accessTokenDuration', durationString],
+      ['idTokenDuration', durationString],
+      ['refreshTokenDuration', durationString],
+      ['revocationMinTokenLifetime', durationString],
+      ['revocationBucketInterval', durationString],
       ['revocationBucketMaxSize', number],
       ['revocationMaxQueued', number],
-      ['revocationEnforcerFrequency', written],
+      ['revocationEnforcerFrequency', durationString],
     ),
   ],
   ['totp', { is: 'section', keys: [['hostname', { is: 'host' }]], orNothing: true }],
-  needed('enrollment', enrollment, 'write enrollment: { signingCert, edgeIdentity, edgeRouter }'),
+  requiredKey('enrollment', enrollment, 'write enrollment: { signingCert, edgeIdentity, edgeRouter }'),
   ['authRateLimiter', limiter(5, 1_000)],
   ['identityStatusConfig', section()],
 ];
 
 const bindPoint = section(
-  needed('interface', hostAndPort, 'where to listen, as in 0.0.0.0:1280', 'identity'),
-  needed('address', hostAndPort, 'where clients reach it, as in ctrl1.example:1280', 'identity'),
+  requiredKey('interface', hostAndPort, 'where to listen, as in 0.0.0.0:1280', 'identity'),
+  requiredKey('address', hostAndPort, 'where clients reach it, as in ctrl1.example:1280', 'identity'),
   ['newAddress', hostAndPort],
 );
 
-const timeout: Rule = { is: 'duration', text: true, from: 1 };
-const tlsVersion: Rule = { is: 'word', words: ['TLS1.0', 'TLS1.1', 'TLS1.2', 'TLS1.3'] };
+const timeout: ValueRule = { is: 'duration', text: true, from: 1 };
+const tlsVersion: ValueRule = { is: 'word', words: ['TLS1.0', 'TLS1.1', 'TLS1.2', 'TLS1.3'] };
 
 const listener = section(
-  needed('name', text, 'what the listener is called'),
-  needed(
+  requiredKey('name', text, 'what the listener is called'),
+  requiredKey(
     'apis',
     {
       is: 'list',
       atLeastOne: true,
-      of: section(needed('binding', text, 'such as health-checks'), ['options', section()]),
+      of: section(requiredKey('binding', text, 'such as health-checks'), ['options', section()]),
     },
     'what is served, as in [{ binding: health-checks }]',
   ),
-  needed('bindPoints', { is: 'list', atLeastOne: true, of: bindPoint }, 'where to listen'),
+  requiredKey('bindPoints', { is: 'list', atLeastOne: true, of: bindPoint }, 'where to listen'),
   [
     'identity',
     section(
-      needed('cert', text, 'the path of a certificate'),
-      needed('server_cert', text, 'the path of a certificate'),
-      needed('key', text, 'the path of its key'),
-      needed('ca', text, 'the path of the authorities that it trusts'),
+      requiredKey('cert', text, 'the path of a certificate'),
+      requiredKey('server_cert', text, 'the path of a certificate'),
+      requiredKey('key', text, 'the path of its key'),
+      requiredKey('ca', text, 'the path of the authorities that it trusts'),
     ),
   ],
   [
@@ -180,8 +184,8 @@ const listener = section(
   ],
 );
 
-/** A controller's file. What is missing at the top is said by `serverStart`. */
-export const OPENZITI: Rule = section(
+/** OpenZiti's rules for a whole controller file. `serverStart` reports missing top-level keys. */
+export const OPENZITI: ValueRule = section(
   ['v', numberFrom(3, 3)],
   ['identity', identity],
   ['network', network],

@@ -7,13 +7,13 @@ import type { ServerKeys } from './server-keys.ts';
 
 /** Everything that a controller needs to run outside of the simulation. */
 export interface ControllerFile extends StatedSettings {
-  /** Where the others reach it; null: the file does not say. */
+  /** The address at which other controllers reach this one, or null if the file states none. */
   readonly address: string | null;
   readonly server: ServerKeys;
   readonly start: ServerStart;
 }
 
-/** Reads the file of a controller that is to run. */
+/** Parses the file of a live controller. */
 export function readController(
   file: string,
   text: string,

@@ -9,12 +9,12 @@ const REFERENCE = readFileSync(new URL('../../docs/configuration.md', import.met
 const EXAMPLES = [...REFERENCE.matchAll(/^```yaml\n([\s\S]*?)^```$/gm)].map(([, text = '']) => text);
 
 describe('the reference of controllers’ files (docs/configuration.md)', () => {
-  it.each(keysOf(plainConfiguration.jsonSchema()))('has the key %s in a table', (key) => {
+  it.each(keysOf(plainConfiguration.jsonSchema()))('lists the key %s in a table', (key) => {
     const rows = REFERENCE.split('\n').filter((line) => line.startsWith('|'));
     expect(rows.join('\n')).toMatch(new RegExp(`[\`.]${key}\\b`));
   });
 
-  it('has sound examples', () => {
+  it('has valid examples', () => {
     expect(EXAMPLES.length).toBeGreaterThan(0);
     for (const text of EXAMPLES) {
       const parsed = parseConfiguration('example.yaml', text);
@@ -23,7 +23,7 @@ describe('the reference of controllers’ files (docs/configuration.md)', () => 
   });
 });
 
-/** The keys that hold values, at any depth: sections are headings. */
+/** Returns the leaf keys at any depth. Sections appear as headings instead. */
 function keysOf(schema: JsonSchema): readonly string[] {
   const keys = new Set<string>();
   const collect = (part: Plain | undefined): void => {

@@ -2,29 +2,32 @@ import { isScalar, isSeq } from 'yaml';
 import type { Node } from 'yaml';
 import { valueIn } from './key-in.ts';
 
-/** What a controller's file says of the machine that it runs on. The simulation has no use for it. Null: it says nothing. */
+/**
+ * The machine-specific settings of a controller's file, which the simulation does not use. Each is null if
+ * the file omits it.
+ */
 export interface ServerKeys {
-  /** The folder of its state. */
+  /** The directory of the controller's state. */
   readonly dataDir: string | null;
-  /** Where the others reach it, as the section of its cluster has it. */
+  /** The controller's advertised address, from the `cluster` section. */
   readonly address: string | null;
-  /** Where it listens for them, as in `tls:0.0.0.0:6262`. */
+  /** The address on which it listens for other controllers, such as `tls:0.0.0.0:6262`. */
   readonly listener: string | null;
-  /** Files in PEM: its own certificates as a client and as a server, its key, and the authorities that it trusts. */
+  /** The paths of its PEM files: its client and server certificates, its key, and the trusted CAs. */
   readonly identity: Readonly<Record<'cert' | 'serverCert' | 'key' | 'ca', string | null>>;
-  /** Where it listens for clients. */
+  /** The controller's listeners for clients. */
   readonly web: readonly WebListener[];
 }
 
 /** A listener for clients. */
 export interface WebListener {
-  /** Such as `0.0.0.0:1280`. */
+  /** The bind address, such as `0.0.0.0:1280`. */
   readonly interface: string;
-  /** What it serves there, such as `health-checks`. */
+  /** The APIs that the listener serves, such as `health-checks`. */
   readonly apis: readonly string[];
 }
 
-/** Reads them from a file whose variables have their values. */
+/** Extracts the machine-specific settings from a file whose variables have been expanded. */
 export function serverKeys(root: Node): ServerKeys {
   const identity = (key: string): string | null => textAt(root, 'identity', key);
   return {

@@ -4,8 +4,8 @@ import type { ServerStart } from '../../sim/index.ts';
 import { keyIn, valueIn } from './key-in.ts';
 
 /**
- * What OpenZiti does with a controller's file whose values are all valid. `raft:` has had no effect since its version 1.4.0.
- * `missing`: what else is not there that it needs.
+ * Predicts the result of starting OpenZiti with a controller file whose values are all valid. `raft:` has had
+ * no effect since OpenZiti 1.4.0. `missing` describes further required keys that the file lacks.
  */
 export function serverStart(root: Node, missing: readonly string[] = []): ServerStart {
   const [cluster, options] = [valueIn(root, 'cluster'), valueIn(root, 'ctrl', 'options')];
@@ -24,7 +24,10 @@ export function serverStart(root: Node, missing: readonly string[] = []): Server
   return startFor(root, reasons);
 }
 
-/** Whether a controller of Lockstep's can start with the file: it also takes an address from the section of its cluster. */
+/**
+ * Predicts the result of starting Lockstep's own controller with the file. Unlike OpenZiti, it also accepts
+ * an address in the `cluster` section.
+ */
 export function controllerStart(root: Node): ServerStart {
   const reasons = missingIn(root, []);
   const own = valueIn(root, 'cluster', 'advertiseAddress');
@@ -50,7 +53,10 @@ function startFor(root: Node, reasons: readonly string[]): ServerStart {
       };
 }
 
-/** What has to be there in any case, and `others`, which are below these. */
+/**
+ * Describes the missing top-level keys that are always required, followed by `others`, which are the missing
+ * nested keys.
+ */
 function missingIn(root: Node, others: readonly string[]): string[] {
   const has = (name: string): boolean => keyIn(root, name) !== undefined;
   const reasons: string[] = [];
@@ -72,12 +78,15 @@ function missingIn(root: Node, others: readonly string[]): string[] {
   return [...reasons, ...others];
 }
 
-/** Whether there is a text, once variables have their values. */
+/** Whether a node is a non-empty scalar after its variables have been expanded. */
 function isStated(node: Node | undefined): node is Scalar {
   return isScalar(node) && node.value !== null && node.value !== '';
 }
 
-/** An address that has lost its port with a variable that is not set: OpenZiti takes one without a host, but none without that. */
+/**
+ * Returns an error for an address whose port came from an unset variable. OpenZiti accepts an empty host, but
+ * not an empty port.
+ */
 function withoutPort(name: string, { value }: Scalar): readonly string[] {
   const text = String(value);
   return /:\d+$/.test(text) ? [] : [`${name} has no port, for its variable is not set: ${text}`];

@@ -1,13 +1,13 @@
 import type { Range } from '../../sim/format/yaml/quantity.ts';
 
-/** What it says of a controller above Raft; the names are the articles' (requirement S1.7). */
+/** The settings of a controller above Raft. The names are those of the articles (requirement S1.7). */
 export interface ControllerConfig {
   readonly heartbeat?: HeartbeatConfig;
   readonly state_sync_interval?: Range;
   readonly join?: JoinConfig;
 }
 
-/** How joins are timed (requirement S2.7). */
+/** The timeouts of joins (requirement S2.7). */
 export interface JoinConfig {
   readonly timeout?: Range;
   readonly stepTimeout?: Range;
@@ -15,7 +15,7 @@ export interface JoinConfig {
   readonly reservationTime?: Range;
 }
 
-/** How controllers watch each other. */
+/** The settings of the heartbeats with which controllers monitor each other. */
 export interface HeartbeatConfig {
   readonly base_timeout?: Range;
   readonly dynamic_adjustment?: boolean;

@@ -1,17 +1,20 @@
 import type { Problem } from '../../sim/format/yaml/problem.ts';
 
-/** A language of templates. */
+/** A template language. */
 interface Language {
-  /** What stands in its files in place of a value or around a part. It may end in a later line. */
+  /** Matches the language's placeholders and directives. One may end on a later line. */
   readonly mark: RegExp;
-  /** What the whole file has only if it is in this language, where others have the same marks. */
+  /**
+   * Matches a feature that distinguishes this language from others with the same placeholders, anywhere in
+   * the file.
+   */
   readonly sign?: RegExp;
   readonly rendered: string;
 }
 
 const BRACES = /\{\{.*?(?:\}\}|$)|\{([%#]).*?(?:\1\}|$)/;
 
-/** A file is in the first language of which it has a mark and the sign. */
+/** The known template languages. A file belongs to the first whose `mark` and `sign` both match. */
 const LANGUAGES: readonly Language[] = [
   { mark: BRACES, sign: /\{\{[^}]*(\.(Values|Release|Chart)\b|\binclude ")/, rendered: 'with helm template' },
   { mark: BRACES, sign: /\{[%#]/, rendered: 'with Jinja, as Ansible does' },
@@ -24,11 +27,11 @@ const LANGUAGES: readonly Language[] = [
   },
 ];
 
-/** Complains of a file from which the real one is still to be made; null for any other. */
+/** Returns a problem if the file is an unrendered template, or else null. */
 export function templateProblem(file: string, text: string): Problem | null {
   const languages = LANGUAGES.filter(({ sign }) => sign?.test(text) ?? true);
   for (const [index, line] of text.split('\n').entries()) {
-    // Comments have no effect, but those of ytt.
+    // Ignore comments, except for ytt's annotations.
     const content = line.replace(/(^|\s)#(?!@).*/, '');
     for (const { mark, rendered } of languages) {
       const found = mark.exec(content);

@@ -1,56 +1,60 @@
 import type { Hint } from '../../core/controller/index.ts';
 import type { Micros, NodeIndex } from '../../sim/index.ts';
 
-/** `dns`: names that an operator keeps, always the same. `registry`: the nodes that have registered lately. */
+/**
+ * The kind of a discovery service. A `dns` returns a fixed list of nodes that an operator maintains. A
+ * `registry` returns the nodes that have registered recently.
+ */
 export type ServiceKind = 'dns' | 'registry';
 
 /**
- * What an answer can have wrong. `stale`: nodes that were there once, or never; `partial`: some of those that are there;
- * `missing`: no node; `silent`: there is no answer; `wrong`: nodes of another deployment, nonsense, and nodes that are none.
+ * The ways in which a discovery service can respond wrongly. `stale`: nodes that no longer exist, or never
+ * did. `partial`: only some of the nodes. `missing`: an empty list. `silent`: no response. `wrong`: nodes of
+ * another deployment, invalid addresses, and nodes that are not controllers.
  */
 export const LIES = ['stale', 'partial', 'missing', 'silent', 'wrong'] as const;
 
 /** One of {@link LIES}. */
 export type Lie = (typeof LIES)[number];
 
-/** A plan tells a service to lie for a while. */
+/** A request of the plan that makes a discovery service respond wrongly for some time. */
 export interface LieRequest {
   readonly kind: 'lie';
   readonly lie: Lie;
-  /** `stale`: the nodes that are named; `partial`: those that are not left out. */
+  /** For `stale`, the nodes that the service returns. For `partial`, the nodes that it does not omit. */
   readonly nodes: readonly NodeIndex[];
   readonly for: Micros;
 }
 
-/** What never changes while a service runs. */
+/** The constant configuration of a discovery service. */
 export interface ServiceFixed {
   readonly kind: ServiceKind;
   readonly deployment: string;
-  /** Where each node of the deployment is, by node. */
+  /** The address of each node of the deployment, by index. */
   readonly addresses: readonly string[];
-  /** How many nodes, from the first on, a DNS names. */
+  /** The number of nodes, from the first on, that a DNS returns. */
   readonly named: number;
-  /** How long an entry of a registry is good for. */
+  /** The time to live of a registry entry. */
   readonly lifetime: Micros;
 }
 
 /** An entry of a registry. */
 export interface Registration {
   readonly node: NodeIndex;
-  /** The service's own clock when it was last told. */
+  /** The time of the node's last registration, on the service's clock. */
   readonly at: Micros;
 }
 
-/** What a service knows. */
+/** The state of a discovery service. */
 export interface ServiceState {
   readonly service: ServiceFixed;
-  /** Sorted by node. */
+  /** The registry's entries, sorted by node. */
   readonly registered: readonly Registration[];
-  /** What it is told to do at present; null: to tell the truth. */
+  /** The wrong behaviour that is currently active, or null if the service responds correctly. */
   readonly lying: Pick<LieRequest, 'lie' | 'nodes'> | null;
-  /** The service's own clock from when on it has told the truth, or told it last. */
+  /** The time, on the service's clock, at which its latest period of correct responses began. */
   readonly truthSince: Micros;
 }
 
-/** An answer. */
-export type Answer = readonly Hint[];
+/** The response to a lookup. */
+export type LookupResult = readonly Hint[];

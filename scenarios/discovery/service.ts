@@ -2,14 +2,17 @@ import type { Hint } from '../../core/controller/index.ts';
 import type { Disk, Input, Micros, NodeIndex, Outbox, Process } from '../../sim/index.ts';
 import { asService } from '../raft-cluster/types.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
-import type { Answer, LieRequest, Registration, ServiceFixed, ServiceState } from './service-state.ts';
+import type { LookupResult, LieRequest, Registration, ServiceFixed, ServiceState } from './service-state.ts';
 
 type Out = Outbox<ClusterTypes>;
 
-/** Ends a lie. */
-const TRUTH = 0;
+/** The index of the timer that ends a period of wrong responses. */
+const LIE_END_TIMER = 0;
 
-/** A DNS or a registry that answers lookups (requirement S0.2): with the truth, unless the plan has it lie. */
+/**
+ * Returns a DNS or registry that responds to lookups (requirement S0.2). It responds correctly unless the
+ * plan makes it lie.
+ */
 export function serviceProcess(service: ServiceFixed): Process<ClusterTypes> {
   return {
     timers: ['truth'],
@@ -18,12 +21,12 @@ export function serviceProcess(service: ServiceFixed): Process<ClusterTypes> {
     },
     step(state: ClusterTypes['State'], input: Input<ClusterTypes>, now: Micros, out: Out) {
       const known = asService(state);
-      return known === undefined ? state : stepped(known, input, now, out);
+      return known === undefined ? state : handleInput(known, input, now, out);
     },
   };
 }
 
-function stepped(state: ServiceState, input: Input<ClusterTypes>, now: Micros, out: Out): ServiceState {
+function handleInput(state: ServiceState, input: Input<ClusterTypes>, now: Micros, out: Out): ServiceState {
   switch (input.kind) {
     case 'timer':
       return { ...state, lying: null, truthSince: now };
@@ -33,7 +36,7 @@ function stepped(state: ServiceState, input: Input<ClusterTypes>, now: Micros, o
       const { from, message } = input;
       if (message.kind === 'register') return registered(state, from, message.deployment, now);
       if (message.kind !== 'lookup' || message.deployment !== state.service.deployment) return state;
-      const contacts = answerOf(state, now);
+      const contacts = lookupResultOf(state, now);
       if (contacts !== null) out.send(from, { kind: 'lookup-answer', contacts });
       return state;
     }
@@ -42,32 +45,32 @@ function stepped(state: ServiceState, input: Input<ClusterTypes>, now: Micros, o
 
 function lying(state: ServiceState, request: LieRequest, out: Out): ServiceState {
   const { lie, nodes } = request;
-  out.setTimer(TRUTH, request.for, request.for);
+  out.setTimer(LIE_END_TIMER, request.for, request.for);
   return { ...state, lying: { lie, nodes } };
 }
 
 function registered(state: ServiceState, node: NodeIndex, deployment: string, now: Micros): ServiceState {
   const { service } = state;
   if (service.kind !== 'registry' || deployment !== service.deployment) return state;
-  const others = current(state, now).filter((each) => each.node !== node);
+  const others = liveEntries(state, now).filter((each) => each.node !== node);
   const entries = [...others, { node, at: now }].sort((a, b) => a.node - b.node);
   return { ...state, registered: entries };
 }
 
-/** The entries that have not run out. */
-function current({ service, registered: entries }: ServiceState, now: Micros): readonly Registration[] {
+/** Returns the entries that have not expired. */
+function liveEntries({ service, registered: entries }: ServiceState, now: Micros): readonly Registration[] {
   return entries.filter(({ at }) => now - at < service.lifetime);
 }
 
-/** The nodes that a service names when it tells the truth. */
+/** Returns the nodes of a correct response. */
 function truthOf(state: ServiceState, now: Micros): readonly NodeIndex[] {
   const { service } = state;
-  if (service.kind === 'registry') return current(state, now).map(({ node }) => node);
+  if (service.kind === 'registry') return liveEntries(state, now).map(({ node }) => node);
   return Array.from({ length: service.named }, (_, node) => node);
 }
 
-/** What it answers; null for nothing. */
-function answerOf(state: ServiceState, now: Micros): Answer | null {
+/** Returns the service's response to a lookup, or null if it stays silent. */
+function lookupResultOf(state: ServiceState, now: Micros): LookupResult | null {
   const { lying: lie } = state;
   const truth = truthOf(state, now);
   switch (lie?.lie) {
@@ -85,18 +88,21 @@ function answerOf(state: ServiceState, now: Micros): Answer | null {
     case 'silent':
       return null;
     case 'wrong':
-      return strange(state);
+      return wrongHints(state);
   }
 }
 
-function hints({ service }: ServiceState, nodes: readonly NodeIndex[]): Answer {
+function hints({ service }: ServiceState, nodes: readonly NodeIndex[]): LookupResult {
   return nodes.map((node): Hint => {
     return { node, address: service.addresses[node] ?? '', deployment: service.deployment };
   });
 }
 
-/** A node of another deployment, an invalid address, a client, and an address without a node. */
-function strange({ service }: ServiceState): Answer {
+/**
+ * Returns wrong hints: a node of another deployment, an invalid address, a client, and an address without a
+ * node.
+ */
+function wrongHints({ service }: ServiceState): LookupResult {
   const { addresses, deployment } = service;
   return [
     { node: 0, address: addresses[0] ?? '', deployment: 'elsewhere' },

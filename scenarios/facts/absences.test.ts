@@ -17,7 +17,7 @@ function factsAfter(...faults: readonly string[]): RunFacts {
   return facts;
 }
 
-it('tells how often each member was down, and for how long', () => {
+it('reports how often and how long each member was down', () => {
   const crashes = ['ctrl1', 'ctrl2', 'ctrl1'].map((node, i) => {
     return `{ at: ${10 + 10 * i}s, crash: ${node}, for: 7s }`;
   });
@@ -30,7 +30,7 @@ it('tells how often each member was down, and for how long', () => {
   expect(factsAfter()).toEqual({});
 });
 
-it('tells who stood still, and who reached no other member', () => {
+it('reports the members that were paused, and those that reached no other member', () => {
   const facts = factsAfter(
     '{ at: 10s, pause: { node: ctrl1, for: 3s } }',
     '{ at: 20s, isolate: ctrl2, for: 5s }',

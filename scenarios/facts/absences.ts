@@ -2,10 +2,13 @@ import type { Absence, DownServers, Micros, NodeIndex, RunFacts } from '../../si
 import type { ClusterMonitor, Configuration, View } from '../properties/cluster.ts';
 import { clusterConfigurations, votersOf, memberNodes } from './members.ts';
 
-/** How a member can be away: it does not run, it stands still, or no other one can talk with it. */
+/** The ways in which a member can be unavailable: it is down, paused, or cut off from all other members. */
 type AbsenceKind = 'down' | 'paused' | 'cutOff';
 
-/** Measures how long each member was away while the plan lasted: the recovery after it starts and heals everything. */
+/**
+ * Measures how long each member was unavailable during the chaos phase. The recovery then restarts and heals
+ * everything.
+ */
 export class Absences implements ClusterMonitor {
   private readonly view: View;
   private readonly present = new Map<NodeIndex, { readonly kind: AbsenceKind; readonly from: Micros }>();
@@ -14,7 +17,7 @@ export class Absences implements ClusterMonitor {
     paused: new Map(),
     cutOff: new Map(),
   };
-  /** Who was down when the plan ended, and who the members were; null before. */
+  /** The members that were down when the plan ended, and the configurations at that time. Null until then. */
   private atPlanEnd: {
     readonly down: ReadonlySet<NodeIndex>;
     readonly configurations: readonly Configuration[];
@@ -43,7 +46,7 @@ export class Absences implements ClusterMonitor {
     }
   }
 
-  /** All of it, once the run is over; of each kind the longest first. */
+  /** The results, for use after the run. Each list has the longest absence first. */
   get facts(): RunFacts {
     for (const node of [...this.present.keys()]) this.end(node);
     const [absences, paused, cutOff] = (['down', 'paused', 'cutOff'] as const).map((kind) =>
@@ -58,16 +61,19 @@ export class Absences implements ClusterMonitor {
     };
   }
 
-  /** Whether the recovery has started the node: no operator did. */
+  /** Whether the node was restarted by the recovery, and not by an operator. */
   isStartedByRecovery(node: NodeIndex): boolean {
     return this.atPlanEnd?.down.has(node) === true;
   }
 
-  /** The voters that were down when the plan ended; null: there were none, or it did not end. */
+  /**
+   * Returns the voters that were down when the plan ended, or null if there were none or the plan did not
+   * end.
+   */
   private downAtEnd(): DownServers | null {
     if (this.atPlanEnd === null) return null;
     const { down, configurations } = this.atPlanEnd;
-    // Where no member ran, the cluster is known that the recovery has started again.
+    // If no member was running, use the configuration of the cluster that the recovery restarted.
     const known = configurations.some(({ members }) => members.length > 0)
       ? configurations
       : [...clusterConfigurations(this.view).values()];
@@ -77,7 +83,7 @@ export class Absences implements ClusterMonitor {
       .filter((node) => down.has(node))
       .map((node) => this.view.name(node));
     const hasMajority = voters.every(
-      (those) => 2 * those.filter((node) => down.has(node)).length < those.length,
+      (group) => 2 * group.filter((node) => down.has(node)).length < group.length,
     );
     return servers.length === 0 ? null : { servers: servers.sort(), hasMajority };
   }
@@ -90,7 +96,7 @@ export class Absences implements ClusterMonitor {
     return others.length > 0 && others.every((other) => this.areApart(node, other)) ? 'cutOff' : null;
   }
 
-  /** Whether no message arrives in one of the directions. */
+  /** Whether at least one direction between two nodes delivers no messages. */
   private areApart(a: NodeIndex, b: NodeIndex): boolean {
     return [this.view.link(a, b), this.view.link(b, a)].some(
       ({ cut, clogged, loss }) => cut || clogged || loss === 1,
@@ -98,12 +104,12 @@ export class Absences implements ClusterMonitor {
   }
 
   private end(node: NodeIndex): void {
-    const spell = this.present.get(node);
-    if (spell === undefined) return;
+    const absence = this.present.get(node);
+    if (absence === undefined) return;
     this.present.delete(node);
-    const past = this.past[spell.kind];
+    const past = this.past[absence.kind];
     const { times, length } = past.get(node) ?? { times: 0, length: 0 };
-    const lasted = Math.min(this.view.now, this.view.recoveryFrom) - spell.from;
+    const lasted = Math.min(this.view.now, this.view.recoveryFrom) - absence.from;
     past.set(node, { server: this.view.name(node), times: times + 1, length: length + lasted });
   }
 }

@@ -5,14 +5,14 @@ import { contextOf } from '../system/prepare.ts';
 import type { ClusterMonitor, View, ClusterContext } from '../properties/cluster.ts';
 import { Absences } from './absences.ts';
 
-/** Watches a run for one thing that there is to say of it. */
-export interface Watcher extends ClusterMonitor {
-  /** Asked once, when the run is over. */
+/** A monitor that observes a run for one kind of finding. */
+export interface FindingWatcher extends ClusterMonitor {
+  /** Returns the findings. It is called once, after the run. */
   findings(): readonly Finding[];
 }
 
-/** What watchers of a run have in common. */
-export class Facts {
+/** The context that the watchers of a run share. */
+export class FindingContext {
   readonly view: View;
   readonly context: ClusterContext;
   readonly generated: GeneratedRun;
@@ -27,12 +27,12 @@ export class Facts {
     this.absences = new Absences(view);
   }
 
-  /** The names of nodes in a sentence. */
+  /** Formats the names of nodes as a list for a sentence. */
   names(nodes: readonly NodeIndex[]): string {
     return formatList(nodes.map(this.name));
   }
 
-  /** `subjects`: the nodes that the text names. */
+  /** Creates a finding. `subjects` are the nodes that the text names. */
   finding(kind: string, subjects: readonly NodeIndex[], text: string, remedy?: string): Finding {
     return { kind, subjects: subjects.map(this.name), text, ...(remedy !== undefined && { remedy }) };
   }

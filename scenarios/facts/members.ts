@@ -3,7 +3,10 @@ import type { Configuration, View } from '../properties/cluster.ts';
 import { asController, asMember } from '../raft-cluster/types.ts';
 import type { NodeIndex } from '../../sim/index.ts';
 
-/** By cluster: the latest configuration that a running node knows to be committed. Plain Raft members are cluster 0. */
+/**
+ * Returns each cluster's latest configuration that a running node knows to be committed. Plain Raft members
+ * form cluster 0.
+ */
 export function clusterConfigurations(view: View): ReadonlyMap<number, Configuration> {
   const configurations = new Map<number, Configuration>();
   for (let node = 0; node < view.nodeCount; node += 1) {
@@ -18,12 +21,12 @@ export function clusterConfigurations(view: View): ReadonlyMap<number, Configura
   return configurations;
 }
 
-/** The voters among these members. */
+/** Returns the voters among these members. */
 export function votersOf(members: Configuration['members']): readonly NodeIndex[] {
   return members.filter(({ suffrage }) => suffrage === 'voter').map(({ id }) => id);
 }
 
-/** The nodes that are members or may become so: no clients, balancers or services. */
+/** Returns the nodes that are or can become members, which excludes clients, balancers and services. */
 export function memberNodes(view: View): readonly NodeIndex[] {
   const nodes: NodeIndex[] = [];
   for (let node = 0; node < view.nodeCount; node += 1) if (view.isMember(node)) nodes.push(node);

@@ -5,8 +5,8 @@ import { play } from '../regressions/testing/play.ts';
 const FOLDER = new URL('.', import.meta.url);
 const files = readdirSync(FOLDER).filter((name) => name.endsWith('.yaml'));
 
-/** Each file names the property that once took this for a failure, and the command that runs it. */
-describe('what the cluster does right, although it looks wrong at first', () => {
+/** Each file names the property that once reported it as a failure, and the command that runs it. */
+describe('correct behaviour that once caused a false alarm', () => {
   it.each(files)('%s violates nothing, and exercises the property that it names', (name) => {
     const text = readFileSync(new URL(name, FOLDER), 'utf8');
     const [, property] = /^properties: \[([a-z0-9-]+)\]$/m.exec(text) ?? [];

@@ -8,7 +8,7 @@ import { VALUE_MISTAKES } from './testing/value-mistakes.ts';
 
 const VOCABULARY = { properties: ['one-leader-per-term', 'log-matching', 'leader-returns'] };
 
-/** The problems of a file that begins with two sound lines, so that its own lines count from 3. */
+/** Returns the problems of a file that starts with two valid lines, so that its own lines count from 3. */
 function problemsOf(...lines: readonly string[]): readonly Problem[] {
   return problemsOfText(['name: bad', 'summary: something is wrong here', ...lines, ''].join('\n'));
 }
@@ -20,13 +20,13 @@ function problemsOfText(text: string): readonly Problem[] {
 
 const MISTAKES: readonly Mistake[] = [...VALUE_MISTAKES, ...CONTENT_MISTAKES];
 
-describe('a bad scenario file (issue 2, done when 6)', () => {
-  it('is shown in at least 50 ways', () => {
+describe('an invalid scenario file', () => {
+  it('is covered by at least 50 test cases', () => {
     expect(MISTAKES.length).toBeGreaterThanOrEqual(50);
   });
 
   it.each(MISTAKES)(
-    'names line, column, finding and the nearest word for $what',
+    'is reported with line, column, found value and suggestion for $what',
     ({ lines, at, found, nearest }) => {
       const [problem] = problemsOf(...lines);
       expect(problem).toBeDefined();
@@ -37,13 +37,13 @@ describe('a bad scenario file (issue 2, done when 6)', () => {
     },
   );
 
-  it('names the file in front, as editors follow it', () => {
+  it('is reported with its file name first, so that editors can follow it', () => {
     expect(problemsOf('duration: 300').map(describeProblem)).toEqual([
       'bad.yaml:3:11: duration: found 300, expected a duration with its unit, not negative, such as 200ms, 1.5s or 1m30s (from 1us to 1000h), or a range a..b of these; did you mean 300s?',
     ]);
   });
 
-  it('names every problem, in the order of the file', () => {
+  it('is reported with every problem, in file order', () => {
     const problems = problemsOf(
       'duration: -1s',
       'network: { loss: 5, order: fiffo }',
@@ -62,13 +62,13 @@ describe('a bad scenario file (issue 2, done when 6)', () => {
     ]);
   });
 
-  it('counts all lines of a text that is no YAML', () => {
+  it('is reported with correct line numbers even if it is not YAML', () => {
     const problems = problemsOfText(' name:\nx\nsummary: y\n  z\nseed: 1\n');
     const seed = problems.find(({ found }) => found.includes('"seed"'));
     expect([seed?.line, seed?.column]).toEqual([5, 1]);
   });
 
-  it('expects the same of a file that is empty as of one that holds something else', () => {
+  it('has the same expectation whether it is empty or contains something else', () => {
     for (const text of ['', '- a\n', 'chaos\n']) {
       expect(problemsOfText(text)[0]?.expected).toBe('a scenario: at least name and summary');
     }
@@ -88,13 +88,13 @@ describe('a bad scenario file (issue 2, done when 6)', () => {
     ['dashes without end', '- '.repeat(100_000), 'nested too deeply'],
     ['an indentation without end', `a:\n${' '.repeat(500)}b: c\n`, 'nested too deeply'],
     ['bytes that are no text', '\u0000\u0001\u0002', 'a scenario'],
-  ])('understands %s', (_what, text, found) => {
+  ])('is recognized for %s', (_what, text, found) => {
     const [problem] = problemsOfText(text);
     expect(problem).toBeDefined();
     expect(`${problem?.found ?? ''} ${problem?.expected ?? ''}`).toContain(found);
   });
 
-  it('is not blown up by aliases that multiply (a billion laughs)', () => {
+  it('is not expanded by nested aliases (a billion laughs)', () => {
     const levels = Array.from({ length: 12 }, (_, level) => {
       const inner = level === 0 ? '[lol, lol]' : `[${`*a${level - 1}, `.repeat(9)}*a${level - 1}]`;
       return `k${level}: &a${level} ${inner}`;

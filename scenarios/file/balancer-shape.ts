@@ -1,30 +1,30 @@
 import { BALANCER_MODES } from '../balancer/balancer-settings.ts';
 import { optional, record } from '../../sim/format/yaml/record.ts';
 import { countRange, oneOf, booleanSchema } from '../../sim/format/yaml/scalars.ts';
-import { BALANCER_PROFILE_WORDS } from './scenario-words.ts';
+import { BALANCER_PROFILE_NAMES } from './scenario-words.ts';
 import type { ValueOf } from '../../sim/format/yaml/shape.ts';
-import { balanceWord, checkWord, haproxyTime } from './haproxy-shapes.ts';
+import { balanceSchema, checkKindSchema, haproxyTime } from './haproxy-shapes.ts';
 
-/** `balancer:` */
+/** The schema of a scenario's `balancer` section. */
 export const balancerShape = record(
   'the load balancer: { profile, inter, fastinter, downinter, fall, rise, timeout, … }',
   [
     optional(
       'profile',
-      oneOf(BALANCER_PROFILE_WORDS),
+      oneOf(BALANCER_PROFILE_NAMES),
       "`standard`, HAProxy's defaults: `inter` 2s, `fall` 3, `rise` 2; `fast`: 500ms, 2, 1. Default: drawn for each seed.",
     ),
     optional(
       'inter',
       haproxyTime,
-      'From the end of a check to the start of the next. Default: as the profile says.',
+      'The interval from the end of a check to the start of the next. Default: as the profile says.',
     ),
     optional(
       'fastinter',
       haproxyTime,
-      'The same while a server changes between up and down. Default: `inter`.',
+      'The interval while a server changes between up and down. Default: `inter`.',
     ),
-    optional('downinter', haproxyTime, 'The same while a server is down. Default: `inter`.'),
+    optional('downinter', haproxyTime, 'The interval while a server is down. Default: `inter`.'),
     optional(
       'fall',
       countRange(1, 100),
@@ -47,12 +47,12 @@ export const balancerShape = record(
     ),
     optional(
       'check',
-      checkWord,
+      checkKindSchema,
       "`http` or `httpchk`: the leader alone passes. `tcp` or `tcp-check`: HAProxy's plain `check`, which every server passes that takes connections. So clients are sent to followers, too, which refuse them here, while OpenZiti's pass writes on to the leader; the report names this cause, and no property counts such a client as owed a response. Default http.",
     ),
     optional(
       'balance',
-      balanceWord,
+      balanceSchema,
       'How a server is chosen for a connection. For `source`, clients have one address after the other. Simulated requests have no URI, headers or cookies, so `uri`, `hdr` and the like are refused. Default roundrobin.',
     ),
     optional(
@@ -68,5 +68,5 @@ export const balancerShape = record(
   ],
 );
 
-/** The load balancer in front of the members, in HAProxy's words. What is left out follows the profile. */
+/** A scenario's settings for the load balancer, with HAProxy's names. Omitted keys follow the profile. */
 export type BalancerKeys = ValueOf<typeof balancerShape>;

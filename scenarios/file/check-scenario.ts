@@ -11,11 +11,11 @@ import type { YamlValue, YamlSource } from '../../sim/format/yaml/yaml-source.ts
 import { FOREIGN } from '../raft-cluster/foreign-controller.ts';
 import { clientName, memberName, OPERATOR } from '../raft-cluster/system.ts';
 import type { ControllerConfiguration } from '../configuration/configuration-shape.ts';
-import { wordOf } from './scenario.ts';
+import { actionKeyOf } from './scenario.ts';
 import type { Scenario } from './scenario.ts';
 import { DEFAULTS } from './defaults.ts';
 import { SYMBOLS } from './node-shapes.ts';
-import { tooLarge } from './plan-size.ts';
+import { checkPlanSize } from './plan-size.ts';
 import { systemShape } from './scenario-shape.ts';
 import { chaosShape, clusterShape, workloadShape } from './section-shapes.ts';
 import type { ClusterSettings, WorkloadSettings } from './section-shapes.ts';
@@ -23,8 +23,9 @@ import type { ClusterSettings, WorkloadSettings } from './section-shapes.ts';
 type Path = readonly (string | number)[];
 
 /**
- * What no single value can tell: whether nodes and properties exist, and whether settings fit each other. `scenario` is
- * null where parts of it could not be read; names are looked up all the same, as far as the cluster can be read.
+ * Validates the rules of a scenario that span several values: that nodes and properties exist, and that
+ * settings are consistent. `scenario` is null if parts of it are invalid. Names are still checked then,
+ * provided that the cluster's size can be read.
  */
 export function checkScenario(
   scenario: Scenario | null,
@@ -32,28 +33,34 @@ export function checkScenario(
   top: YamlLocation,
   vocabulary: Vocabulary,
 ): void {
-  // Where the file cannot be read as a whole, it may state any objective.
-  const promised = objectiveProperties(scenario === null ? undefined : (scenario.objectives ?? {}));
-  checkMentions(top.references, knownNames(source, vocabulary, promised));
+  // If the file is invalid, allow the properties of all objectives.
+  const objectives = objectiveProperties(scenario === null ? undefined : (scenario.objectives ?? {}));
+  checkReferences(top.references, knownNames(source, vocabulary, objectives));
   if (scenario === null) return;
-  const complain = (path: Path, found: string, expected: string): void => {
+  const report = (path: Path, found: string, expected: string): void => {
     const node = nodeAt(source, path);
-    placeOf(top, path).report(node, { found, expected });
+    locationOf(top, path).report(node, { found, expected });
   };
-  checkTimes(scenario, complain);
-  checkSize(scenario, complain);
-  checkTimeouts(scenario, complain);
-  checkHeartbeats(scenario, complain);
-  checkGroups(scenario, complain);
-  checkWeights(scenario, complain);
-  checkExercise(scenario, complain);
-  checkBalancer(scenario, complain);
-  checkOperator(scenario, complain);
-  checkSystem(scenario, source, complain);
+  checkTimes(scenario, report);
+  checkSize(scenario, report);
+  checkTimeouts(scenario, report);
+  checkHeartbeats(scenario, report);
+  checkGroups(scenario, report);
+  checkWeights(scenario, report);
+  checkExercise(scenario, report);
+  checkBalancer(scenario, report);
+  checkOperator(scenario, report);
+  checkSystem(scenario, source, report);
 }
 
-/** The names that the file may use. Reads the parts that decide them once more, without complaints. */
-function knownNames(source: YamlSource, vocabulary: Vocabulary, promised: readonly PropertyInfo[]): Known {
+/**
+ * Returns the names that the file may use. It parses the relevant sections again, without reporting problems.
+ */
+function knownNames(
+  source: YamlSource,
+  vocabulary: Vocabulary,
+  objectives: readonly PropertyInfo[],
+): KnownNames {
   const system = reread(source, 'system', systemShape);
   const cluster = reread(source, 'cluster', clusterShape);
   const workload = reread(source, 'workload', workloadShape);
@@ -70,7 +77,7 @@ function knownNames(source: YamlSource, vocabulary: Vocabulary, promised: readon
   return {
     members: cluster === UNREADABLE ? null : names(nodes(cluster), memberName),
     clients: workload === UNREADABLE ? null : names(clients(workload), clientName),
-    properties: [...vocabulary.properties, ...promised.map(({ id }) => id)],
+    properties: [...vocabulary.properties, ...objectives.map(({ id }) => id)],
     foreign: system === 'controllers' || system === 'either' ? [] : (vocabulary.ofControllers ?? []),
   };
 }
@@ -84,17 +91,17 @@ function reread<T>(source: YamlSource, key: string, shape: Schema<T>): T | undef
 
 type ReportProblem = (path: Path, found: string, expected: string) => void;
 
-interface Known {
-  /** Null: not known, because the cluster's size could not be read. */
+interface KnownNames {
+  /** The names of the members, or null if the cluster's size could not be parsed. */
   readonly members: readonly string[] | null;
   readonly clients: readonly string[] | null;
   readonly properties: readonly string[];
-  /** Those that this system does not have. */
+  /** The properties that exist, but not for this system. */
   readonly foreign: readonly string[];
 }
 
-function checkMentions(mentions: readonly NameReference[], known: Known): void {
-  for (const { of, name, node, place } of mentions) {
+function checkReferences(references: readonly NameReference[], known: KnownNames): void {
+  for (const { of, name, node, place } of references) {
     if (of === 'property') {
       if (known.foreign.includes(name)) {
         place.report(node, {
@@ -114,10 +121,10 @@ function checkMentions(mentions: readonly NameReference[], known: Known): void {
     }
     if (known.members === null || known.clients === null) continue;
     if (of === 'asker') {
-      const askers = [OPERATOR, ...known.clients];
-      if (askers.includes(name)) continue;
+      const requesters = [OPERATOR, ...known.clients];
+      if (requesters.includes(name)) continue;
       const expected = `operator${known.clients.length === 0 ? '' : `, or one of client1 to ${known.clients.at(-1) ?? ''}`}`;
-      place.report(node, { found: name, expected, nearest: nearestWord(name, askers) });
+      place.report(node, { found: name, expected, nearest: nearestWord(name, requesters) });
       continue;
     }
     const names = of === 'member' ? known.members : [...known.members, ...known.clients, OPERATOR];
@@ -134,28 +141,28 @@ function checkMentions(mentions: readonly NameReference[], known: Known): void {
   }
 }
 
-function checkTimes(scenario: Scenario, complain: ReportProblem): void {
+function checkTimes(scenario: Scenario, report: ReportProblem): void {
   const end = scenario.duration?.[1] ?? DEFAULTS.duration;
   const expected = `a time before the end of the run's ${formatDuration(end)} (duration)`;
   scenario.faults?.forEach((action, index) => {
-    if (action.at >= end) complain(['faults', index, 'at'], formatDuration(action.at), expected);
+    if (action.at >= end) report(['faults', index, 'at'], formatDuration(action.at), expected);
   });
   scenario.requests?.forEach((request, index) => {
-    if (request.at >= end) complain(['requests', index, 'at'], formatDuration(request.at), expected);
+    if (request.at >= end) report(['requests', index, 'at'], formatDuration(request.at), expected);
   });
 }
 
-function checkSize(scenario: Scenario, complain: ReportProblem): void {
-  const excess = tooLarge(scenario, scenario.duration?.[1] ?? DEFAULTS.duration);
+function checkSize(scenario: Scenario, report: ReportProblem): void {
+  const excess = checkPlanSize(scenario, scenario.duration?.[1] ?? DEFAULTS.duration);
   if (excess === null) return;
   const [section, key] = excess.path;
-  // Where the setting is a default, or a swarm's, it is the length of the run that asks for too much.
+  // If the setting is a default or is drawn by the swarm, report the problem at the run's duration.
   const stated =
     section === 'chaos' ? scenario.chaos?.every : scenario.workload?.[key === 'idle' ? key : 'rate'];
-  complain(stated === undefined ? ['duration'] : excess.path, excess.found, excess.expected);
+  report(stated === undefined ? ['duration'] : excess.path, excess.found, excess.expected);
 }
 
-function checkTimeouts(scenario: Scenario, complain: ReportProblem): void {
+function checkTimeouts(scenario: Scenario, report: ReportProblem): void {
   const raft = scenario.cluster?.config?.raft;
   if (raft === undefined) return;
   const path = ['cluster', 'config', 'raft'];
@@ -163,16 +170,19 @@ function checkTimeouts(scenario: Scenario, complain: ReportProblem): void {
   const shortest = heartbeatTimeout?.[0] ?? DEFAULTS.raft.heartbeatTimeout;
   if (leaderLeaseTimeout !== undefined && leaderLeaseTimeout[1] > shortest) {
     const expected = `at most heartbeatTimeout, ${formatDuration(shortest)}`;
-    complain([...path, 'leaderLeaseTimeout'], formatDuration(leaderLeaseTimeout[1]), expected);
+    report([...path, 'leaderLeaseTimeout'], formatDuration(leaderLeaseTimeout[1]), expected);
   }
   if (heartbeatInterval !== undefined && heartbeatInterval[1] >= shortest) {
     const expected = `less than heartbeatTimeout, ${formatDuration(shortest)}`;
-    complain([...path, 'heartbeatInterval'], formatDuration(heartbeatInterval[1]), expected);
+    report([...path, 'heartbeatInterval'], formatDuration(heartbeatInterval[1]), expected);
   }
 }
 
-/** Two heartbeats go by before there is newer proof of a controller: with a shorter timeout it is offline again and again. */
-function checkHeartbeats(scenario: Scenario, complain: ReportProblem): void {
+/**
+ * Checks that the offline timeout exceeds two heartbeat intervals, which pass between two proofs of life.
+ * Otherwise controllers would repeatedly appear offline.
+ */
+function checkHeartbeats(scenario: Scenario, report: ReportProblem): void {
   const heartbeat = scenario.cluster?.config?.controller?.heartbeat;
   const { interval, base_timeout: stated } = heartbeat ?? {};
   const longest = 2 * (interval?.[1] ?? DEFAULTS.controller.heartbeat.interval);
@@ -182,14 +192,14 @@ function checkHeartbeats(scenario: Scenario, complain: ReportProblem): void {
   const why = 'proof that a controller is there is up to two intervals and a round trip old';
   if (interval !== undefined) {
     const expected = `less than half of base_timeout, ${formatDuration(shortest)}: ${why}`;
-    complain([...path, 'interval'], formatDuration(interval[1]), expected);
+    report([...path, 'interval'], formatDuration(interval[1]), expected);
   } else {
     const expected = `more than twice interval, ${formatDuration(longest / 2)} by default: ${why}`;
-    complain([...path, 'base_timeout'], formatDuration(shortest), expected);
+    report([...path, 'base_timeout'], formatDuration(shortest), expected);
   }
 }
 
-function checkGroups(scenario: Scenario, complain: ReportProblem): void {
+function checkGroups(scenario: Scenario, report: ReportProblem): void {
   scenario.faults?.forEach((action, index) => {
     if (!('fault' in action)) return;
     const { fault } = action;
@@ -198,23 +208,19 @@ function checkGroups(scenario: Scenario, complain: ReportProblem): void {
       fault.groups.forEach((group, g) => {
         group.forEach((name, n) => {
           if (seen.has(name)) {
-            complain(
-              ['faults', index, 'partition', g, n],
-              `${name} a second time`,
-              'each member in one group',
-            );
+            report(['faults', index, 'partition', g, n], `${name} a second time`, 'each member in one group');
           }
           seen.add(name);
         });
       });
     }
     if ('link' in fault && fault.link.from === fault.link.to) {
-      complain(['faults', index, wordOf(action)], 'a link from a node to itself', 'two different nodes');
+      report(['faults', index, actionKeyOf(action)], 'a link from a node to itself', 'two different nodes');
     }
   });
 }
 
-function checkWeights(scenario: Scenario, complain: ReportProblem): void {
+function checkWeights(scenario: Scenario, report: ReportProblem): void {
   const tables: readonly (readonly [path: Path, table: Readonly<Record<string, number>> | undefined])[] = [
     [['chaos', 'kinds'], scenario.chaos?.kinds],
     [['chaos', 'partitions'], scenario.chaos?.partitions],
@@ -223,33 +229,36 @@ function checkWeights(scenario: Scenario, complain: ReportProblem): void {
   for (const [path, table] of tables) {
     if (table === undefined) continue;
     if (Object.values(table).every((weight) => weight === 0)) {
-      complain(path, 'no weight above 0', 'at least one weight above 0');
+      report(path, 'no weight above 0', 'at least one weight above 0');
     }
   }
 }
 
-function checkExercise(scenario: Scenario, complain: ReportProblem): void {
+function checkExercise(scenario: Scenario, report: ReportProblem): void {
   const { properties } = scenario;
   if (properties === undefined || properties === 'all') return;
   scenario.exercise?.forEach((id, index) => {
     if (properties.includes(id)) return;
-    complain(['exercise', index], id, 'a property that is also in the list of properties');
+    report(['exercise', index], id, 'a property that is also in the list of properties');
   });
 }
 
-/** Only controllers answer HTTP and look for each other, and only what is there can be gone through. */
-function checkBalancer({ system, balancer, discovery, workload }: Scenario, complain: ReportProblem): void {
+/**
+ * Checks that HTTP and discovery are used only with controllers, and that a workload goes through a balancer
+ * only if there is one.
+ */
+function checkBalancer({ system, balancer, discovery, workload }: Scenario, report: ReportProblem): void {
   if (system !== 'controllers') {
     const expected = 'system: controllers, because plain Raft members serve no HTTP';
-    if (balancer !== undefined) complain(['balancer'], 'a load balancer', expected);
-    if (workload?.visits !== undefined) complain(['workload', 'visits'], 'HTTP requests', expected);
+    if (balancer !== undefined) report(['balancer'], 'a load balancer', expected);
+    if (workload?.visits !== undefined) report(['workload', 'visits'], 'HTTP requests', expected);
   }
   if (discovery !== undefined && system !== 'controllers') {
     const expected = 'system: controllers, because plain Raft members do not search for others';
-    complain(['discovery'], 'discovery services', expected);
+    report(['discovery'], 'discovery services', expected);
   }
   if (workload?.through === 'balancer' && balancer === undefined) {
-    complain(
+    report(
       ['workload', 'through'],
       'balancer, but there is none',
       'members, or a load balancer (balancer: {})',
@@ -257,11 +266,11 @@ function checkBalancer({ system, balancer, discovery, workload }: Scenario, comp
   }
 }
 
-/** Plain members have neither founding nor join validation: their operator can add any node. */
-function checkOperator({ system, faults, chaos }: Scenario, complain: ReportProblem): void {
+/** Checks that plain Raft members get no operator actions that need bootstrap or join validation. */
+function checkOperator({ system, faults, chaos }: Scenario, report: ReportProblem): void {
   if (system === 'controllers') return;
   if (chaos?.episodes !== undefined)
-    complain(
+    report(
       ['chaos', 'episodes'],
       'episodes',
       'system: controllers, because plain Raft members neither validate joins nor warn',
@@ -270,34 +279,34 @@ function checkOperator({ system, faults, chaos }: Scenario, complain: ReportProb
   faults?.forEach((action, index) => {
     if (!('operator' in action)) return;
     const { operator } = action;
-    if (operator.kind === 'init') complain(['faults', index, 'init'], 'init', expected);
+    if (operator.kind === 'init') report(['faults', index, 'init'], 'init', expected);
     if (operator.kind === 'apiDown')
-      complain(
+      report(
         ['faults', index, 'apiDown'],
         'apiDown',
         'system: controllers, because plain Raft members have no API',
       );
     if (operator.kind !== 'join') return;
-    if (operator.node === FOREIGN) complain(['faults', index, 'join', 'node'], FOREIGN, expected);
-    if (operator.via !== undefined) complain(['faults', index, 'join', 'via'], operator.via, expected);
+    if (operator.node === FOREIGN) report(['faults', index, 'join', 'node'], FOREIGN, expected);
+    if (operator.via !== undefined) report(['faults', index, 'join', 'via'], operator.via, expected);
     if (operator.address !== undefined) {
-      complain(['faults', index, 'join', 'address'], operator.address, expected);
+      report(['faults', index, 'join', 'address'], operator.address, expected);
     }
   });
 }
 
-/** Settings that plain members ignore would silently have no effect. */
-function checkSystem(scenario: Scenario, source: YamlSource, complain: ReportProblem): void {
+/** Reports the settings that would silently have no effect on plain Raft members. */
+function checkSystem(scenario: Scenario, source: YamlSource, report: ReportProblem): void {
   const expected = 'system: controllers or either, because it has no effect on plain Raft members';
-  for (const { path, found } of settingsUnheeded(scenario)) {
+  for (const { path, found } of ignoredSettingsOf(scenario)) {
     // `cluster` is another name of the section `raft`.
     const renamed = path.map((key) => (key === 'raft' && path[1] === 'config' ? 'cluster' : key));
     const written = nodeAt(source, path) === nodeAt(source, path.slice(0, 2)) ? renamed : path;
-    complain(written, found, expected);
+    report(written, found, expected);
   }
 }
 
-/** The node at a path, or the last one there is on the way. */
+/** Returns the YAML node at a path, or at its longest existing prefix. */
 function nodeAt(source: YamlSource, path: Path): Node {
   let node: Node = source.root;
   for (const step of path) {
@@ -312,17 +321,17 @@ function nodeAt(source: YamlSource, path: Path): Node {
   return node;
 }
 
-function placeOf(top: YamlLocation, path: Path): YamlLocation {
+function locationOf(top: YamlLocation, path: Path): YamlLocation {
   return path.reduce((place, step) => (typeof step === 'number' ? place.item(step) : place.key(step)), top);
 }
 
-/** What a scenario states that plain Raft members would never look at. */
-interface Unheeded {
+/** A setting in a scenario that plain Raft members ignore. */
+interface IgnoredSetting {
   readonly path: readonly string[];
   readonly found: string;
 }
 
-/** What of the `raft` section belongs to controllers. */
+/** The keys of the `raft` section that only controllers use. */
 const RAFT_KEYS_OF_CONTROLLERS = [
   'preferredLeader',
   'warnWhenLeaderlessFor',
@@ -330,24 +339,27 @@ const RAFT_KEYS_OF_CONTROLLERS = [
   'leaderlessEndsAfter',
 ] as const;
 
-/** The settings of controllers in a scenario whose members are plain Raft members, in the order of the shape. */
-export function settingsUnheeded({ system, cluster }: Scenario): readonly Unheeded[] {
+/**
+ * Returns the controller settings of a scenario whose members are plain Raft members, in the order of the
+ * schema.
+ */
+export function ignoredSettingsOf({ system, cluster }: Scenario): readonly IgnoredSetting[] {
   if (cluster === undefined || system === 'controllers' || system === 'either') return [];
-  const unheeded: Unheeded[] = [];
+  const ignored: IgnoredSetting[] = [];
   if (cluster.preferredLeaders !== undefined) {
-    unheeded.push({ path: ['cluster', 'preferredLeaders'], found: 'preferred leaders' });
+    ignored.push({ path: ['cluster', 'preferredLeaders'], found: 'preferred leaders' });
   }
-  if (cluster.config !== undefined) unheeded.push(...ofConfiguration(cluster.config));
+  if (cluster.config !== undefined) ignored.push(...ofConfiguration(cluster.config));
   const perNode = cluster.perNode ?? {};
   for (const name of Object.keys(perNode).sort()) {
     if (perNode[name]?.raft?.preferredLeader === undefined) continue;
     const path = ['cluster', 'perNode', name, 'raft', 'preferredLeader'];
-    unheeded.push({ path, found: 'preferredLeader' });
+    ignored.push({ path, found: 'preferredLeader' });
   }
-  return unheeded;
+  return ignored;
 }
 
-function ofConfiguration(config: ControllerConfiguration): readonly Unheeded[] {
+function ofConfiguration(config: ControllerConfiguration): readonly IgnoredSetting[] {
   const path = ['cluster', 'config'];
   const sections = (['controller', 'discovery', 'eviction'] as const)
     .filter((section) => config[section] !== undefined)
@@ -358,10 +370,10 @@ function ofConfiguration(config: ControllerConfiguration): readonly Unheeded[] {
   return [...keys, ...sections];
 }
 
-/** The words that a scenario file may use and that are not the format's own. */
+/** The names that a scenario file may use and that the system defines. */
 export interface Vocabulary {
-  /** Ids of the properties there are. */
+  /** The ids of all properties. */
   readonly properties: readonly string[];
-  /** Those of them that only controllers have, so that plain Raft members cannot be held to them. */
+  /** The ids of the properties that apply only to controllers, and not to plain Raft members. */
   readonly ofControllers?: readonly string[];
 }

@@ -7,7 +7,7 @@ const every: Range = [5 * SECOND, 40 * SECOND];
 const lasts: Range = [1 * SECOND, 20 * SECOND];
 const backoff: Range = [50 * MILLISECOND, 200 * MILLISECOND];
 
-/** What holds where a scenario file says nothing (and draws no swarm). */
+/** The defaults for the keys that a scenario file omits, unless a swarm draws them. */
 export const DEFAULTS = {
   ...SCENARIO_DEFAULTS,
   raft: RAFT_DEFAULTS,
@@ -15,7 +15,7 @@ export const DEFAULTS = {
   nodes: 5,
   spares: 0,
   clients: 3,
-  /** Operations a second. */
+  /** The request rate in operations per second. */
   rate: 5,
   keys: 5,
   mix: { put: 4, cas: 2, get: 4 },
@@ -27,6 +27,6 @@ export const DEFAULTS = {
   kinds: { isolate: 2, partition: 2, crash: 2 },
   partitions: { halves: 2, minority: 2, bridge: 1, ring: 1, oneWay: 1 },
   atLeader: 0.5,
-  /** A swarm draws no larger clusters, and no more spares and clients. */
+  /** The maximum numbers of nodes, spares and clients that a swarm draws. */
   swarm: { nodes: 9, spares: 2, clients: 8 },
 } as const;

@@ -13,7 +13,7 @@ x: &x { a: &a [1, { b: $HOME }], c: *a }
 y: { <<: *x, d: *x }
 `;
 
-/** What breaks the structure of a file, or its meaning. */
+/** Fragments that break the structure or the meaning of a file. */
 const PIECES = [
   '',
   ' ',
@@ -64,7 +64,7 @@ function edited(
   }, text);
 }
 
-/** Every problem stands somewhere in the text, and says what it is. */
+/** Asserts that every problem has a position within the text, and a description. */
 function expectPositions(text: string, problems: readonly Problem[]): void {
   const lines = text.split('\n');
   expect(problems.length).toBeGreaterThan(0);
@@ -77,8 +77,8 @@ function expectPositions(text: string, problems: readonly Problem[]): void {
   }
 }
 
-describe('a file in which something was cut out and put in', () => {
-  it('is a scenario, or is refused with positions', () => {
+describe('a randomly edited file', () => {
+  it('is a valid scenario, or is rejected with positions', () => {
     fc.assert(
       fc.property(edits, (all) => {
         const text = edited(SCENARIO, all);
@@ -89,7 +89,7 @@ describe('a file in which something was cut out and put in', () => {
     );
   });
 
-  it('is a configuration, or is refused with positions', () => {
+  it('is a valid configuration, or is rejected with positions', () => {
     fc.assert(
       fc.property(edits, (all) => {
         const text = edited(CONFIGURATION, all);

@@ -3,7 +3,7 @@ import { problemMessageOf } from '../../sim/format/yaml/problem.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import { parseScenario } from './parse-scenario.ts';
 
-/** The settings of the balancer in the run of a seed, or what is wrong with them. */
+/** Returns the balancer's settings in the run of a seed, or the file's problems. */
 function settingsOf(balancer: string): unknown {
   const text = `name: x\nsummary: y\nsystem: controllers\nbalancer: { profile: standard, mode: http, ${balancer} }`;
   const parsed = parseScenario('x.yaml', text, { properties: [] });
@@ -16,23 +16,23 @@ it.each([
   ['check: tcp-check', 'check: tcp'],
   ['check: httpchk', 'check: http'],
   ['balance: random(2)', 'balance: random'],
-])('%s is read as HAProxy means it', (written, usual) => {
+])('%s is parsed as HAProxy parses it', (written, usual) => {
   expect(settingsOf(written)).toEqual(settingsOf(usual));
   expect(settingsOf(written)).toMatchObject({ fall: 3 });
 });
 
-it('random has the number of servers that it draws', () => {
+it('random(N) sets the number of servers that are drawn', () => {
   expect(settingsOf('balance: random(3)')).toMatchObject({ balance: 'random', draws: 3 });
   expect(settingsOf('balance: random(0)')).toMatch('did you mean random?');
 });
 
 it.each(['uri', 'hdr(host)', 'url_param id'])(
-  'says why there is no balance %s, and what is next to it',
+  'explains why balance %s is unsupported, and suggests an alternative',
   (word) => {
     expect(settingsOf(`balance: ${word}`)).toMatch(/have no URI, headers or cookies.*did you mean source\?/);
   },
 );
 
-it('does not take a part of a range for milliseconds', () => {
+it('does not read a unitless end of a range as milliseconds', () => {
   expect(settingsOf('inter: 1..2s')).toMatch('did you mean 1s..2s?');
 });

@@ -6,13 +6,13 @@ import type { Range } from '../../sim/format/yaml/quantity.ts';
 import { mapSchema, UNREADABLE } from '../../sim/format/yaml/shape.ts';
 import type { Schema } from '../../sim/format/yaml/shape.ts';
 import { oneOf } from '../../sim/format/yaml/scalars.ts';
-import { BALANCE_WORDS, BALANCER_CHECKS, drawsOf } from '../balancer/balancer-settings.ts';
-import type { BalanceWord } from '../balancer/balancer-settings.ts';
+import { BALANCE_ALGORITHMS, BALANCER_CHECKS, drawsOf } from '../balancer/balancer-settings.ts';
+import type { BalanceAlgorithm } from '../balancer/balancer-settings.ts';
 
-/** Shorter ones make no sense, and would flood a run with checks. */
+/** Shorter intervals would flood a run with checks. */
 const withUnit = durationRange(MILLISECOND, HOUR);
 
-/** A time as HAProxy has it: a number without a unit counts milliseconds. */
+/** The schema of a time in HAProxy's notation, in which a number without a unit is in milliseconds. */
 export const haproxyTime: Schema<Range> = {
   expected: `${withUnit.expected}; a single number counts milliseconds, as in HAProxy`,
   read(node, place) {
@@ -26,26 +26,26 @@ export const haproxyTime: Schema<Range> = {
   }),
 };
 
-/** What HAProxy calls them: `option httpchk`, and `option tcp-check` without rules, which is a plain check. */
+/** HAProxy's names for the kinds of check. `option tcp-check` without rules is a plain check. */
 const CHECK_OPTIONS = { httpchk: 'http', 'tcp-check': 'tcp' } as const;
 
-/** `check:` */
-export const checkWord = mapSchema(
+/** The schema of the balancer's `check` key. */
+export const checkKindSchema = mapSchema(
   oneOf([...BALANCER_CHECKS, 'httpchk', 'tcp-check']),
-  (word) => (word === 'http' || word === 'tcp' ? word : CHECK_OPTIONS[word]),
+  (name) => (name === 'http' || name === 'tcp' ? name : CHECK_OPTIONS[name]),
   (check) => check,
 );
 
-/** What HAProxy can look at in a request, and simulated clients do not send. */
+/** Matches the algorithms that depend on request content, which simulated clients do not send. */
 const BY_CONTENT = /^(?:uri|url_param|hdr|rdp-cookie|hash)\b/;
 
-/** `balance:` */
-export const balanceWord: Schema<BalanceWord> = {
-  expected: `one of ${BALANCE_WORDS.join(', ')}, random(1) to random(99)`,
+/** The schema of the balancer's `balance` key. */
+export const balanceSchema: Schema<BalanceAlgorithm> = {
+  expected: `one of ${BALANCE_ALGORITHMS.join(', ')}, random(1) to random(99)`,
   read(node, place) {
     const text = writtenText(node) ?? '';
-    const word = BALANCE_WORDS.find((each) => each === text);
-    if (word !== undefined) return word;
+    const name = BALANCE_ALGORITHMS.find((each) => each === text);
+    if (name !== undefined) return name;
     const draws = drawsOf(text);
     if (draws !== null) return `random(${draws})`;
     const problem = BY_CONTENT.test(text)
@@ -53,14 +53,14 @@ export const balanceWord: Schema<BalanceWord> = {
           expected: `${this.expected}: requests of simulated clients have no URI, headers or cookies to choose by, and source keeps each client with one server, too`,
           nearest: 'source',
         }
-      : { expected: this.expected, nearest: nearestWord(text, BALANCE_WORDS) };
+      : { expected: this.expected, nearest: nearestWord(text, BALANCE_ALGORITHMS) };
     place.report(node, problem);
     return UNREADABLE;
   },
-  print: (word) => word,
+  print: (name) => name,
   jsonSchema: () => ({
     anyOf: [
-      { enum: BALANCE_WORDS },
+      { enum: BALANCE_ALGORITHMS },
       { type: 'string', pattern: '^random\\([1-9]\\d?\\)$', examples: ['random(3)'] },
     ],
   }),

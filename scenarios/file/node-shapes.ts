@@ -6,7 +6,7 @@ import { oneOf } from '../../sim/format/yaml/scalars.ts';
 import type { Schema } from '../../sim/format/yaml/shape.ts';
 import { FOREIGN } from '../raft-cluster/foreign-controller.ts';
 
-/** What a plan's symbols may be; the cluster resolves them when a fault strikes. */
+/** The role symbols that a plan can use. The cluster resolves them when a fault is injected. */
 export const SYMBOLS: readonly string[] = ['@leader', '@follower', '@learner', '@removed'];
 
 const MEMBER_PATTERN = 'ctrl[1-9]\\d{0,2}|@leader|@follower|@learner|@removed';
@@ -29,7 +29,7 @@ const MEMBER_MESSAGES = [
   'join-bound',
 ] as const;
 
-/** A member of the cluster, a spare, or a symbol. */
+/** The schema of a member's name, a spare's name, or a role symbol. */
 export const member: Schema<NodeRef> = nodeShape(
   'member',
   MEMBER_PATTERN,
@@ -38,27 +38,27 @@ export const member: Schema<NodeRef> = nodeShape(
 
 const joiningMember = nodeShape('member', `${MEMBER_PATTERN}|${FOREIGN}`, member.expected);
 
-/** A node that can be asked to join: a member, a spare, or the controller of another cluster. */
+/** The schema of a joining node: a member, a spare, or the controller of another cluster. */
 export const joiner: Schema<NodeRef> = {
   ...joiningMember,
   read: (node, place) => (writtenText(node) === FOREIGN ? FOREIGN : joiningMember.read(node, place)),
 };
 
-/** Any node: a member, a client or the operator. */
+/** The schema of any node's name: a member, a client or the operator. */
 export const anyNode: Schema<NodeRef> = nodeShape(
   'node',
   NODE_PATTERN,
   'a node such as ctrl1 or client1, or "@leader"',
 );
 
-/** Who can ask for what an operator does. */
-export const asker: Schema<NodeRef> = nodeShape(
+/** The schema of the node that sends an operator's request: the operator or a client. */
+export const requester: Schema<NodeRef> = nodeShape(
   'asker',
   'client[1-9]\\d{0,2}|operator',
   'operator, or a client such as client1',
 );
 
-/** What the faults of a scenario name. */
+/** The schemas for the targets of a scenario's faults. */
 export const FAULT_NAMES: FaultNames = {
   member,
   anyNode,

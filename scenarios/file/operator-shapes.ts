@@ -1,7 +1,7 @@
 import type { Micros, NodeRef } from '../../sim/index.ts';
 import type { OperatorActionOf, OperatorKind, ScenarioAction } from './scenario.ts';
 import type { Variant } from '../../sim/format/yaml/keyed-union.ts';
-import { asker, joiner, member } from './node-shapes.ts';
+import { requester, joiner, member } from './node-shapes.ts';
 import { optional, record, required } from '../../sim/format/yaml/record.ts';
 import { oneOf, text } from '../../sim/format/yaml/scalars.ts';
 import { mapSchema } from '../../sim/format/yaml/shape.ts';
@@ -10,7 +10,7 @@ import { isActionOf } from './scenario.ts';
 import { at, span } from '../../sim/format/faults/time-fields.ts';
 import { ifDefined } from '../../sim/format/yaml/given.ts';
 
-const by = optional('by', asker, 'Who sends the request; by default random, usually the operator.');
+const by = optional('by', requester, 'Who sends the request; by default random, usually the operator.');
 
 /** Every operator's action that a scenario can list, by the key that identifies it. */
 export const operatorVariants: readonly Variant<ScenarioAction>[] = [
@@ -92,7 +92,7 @@ export const operatorVariants: readonly Variant<ScenarioAction>[] = [
   ),
 ];
 
-/** An action that names a member and nothing else. */
+/** Returns the variant for an action whose only argument is a member. */
 function ofNode(kind: 'init' | 'remove' | 'promote' | 'demote', doc: string): Variant<ScenarioAction> {
   return variant(
     kind,
@@ -102,7 +102,7 @@ function ofNode(kind: 'init' | 'remove' | 'promote' | 'demote', doc: string): Va
   );
 }
 
-/** One kind of action: how it is written, and what it is in a plan. */
+/** Returns the variant for one kind of action, with its conversions from and to the file's syntax. */
 function variant<K extends OperatorKind, R extends { readonly at: Micros; readonly by?: NodeRef }>(
   key: K,
   shape: Schema<R>,

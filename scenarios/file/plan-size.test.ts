@@ -4,31 +4,31 @@ import { HOUR, MINUTE, SECOND } from '../../sim/index.ts';
 import { scenarioText } from '../testing/scenario-files.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import { MAX_RUN } from '../../sim/format/scenario-defaults.ts';
-import { tooLarge } from './plan-size.ts';
+import { checkPlanSize } from './plan-size.ts';
 import type { Scenario } from './scenario.ts';
 
 const quiet: Scenario = { name: 'x', summary: 'y', workload: { clients: [0, 0] } };
 
 describe('the size of a plan', () => {
-  it('is no matter without requests and faults', () => {
-    expect(tooLarge(quiet, MAX_RUN)).toBeNull();
+  it('is unlimited without requests and faults', () => {
+    expect(checkPlanSize(quiet, MAX_RUN)).toBeNull();
   });
 
-  it('is reported with the setting that makes it so, what it asks for, and the longest run that it allows', () => {
-    expect(tooLarge({ ...quiet, chaos: { every: [SECOND, SECOND] } }, 100 * HOUR)).toEqual({
+  it('is reported with the responsible setting, the estimate, and the longest allowed run', () => {
+    expect(checkPlanSize({ ...quiet, chaos: { every: [SECOND, SECOND] } }, 100 * HOUR)).toEqual({
       path: ['chaos', 'every'],
       found: 'about 360000 faults in 100h',
       expected: 'at most 100000 in a run: at least 3.6s between two on average, or a run of at most 27h46m',
     });
   });
 
-  it('is small enough in every scenario that comes with Lockstep, and in runs of an hour of any swarm', () => {
+  it('is within the limit for every built-in scenario, and for one-hour runs of any swarm', () => {
     expect(scenarioText('swarm')).toContain('swarm: true');
-    expect(tooLarge({ name: 'x', summary: 'y', chaos: { swarm: true } }, HOUR)).toBeNull();
-    expect(tooLarge({ name: 'x', summary: 'y', chaos: { swarm: true } }, MAX_RUN)).not.toBeNull();
+    expect(checkPlanSize({ name: 'x', summary: 'y', chaos: { swarm: true } }, HOUR)).toBeNull();
+    expect(checkPlanSize({ name: 'x', summary: 'y', chaos: { swarm: true } }, MAX_RUN)).not.toBeNull();
   });
 
-  it('is never estimated far below what is drawn, so that no plan can fill the memory', () => {
+  it('is never greatly underestimated, so that no plan can exhaust the memory', () => {
     const every = fc.integer({ min: 20_000, max: SECOND });
     fc.assert(
       fc.property(
@@ -52,7 +52,7 @@ describe('the size of a plan', () => {
     );
   });
 
-  it('is never larger in a swarm than is reckoned with', () => {
+  it('of a swarm never exceeds its estimate', () => {
     for (let seed = 1; seed <= 60; seed += 1) {
       const { plan } = generateRun({ name: 'x', summary: 'y', chaos: { swarm: true } }, seed, {
         duration: 10 * MINUTE,

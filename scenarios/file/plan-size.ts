@@ -4,47 +4,53 @@ import { DEFAULTS } from './defaults.ts';
 import type { Range } from '../../sim/format/yaml/quantity.ts';
 import type { Scenario } from './scenario.ts';
 
-/** What a plan may hold. It is drawn before the run and kept in memory, so a slip of the finger must not fill that. */
+/**
+ * The size limits of a plan. It is generated before the run and kept in memory, so a typo must not exhaust
+ * that memory.
+ */
 const MAX_FAULTS = 100_000;
 const MAX_OPERATIONS = 500_000;
-const MAX_IDLE_SPELLS = 100_000;
+const MAX_IDLE_PERIODS = 100_000;
 
 /** A burst is two to six operations, four on average. */
 const OPERATIONS_IN_BURST = 4;
-/** A swarm leaves this much between two faults at least, on average, and asks for no more than that. */
+/** The extremes that a swarm can draw: its shortest mean pause between faults, and its heaviest workload. */
 const SWARM = { pause: 450_000, rate: 25, bursts: 0.4, idle: [2 * SECOND, 30 * SECOND] } as const;
 
-/** A plan that would be too large: which setting makes it so, what it asks for, and what it may. */
-interface TooLarge {
+/** A plan that would be too large: the responsible setting, the estimated size, and the limit. */
+interface PlanSizeExcess {
   readonly path: readonly [section: 'chaos' | 'workload', key: 'every' | 'rate' | 'idle'];
-  /** `about 300000 faults in 5m`. */
+  /** The estimate, such as `about 300000 faults in 5m`. */
   readonly found: string;
   readonly expected: string;
 }
 
-/** What makes a scenario's plan too large for a run whose chaos lasts so long; null if nothing does. */
-export function tooLarge(scenario: Scenario, duration: Micros): TooLarge | null {
+/**
+ * Checks the estimated size of a scenario's plan for a chaos phase of the given duration. Returns the excess,
+ * or null if there is none.
+ */
+export function checkPlanSize(scenario: Scenario, duration: Micros): PlanSizeExcess | null {
   const { chaos } = scenario;
   const pause = chaos === undefined ? Infinity : faultPause(scenario);
   if (duration / pause > MAX_FAULTS) {
-    const least = formatDuration(Math.ceil(duration / MAX_FAULTS));
+    const minPause = formatDuration(Math.ceil(duration / MAX_FAULTS));
     return excess(['chaos', 'every'], 'faults', duration / pause, duration, MAX_FAULTS, {
-      remedy: `at least ${least} between two on average`,
+      hint: `at least ${minPause} between two on average`,
       longest: pause * MAX_FAULTS,
     });
   }
   const rate = operationRate(scenario);
   if ((rate * duration) / SECOND > MAX_OPERATIONS) {
     return excess(['workload', 'rate'], 'operations', (rate * duration) / SECOND, duration, MAX_OPERATIONS, {
-      remedy: 'a lower rate',
+      hint: 'a lower rate',
       longest: (MAX_OPERATIONS / rate) * SECOND,
     });
   }
   const idle = idlePause(scenario);
-  if (duration / idle > MAX_IDLE_SPELLS) {
-    return excess(['workload', 'idle'], 'idle periods', duration / idle, duration, MAX_IDLE_SPELLS, {
-      remedy: 'longer ones',
-      longest: idle * MAX_IDLE_SPELLS,
+  if (duration / idle > MAX_IDLE_PERIODS) {
+    return excess(['workload', 'idle'], 'idle periods', duration / idle, duration, MAX_IDLE_PERIODS, {
+      hint: 'longer ones',
+      longest: idle * MAX_IDLE_PERIODS,
     });
   }
   return null;
@@ -58,7 +64,7 @@ function faultPause({ chaos }: Scenario): number {
     : mean(chaos.every);
 }
 
-/** Operations a second, at most. */
+/** Returns the maximum rate in operations per second. */
 function operationRate({ workload, chaos }: Scenario): number {
   if (workload?.clients?.[1] === 0) return 0;
   const swarm = chaos?.swarm === true;
@@ -67,7 +73,10 @@ function operationRate({ workload, chaos }: Scenario): number {
   return rate * (1 + (OPERATIONS_IN_BURST - 1) * bursts);
 }
 
-/** From one idle spell to the next, on average: the spell, and a pause of 0.5 to 4 times its greatest length. */
+/**
+ * Returns the mean time from one idle period to the next: the period itself, and a pause of 0.5 to 4 times
+ * its maximum length.
+ */
 function idlePause({ workload, chaos }: Scenario): number {
   const idle = workload?.idle ?? (chaos?.swarm === true ? SWARM.idle : null);
   return idle === null || idle[1] === 0 ? Infinity : mean(idle) + 2.25 * idle[1];
@@ -78,17 +87,17 @@ function mean([min, max]: Range): number {
 }
 
 function excess(
-  path: TooLarge['path'],
+  path: PlanSizeExcess['path'],
   what: string,
   count: number,
   duration: Micros,
-  most: number,
-  { remedy, longest }: { readonly remedy: string; readonly longest: number },
-): TooLarge {
+  max: number,
+  { hint, longest }: { readonly hint: string; readonly longest: number },
+): PlanSizeExcess {
   const whole = Math.max(1, Math.floor(longest / MINUTE)) * MINUTE;
   return {
     path,
     found: `about ${Math.round(count)} ${what} in ${formatDuration(duration)}`,
-    expected: `at most ${most} in a run: ${remedy}, or a run of at most ${formatDuration(whole)}`,
+    expected: `at most ${max} in a run: ${hint}, or a run of at most ${formatDuration(whole)}`,
   };
 }

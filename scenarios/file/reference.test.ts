@@ -19,8 +19,8 @@ describe('the manual of scenario files', () => {
     expect(EXAMPLES.length).toBeGreaterThanOrEqual(5);
   });
 
-  it.each(EXAMPLES)('has a sound example %#', (example) => {
-    // An example of a part lacks what every scenario begins with.
+  it.each(EXAMPLES)('has a valid example %#', (example) => {
+    // An example of a single section lacks the keys that every scenario starts with.
     const text = /^name:/m.test(example) ? example : `name: example\nsummary: a part\n${example}`;
     const parsed = parseScenario('example.yaml', text, VOCABULARY);
     expect(parsed.ok ? [] : parsed.problems.map(describeProblem)).toEqual([]);
@@ -37,7 +37,7 @@ describe('the manual of scenario files', () => {
   });
 });
 
-/** All keys that a schema allows, at any depth. */
+/** Returns all keys that a schema allows, at any depth. */
 function keysOf(schema: JsonSchema): readonly string[] {
   const keys = new Set<string>();
   collect(schema, keys);

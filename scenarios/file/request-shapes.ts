@@ -43,7 +43,7 @@ const get = record('get', [
   required('get', record('get: { key: COUNT }', [key]), 'Reads a value.'),
 ]);
 
-/** One client's operation: `{ at: 3s, client: client1, put: { key: 1, value: 5 } }`. */
+/** The schema of one client operation: `{ at: 3s, client: client1, put: { key: 1, value: 5 } }`. */
 export const requestShape: Schema<ScenarioRequest> = keyedUnion<ScenarioRequest>({
   noun: 'operation',
   common: ['at', 'client'],
@@ -74,21 +74,21 @@ export const requestShape: Schema<ScenarioRequest> = keyedUnion<ScenarioRequest>
 
 type Operation = ScenarioRequest['operation'];
 
-/** One kind of operation: how it is written, and what it is in a plan. */
+/** Returns the variant for one kind of operation, with its conversions from and to the file's syntax. */
 function variant<K extends Operation['op'], R extends Omit<ScenarioRequest, 'operation'>>(
-  word: K,
+  op: K,
   shape: Schema<R>,
   to: (record: R) => Operation,
   from: (operation: Operation & { readonly op: K }) => Omit<R, 'at' | 'client'>,
 ): Variant<ScenarioRequest> {
   return {
-    key: word,
+    key: op,
     shape: mapSchema(
       shape,
       (r): ScenarioRequest => ({ at: r.at, client: r.client, operation: to(r) }),
-      ({ operation, ...asked }) => {
-        if (operation.op !== word) throw new Error(`this is not a ${word}`);
-        return { ...asked, ...from(operation as Operation & { readonly op: K }) } as R;
+      ({ operation, ...common }) => {
+        if (operation.op !== op) throw new Error(`this is not a ${op}`);
+        return { ...common, ...from(operation as Operation & { readonly op: K }) } as R;
       },
     ),
   };

@@ -9,7 +9,7 @@ import { ARBITRARY_PROPERTIES, scenarioArbitrary } from './testing/scenario-arbi
 const VOCABULARY = { properties: ARBITRARY_PROPERTIES };
 
 describe('a scenario', () => {
-  it('is read back from its file as it was written', () => {
+  it('survives a round trip through its file', () => {
     fc.assert(
       fc.property(scenarioArbitrary, (scenario) => {
         const text = printScenario(scenario);
@@ -21,7 +21,7 @@ describe('a scenario', () => {
     );
   });
 
-  it('is the same whether its file has blocks or braces', () => {
+  it('is the same in block style and in flow style', () => {
     fc.assert(
       fc.property(scenarioArbitrary, (scenario) => {
         const json = JSON.stringify(jsonOf(scenario));
@@ -32,12 +32,12 @@ describe('a scenario', () => {
     );
   });
 
-  it('may leave everything out but its name and its summary', () => {
+  it('may omit everything but its name and its summary', () => {
     const parsed = parseScenario('least.yaml', 'name: least\nsummary: nothing said\n', VOCABULARY);
     expect(parsed).toEqual({ ok: true, scenario: { name: 'least', summary: 'nothing said' } });
   });
 
-  it('takes a single value for a range of one', () => {
+  it('accepts a single value for a range', () => {
     const text = 'name: x\nsummary: y\nnetwork: { latency: 5ms, loss: 1% }\ncluster: { nodes: 3 }\n';
     const parsed = parseScenario('x.yaml', text, VOCABULARY);
     expect(
@@ -53,7 +53,7 @@ describe('a scenario', () => {
     ]);
   });
 
-  it('has defaults that are sound: the lease is no longer than the guard', () => {
+  it('has safe defaults: the lease is no longer than the vote guard', () => {
     expect(DEFAULTS.raft.leaderLeaseTimeout).toBeLessThanOrEqual(DEFAULTS.raft.heartbeatTimeout);
   });
 });

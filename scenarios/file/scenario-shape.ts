@@ -18,7 +18,7 @@ import { UNREADABLE } from '../../sim/format/yaml/shape.ts';
 import type { Schema } from '../../sim/format/yaml/shape.ts';
 import type { DocumentKind } from '../../sim/format/yaml/yaml-source.ts';
 import { formatYaml } from '../../sim/format/yaml/print-in-lines.ts';
-import { wordOf, SYSTEM_KINDS } from './scenario.ts';
+import { actionKeyOf, SYSTEM_KINDS } from './scenario.ts';
 import type { ScenarioAction, Scenario, SystemKind } from './scenario.ts';
 import { balancerShape } from './balancer-shape.ts';
 import { FAULT_NAMES } from './node-shapes.ts';
@@ -26,13 +26,13 @@ import { operatorVariants } from './operator-shapes.ts';
 import { requestShape } from './request-shapes.ts';
 import { discoveryShape, clusterShape, networkShape, workloadShape, chaosShape } from './section-shapes.ts';
 
-/** What a scenario file must hold. */
+/** The description of a scenario file, for error messages. */
 export const SCENARIO_DOCUMENT: DocumentKind = {
   noun: 'scenario',
   expected: 'a scenario: at least name and summary',
 };
 
-/** `system:` */
+/** The schema of a scenario's `system` key. */
 export const systemShape: Schema<SystemKind> = oneOf(SYSTEM_KINDS);
 
 const properties: Schema<'all' | readonly string[]> = {
@@ -47,15 +47,15 @@ const properties: Schema<'all' | readonly string[]> = {
   jsonSchema: () => ({ anyOf: [{ const: 'all' }, propertyList.jsonSchema()] }),
 };
 
-/** One item of `faults:`. */
+/** The schema of one item of a scenario's `faults`. */
 export const actionShape: Schema<ScenarioAction> = keyedUnion<ScenarioAction>({
   noun: 'fault',
   variants: [...faultVariants(FAULT_NAMES), ...operatorVariants],
   common: ['at', 'for', 'by'],
-  keyOf: wordOf,
+  keyOf: actionKeyOf,
 });
 
-/** A whole scenario file. */
+/** The schema of a whole scenario file. */
 export const scenarioShape: Schema<Scenario> = record(SCENARIO_DOCUMENT.expected, [
   required(
     'name',
@@ -129,7 +129,7 @@ export const scenarioShape: Schema<Scenario> = record(SCENARIO_DOCUMENT.expected
   SHRUNK_WITH,
 ]);
 
-/** Writes a scenario as a file that {@link parseScenario} reads as the same scenario. */
+/** Formats a scenario as a file from which {@link parseScenario} parses the same scenario. */
 export function printScenario(scenario: Scenario): string {
   return formatYaml(scenarioShape.print(scenario));
 }

@@ -2,20 +2,20 @@ import type { BALANCER_PROFILES } from '../balancer/balancer-settings.ts';
 import { FAULTS, FAULT_KEYS } from '../../sim/index.ts';
 import type { Fault, FaultKey } from '../../sim/index.ts';
 
-/** Whom clients ask. */
+/** The destinations to which clients can send their requests. */
 export const THROUGH = ['members', 'balancer'] as const;
 
 /** The names of {@link BALANCER_PROFILES}. */
-export const BALANCER_PROFILE_WORDS = [
+export const BALANCER_PROFILE_NAMES = [
   'standard',
   'fast',
 ] as const satisfies readonly (keyof typeof BALANCER_PROFILES)[];
 
-/** Whom each node's settings name as seeds. */
-export const SEEDS_WORDS = ['all', 'some', 'none', 'any'] as const;
+/** The options for which other nodes each node has as seeds. */
+export const SEED_MODES = ['all', 'some', 'none', 'any'] as const;
 
-/** One of {@link SEEDS_WORDS}. */
-export type SeedsWord = (typeof SEEDS_WORDS)[number];
+/** One of {@link SEED_MODES}. */
+export type SeedMode = (typeof SEED_MODES)[number];
 
 /** A kind of fault that chaos can draw. */
 export type ChaosFault = Exclude<Fault['kind'], 'heal' | 'restart' | 'start'>;
@@ -55,7 +55,7 @@ export const EPISODES = [
 /** One of {@link EPISODES}. */
 export type Episode = (typeof EPISODES)[number];
 
-/** The shapes of a partition. */
+/** The topologies of a generated partition. */
 export const PARTITION_SHAPES = ['halves', 'minority', 'bridge', 'ring', 'oneWay'] as const;
 
 /** One of {@link PARTITION_SHAPES}. */

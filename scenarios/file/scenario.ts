@@ -14,15 +14,15 @@ import type { BalancerKeys } from './balancer-shape.ts';
 import type { ClusterRequest } from '../raft-cluster/system.ts';
 
 /**
- * A scenario as its file states it. Durations are microseconds, shares are fractions. A {@link Range} is drawn from
- * once for each seed, unless its name says latency: then the world draws from it for each message or save. What is
- * absent was left out in the file: it has its default, or, in a swarm, is drawn (see `docs/scenario-format.md`).
+ * A scenario as its file states it. Durations are in microseconds, and shares are fractions. Each seed draws
+ * one value from a {@link Range}, except for latencies, which are drawn for each message or save. An omitted
+ * key has its default, or is drawn in a swarm (see `docs/scenario-format.md`).
  */
 export interface Scenario {
   readonly name: string;
   readonly summary: string;
   readonly requirements?: readonly string[];
-  /** What a run takes that is given no other. */
+  /** The default seed of a run. */
   readonly seed?: number | string;
   readonly system?: SystemKind;
   readonly cluster?: ClusterSettings;
@@ -32,7 +32,7 @@ export interface Scenario {
   readonly workload?: WorkloadSettings;
   readonly balancer?: BalancerKeys;
   readonly discovery?: DiscoveryKeys;
-  /** Of a range, the seed draws a length. */
+  /** The duration of the chaos phase. Each seed draws a length from the range. */
   readonly duration?: Range;
   readonly recovery?: Micros;
   readonly faults?: readonly ScenarioAction[];
@@ -44,18 +44,20 @@ export interface Scenario {
   readonly shrunkWith?: { readonly simulator: string; readonly property: string };
 }
 
-/** What is simulated: plain Raft members, controllers, or one or the other, as the seed decides. */
+/**
+ * The systems that a scenario can simulate: plain Raft members, controllers, or either, as the seed decides.
+ */
 export const SYSTEM_KINDS = ['raft', 'controllers', 'either'] as const;
 
 /** One of {@link SYSTEM_KINDS}. */
 export type SystemKind = (typeof SYSTEM_KINDS)[number];
 
-/** The disks where no fault says otherwise. */
+/** The behaviour of the disks in the absence of faults. */
 interface DiskSettings {
   readonly latency?: Range;
 }
 
-/** The clocks where no fault says otherwise. */
+/** The behaviour of the clocks in the absence of faults. */
 interface ClockSettings {
   /** Each clock's rate error is drawn from ± this many parts per million. */
   readonly drift?: Range;
@@ -82,12 +84,12 @@ export type OperatorKind = OperatorAction['kind'];
 /** An operator's action of one kind. */
 export type OperatorActionOf<K extends OperatorKind> = Extract<OperatorAction, { readonly kind: K }>;
 
-/** What names the action in a scenario file. */
-export function wordOf(action: ScenarioAction): string {
+/** Returns the key that identifies the action in a scenario file. */
+export function actionKeyOf(action: ScenarioAction): string {
   return 'fault' in action ? faultKey(action.fault) : action.operator.kind;
 }
 
-/** An item of that list that is an operator's action of one kind. */
+/** An item of a scenario's `faults` that is an operator's action of one kind. */
 export type ActionOf<K extends OperatorKind> = Exclude<ScenarioAction, TimedFault> & {
   readonly operator: OperatorActionOf<K>;
 };
@@ -97,13 +99,13 @@ export function isActionOf<K extends OperatorKind>(action: ScenarioAction, kind:
   return 'operator' in action && action.operator.kind === kind;
 }
 
-/** The nodes that an operator's action names. */
-export function namedBy(action: OperatorAction): readonly NodeRef[] {
+/** Returns the nodes that an operator's action names. */
+export function nodesOfAction(action: OperatorAction): readonly NodeRef[] {
   if (action.kind === 'transfer') return action.to === undefined ? [] : [action.to];
   return action.kind === 'join' && action.via !== undefined ? [action.node, action.via] : [action.node];
 }
 
-/** A request of a plan as an operator's action, if it is one. */
+/** Returns a plan's request as an operator's action, or undefined if it is not one. */
 export function actionOf(request: ClusterRequest): OperatorAction | undefined {
   return request.kind === 'operation' || request.kind === 'http' || request.kind === 'lie'
     ? undefined

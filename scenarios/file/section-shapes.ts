@@ -15,16 +15,16 @@ import { count, countRange, oneOf, booleanSchema } from '../../sim/format/yaml/s
 import type { ValueOf, Schema } from '../../sim/format/yaml/shape.ts';
 import { drawnConfiguration } from '../configuration/configuration-shape.ts';
 import { perNodeShape } from '../configuration/node-configuration-shape.ts';
-import { CHAOS_KINDS, EPISODES, PARTITION_SHAPES, THROUGH, SEEDS_WORDS } from './scenario-words.ts';
+import { CHAOS_KINDS, EPISODES, PARTITION_SHAPES, THROUGH, SEED_MODES } from './scenario-words.ts';
 import type { Field } from '../../sim/format/yaml/record.ts';
 
-/** `discovery:` */
+/** The schema of a scenario's `discovery` section. */
 export const discoveryShape = record(
   'where controllers look for each other: { seeds, dns, registries, lies, truth }',
   [
     optional(
       'seeds',
-      oneOf(SEEDS_WORDS),
+      oneOf(SEED_MODES),
       "Whom each node's settings name: `all` others, `some` of them, `none`, or `any` of the three, drawn for each seed; without a service, `any` is not `none`. Default all.",
     ),
     optional(
@@ -50,22 +50,22 @@ export const discoveryShape = record(
   ],
 );
 
-/** Where controllers look for each other, beside what their configuration says. */
+/** A scenario's discovery services and seeds, which complement the controllers' own configuration. */
 export type DiscoveryKeys = ValueOf<typeof discoveryShape>;
 
 const anyTime = durationRange(0, Infinity);
 
 const someTime = durationRange(1, Infinity);
 
-/** Shorter ones have clients ask without end while they are refused. */
+/** With shorter pauses, refused clients would retry in a busy loop. */
 const pause = durationRange(MILLISECOND, HOUR);
 
-/** Faults that come faster are all in force at once. */
+/** At a faster pace, all faults would be active at once. */
 const pace = durationRange(10 * MILLISECOND, MAX_RUN);
 
 const share = single(percentages);
 
-/** `cluster:` */
+/** The schema of a scenario's `cluster` section. */
 export const clusterShape = record('the cluster: { nodes, spares, config, … }', [
   optional(
     'nodes',
@@ -102,7 +102,7 @@ export const clusterShape = record('the cluster: { nodes, spares, config, … }'
 /** The cluster's size and settings. */
 export type ClusterSettings = ValueOf<typeof clusterShape>;
 
-/** `network:` */
+/** The schema of a scenario's `network` section. */
 export const networkShape = record(
   'the network: { latency, clientLatency, loss, duplicate, order, bandwidth }',
   [
@@ -111,10 +111,10 @@ export const networkShape = record(
   ],
 );
 
-/** The network where no fault says otherwise. */
+/** The behaviour of the network in the absence of faults. */
 export type NetworkSettings = ValueOf<typeof networkShape>;
 
-/** `workload:` */
+/** The schema of a scenario's `workload` section. */
 export const workloadShape = record('the workload: { clients, rate, keys, mix, … }', [
   optional('clients', countRange(0, 50), 'How many clients there are: `client1`, `client2`, … Default 3.'),
   optional('rate', range(rates), 'Operations of all clients together. Default 5/s.'),
@@ -162,10 +162,10 @@ export const workloadShape = record('the workload: { clients, rate, keys, mix, �
   ),
 ]);
 
-/** What the clients do. */
+/** A scenario's settings for its clients. */
 export type WorkloadSettings = ValueOf<typeof workloadShape>;
 
-/** `chaos:` */
+/** The schema of a scenario's `chaos` section. */
 export const chaosShape = record('chaos: { every, kinds, … }', [
   optional('swarm', booleanSchema, 'Whether each seed draws whatever the file leaves out. Default false.'),
   optional(
@@ -198,15 +198,15 @@ export const chaosShape = record('chaos: { every, kinds, … }', [
   ),
 ]);
 
-/** How faults are drawn from the seed. */
+/** A scenario's settings for the faults that seeds generate. */
 export type ChaosSettings = ValueOf<typeof chaosShape>;
 
 function weights<const W extends string>(
   expected: string,
-  words: readonly W[],
+  names: readonly W[],
 ): Schema<Readonly<Partial<Record<W, number>>>> {
-  const fields: Field<W, number, true>[] = words.map((word) =>
-    optional(word, count(0, 1000), `Weight of ${word}.`),
+  const fields: Field<W, number, true>[] = names.map((name) =>
+    optional(name, count(0, 1000), `Weight of ${name}.`),
   );
   return record(expected, fields);
 }

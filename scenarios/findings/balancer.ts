@@ -2,9 +2,9 @@ import { formatCount, durationOfMicros, minuteAndSecond } from '../../sim/format
 import { SECOND, lengthOf } from '../../sim/index.ts';
 import type { Finding, Micros, NodeIndex, Reporter, Span } from '../../sim/index.ts';
 import { CHECK_TARGET, SHUTDOWN_SESSIONS } from '../balancer/balancer-settings.ts';
-import { tooShort } from '../balancer/check-times.ts';
+import { findShortLimit } from '../balancer/check-times.ts';
 import { heldClients } from '../balancer/connections.ts';
-import type { Facts, Watcher } from '../facts/facts.ts';
+import type { FindingContext, FindingWatcher } from '../facts/facts.ts';
 import { balancerOf } from '../properties/balancer-of.ts';
 import type { BalancerState } from '../balancer/balancer-state.ts';
 import { isUp } from '../balancer/server-health.ts';
@@ -25,7 +25,7 @@ interface Stay {
  * nothing of the leader, and connections that stay at a server after it was marked down; and how long its rotation
  * lagged behind the servers.
  */
-export function watchBalancer(facts: Facts, report: Pick<Reporter, 'wakeAt'>): Watcher {
+export function watchBalancer(facts: FindingContext, report: Pick<Reporter, 'wakeAt'>): FindingWatcher {
   const { balancer } = facts.context;
   if (balancer === undefined) return { findings: () => [] };
   const stays = new Map<string, Stay>();
@@ -62,7 +62,7 @@ export function watchBalancer(facts: Facts, report: Pick<Reporter, 'wakeAt'>): W
 }
 
 /** `stays`: those at the server that kept its clients longest in all, the longest first. */
-function connectedToDown(stays: readonly Stay[], facts: Facts): Finding {
+function connectedToDown(stays: readonly Stay[], facts: FindingContext): Finding {
   const nodes = stays.slice(0, 1).flatMap(({ client, server }) => [client, server]);
   const [client = '', server = ''] = nodes.map(facts.name);
   const [more, upTo] =
@@ -73,12 +73,12 @@ function connectedToDown(stays: readonly Stay[], facts: Facts): Finding {
   return facts.finding('connected-to-down', nodes, text, remedy);
 }
 
-function healthChecks({ context: { balancer, profile }, generated }: Facts): readonly Finding[] {
+function healthChecks({ context: { balancer, profile }, generated }: FindingContext): readonly Finding[] {
   if (balancer === undefined) return [];
   const { latency, clientLatency = latency } = profile.network;
   const roundTrip = 2 * clientLatency[1];
   const found: Finding[] = [];
-  const short = tooShort(balancer, roundTrip);
+  const short = findShortLimit(balancer, roundTrip);
   if (short !== null) {
     const { setting, limit, roundTrips } = short;
     const trips = roundTrips === 1 ? 'a round trip takes' : 'the two round trips of one take';
@@ -106,13 +106,13 @@ interface Stretch extends Span {
 
 /** Finds the server that stayed in rotation longest while it was down, and how long a new leader stayed out of it then. */
 class RotationLags {
-  private readonly facts: Facts;
+  private readonly facts: FindingContext;
   private readonly stoppedAt = new Map<NodeIndex, Micros>();
   private readonly going = new Map<NodeIndex, Stretch>();
   private readonly all: Stretch[] = [];
   private lookedAt: Micros = 0;
 
-  constructor(facts: Facts) {
+  constructor(facts: FindingContext) {
     this.facts = facts;
   }
 

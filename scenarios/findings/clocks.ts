@@ -1,10 +1,10 @@
 import { formatList } from '../../sim/format/text/enumeration.ts';
 import { capitalize, count, durationOfMicros } from '../../sim/format/text/number-format.ts';
 import type { Micros, NodeIndex } from '../../sim/index.ts';
-import type { Facts, Watcher } from '../facts/facts.ts';
+import type { FindingContext, FindingWatcher } from '../facts/facts.ts';
 
 /** Tells of clocks that leases could not count on: what rests on leases is not guaranteed then. */
-export function watchClocks(facts: Facts): Watcher {
+export function watchClocks(facts: FindingContext): FindingWatcher {
   const { view } = facts;
   const { options, controller } = facts.context;
   /** By member: its largest drift beyond the bound, in parts per million. */

@@ -1,6 +1,6 @@
 import type { Attempts, RunFacts, RunObserver, RunResult, Watch } from '../../sim/index.ts';
-import { Facts } from '../facts/facts.ts';
-import type { Watcher } from '../facts/facts.ts';
+import { FindingContext } from '../facts/facts.ts';
+import type { FindingWatcher } from '../facts/facts.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
 import { operatorReport } from '../operator/operator-report.ts';
 import { operatorWatch } from '../operator/operator-watch.ts';
@@ -61,12 +61,12 @@ export function findingsWatch(generated: GeneratedRun): FindingsWatch {
   let seenBy: ((result: RunResult) => Seen) | null = null;
   return {
     watch(view, report) {
-      const facts = new Facts(view, generated);
+      const facts = new FindingContext(view, generated);
       const clients = new ClientAttempts();
       const requests = new RefusedRequests(view, generated.plan);
       const nonMembers = new NonMembers(facts);
       const balancer = watchBalancer(facts, report);
-      const watchers: readonly Watcher[] = [
+      const watchers: readonly FindingWatcher[] = [
         watchIdleFaults(facts),
         watchFullDisks(facts),
         watchLeaderlessReports(facts),

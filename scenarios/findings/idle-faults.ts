@@ -1,12 +1,12 @@
 import { formatFault } from '../../sim/format/text/fault.ts';
 import type { Fault } from '../../sim/index.ts';
-import type { Facts, Watcher } from '../facts/facts.ts';
+import type { FindingContext, FindingWatcher } from '../facts/facts.ts';
 
 /** Most faults that are named. */
 const NAMED = 3;
 
 /** Finds planned faults that never strike: a reader of a passed run takes them for tested. */
-export function watchIdleFaults({ generated: { plan, stated = [] } }: Facts): Watcher {
+export function watchIdleFaults({ generated: { plan, stated = [] } }: FindingContext): FindingWatcher {
   const planned = plan.faults.length;
   /** Those that the scenario's file states: some of what a seed draws always finds no node. */
   const inFile = new Set(stated.map((position) => plan.faults[position]?.fault));

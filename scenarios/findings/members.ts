@@ -1,12 +1,12 @@
 import { duration, moment, formatTimes } from '../../sim/format/text/number-format.ts';
 import type { Finding, Micros, NodeIndex } from '../../sim/index.ts';
-import type { Facts, Watcher } from '../facts/facts.ts';
+import type { FindingContext, FindingWatcher } from '../facts/facts.ts';
 import { clusterConfigurations } from '../facts/members.ts';
 import type { ClusterRequest } from '../raft-cluster/system.ts';
 import { asController, asMember } from '../raft-cluster/types.ts';
 
 /** Tells which members stopped because their disks were full. */
-export function watchFullDisks(facts: Facts): Watcher {
+export function watchFullDisks(facts: FindingContext): FindingWatcher {
   const stops = new Map<NodeIndex, number>();
   return {
     onStop(node, reason) {
@@ -22,7 +22,7 @@ export function watchFullDisks(facts: Facts): Watcher {
 }
 
 /** Tells which controllers have logged that they had no leader. */
-export function watchLeaderlessReports(facts: Facts): Watcher {
+export function watchLeaderlessReports(facts: FindingContext): FindingWatcher {
   /** What each has logged: its most severe level, and the longest time without a leader. */
   const logged = new Map<NodeIndex, { readonly level: 'warning' | 'critical'; readonly longest: Micros }>();
   return {
@@ -50,7 +50,7 @@ export function watchLeaderlessReports(facts: Facts): Watcher {
 }
 
 /** Tells of clusters that know nothing of each other, each with data of its own. */
-export function severalClusters(facts: Facts): readonly Finding[] {
+export function severalClusters(facts: FindingContext): readonly Finding[] {
   const { view } = facts;
   const clusters = [...clusterConfigurations(view)]
     .map(([cluster, { members }]) =>
@@ -72,7 +72,7 @@ export function severalClusters(facts: Facts): readonly Finding[] {
  * Tells of controllers that an operator removed and did not stop: a removed learner is blank again, and joins the cluster that it
  * finds. One that was stopped meanwhile is being replaced.
  */
-export function watchReturns(facts: Facts): Watcher {
+export function watchReturns(facts: FindingContext): FindingWatcher {
   const { view } = facts;
   let members: ReadonlySet<NodeIndex> = new Set();
   /** Index of the configuration with these members. */

@@ -1,7 +1,7 @@
 import type { ControllerNote, ControllerState } from '../../core/controller/index.ts';
 import type { NodeIndex } from '../../sim/index.ts';
 import { duration, moment } from '../../sim/format/text/number-format.ts';
-import type { Facts } from '../facts/facts.ts';
+import type { FindingContext } from '../facts/facts.ts';
 import { clusterConfigurations, votersOf, memberNodes } from '../facts/members.ts';
 import type { ClusterMonitor, Configuration, MemberState } from '../properties/cluster.ts';
 import { majorityOf, isActiveAs } from '../properties/log-reading.ts';
@@ -12,13 +12,13 @@ type Refused = Extract<ControllerNote, { readonly kind: 'join-ended' }>;
 
 /** Finds the nodes that run at the end of a run without being members, and reports why. */
 export class NonMembers implements ClusterMonitor {
-  private readonly facts: Facts;
+  private readonly facts: FindingContext;
   /** By node and incarnation: how it was evicted. */
   private readonly evicted = new Map<string, string>();
   /** By node: why it was last refused. */
   private readonly refused = new Map<NodeIndex, Refused>();
 
-  constructor(facts: Facts) {
+  constructor(facts: FindingContext) {
     this.facts = facts;
   }
 

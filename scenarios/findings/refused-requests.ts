@@ -7,7 +7,7 @@ import { asMember } from '../raft-cluster/types.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
 import { formatAction, joining } from '../labels/cluster-labels.ts';
 import type { MembershipChange } from '../../core/raft/index.ts';
-import { namedBy, actionOf } from '../file/scenario.ts';
+import { nodesOfAction, actionOf } from '../file/scenario.ts';
 import type { RefusedRequest } from './attention.ts';
 
 type Outcome = Extract<ClientOutcome, { readonly status: 'failed' | 'unknown' }>;
@@ -172,7 +172,7 @@ function notSent(client: string): Refusal {
 
 /** Whether it names no node, but whichever fits: that there is none is nothing to fix. */
 function isSymbolic(action: OperatorAction): boolean {
-  const named = namedBy(action);
+  const named = nodesOfAction(action);
   return named.length === 0 || named.some((node) => node.startsWith('@'));
 }
 

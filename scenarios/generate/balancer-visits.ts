@@ -1,14 +1,14 @@
 import { SECOND } from '../../sim/index.ts';
 import type { RunSpan, Streams, TimedRequest } from '../../sim/index.ts';
 import {
-  BALANCE_WORDS,
+  BALANCE_ALGORITHMS,
   BALANCER_MODES,
   BALANCER_PROFILES,
   RANDOM_DRAWS,
   drawsOf,
 } from '../balancer/balancer-settings.ts';
-import type { BalanceWord, BalancerSettings } from '../balancer/balancer-settings.ts';
-import { BALANCER_PROFILE_WORDS } from '../file/scenario-words.ts';
+import type { BalanceAlgorithm, BalancerSettings } from '../balancer/balancer-settings.ts';
+import { BALANCER_PROFILE_NAMES } from '../file/scenario-words.ts';
 import type { Scenario } from '../file/scenario.ts';
 import { memberName } from '../raft-cluster/system.ts';
 import { valueOf, intIn, shareIn, times } from './random-values.ts';
@@ -17,7 +17,7 @@ import { valueOf, intIn, shareIn, times } from './random-values.ts';
 export function generateBalancer({ balancer }: Scenario, streams: Streams): BalancerSettings | undefined {
   if (balancer === undefined) return undefined;
   const stream = streams.stream('draw/balancer');
-  const word = stream.pick(BALANCER_PROFILE_WORDS);
+  const word = stream.pick(BALANCER_PROFILE_NAMES);
   const profile = BALANCER_PROFILES[balancer.profile ?? word];
   const mode = balancer.mode ?? stream.pick(BALANCER_MODES);
   const { timeout, connectTimeout, fastinter, downinter, check, balance } = balancer;
@@ -37,10 +37,10 @@ export function generateBalancer({ balancer }: Scenario, streams: Streams): Bala
 }
 
 /** HAProxy's `balance`, as the simulated one has it. */
-function choiceBy(word: BalanceWord = 'roundrobin'): Pick<BalancerSettings, 'balance' | 'draws'> {
+function choiceBy(word: BalanceAlgorithm = 'roundrobin'): Pick<BalancerSettings, 'balance' | 'draws'> {
   const draws = drawsOf(word);
   if (draws !== null) return { balance: 'random', ...(draws === RANDOM_DRAWS ? {} : { draws }) };
-  const balance = BALANCE_WORDS.find((each) => each === word);
+  const balance = BALANCE_ALGORITHMS.find((each) => each === word);
   return balance === undefined || balance === 'roundrobin' || balance === 'static-rr' ? {} : { balance };
 }
 

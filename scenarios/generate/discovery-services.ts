@@ -3,7 +3,7 @@ import type { Micros, NodeIndex, Stream, Streams, TimedRequest } from '../../sim
 import { LIES } from '../discovery/service-state.ts';
 import type { LieRequest, ServiceKind } from '../discovery/service-state.ts';
 import type { Scenario } from '../file/scenario.ts';
-import type { SeedsWord } from '../file/scenario-words.ts';
+import type { SeedMode } from '../file/scenario-words.ts';
 import { serviceNames } from '../raft-cluster/system.ts';
 import type { DiscoveryShape } from '../raft-cluster/system.ts';
 import { valueOf, intIn, shareIn } from './random-values.ts';
@@ -45,7 +45,7 @@ function many(kind: ServiceKind, count: number): readonly ServiceKind[] {
 }
 
 function generateSeeds(
-  word: SeedsWord,
+  word: SeedMode,
   services: number,
   nodes: number,
   streams: Streams,

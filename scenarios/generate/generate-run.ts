@@ -10,7 +10,7 @@ import type {
   TimedFault,
   TimedRequest,
 } from '../../sim/index.ts';
-import { namedBy } from '../file/scenario.ts';
+import { nodesOfAction } from '../file/scenario.ts';
 import { PARTITION_SHAPES } from '../file/scenario-words.ts';
 import type { ScenarioAction, Scenario } from '../file/scenario.ts';
 import { DEFAULTS } from '../file/defaults.ts';
@@ -263,7 +263,7 @@ function planOf(wanted: Wanted, size: Size, streams: Streams, { chaos, recovery 
       continue;
     }
     const { operator, by } = action;
-    if (why === 'late' || ![...namedBy(operator), ...(by === undefined ? [] : [by])].every(known)) {
+    if (why === 'late' || ![...nodesOfAction(operator), ...(by === undefined ? [] : [by])].every(known)) {
       skipped.push({ what: { at: action.at, node: OPERATOR, body: operator }, why });
       continue;
     }

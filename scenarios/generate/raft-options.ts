@@ -6,7 +6,7 @@ import type { Scenario } from '../file/scenario.ts';
 import { valueOf, intIn, wordFrom, rangeFrom } from './random-values.ts';
 import type { Timing } from './raft-timing.ts';
 import type { RaftSettings } from '../configuration/configuration-shape.ts';
-import { alone } from '../configuration/defaults.ts';
+import { exactRange } from '../configuration/defaults.ts';
 
 /** In a swarm, replication to one peer is never slower than this many entries a second. */
 const SLOWEST_PER_SECOND = 25;
@@ -94,7 +94,7 @@ function swarmThreshold(stream: Stream): number {
     { range: [1, 4], weight: 5 },
     { range: [5, 20], weight: 2 },
     { range: [21, 200], weight: 2 },
-    { range: alone(DEFAULTS.raft.snapshotThreshold), weight: 1 },
+    { range: exactRange(DEFAULTS.raft.snapshotThreshold), weight: 1 },
   ]);
   return intIn(stream, range);
 }
@@ -104,7 +104,7 @@ function swarmTrailing(stream: Stream): number {
     { range: [0, 0], weight: 4 },
     { range: [1, 5], weight: 3 },
     { range: [6, 100], weight: 2 },
-    { range: alone(DEFAULTS.raft.trailingLogs), weight: 1 },
+    { range: exactRange(DEFAULTS.raft.trailingLogs), weight: 1 },
   ]);
   return intIn(stream, range);
 }

@@ -1,6 +1,6 @@
 import { SECOND, eachTried } from '../../sim/index.ts';
 import type { Failing, Pass, Violation } from '../../sim/index.ts';
-import { alone } from '../configuration/defaults.ts';
+import { exactRange } from '../configuration/defaults.ts';
 import type { Scenario } from '../file/scenario.ts';
 
 /**
@@ -64,7 +64,7 @@ export function withRoom(
     // A recovery is the room already, and a longer duration would delay it.
     if (scenario.recovery !== 0) return draws(candidate);
     return draws({
-      scenario: { ...scenario, duration: alone(Math.ceil(1.25 * (scenario.duration?.[1] ?? 0))) },
+      scenario: { ...scenario, duration: exactRange(Math.ceil(1.25 * (scenario.duration?.[1] ?? 0))) },
       seed,
     });
   };

@@ -6,8 +6,8 @@ import type { OperatorAction } from '../raft-cluster/operator-action.ts';
 import { scenariosTried } from './candidate.ts';
 import type { RunPass } from './candidate.ts';
 import { withSetting } from './settings.ts';
-import { namedBy } from '../file/scenario.ts';
-import { alone } from '../configuration/defaults.ts';
+import { nodesOfAction } from '../file/scenario.ts';
+import { exactRange } from '../configuration/defaults.ts';
 
 /**
  * Fewer members: only the most important ones, as few as possible; then without each in turn. The rest are renumbered,
@@ -49,7 +49,7 @@ function byWeight(scenario: Scenario, { node, others }: Violation, count: number
 
 /** The nodes and roles that an action names. */
 export function namesIn(action: ScenarioAction): readonly NodeRef[] {
-  return 'fault' in action ? nodesOfFault(action.fault) : namedBy(action.operator);
+  return 'fault' in action ? nodesOfFault(action.fault) : nodesOfAction(action.operator);
 }
 
 /** The scenario with these members alone, numbered anew in the order in which they were. */
@@ -59,7 +59,11 @@ export function withMembers(scenario: Scenario, kept: readonly number[]): Scenar
   const renamed = new Map(left.map((node, at) => [memberName(node), memberName(at)]));
   const nameOf = (ref: NodeRef): NodeRef | null =>
     ref.startsWith('ctrl') ? (renamed.get(ref) ?? null) : ref;
-  const cluster = { ...scenario.cluster, nodes: alone(voters), spares: alone(left.length - voters) };
+  const cluster = {
+    ...scenario.cluster,
+    nodes: exactRange(voters),
+    spares: exactRange(left.length - voters),
+  };
   let fewer: Scenario = {
     ...scenario,
     cluster,
@@ -79,11 +83,11 @@ export function withMembers(scenario: Scenario, kept: readonly number[]): Scenar
   }
   if (cluster.spares[0] === 0) fewer = withSetting(fewer, ['cluster', 'spares'], undefined);
   if (preferredLeaders !== undefined && preferredLeaders[0] > voters) {
-    fewer = withSetting(fewer, ['cluster', 'preferredLeaders'], alone(voters));
+    fewer = withSetting(fewer, ['cluster', 'preferredLeaders'], exactRange(voters));
   }
   const founders = config?.discovery?.bootstrapExpect?.[0] ?? 0;
   if (founders > voters) {
-    fewer = withSetting(fewer, ['cluster', 'config', 'discovery', 'bootstrapExpect'], alone(voters));
+    fewer = withSetting(fewer, ['cluster', 'config', 'discovery', 'bootstrapExpect'], exactRange(voters));
   }
   return fewer;
 }

@@ -7,7 +7,7 @@ import type { ClusterRequest } from '../raft-cluster/system.ts';
 import type { Candidate } from './candidate.ts';
 import { frozenConfiguration, frozenPerNode } from './frozen-settings.ts';
 import { aloneIfAny, stated, unless } from './settings.ts';
-import { alone } from '../configuration/defaults.ts';
+import { exactRange } from '../configuration/defaults.ts';
 import type { WorkloadSettings } from '../file/section-shapes.ts';
 import { actionOf } from '../file/scenario.ts';
 
@@ -27,7 +27,7 @@ export function frozen(scenario: Scenario, generated: GeneratedRun, property: st
     summary: scenario.summary,
     system: generated.controller === undefined ? undefined : 'controllers',
     cluster: stated({
-      nodes: alone(generated.voters),
+      nodes: exactRange(generated.voters),
       spares: unless(generated.spares, DEFAULTS.spares),
       preferredLeaders: unless(generated.controller?.preferredLeaders ?? 0, 0),
       starts: scenario.cluster?.starts,
@@ -43,15 +43,15 @@ export function frozen(scenario: Scenario, generated: GeneratedRun, property: st
       bandwidth: network.bandwidth,
     }),
     disk: { latency: disk.latency },
-    clocks: clocks.driftPpm === 0 ? undefined : { drift: alone(clocks.driftPpm) },
+    clocks: clocks.driftPpm === 0 ? undefined : { drift: exactRange(clocks.driftPpm) },
     workload: frozenWorkload(scenario, generated),
     balancer:
       balancer === undefined
         ? undefined
         : stated({
-            inter: alone(balancer.inter),
-            fall: alone(balancer.fall),
-            rise: alone(balancer.rise),
+            inter: exactRange(balancer.inter),
+            fall: exactRange(balancer.fall),
+            rise: exactRange(balancer.rise),
             fastinter: aloneIfAny(balancer.fastinter),
             downinter: aloneIfAny(balancer.downinter),
             timeout: aloneIfAny(balancer.timeout),
@@ -62,7 +62,7 @@ export function frozen(scenario: Scenario, generated: GeneratedRun, property: st
             shutdownSessions: balancer.shutdownSessions,
           }),
     discovery: scenario.discovery,
-    duration: alone(generated.span.chaos),
+    duration: exactRange(generated.span.chaos),
     recovery: generated.span.recovery,
     faults: frozenActions(scenario, generated),
     requests: frozenRequests(generated),
@@ -75,7 +75,10 @@ export function frozen(scenario: Scenario, generated: GeneratedRun, property: st
 export function withPlanOf({ scenario }: Candidate, generated: GeneratedRun): Candidate {
   const { seed, span } = generated;
   const plan = { faults: frozenActions(scenario, generated), requests: frozenRequests(generated) };
-  return { scenario: { ...scenario, ...plan, duration: alone(span.chaos), recovery: span.recovery }, seed };
+  return {
+    scenario: { ...scenario, ...plan, duration: exactRange(span.chaos), recovery: span.recovery },
+    seed,
+  };
 }
 
 function frozenWorkload(
@@ -90,12 +93,12 @@ function frozenWorkload(
   });
   const highest = asked.slice(-4 * clients).reduce((key, other) => Math.max(key, other), 0);
   return stated({
-    clients: alone(clients),
-    rate: alone(0),
+    clients: exactRange(clients),
+    rate: exactRange(0),
     keys: unless(highest + 1, DEFAULTS.keys),
     through,
     visits: scenario.workload?.visits,
-    attemptTimeout: alone(attemptTimeout),
+    attemptTimeout: exactRange(attemptTimeout),
     backoff,
     patience: unless(patience, DEFAULTS.patience),
     queue: unless(maxQueue, DEFAULTS.queue),

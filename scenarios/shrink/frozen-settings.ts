@@ -1,5 +1,5 @@
 import type { RaftOptions } from '../../core/raft/index.ts';
-import { CRITICAL_FACTOR, HEARTBEATS_PER_TIMEOUT, alone } from '../configuration/defaults.ts';
+import { CRITICAL_FACTOR, HEARTBEATS_PER_TIMEOUT, exactRange } from '../configuration/defaults.ts';
 import type { ControllerConfig } from '../configuration/settings.ts';
 import type {
   ControllerConfiguration,
@@ -115,7 +115,7 @@ function discoverySettings({ bootstrapExpect, retry }: AboveRaft): DiscoveryConf
 
 function evictionSettings({ eviction }: AboveRaft): EvictionConfig | undefined {
   return section<EvictionConfig>({
-    after: eviction.after === null ? undefined : alone(eviction.after),
+    after: eviction.after === null ? undefined : exactRange(eviction.after),
     minVoters: unless(eviction.minimumVoters, DEFAULTS.controller.eviction.minimumVoters),
   });
 }

@@ -5,7 +5,7 @@ import { clientName } from '../raft-cluster/system.ts';
 import { scenariosTried } from './candidate.ts';
 import type { Candidate, RunPass } from './candidate.ts';
 import { withSetting } from './settings.ts';
-import { alone } from '../configuration/defaults.ts';
+import { exactRange } from '../configuration/defaults.ts';
 
 /** Fewer clients: none, one, and so on; then without each in turn. Who is left is numbered anew. */
 const fewerClients: RunPass = scenariosTried(function* ({ candidate: { scenario } }) {
@@ -57,5 +57,5 @@ function withClients(scenario: Scenario, kept: readonly number[]): Scenario {
     if (!('by' in action) || action.by === undefined) return action;
     return { ...action, by: nameOf(action.by) ?? 'operator' };
   });
-  return withSetting({ ...scenario, faults, requests }, ['workload', 'clients'], alone(kept.length));
+  return withSetting({ ...scenario, faults, requests }, ['workload', 'clients'], exactRange(kept.length));
 }

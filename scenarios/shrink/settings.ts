@@ -1,6 +1,6 @@
 import type { Range } from '../../sim/format/yaml/quantity.ts';
 import type { Scenario } from '../file/scenario.ts';
-import { alone } from '../configuration/defaults.ts';
+import { exactRange } from '../configuration/defaults.ts';
 
 /** Where something stands in a scenario: keys from the top down. */
 export type SettingPath = readonly string[];
@@ -39,12 +39,12 @@ function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
 
 /** A range of one value, or nothing where there is none. */
 export function aloneIfAny(value: number | undefined): Range | undefined {
-  return value === undefined ? undefined : alone(value);
+  return value === undefined ? undefined : exactRange(value);
 }
 
 /** A range of one value, or nothing where it is what holds anyway. */
 export function unless(value: number, otherwise: number): Range | undefined {
-  return value === otherwise ? undefined : alone(value);
+  return value === otherwise ? undefined : exactRange(value);
 }
 
 /** A record without the keys that have nothing to say. */

@@ -1,6 +1,6 @@
 import { firstOf, mapNodes, nodesOfFault, repeated, streams } from '../../sim/index.ts';
 import type { Fault, Micros, NodeRef, Stream, TimedFault, Violation } from '../../sim/index.ts';
-import { alone } from '../configuration/defaults.ts';
+import { exactRange } from '../configuration/defaults.ts';
 import { DEFAULTS } from '../file/defaults.ts';
 import type { Scenario, ScenarioAction } from '../file/scenario.ts';
 import { memberName } from '../raft-cluster/system.ts';
@@ -74,7 +74,7 @@ function drawRun(
   const requests = (scenario.requests ?? [])
     .map((request) => ({ ...request, at: request.at + shift }))
     .filter(({ at }) => at >= 0 && at < duration);
-  const moved = { ...scenario, duration: alone(duration), faults: actions, requests };
+  const moved = { ...scenario, duration: exactRange(duration), faults: actions, requests };
   return onFewNodes(stream.chance(0.3) ? withoutWorkload(moved) : moved, failure, stream);
 }
 

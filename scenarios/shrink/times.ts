@@ -3,7 +3,7 @@ import type { Fault, Micros } from '../../sim/index.ts';
 import type { ScenarioAction, Scenario } from '../file/scenario.ts';
 import { scenariosTried } from './candidate.ts';
 import type { RunPass } from './candidate.ts';
-import { alone } from '../configuration/defaults.ts';
+import { exactRange } from '../configuration/defaults.ts';
 
 /** Less waiting: the time from one action to the next, and from the last to the violation, is cut where nothing is lost. */
 export const lessWaiting: RunPass = scenariosTried(function* ({ candidate: { scenario } }) {
@@ -27,7 +27,7 @@ export function contracted(scenario: Scenario, from: Micros, length: Micros): Sc
     return { at: moved(action.at), fault: ended(action.fault, action.at, moved) };
   });
   const requests = (scenario.requests ?? []).map((request) => ({ ...request, at: moved(request.at) }));
-  return { ...scenario, duration: alone(moved(scenario.duration?.[1] ?? 0)), faults, requests };
+  return { ...scenario, duration: exactRange(moved(scenario.duration?.[1] ?? 0)), faults, requests };
 }
 
 function ended(fault: Fault, at: Micros, moved: (time: Micros) => Micros): Fault {
@@ -74,7 +74,7 @@ export const roundLength: RunPass = scenariosTried(function* ({ candidate: { sce
   const end = scenario.duration?.[1] ?? 0;
   for (const grain of [1_000_000, 100_000, 10_000, 1_000]) {
     if (end % grain === 0) return;
-    yield { ...scenario, duration: alone(Math.ceil(end / grain) * grain) };
+    yield { ...scenario, duration: exactRange(Math.ceil(end / grain) * grain) };
   }
 });
 
@@ -95,7 +95,7 @@ function lasting(scenario: Scenario, duration: number, recovery: number): Scenar
     (items ?? []).filter(({ at }) => at < duration);
   return {
     ...scenario,
-    duration: alone(duration),
+    duration: exactRange(duration),
     recovery,
     faults: inTime(scenario.faults),
     requests: inTime(scenario.requests),

@@ -11,7 +11,7 @@ import type {
   TimedRequest,
 } from '../../sim/index.ts';
 import type { ControllerState } from '../../core/controller/index.ts';
-import { alone } from '../configuration/defaults.ts';
+import { exactRange } from '../configuration/defaults.ts';
 import { actionOf } from '../file/scenario.ts';
 import type { Scenario, ScenarioAction } from '../file/scenario.ts';
 import { generateRun } from '../generate/generate-run.ts';
@@ -126,7 +126,7 @@ function plannedInput(base: Scenario, { seed, nodes, spares = 0, duration, plan 
   if (wrong !== null) throw new SpecError('plan', wrong);
   const scenario: Scenario = {
     ...withSetting(base, ['chaos'], undefined),
-    cluster: { ...base.cluster, spares: alone(spares) },
+    cluster: { ...base.cluster, spares: exactRange(spares) },
     faults: [...plan.faults, ...plan.requests.map(operatorAction)],
   };
   const input = generateRun(scenario, seed, { nodes, duration });

@@ -4,7 +4,7 @@ import type { NodeConfiguration, PropertyInfo, ScenarioForm } from '../../sim/in
 import { settingsOf } from '../configuration/node-settings.ts';
 import { parseConfiguration } from '../configuration/parse-configuration.ts';
 import { parseScenario } from '../file/parse-scenario.ts';
-import { tooLarge } from '../file/plan-size.ts';
+import { checkPlanSize } from '../file/plan-size.ts';
 import type { Scenario } from '../file/scenario.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
@@ -14,7 +14,7 @@ import { frozen, withPlanOf } from '../shrink/freeze.ts';
 import { fileOf, runShrinker, sameFailure } from '../shrink/shrink-run.ts';
 import { strangeRequest } from '../trace/plan-requests.ts';
 import { configurationOf, runInputOf } from '../trace/run-input.ts';
-import { completed } from '../configuration/defaults.ts';
+import { withDefaults } from '../configuration/defaults.ts';
 import type { ControllerConfiguration } from '../configuration/configuration-shape.ts';
 
 const configuration: NodeConfiguration<Scenario> = {
@@ -53,7 +53,7 @@ export function clusterForm(
     complaintAbout(scenario, { properties, durationMicros }) {
       const unknown = complaintAbout(properties ?? [], scenario.system ?? 'raft', scenario.objectives, own);
       if (unknown !== null) return `--properties: ${unknown}`;
-      const excess = durationMicros === null ? null : tooLarge(scenario, durationMicros);
+      const excess = durationMicros === null ? null : checkPlanSize(scenario, durationMicros);
       if (excess === null) return null;
       return `--duration: ${excess.path.join('.')} of ${scenario.name} asks for ${excess.found}, expected ${excess.expected}`;
     },
@@ -117,7 +117,7 @@ export function clusterForm(
  */
 function withConfiguration(scenario: Scenario, configuration: ControllerConfiguration): Scenario {
   const discovery = scenario.cluster?.config?.discovery ?? {};
-  const { raft, controller, eviction } = completed(configuration);
+  const { raft, controller, eviction } = withDefaults(configuration);
   const config = { raft, controller, eviction, discovery };
   return { ...scenario, cluster: { ...scenario.cluster, config } };
 }

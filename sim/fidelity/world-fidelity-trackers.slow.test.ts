@@ -176,7 +176,7 @@ describe('the trackers of world-fidelity', () => {
     const shifted = (by: number): void => {
       sabotage<object, [Node, unknown, unknown], void>(
         EffectExecutor.prototype,
-        'stepped',
+        'completeStep',
         (self, stepped, machine, ...rest) => {
           stepped(machine, ...rest);
           shiftTimers(machine, by, worldStateOf(self));

@@ -51,7 +51,7 @@ describe('world-fidelity', () => {
   // Each of the following tests plants a bug in the simulator itself.
 
   it('catches a cut link that delivers messages in flight', () => {
-    sabotage(Network.prototype, 'isLate', () => false);
+    sabotage(Network.prototype, 'wasCutInFlight', () => false);
     expect(caught()).toBe('A message was delivered over a cut link.');
   });
 

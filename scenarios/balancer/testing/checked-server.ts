@@ -1,24 +1,25 @@
 /**
- * How a server takes a health check: `silence` reads the request and answers nothing; `no-handshake` accepts the connection, but
- * agrees on no keys, like a process that hangs.
+ * A server's reaction to a health check: an HTTP status, `silence` (it reads the request but does not
+ * respond), or `no-handshake` (it accepts the connection but never completes the TLS handshake, like a hung
+ * process).
  */
-export type CheckAnswer = 200 | 429 | 'silence' | 'no-handshake';
+export type CheckResponse = 200 | 429 | 'silence' | 'no-handshake';
 
-/** A server by what it does with its first checks; it passes all others. */
+/** A test server, defined by its reactions to its first checks. It passes all later ones. */
 export interface CheckedServer {
   readonly name: string;
-  readonly answers: readonly CheckAnswer[];
+  readonly responses: readonly CheckResponse[];
 }
 
-/** A load balancer has marked a server up or down. */
-export interface Mark {
+/** A change of a server's state to up or down at a load balancer. */
+export interface ServerMark {
   readonly server: string;
   readonly up: boolean;
-  /** Seconds since the server was marked before, or else since its first check. */
+  /** The seconds since the server's previous mark, or since its first check. */
   readonly after: number;
 }
 
-/** Marks in the order in which they are compared: one server after the other. */
-export function byServer(marks: readonly Mark[]): readonly Mark[] {
+/** Sorts marks by server, for comparison. */
+export function sortByServer(marks: readonly ServerMark[]): readonly ServerMark[] {
   return marks.toSorted((a, b) => (a.server < b.server ? -1 : a.server > b.server ? 1 : 0));
 }

@@ -3,7 +3,7 @@ import type { Micros } from '../../../sim/index.ts';
 import { CHECK_TARGET, SHUTDOWN_SESSIONS } from '../balancer-settings.ts';
 import type { BalancerSettings } from '../balancer-settings.ts';
 
-/** The settings as HAProxy's configuration has them; `servers` are names with addresses. */
+/** Formats the settings as an HAProxy backend section for the given servers. */
 export function haproxyConfiguration(
   settings: BalancerSettings,
   servers: readonly { readonly name: string; readonly address: string }[],

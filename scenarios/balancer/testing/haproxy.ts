@@ -4,34 +4,37 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { byServer } from './checked-server.ts';
-import type { CheckedServer, Mark } from './checked-server.ts';
+import { sortByServer } from './checked-server.ts';
+import type { CheckedServer, ServerMark } from './checked-server.ts';
 import { MockController } from './mock-controller.ts';
 
-/** Where Debian's package has it. */
+/** The path of HAProxy in Debian's package. */
 export const HAPROXY = '/usr/sbin/haproxy';
 
-/** The real HAProxy with the articles' configuration, on loopback, before mock controllers. */
+/** Runs the real HAProxy with the articles' configuration on loopback, in front of mock controllers. */
 export class Haproxy {
   private readonly folder = mkdtempSync(join(tmpdir(), 'lockstep-haproxy-'));
-  /** The socket to which clients connect: a port might be taken by the time that HAProxy begins. */
+  /** The Unix socket to which clients connect. A TCP port might be taken before HAProxy starts. */
   readonly address = join(this.folder, 'clients');
   readonly controllers: readonly MockController[];
   private readonly process: ChildProcess;
-  private readonly marked: Mark[] = [];
+  private readonly marked: ServerMark[] = [];
   private readonly markedAt = new Map<string, number>();
-  private said = '';
+  private stderr = '';
 
   private constructor(lines: readonly string[], controllers: readonly MockController[], isPlain: boolean) {
     this.controllers = controllers;
     const file = join(this.folder, 'haproxy.cfg');
     const text = configuration(lines, controllers, this.address);
-    writeFileSync(file, isPlain ? plain(text) : text);
+    writeFileSync(file, isPlain ? withPlainCheck(text) : text);
     this.process = spawn(HAPROXY, ['-db', '-f', file], { stdio: ['ignore', 'pipe', 'pipe'] });
-    this.process.stderr?.on('data', (data: Buffer) => (this.said += data.toString()));
+    this.process.stderr?.on('data', (data: Buffer) => (this.stderr += data.toString()));
   }
 
-  /** The lines go into the backend. `isPlain`: with a plain `check`, and clients that say where they come from. */
+  /**
+   * Starts HAProxy with `lines` added to its backend. `isPlain` selects a plain `check`, and clients that
+   * state their source address.
+   */
   static async start(
     lines: readonly string[],
     servers: readonly CheckedServer[],
@@ -41,8 +44,8 @@ export class Haproxy {
     return new Haproxy(lines, controllers, isPlain);
   }
 
-  /** How it marks the servers, until it has done so as often as expected, or the time is up. */
-  async marks(expected: number, seconds: number): Promise<readonly Mark[]> {
+  /** Collects HAProxy's up and down marks, until there are `expected` of them or the time is up. */
+  async marks(expected: number, seconds: number): Promise<readonly ServerMark[]> {
     const { process, marked } = this;
     await new Promise<void>((resolve, reject) => {
       const late = setTimeout(resolve, 1000 * seconds);
@@ -54,17 +57,17 @@ export class Haproxy {
         fail(`This test needs ${HAPROXY}: apt-get install haproxy`, error);
       });
       process.on('exit', (code) => {
-        fail(`HAProxy has ended with ${String(code)}:\n${this.said}`);
+        fail(`HAProxy has ended with ${String(code)}:\n${this.stderr}`);
       });
       if (process.stdout === null) return;
       createInterface(process.stdout).on('line', (line) => {
-        this.logged(line);
+        this.parseLogLine(line);
         if (marked.length < expected) return;
         clearTimeout(late);
         resolve();
       });
     });
-    return byServer(marked);
+    return sortByServer(marked);
   }
 
   stop(): void {
@@ -73,7 +76,7 @@ export class Haproxy {
     rmSync(this.folder, { recursive: true });
   }
 
-  private logged(line: string): void {
+  private parseLogLine(line: string): void {
     const [, time, server, state] = /^(\S+) Server ctrl\/(\S+) is (UP|DOWN),/.exec(line) ?? [];
     if (time === undefined || server === undefined) return;
     const at = Date.parse(time);
@@ -100,8 +103,11 @@ function configuration(
   );
 }
 
-/** The configuration without what looks for the leader. Its clients begin with a line of the PROXY protocol. */
-function plain(text: string): string {
+/**
+ * Returns the configuration without the HTTP check for the leader. Its clients must start with a PROXY
+ * protocol header.
+ */
+function withPlainCheck(text: string): string {
   return text
     .replace(/^ *(option httpchk|http-check) .*\n/gm, '')
     .replaceAll(' check-ssl verify none', '')

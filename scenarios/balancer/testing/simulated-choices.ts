@@ -1,7 +1,10 @@
 import { balancerProcess } from '../balancer.ts';
 import type { BalancerSettings } from '../balancer-settings.ts';
 
-/** The servers that the simulated load balancer sends new clients to, one after the other; all of them stay connected. */
+/**
+ * Returns the server that the simulated load balancer chooses for each new client. All clients stay
+ * connected.
+ */
 export function simulatedChoices(
   settings: BalancerSettings,
   names: readonly string[],

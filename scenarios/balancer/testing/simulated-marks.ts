@@ -7,16 +7,18 @@ import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import { balancerProcess } from '../balancer.ts';
 import type { BalancerSettings } from '../balancer-settings.ts';
 import { isUp } from '../server-health.ts';
-import { byServer } from './checked-server.ts';
-import type { CheckedServer, Mark } from './checked-server.ts';
+import { sortByServer } from './checked-server.ts';
+import type { CheckedServer, ServerMark } from './checked-server.ts';
 
-/** What the simulated load balancer makes of these servers in the first seconds. */
+/**
+ * Returns the up and down marks of the simulated load balancer for these servers, within the given seconds.
+ */
 export function simulatedMarks(
   settings: BalancerSettings,
   checked: readonly CheckedServer[],
   seconds: number,
-): readonly Mark[] {
-  const marks: Mark[] = [];
+): readonly ServerMark[] {
+  const marks: ServerMark[] = [];
   const firstCheckAt: Micros[] = [];
   const names = checked.map(({ name }) => name);
   const servers = names.map((_, node) => node);
@@ -24,7 +26,7 @@ export function simulatedMarks(
     return {
       name: server.name,
       group: 'member',
-      process: answering(server, settings.check === 'tcp'),
+      process: checkResponder(server, settings.check === 'tcp'),
       ...ON,
     };
   });
@@ -71,15 +73,15 @@ export function simulatedMarks(
     return now;
   };
   while (world.step());
-  return byServer(marks);
+  return sortByServer(marks);
 }
 
 const ON = { disk: { kind: 'blank' }, autostart: true } as const;
 
-/** A member that does nothing but take health checks. A plain one needs no handshake. */
-function answering({ answers }: CheckedServer, isPlain: boolean): Process<ClusterTypes> {
+/** Returns a member that only responds to health checks. A plain check needs no TLS handshake. */
+function checkResponder({ responses }: CheckedServer, isPlain: boolean): Process<ClusterTypes> {
   let checks = 0;
-  // Some state that stays as it is.
+  // Use an idle client's state as a constant placeholder.
   const idle = clientProcess({ servers: [0], attemptTimeout: 1, backoff: [1, 1], patience: 1, maxQueue: 1 });
   return {
     timers: [],
@@ -88,12 +90,12 @@ function answering({ answers }: CheckedServer, isPlain: boolean): Process<Cluste
       if (input.kind !== 'request') return state;
       const { id, body } = input;
       if (body.kind === 'connect') checks += 1;
-      const answer = answers[checks - 1] ?? 200;
-      if (body.kind === 'connect' && (isPlain || answer !== 'no-handshake')) {
+      const reaction = responses[checks - 1] ?? 200;
+      if (body.kind === 'connect' && (isPlain || reaction !== 'no-handshake')) {
         out.respond(id, { kind: 'connected', tag: body.tag });
       }
-      if (body.kind === 'http' && typeof answer === 'number') {
-        out.respond(id, { kind: 'http-response', tag: body.tag, status: answer, allow: null, body: null });
+      if (body.kind === 'http' && typeof reaction === 'number') {
+        out.respond(id, { kind: 'http-response', tag: body.tag, status: reaction, allow: null, body: null });
       }
       return state;
     },

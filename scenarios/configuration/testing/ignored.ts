@@ -1,4 +1,4 @@
-/** What OpenZiti ignores, and what is said of it at its line and column. */
+/** Files with parts that OpenZiti ignores, each with the expected warning and its position. */
 export const IGNORED: readonly {
   readonly what: string;
   readonly text: string;

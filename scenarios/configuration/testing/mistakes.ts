@@ -1,17 +1,17 @@
-/** A controller's file that is wrong, and what is to be said of it. */
+/** An invalid controller file, with the expected problem. */
 interface ConfigurationMistake {
   readonly what: string;
   readonly text: string;
   readonly at: readonly [line: number, column: number];
   readonly found: string;
   readonly nearest?: string;
-  /** A piece of what was expected. */
+  /** A substring of the problem's `expected` text. */
   readonly expected?: string;
 }
 
 const DEEP = 40;
 
-/** Settings that are unknown, out of bounds, of the wrong type or at odds with each other. */
+/** Settings that are unknown, out of bounds, of the wrong type, or in conflict with each other. */
 export const SETTING_MISTAKES: readonly ConfigurationMistake[] = [
   // Keys.
   {
@@ -182,7 +182,12 @@ export const SETTING_MISTAKES: readonly ConfigurationMistake[] = [
     found: '1025',
     expected: 'at most 1024',
   },
-  { what: 'too many founders', text: 'discovery: { bootstrapExpect: 102 }', at: [1, 31], found: '102' },
+  {
+    what: 'too many initial members',
+    text: 'discovery: { bootstrapExpect: 102 }',
+    at: [1, 31],
+    found: '102',
+  },
   { what: 'another version of the format', text: 'v: 4', at: [1, 4], found: '4' },
   // Addresses.
   {
@@ -204,7 +209,7 @@ export const SETTING_MISTAKES: readonly ConfigurationMistake[] = [
     at: [1, 31],
     found: 'tls:a:1 a second time',
   },
-  // Settings at odds.
+  // Conflicting settings.
   {
     what: 'a lease longer than the heartbeat timeout',
     text: 'raft:\n  heartbeatTimeout: 2s\n  leaderLeaseTimeout: 2001ms',
@@ -255,21 +260,21 @@ export const SETTING_MISTAKES: readonly ConfigurationMistake[] = [
     expected: 'less than criticalWhenLeaderlessFor, 1m',
   },
   {
-    what: 'nothing without a unit, which a unit would not mend',
+    what: 'a zero that would be out of bounds even with a unit',
     text: 'raft: { electionTimeout: 0 }',
     at: [1, 26],
     found: '0',
     expected: 'from 1ms to 1h',
   },
   {
-    what: 'a calm that no leader can keep',
+    what: 'an excessive leaderlessEndsAfter',
     text: 'raft: { leaderlessEndsAfter: 2h }',
     at: [1, 30],
     found: '2h',
     expected: 'from 1ms to 1h',
   },
   {
-    what: 'a calm that is longer than it takes to warn',
+    what: 'a leaderlessEndsAfter above the warning threshold',
     text: 'raft: { leaderlessEndsAfter: 70s }',
     at: [1, 30],
     found: '70s',
@@ -297,14 +302,14 @@ export const SETTING_MISTAKES: readonly ConfigurationMistake[] = [
     expected: 'at least stepTimeout and bindTimeout together, 20s',
   },
   {
-    what: 'a time to bind that no reservation lasts for',
+    what: 'a bind timeout that outlasts the reservation',
     text: 'controller: { join: { bindTimeout: 56s } }',
     at: [1, 36],
     found: '56s',
     expected: 'no more than a reservationTime of 1m by default allows for',
   },
   {
-    what: 'an eviction of those who do not count as offline yet',
+    what: 'an eviction of members that are not yet offline',
     text: 'eviction: { after: 2s }',
     at: [1, 20],
     found: '2s',
@@ -332,7 +337,7 @@ export const SETTING_MISTAKES: readonly ConfigurationMistake[] = [
     expected: 'less than 850ms, base_timeout being 2.1s',
   },
   {
-    what: 'heartbeats that leave no time for a round trip, by the least',
+    what: 'a heartbeat interval that just leaves no time for a round trip',
     text: 'controller: { heartbeat: { interval: 800ms } }',
     at: [1, 38],
     found: '800ms',
@@ -392,7 +397,7 @@ export const DOCUMENT_MISTAKES: readonly ConfigurationMistake[] = [
     at: [2, 1],
     found: 'invalid YAML',
   },
-  { what: 'brackets without end', text: '['.repeat(100_000), at: [1, 41], found: 'nested too deeply' },
+  { what: 'endlessly nested brackets', text: '['.repeat(100_000), at: [1, 41], found: 'nested too deeply' },
   {
     what: 'sections within sections',
     text: Array.from({ length: DEEP }, (_, depth) => `${' '.repeat(depth)}a:`).join('\n'),
@@ -400,11 +405,11 @@ export const DOCUMENT_MISTAKES: readonly ConfigurationMistake[] = [
     found: 'nested too deeply',
   },
   {
-    what: 'a file without end',
+    what: 'an oversized file',
     text: `# ${'x'.repeat(300_000)}`,
     at: [1, 1],
     found: 'a file of 300002 characters',
   },
-  { what: 'bytes that are no text', text: '\u0000\u0001\u0002', at: [1, 1], found: '' },
+  { what: 'binary content', text: '\u0000\u0001\u0002', at: [1, 1], found: '' },
   { what: 'a byte order mark and nothing', text: '\ufeff', at: [1, 1], found: 'an empty file' },
 ];

@@ -1,4 +1,4 @@
-import { settingsUnheeded } from '../check-scenario.ts';
+import { ignoredSettingsOf } from '../check-scenario.ts';
 import type { Fault, LinkRef } from '../../../sim/index.ts';
 import type { OperatorAction } from '../../raft-cluster/operator-action.ts';
 import { CHAOS_KINDS, PARTITION_SHAPES } from '../scenario-words.ts';
@@ -313,7 +313,7 @@ const settings: fc.Arbitrary<Scenario> = fc.record(
 
 /** What only controllers can be asked for needs controllers. */
 function needsControllers(scenario: Scenario): boolean {
-  if (settingsUnheeded(scenario).length > 0) return true;
+  if (ignoredSettingsOf(scenario).length > 0) return true;
   return (scenario.faults ?? []).some((each) => {
     if (!('operator' in each)) return false;
     const { operator: asked } = each;

@@ -2,7 +2,7 @@ import type { Micros } from '../../../sim/index.ts';
 import { isUp } from '../../balancer/server-health.ts';
 import type { BalancerSettings } from '../../balancer/balancer-settings.ts';
 import type { BalancerState } from '../../balancer/balancer-state.ts';
-import { downWithin, longestCheck, tooShort, upWithin } from '../../balancer/check-times.ts';
+import { downWithin, longestCheck, findShortLimit, upWithin } from '../../balancer/check-times.ts';
 import { asBalancer } from '../../raft-cluster/types.ts';
 import type { Reporter, View } from '../cluster.ts';
 import type { Connectivity } from '../connectivity.ts';
@@ -70,7 +70,7 @@ export class Following {
       const slowest = Math.max(there.latency[1], back.latency[1]);
       // A check that times out before an answer can arrive says nothing of the node.
       const roundTrip = there.latency[1] + back.latency[1];
-      const prompt = slowest <= MAX_DELAY && tooShort(this.settings, roundTrip) === null;
+      const prompt = slowest <= MAX_DELAY && findShortLimit(this.settings, roundTrip) === null;
       const held = view.heldUpUntil(balancer, node) > view.now || view.heldUpUntil(node, balancer) > view.now;
       const surely = this.connectivity.runs(node) && passable && clear && prompt && !held;
       this.would[node]?.setOpen(surely, view.now);

@@ -1,7 +1,7 @@
 import type { HttpRequest, HttpResponse } from '../../../core/controller/index.ts';
 import { kindOf, payloadKinds } from '../../raft-cluster/digest.ts';
 import type { BalancerState } from '../../balancer/balancer-state.ts';
-import { PASSED_ON, isReused } from '../../balancer/connections.ts';
+import { FORWARDED_KINDS, isReused } from '../../balancer/connections.ts';
 import { asBalancer, asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { Micros, PropertyInfo } from '../../../sim/index.ts';
@@ -59,7 +59,7 @@ export function leaderEndpoint(context: ClusterContext): ClusterFamily {
 
 class LeaderEndpoint implements ClusterMonitor {
   readonly stepsOf?: readonly string[];
-  readonly sendsOf = ['connect', ...PASSED_ON];
+  readonly sendsOf = ['connect', ...FORWARDED_KINDS];
   readonly deliversOf: readonly string[];
   private readonly context: ClusterContext;
   private readonly view: View;
@@ -119,7 +119,7 @@ class LeaderEndpoint implements ClusterMonitor {
   onSend(from: number, to: number, payload: Payload): void {
     if (from !== this.balancer) return;
     if (payload.kind === 'connect') this.counting?.asked(to, payload);
-    else if (!this.overKept && PASSED_ON.includes(payloadKinds[kindOf(payload)] ?? ''))
+    else if (!this.overKept && FORWARDED_KINDS.includes(payloadKinds[kindOf(payload)] ?? ''))
       this.following?.sent(to);
   }
 
@@ -208,9 +208,9 @@ class LeaderEndpoint implements ClusterMonitor {
 function passesOverKept(before: BalancerState | undefined, { fixed, connections }: BalancerState): boolean {
   const { mode, shutdownSessions } = fixed.settings;
   if (mode !== 'tcp' || shutdownSessions === true) return false;
-  return connections.some(({ client, server, asked, tag }) => {
+  return connections.some(({ client, server, clientTag, tag }) => {
     const was = before?.connections.find((each) => each.client === client);
-    return tag !== 0 && was?.server === server && isReused(was, asked);
+    return tag !== 0 && was?.server === server && isReused(was, clientTag);
   });
 }
 

@@ -9,7 +9,7 @@ import {
 } from '../../../sim/format/yaml/quantity.ts';
 import { SHARE_PATTERN } from '../../../sim/index.ts';
 import type { JsonSchema } from '../../../sim/format/yaml/shape.ts';
-import { anyNode, asker, member } from '../../file/node-shapes.ts';
+import { anyNode, requester, member } from '../../file/node-shapes.ts';
 
 /** What the page uses of a JSON schema. */
 interface Part {
@@ -52,7 +52,7 @@ const NOTATIONS = new Map([
   [`^${SHARE_PATTERN}$`, 'share'],
   [member.jsonSchema()['pattern'], 'member'],
   [anyNode.jsonSchema()['pattern'], 'node'],
-  [asker.jsonSchema()['pattern'], '`operator` or a client'],
+  [requester.jsonSchema()['pattern'], '`operator` or a client'],
   ['^\\d+(\\.\\.\\d+)?$', 'a range'],
 ]);
 
