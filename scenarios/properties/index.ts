@@ -6,7 +6,7 @@ import { clusterEventsFamily } from './cluster-events/cluster-events.ts';
 import { clientOperations } from './client-operations/client-operations.ts';
 import type { ClusterContext } from './cluster.ts';
 import { controllerCoverage, raftCoverage } from './coverage/index.ts';
-import { founding } from './discovery/founding.ts';
+import { bootstrapAgreement } from './discovery/founding.ts';
 import { failureDetection } from './discovery/failure-detection.ts';
 import { quorums } from './discovery/quorums.ts';
 import { search } from './discovery/search.ts';
@@ -45,7 +45,7 @@ function controllerFamilies(
   return [
     statusConvergence(context, controller),
     oneCluster(context, controller),
-    founding(controller),
+    bootstrapAgreement(controller),
     quorums(),
     search(context),
     gossip(context, controller),

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULTS } from '../file/defaults.ts';
 import { FakeWorld } from '../properties/testing/fake-world.ts';
-import { configure, follower, prepared, voters, withEntries } from '../properties/testing/building.ts';
+import { configure, follower, preparedDisk, voters, withEntries } from '../properties/testing/building.ts';
 import { raftCluster } from './system.ts';
 
 const system = raftCluster({
@@ -17,7 +17,7 @@ function world(committed: boolean): FakeWorld {
   const view = new FakeWorld(4);
   const removal = configure(1, voters(3).slice(0, 2), [{ id: 2, incarnation: 3 }]);
   for (let node = 0; node < 3; node += 1) {
-    const image = node < 2 ? withEntries(prepared(node), removal) : prepared(node);
+    const image = node < 2 ? withEntries(preparedDisk(node), removal) : preparedDisk(node);
     const state = follower(node, image, 0);
     view.node(node).durable = image;
     view.node(node).state = node === 0 && committed ? { ...state, commit: 2 } : state;
@@ -37,14 +37,14 @@ describe('@removed', () => {
     const view = world(false);
     view.node(0).state = undefined;
     view.node(1).state = undefined;
-    view.node(2).durable = { ...prepared(2), removed: true };
+    view.node(2).durable = { ...preparedDisk(2), removed: true };
     expect(system.resolve('@removed', view)).toEqual([2]);
   });
 
   it('is no node while the removal is not committed, or once the disk is another', () => {
     expect(system.resolve('@removed', world(false))).toEqual([]);
     const wiped = world(true);
-    wiped.node(2).durable = { ...prepared(2), incarnation: 77 };
+    wiped.node(2).durable = { ...preparedDisk(2), incarnation: 77 };
     expect(system.resolve('@removed', wiped)).toEqual([]);
     wiped.node(2).durable = undefined;
     expect(system.resolve('@removed', wiped)).toEqual([]);

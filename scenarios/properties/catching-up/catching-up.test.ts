@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { progressWithin } from '../bounds.ts';
 import type { ClusterContext } from '../cluster.ts';
-import { Bench } from '../testing/bench.ts';
+import { MonitorFixture } from '../testing/bench.ts';
 import { context, noop, profile } from '../testing/building.ts';
 import { commit, elect, entriesOf, stateOf, write } from '../testing/election.ts';
 import { catchingUp } from './catching-up.ts';
 
 const within = progressWithin(context);
 
-/** Node 0 leads and has committed its first entry and another with node 1; node 2 lacks both. */
-function lagging(of: ClusterContext = context): Bench {
-  const b = new Bench(catchingUp(of)).startAll();
+/** Node 0 leads, and has committed its first entry and one more with node 1. Node 2 lacks both. */
+function lagging(of: ClusterContext = context): MonitorFixture {
+  const b = new MonitorFixture(catchingUp(of)).startAll();
   elect(b, 0, [1]);
   const leader = stateOf(b, 0);
   write(b, 1, ...entriesOf(b, 0));
@@ -20,14 +20,14 @@ function lagging(of: ClusterContext = context): Bench {
 }
 
 describe('catches-up', () => {
-  it('sees a member that gets no further, although it works both ways with its leader', () => {
+  it('fails if a member makes no progress although it is connected to its leader', () => {
     const b = lagging();
     b.pass(2 * within);
     expect(b.violated).toEqual(['catches-up']);
     expect(b.violations[0]?.detail).toMatchObject({ node: 1, others: [0] });
   });
 
-  it('is silent while a member commits more, if only a little, and once it has caught up', () => {
+  it('passes while a member makes any progress, and once it has caught up', () => {
     const b = lagging();
     for (const node of [1, 2]) {
       write(b, node, ...entriesOf(b, 0));
@@ -37,7 +37,7 @@ describe('catches-up', () => {
     expect(b.violated).toEqual([]);
   });
 
-  it('counts from when the two began to work both ways, and forgets a leader that has fallen', () => {
+  it('starts the bound when the two become connected, and ignores a leader that has lost its role', () => {
     for (const happens of ['cut', 'fallen', 'full', 'stopped'] as const) {
       const b = lagging();
       b.pass(within);
@@ -57,7 +57,7 @@ describe('catches-up', () => {
     }
   });
 
-  it('is not judged where the network leaves elections no time', () => {
+  it('is not checked if the network is too slow for elections', () => {
     const slow = {
       ...context,
       profile: { ...profile, network: { ...profile.network, latency: [1_000, 100_000] } },
@@ -65,8 +65,8 @@ describe('catches-up', () => {
     expect(lagging(slow).pass(50 * within).violated).toEqual([]);
   });
 
-  it('exercises nothing if no member lags', () => {
-    const b = new Bench(catchingUp(context)).startAll();
+  it('counts no check if no member lags', () => {
+    const b = new MonitorFixture(catchingUp(context)).startAll();
     write(b, 0, noop(2));
     b.pass(5 * within).end();
     expect(b.exercised.size).toBe(0);

@@ -12,7 +12,7 @@ import type {
 import { lastIndexOf, memberOf, isActiveAs } from '../log-reading.ts';
 import { Connectivity } from '../connectivity.ts';
 
-/** What {@link catchingUp} checks. */
+/** The property that {@link catchingUp} checks. */
 const CATCHING_UP: readonly PropertyInfo[] = [
   {
     id: 'catches-up',
@@ -23,38 +23,38 @@ const CATCHING_UP: readonly PropertyInfo[] = [
   },
 ];
 
-/** Members that lag behind their leader. */
+/** Returns the family with the property that lagging members catch up with their leader. */
 export function catchingUp(context: ClusterContext): ClusterFamily {
   return {
     name: 'catching-up',
     properties: CATCHING_UP,
-    monitor: (view, report) => new CatchingUp(context, view, report),
+    monitor: (view, report) => new CatchUpMonitor(context, view, report),
   };
 }
 
-/** A member that lacked something which its leader had committed. */
+/** A member whose commit index was behind its leader's at the last check. */
 interface Laggard {
   readonly leader: number;
   readonly term: number;
   readonly node: number;
   readonly incarnation: number;
-  /** Commit index of the member and of the leader. */
+  /** The member's commit index. `leaderCommit` is the leader's. */
   readonly commit: number;
-  readonly ahead: number;
+  readonly leaderCommit: number;
 }
 
 /**
- * Looks at all pairs of leader and member once in each bound. Who lagged at the last look must have made progress since
- * then, if the two worked both ways all the time and the leader led on.
+ * Samples all pairs of leader and member once per bound. A member that lagged in the previous sample must
+ * have made progress, provided that the two stayed connected and the leader stayed in its term.
  */
-class CatchingUp implements ClusterMonitor {
+class CatchUpMonitor implements ClusterMonitor {
   private readonly view: View;
   private readonly report: Reporter;
   readonly parts: readonly ClusterMonitor[];
   private readonly connectivity: Connectivity;
   private readonly bound: number;
   private laggards: readonly Laggard[] = [];
-  private lookedAt = 0;
+  private sampledAt = 0;
 
   constructor(context: ClusterContext, view: View, report: Reporter) {
     this.view = view;
@@ -67,55 +67,57 @@ class CatchingUp implements ClusterMonitor {
 
   onFault(fault: Fault): void {
     if (fault.kind !== 'diskFull') return;
-    // Its saves wait, or have just waited, for room.
+    // The node's saves wait, or have just waited, for disk space, so it is exempt.
     const concerns = (node: number): boolean => this.view.name(node) === fault.node;
     this.laggards = this.laggards.filter(({ leader, node }) => !concerns(leader) && !concerns(node));
   }
 
   onWake(): void {
-    for (const laggard of this.laggards) this.judge(laggard);
-    this.laggards = this.look();
-    this.lookedAt = this.view.now;
+    for (const laggard of this.laggards) this.checkProgress(laggard);
+    this.laggards = this.findLaggards();
+    this.sampledAt = this.view.now;
     this.report.wakeAt(this.view.now + this.bound);
   }
 
-  private look(): readonly Laggard[] {
+  private findLaggards(): readonly Laggard[] {
     const { view } = this;
     const found: Laggard[] = [];
     for (let leader = 0; leader < view.nodeCount; leader += 1) {
       const state = asMember(view.state(leader));
       if (state?.role.kind !== 'leader') continue;
       for (const { id, incarnation } of state.configuration.members) {
-        const commit = this.memberOf(state, id, incarnation)?.commit ?? state.commit;
+        const commit = this.stateOfMember(state, id, incarnation)?.commit ?? state.commit;
         if (commit >= state.commit || !this.connectivity.heldSince('works', leader, id, view.now)) continue;
         const { term } = state.durable;
-        found.push({ leader, term, node: id, incarnation, commit, ahead: state.commit });
+        found.push({ leader, term, node: id, incarnation, commit, leaderCommit: state.commit });
       }
     }
     return found;
   }
 
-  private judge({ leader, term, node, incarnation, commit, ahead }: Laggard): void {
+  private checkProgress({ leader, term, node, incarnation, commit, leaderCommit }: Laggard): void {
     const { view, connectivity } = this;
-    if (!connectivity.heldSince('works', leader, node, this.lookedAt)) return;
+    if (!connectivity.heldSince('works', leader, node, this.sampledAt)) return;
     if (!connectivity.keepsUp(leader) || !connectivity.keepsUp(node)) return;
     const state = asMember(view.state(leader));
     if (state?.role.kind !== 'leader' || state.durable.term !== term) return;
-    const member = this.memberOf(state, node, incarnation);
+    const member = this.stateOfMember(state, node, incarnation);
     if (member === undefined) return;
     this.report.exercise('catches-up');
     if (member.commit > commit) return;
     this.report.violate('catches-up', {
       node,
-      message: `${view.name(node)} can exchange messages with ${view.name(leader)}, the leader of term ${term}, and has made no progress for ${view.now - this.lookedAt} µs.`,
-      expected: `a commit index above ${commit}: the leader had committed up to ${ahead}`,
+      message: `${view.name(node)} can exchange messages with ${view.name(leader)}, the leader of term ${term}, but has made no progress for ${view.now - this.sampledAt} µs.`,
+      expected: `a commit index above ${commit}: the leader had committed up to ${leaderCommit}`,
       seen: `commit index ${member.commit}, a log up to ${lastIndexOf(member.durable.log)}`,
       others: [leader],
     });
   }
 
-  /** The state of this very member, if it runs and the leader counts it among its members. */
-  private memberOf(leader: MemberState, id: number, incarnation: number): MemberState | undefined {
+  /**
+   * Returns the state of this incarnation of a member, if it is running and is in the leader's configuration.
+   */
+  private stateOfMember(leader: MemberState, id: number, incarnation: number): MemberState | undefined {
     const member = memberOf(leader.configuration, id);
     const node = this.view.state(id);
     const state = asMember(node);

@@ -6,49 +6,64 @@ import type { MemberState, Reporter, View, ClusterContext } from '../cluster.ts'
 import { inheritedBacklog, lastIndexOf } from '../log-reading.ts';
 import type { Connectivity } from '../connectivity.ts';
 
-/** A fault makes a clock slow by a tenth at most; what it shows then takes a ninth longer. */
+/**
+ * The margin for a slow clock. A fault slows a clock by at most a tenth, so that a timeout takes a ninth
+ * longer.
+ */
 const MAX_DRIFT = 0.2;
 
-/** A queue may be so many times slower than {@link entryWithin}: an election and resent entries take their time. */
+/**
+ * The factor by which a queue may be slower than {@link entryWithin}, to allow for an election and for resent
+ * entries.
+ */
 const SLACK = 10;
 
-/** A request that a member has not answered yet. */
-interface Open {
+/** A request to which a member has not responded yet. */
+interface PendingRequest {
   readonly node: number;
   readonly id: number;
   readonly kind: string;
-  /** Where the member's log ended when the request arrived: everything up to there comes first. */
+  /** The member's last log index when the request arrived. All entries up to it are applied first. */
   readonly ahead: LogIndex;
-  /** From when on its time runs: its arrival, or the last change of the conditions or of what comes first. */
+  /**
+   * The true time at which the request's bound started: its arrival, the last change of the conditions, or
+   * the last progress of the queue before it.
+   */
   since: number;
-  /** The member's state then. How far it had come is worked out only for requests that are late. */
+  /** The member's state at that time. Its progress is computed only if the request becomes overdue. */
   state: MemberState | undefined;
 }
 
 /**
- * answered: while the conditions stay as they are, a member that runs answers every request within the bound, if only
- * with a refusal. The links that it has must work or be cut: on bad ones liveness is not judged. The bound is that in
- * which a leader returns, and a transfer and a lease more, besides the time that the kind of request is given by a
- * setting. Requests are served in the order of the log, so on an overloaded leader the queue alone may take longer than any
- * leader's return: time runs anew while the entries before the request are applied at the rate that the settings allow.
+ * Checks the property `answered`: while the conditions stay the same, a running member responds to every
+ * request within a bound, if only with a refusal. Each of its links must work or be cut; degraded links
+ * exempt it. The bound allows for a new leader, a transfer and a lease, plus the configured timeout for that
+ * kind of request.
+ *
+ * Requests are served in log order, so the queue of an overloaded leader can exceed any fixed bound. The
+ * bound therefore restarts as long as the entries before the request are applied at the rate that the
+ * settings allow.
  */
-export class Answers {
+export class ResponseDeadlines {
   private readonly view: View;
   private readonly report: Reporter;
   private readonly bound: number;
-  /** As many entries of a queue are applied within the bound. */
-  private readonly share: number;
-  private readonly judged: boolean;
+  /** The number of queued entries that must be applied within one bound to count as progress. */
+  private readonly minProgress: number;
+  private readonly isChecked: boolean;
   private readonly connectivity: Connectivity;
-  /** In order of `since`, answered ones included until they come to the front. */
-  private queue: Open[] = [];
-  private readonly open = new Map<number, Open>();
-  private waking = false;
+  /** The requests in order of `since`. Completed ones stay until they reach the front. */
+  private queue: PendingRequest[] = [];
+  private readonly pending = new Map<number, PendingRequest>();
+  private isWakeScheduled = false;
 
-  /** `given`: what a setting allows for such a request, by the member's own clock. */
+  /**
+   * Creates the checker. `timeout` is the configured timeout for its kind of request, by the member's own
+   * clock.
+   */
   constructor(
     context: ClusterContext,
-    given: Micros,
+    timeout: Micros,
     view: View,
     report: Reporter,
     connectivity: Connectivity,
@@ -57,73 +72,74 @@ export class Answers {
     this.report = report;
     this.connectivity = connectivity;
     const { leaderLeaseTimeout, electionTimeout } = context.options;
-    const longest = Math.ceil(given * (1 + MAX_DRIFT));
+    const longest = Math.ceil(timeout * (1 + MAX_DRIFT));
     this.bound = leaderReturnsWithin(context) + leaderLeaseTimeout + 2 * electionTimeout + longest;
-    this.share = Math.floor(this.bound / (SLACK * entryWithin(context)));
-    this.judged = isLivenessChecked(context);
+    this.minProgress = Math.floor(this.bound / (SLACK * entryWithin(context)));
+    this.isChecked = isLivenessChecked(context);
   }
 
-  asked(node: number, id: number, kind: string): void {
-    if (!this.judged) return;
+  onRequest(node: number, id: number, kind: string): void {
+    if (!this.isChecked) return;
     const state = asMember(this.view.state(node));
     const ahead = state === undefined ? 0 : lastIndexOf(state.durable.log);
-    const open = { node, id, kind, ahead, since: this.view.now, state };
-    this.open.set(id, open);
-    this.queue.push(open);
-    this.awaken();
+    const request = { node, id, kind, ahead, since: this.view.now, state };
+    this.pending.set(id, request);
+    this.queue.push(request);
+    this.scheduleWake();
   }
 
-  answered(id: number): void {
-    if (this.open.delete(id)) this.report.exercise('answered');
+  onResponse(id: number): void {
+    if (this.pending.delete(id)) this.report.exercise('answered');
   }
 
-  /** The node went down, and everything that it had taken is lost. */
-  stopped(node: number): void {
-    for (const [id, open] of this.open) if (open.node === node) this.open.delete(id);
+  /** Forgets the pending requests of a node that has stopped. */
+  onStop(node: number): void {
+    for (const [id, request] of this.pending) if (request.node === node) this.pending.delete(id);
   }
 
-  /** The conditions have changed: time runs anew for all that is open. */
-  changed(): void {
-    if (this.open.size === 0) return;
-    this.queue = [...this.open.values()];
-    for (const open of this.queue) open.since = this.view.now;
+  /** Restarts the bound of every pending request after a change of the conditions. */
+  onConditions(): void {
+    if (this.pending.size === 0) return;
+    this.queue = [...this.pending.values()];
+    for (const request of this.queue) request.since = this.view.now;
   }
 
   wake(): void {
-    if (!this.waking) return;
-    this.waking = false;
-    const late: Open[] = [];
+    if (!this.isWakeScheduled) return;
+    this.isWakeScheduled = false;
+    const late: PendingRequest[] = [];
     const due = this.view.now - this.bound;
     let first = 0;
     for (; first < this.queue.length; first += 1) {
-      const open = this.queue[first];
-      if (open === undefined || open.since > due) break;
-      if (this.open.has(open.id)) late.push(open);
+      const request = this.queue[first];
+      if (request === undefined || request.since > due) break;
+      if (this.pending.has(request.id)) late.push(request);
     }
-    // Nor is there any need to wake for what has been answered meanwhile, which is nearly everything.
-    while (first < this.queue.length && !this.open.has(this.queue[first]?.id ?? -1)) first += 1;
+    // Skip the requests that have been completed meanwhile, which are nearly all, so that they cause no
+    // wake-up.
+    while (first < this.queue.length && !this.pending.has(this.queue[first]?.id ?? -1)) first += 1;
     this.queue.splice(0, first);
-    for (const open of late) this.judge(open);
-    this.awaken();
+    for (const request of late) this.checkOverdue(request);
+    this.scheduleWake();
   }
 
-  private judge(open: Open): void {
+  private checkOverdue(request: PendingRequest): void {
     const { view } = this;
-    const state = asMember(view.state(open.node));
-    const queueMoved = QUEUES.some((progressOf) => {
-      const before = progressOf(open.state);
-      const queued = open.ahead - before;
-      return queued > 0 && progressOf(state) - before >= Math.max(1, Math.min(queued, this.share));
+    const state = asMember(view.state(request.node));
+    const queueMoved = PROGRESS_MEASURES.some((progressOf) => {
+      const before = progressOf(request.state);
+      const queued = request.ahead - before;
+      return queued > 0 && progressOf(state) - before >= Math.max(1, Math.min(queued, this.minProgress));
     });
-    if (queueMoved || !this.isPlain(open.node)) {
-      open.since = view.now;
-      open.state = state;
-      this.queue.push(open);
+    if (queueMoved || !this.hasClearConditions(request.node)) {
+      request.since = view.now;
+      request.state = state;
+      this.queue.push(request);
       return;
     }
     this.report.violate('answered', {
-      node: open.node,
-      message: `${view.name(open.node)} has left a request (${open.kind}) unanswered for ${this.bound} µs, although it runs and nothing has changed.`,
+      node: request.node,
+      message: `${view.name(request.node)} has left a request (${request.kind}) unanswered for ${this.bound} µs, although it is running and nothing has changed.`,
       expected: 'a response or a refusal',
       seen:
         state === undefined
@@ -132,8 +148,11 @@ export class Answers {
     });
   }
 
-  /** Whether the node runs and each of its links either works or is cut. */
-  private isPlain(node: number): boolean {
+  /**
+   * Returns whether the node keeps up, no other member is paused, and each of its links either works or is
+   * cut.
+   */
+  private hasClearConditions(node: number): boolean {
     const { view, connectivity } = this;
     if (!connectivity.keepsUp(node)) return false;
     for (let other = 0; other < view.nodeCount; other += 1) {
@@ -148,16 +167,19 @@ export class Answers {
     return this.view.link(from, to).cut || this.connectivity.linkWorks(from, to);
   }
 
-  private awaken(): void {
+  private scheduleWake(): void {
     const head = this.queue[0];
-    if (this.waking || head === undefined) return;
-    this.waking = true;
+    if (this.isWakeScheduled || head === undefined) return;
+    this.isWakeScheduled = true;
     this.report.wakeAt(Math.max(this.view.now + 1, head.since + this.bound));
   }
 }
 
-/** How far a member has come with its log. A leader that has restarted first replicates it, and then applies it from the beginning. */
-const QUEUES: readonly ((state: MemberState | undefined) => LogIndex)[] = [
+/**
+ * The measures of a member's progress through its log. A restarted leader first replicates its log, and then
+ * applies it from the beginning.
+ */
+const PROGRESS_MEASURES: readonly ((state: MemberState | undefined) => LogIndex)[] = [
   (state) => (state === undefined ? 0 : Math.max(state.replica.applied, inheritedBacklog(state) ?? 0)),
   (state) => state?.replica.applied ?? 0,
 ];

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import { leaderReturnsWithin } from '../bounds.ts';
-import { Bench } from '../testing/bench.ts';
-import { context, noop, options, prepared, put, withEntries, withImage } from '../testing/building.ts';
+import { MonitorFixture } from '../testing/bench.ts';
+import { context, noop, options, preparedDisk, put, withEntries, withImage } from '../testing/building.ts';
 import { stateOf } from '../testing/election.ts';
 import { clientOperations } from './client-operations.ts';
 
 const CLIENT = 3;
-const bench = (): Bench => new Bench(clientOperations(context)).startAll();
+const bench = (): MonitorFixture => new MonitorFixture(clientOperations(context)).startAll();
 
 const read = (tag: number) => ({ kind: 'read' as const, tag, query: { kind: 'get' as const, key: 0 } });
 const answer = (tag: number, index: number) => ({ kind: 'answer' as const, tag, index, answer: 1 });
@@ -19,18 +19,18 @@ const result = (index: number) => ({
 });
 const refused: ClusterTypes['Response'] = { kind: 'refused', tag: 1, reason: 'NOT_LEADER', leader: null };
 const LONG = 60_000_000;
-/** A leader's return, a lease and two election timeouts with these settings: what a request is given. */
+/** The bound for a request with these settings: the return of a leader, a lease and two election timeouts. */
 const BOUND = leaderReturnsWithin(context) + options.leaderLeaseTimeout + 2 * options.electionTimeout;
 
 describe('answered', () => {
-  it('sees a request left unanswered', () => {
+  it('fails if a request gets no response', () => {
     const b = bench();
     b.request(0, read(1), CLIENT);
     b.pass(LONG);
     expect(b.violated).toEqual(['answered']);
   });
 
-  it('takes a refusal for an answer', () => {
+  it('counts a refusal as a response', () => {
     const b = bench();
     for (let i = 0; i < 20; i += 1) {
       b.respond(0, b.request(0, read(i), CLIENT), refused);
@@ -41,14 +41,14 @@ describe('answered', () => {
     expect(b.exercised.get('answered')).toBe(20);
   });
 
-  it('forgets what a node had taken when it goes down', () => {
+  it('forgets the pending requests of a node that stops', () => {
     const b = bench();
     b.request(0, read(1), CLIENT);
     b.stop(0).pass(LONG);
     expect(b.violated).toEqual([]);
   });
 
-  it('gives time anew whenever the conditions change', () => {
+  it('restarts the bound whenever the conditions change', () => {
     const b = bench();
     b.request(0, read(1), CLIENT);
     for (let i = 0; i < 100; i += 1) b.conditions().pass(1_000_000);
@@ -57,7 +57,7 @@ describe('answered', () => {
     expect(b.violated).toEqual(['answered']);
   });
 
-  it('does not judge a paused node, one that waits for its disk, or bad links', () => {
+  it('exempts a node that is paused, waits for its disk, or has degraded links', () => {
     const paused = bench();
     paused.world.node(0).paused = true;
     const saving = bench();
@@ -76,19 +76,19 @@ describe('answered', () => {
 
   describe('with a queue before the request', () => {
     const QUEUED = 200;
-    const applied = (b: Bench, index: number): void => {
+    const applied = (b: MonitorFixture, index: number): void => {
       const state = stateOf(b, 0);
       b.step(0, { ...state, replica: { ...state.replica, applied: index } });
     };
-    const queued = (): Bench => {
+    const queued = (): MonitorFixture => {
       const b = bench();
       const writes = Array.from({ length: QUEUED }, (_, i) => put(1, 0, i));
-      b.step(0, withImage(stateOf(b, 0), withEntries(prepared(0), noop(1), ...writes)));
+      b.step(0, withImage(stateOf(b, 0), withEntries(preparedDisk(0), noop(1), ...writes)));
       b.request(0, read(1), CLIENT);
       return b;
     };
-    /** So many entries are applied in each bound; the queue ends at QUEUED + 2. */
-    const applying = (b: Bench, each: number, times: number): Bench => {
+    /** Applies the given number of entries in each bound. The queue ends at QUEUED + 2. */
+    const applying = (b: MonitorFixture, each: number, times: number): MonitorFixture => {
       const from = stateOf(b, 0).replica.applied;
       for (let time = 1; time <= times; time += 1) {
         b.pass(BOUND - 1);
@@ -97,30 +97,30 @@ describe('answered', () => {
       return b;
     };
 
-    it('sees one that stands still', () => {
+    it('fails if the queue does not move', () => {
       expect(queued().pass(LONG).violated).toEqual(['answered']);
     });
 
-    it('waits while the queue is applied, and not for what comes after the request', () => {
+    it('waits while the entries before the request are applied, but not for later ones', () => {
       const busy = applying(queued(), 40, 5);
       expect(busy.violated).toEqual([]);
       expect(applying(busy, 40, 3).violated).toEqual(['answered']);
     });
 
-    it('sees one that hardly moves', () => {
+    it('fails if the queue moves too slowly', () => {
       expect(applying(queued(), 1, 4).violated).toEqual(['answered']);
     });
   });
 });
 
 describe('read-your-writes', () => {
-  it('sees a read from before the client’s own write', () => {
+  it("fails if a read misses the client's own earlier write", () => {
     const b = bench();
     b.deliver(0, CLIENT, result(7)).send(CLIENT, 1, read(2)).deliver(1, CLIENT, answer(2, 6));
     expect(b.violated).toEqual(['read-your-writes']);
   });
 
-  it('is silent when the read reflects it, or began before the client knew of it', () => {
+  it('passes if the read reflects the write, or began before the write was acknowledged', () => {
     const b = bench();
     b.deliver(0, CLIENT, result(7)).send(CLIENT, 1, read(2)).deliver(1, CLIENT, answer(2, 7));
     b.send(CLIENT, 1, read(3)).deliver(0, CLIENT, result(9)).send(CLIENT, 2, read(3));
@@ -129,7 +129,7 @@ describe('read-your-writes', () => {
     expect(b.exercised.get('read-your-writes')).toBe(2);
   });
 
-  it('names the clock where a lease may rest on one beyond the bound, and for a while after', () => {
+  it('names a clock that is, or recently was, beyond the drift bound if reads use leases', () => {
     const messages = [0, 100_000, 20_000_000].map((after) => {
       const b = bench();
       b.world.node(2).ppm = -600;
@@ -147,8 +147,8 @@ describe('read-your-writes', () => {
     ]);
   });
 
-  it('lets another client, or the same after a restart, know nothing of it', () => {
-    const b = new Bench(clientOperations(context), 3, 2).startAll();
+  it('does not apply to another client, or to the same client after a restart', () => {
+    const b = new MonitorFixture(clientOperations(context), 3, 2).startAll();
     b.deliver(0, CLIENT, result(7));
     b.send(CLIENT + 1, 1, read(2)).deliver(1, CLIENT + 1, answer(2, 3));
     b.stop(CLIENT).start(CLIENT);

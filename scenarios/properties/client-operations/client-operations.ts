@@ -4,11 +4,11 @@ import { balancerNode } from '../balancer-of.ts';
 import type { ClusterFamily, ClusterMonitor, Payload, Reporter, View, ClusterContext } from '../cluster.ts';
 import { ClockTrust } from '../clock-trust.ts';
 import { Connectivity } from '../connectivity.ts';
-import { Answers } from './answers.ts';
-import { Linearizable } from './linearizable.ts';
+import { ResponseDeadlines } from './answers.ts';
+import { LinearizabilityCheck } from './linearizable.ts';
 import { OwnWrites } from './own-writes.ts';
 
-/** What {@link clientOperations} checks. */
+/** The properties that {@link clientOperations} checks. */
 const CLIENT_OPERATIONS: readonly PropertyInfo[] = [
   {
     id: 'answered',
@@ -26,33 +26,36 @@ const CLIENT_OPERATIONS: readonly PropertyInfo[] = [
   {
     id: 'linearizable',
     sentence:
-      'Clients receive the responses of a single machine that executes one operation after the other, each between its request and its response.',
+      'Clients receive the responses that a single machine would give if it executed one operation at a time, each between its request and its response.',
     requirements: ['S3.3'],
     kind: 'always',
   },
 ];
 
-/** What clients may expect (S3.3), besides what raft-safety says of their reads and writes. */
+/**
+ * Returns the family of guarantees to clients (requirement S3.3), beyond those that raft-safety checks for
+ * reads and writes.
+ */
 export function clientOperations(context: ClusterContext): ClusterFamily {
   return {
     name: 'client-operations',
     properties: CLIENT_OPERATIONS,
-    monitor: (view, report) => new ClientOperations(context, view, report),
+    monitor: (view, report) => new ClientOperationsMonitor(context, view, report),
   };
 }
 
-class ClientOperations implements ClusterMonitor {
+class ClientOperationsMonitor implements ClusterMonitor {
   readonly sendsOf = ['read', 'command'];
   readonly deliversOf = ['result', 'answer'];
   private readonly isMember: readonly boolean[];
   private readonly balancer: number;
   readonly parts: readonly ClusterMonitor[];
   private readonly connectivity: Connectivity;
-  private readonly answers: Answers;
-  /** Of what is asked of controllers, and takes more than Raft's one answer. */
-  private readonly verbs: Answers;
+  private readonly responses: ResponseDeadlines;
+  /** The deadlines of operators' requests to controllers, which take longer than a single Raft request. */
+  private readonly operatorResponses: ResponseDeadlines;
   private readonly ownWrites: OwnWrites;
-  private readonly linearizable: Linearizable;
+  private readonly linearizable: LinearizabilityCheck;
 
   constructor(context: ClusterContext, view: View, report: Reporter) {
     const isMember: boolean[] = [];
@@ -61,58 +64,58 @@ class ClientOperations implements ClusterMonitor {
     this.balancer = balancerNode(view);
     this.connectivity = Connectivity.of(context, view);
     this.parts = [this.connectivity, ClockTrust.of(context, view)];
-    this.answers = new Answers(context, 0, view, report, this.connectivity);
+    this.responses = new ResponseDeadlines(context, 0, view, report, this.connectivity);
     const given = context.controller;
     const longest = given === undefined ? 0 : Math.max(given.join.timeout, given.operate.timeout);
-    this.verbs = new Answers(context, longest, view, report, this.connectivity);
+    this.operatorResponses = new ResponseDeadlines(context, longest, view, report, this.connectivity);
     this.ownWrites = new OwnWrites(context, view, report);
-    this.linearizable = new Linearizable(context, view, report);
+    this.linearizable = new LinearizabilityCheck(context, view, report);
   }
 
   onSend(from: number, _to: number, payload: Payload): void {
     if (this.isMember[from] === true) return;
-    this.ownWrites.sent(from, payload);
-    // What the balancer passes on is still the client's operation, and no other one.
-    if (from !== this.balancer) this.linearizable.sent(from, payload);
+    this.ownWrites.onSend(from, payload);
+    // A request that the balancer forwards is the client's operation, not a second one.
+    if (from !== this.balancer) this.linearizable.onSend(from, payload);
   }
 
   onDeliver(from: number, to: number, payload: Payload): void {
-    if (this.isMember[to] !== true) this.ownWrites.received(to, from, payload);
+    if (this.isMember[to] !== true) this.ownWrites.onDeliver(to, from, payload);
   }
 
   onRequest(node: number, id: number, body: ClusterTypes['Request']): void {
     if (this.isMember[node] !== true) return;
-    const isVerb = body.kind === 'join' || body.kind === 'operate' || body.kind === 'init';
-    if (isVerb) this.verbs.asked(node, id, body.kind);
-    else this.answers.asked(node, id, body.kind);
+    const isOperatorRequest = body.kind === 'join' || body.kind === 'operate' || body.kind === 'init';
+    if (isOperatorRequest) this.operatorResponses.onRequest(node, id, body.kind);
+    else this.responses.onRequest(node, id, body.kind);
   }
 
   onRespond(node: number, id: number, body: ClusterTypes['Response']): void {
     if (this.isMember[node] !== true) {
-      this.linearizable.told(node, body);
+      this.linearizable.onOutcome(node, body);
       return;
     }
-    this.answers.answered(id);
-    this.verbs.answered(id);
+    this.responses.onResponse(id);
+    this.operatorResponses.onResponse(id);
   }
 
   onStart(node: number): void {
-    if (this.isMember[node] !== true) this.ownWrites.started(node);
+    if (this.isMember[node] !== true) this.ownWrites.onStart(node);
   }
 
   onStop(node: number): void {
-    if (this.isMember[node] !== true) this.linearizable.stopped(node);
-    this.answers.stopped(node);
-    this.verbs.stopped(node);
+    if (this.isMember[node] !== true) this.linearizable.onStop(node);
+    this.responses.onStop(node);
+    this.operatorResponses.onStop(node);
   }
 
   onConditions(): void {
-    this.answers.changed();
-    this.verbs.changed();
+    this.responses.onConditions();
+    this.operatorResponses.onConditions();
   }
 
   onWake(): void {
-    this.answers.wake();
-    this.verbs.wake();
+    this.responses.wake();
+    this.operatorResponses.wake();
   }
 }

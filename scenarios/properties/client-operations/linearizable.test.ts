@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { keyValueMachine } from '../../../core/key-value/index.ts';
 import { ANYTHING } from '../../../sim/index.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
-import { Bench } from '../testing/bench.ts';
+import { MonitorFixture } from '../testing/bench.ts';
 import { context } from '../testing/building.ts';
 import { clientOperations } from './client-operations.ts';
 import type { StoreInput, StoreOutput } from './store-model.ts';
@@ -13,13 +13,13 @@ const ANN = 3;
 const BOB = 4;
 const BALANCER = 5;
 
-/** Two clients of three members. Each request has its own tag. */
+/** Two clients and three members. Each request has its own tag. */
 class Clients {
-  readonly bench: Bench;
+  readonly bench: MonitorFixture;
   private tag = 0;
 
   constructor(names: readonly string[] = ['ann', 'bob']) {
-    this.bench = new Bench(clientOperations(context), 3, names).startAll();
+    this.bench = new MonitorFixture(clientOperations(context), 3, names).startAll();
   }
 
   asks(client: number, command: { kind: 'put'; key: number; value: number } | 'get'): number {
@@ -67,7 +67,7 @@ class Clients {
 }
 
 describe('linearizable', () => {
-  it('sees a read of what was there before a write that had been answered', () => {
+  it('fails if a read returns the value from before an acknowledged write', () => {
     const c = new Clients();
     c.puts(ANN, 7);
     c.wrote(ANN, null);
@@ -77,7 +77,7 @@ describe('linearizable', () => {
     expect(c.bench.violations[0]?.detail.message).toContain('get: found nothing');
   });
 
-  it('takes what a balancer passes on for no operation of its own, which could explain old values', () => {
+  it('does not count a request that a balancer forwards as a second operation, which could explain old values', () => {
     const { bench } = new Clients(['ann', 'bob', 'balancer']);
     const puts = (value: number, tag: number): void => {
       const command = { kind: 'put', key: 0, value } as const;
@@ -93,7 +93,7 @@ describe('linearizable', () => {
     expect(bench.end().violated).toEqual(['linearizable']);
   });
 
-  it('lets a read that was asked before the answer see either', () => {
+  it('allows a read that overlaps a write to return either value', () => {
     for (const seen of [7, null]) {
       const c = new Clients();
       c.puts(ANN, 7);
@@ -104,7 +104,7 @@ describe('linearizable', () => {
     }
   });
 
-  it('sees two writes that both claim to be the first', () => {
+  it('fails if two writes both claim to be the first', () => {
     const c = new Clients();
     c.puts(ANN, 7);
     c.puts(BOB, 8);
@@ -112,7 +112,7 @@ describe('linearizable', () => {
     expect(c.violated).toEqual(['linearizable']);
   });
 
-  it('sees a write that failed for certain, and is read', () => {
+  it('fails if a read returns the value of a write that definitely failed', () => {
     const c = new Clients();
     c.puts(ANN, 7);
     c.hears(ANN, { kind: 'outcome', status: 'failed', reason: 'STALE_SEQUENCE' });
@@ -121,7 +121,7 @@ describe('linearizable', () => {
     expect(c.violated).toEqual(['linearizable']);
   });
 
-  it('lets a write with an unknown outcome happen late, or never, but not be undone', () => {
+  it('allows a write with an unknown outcome to happen late or never, but not to be undone', () => {
     for (const [seen, violated] of [
       [[null, 7, 7], []],
       [[null, null], []],
@@ -147,7 +147,7 @@ describe('linearizable', () => {
     expect(c.violated).toEqual([]);
   });
 
-  it('takes one that is sent again under its tag for the same, begun when it was first sent', () => {
+  it('treats a retry with the same tag as the same operation, which began at its first sending', () => {
     const c = new Clients();
     const tag = c.gets(BOB);
     c.puts(ANN, 7);
@@ -157,7 +157,7 @@ describe('linearizable', () => {
     expect(c.violated).toEqual([]);
   });
 
-  it('does not take a refusal to queue for the end of what is being done', () => {
+  it('does not treat an overload refusal as the end of the operation in progress', () => {
     const c = new Clients();
     c.puts(ANN, 7);
     c.hears(ANN, { kind: 'outcome', status: 'failed', reason: 'OVERLOADED' }).wrote(ANN, null);
@@ -166,7 +166,7 @@ describe('linearizable', () => {
     expect(c.violated).toEqual(['linearizable']);
   });
 
-  it('judges a read that rests on a clock beyond the bound, and names the clock', () => {
+  it('checks a read even if a clock is beyond the drift bound, and names the clock', () => {
     const c = new Clients();
     c.bench.world.node(2).ppm = -600;
     c.bench.conditions();
@@ -190,7 +190,7 @@ const input: fc.Arbitrary<StoreInput> = fc.oneof(
   }),
 );
 
-/** What the machine that the cluster replicates answers, and the value after. */
+/** Returns the real state machine's result for an operation, and the value afterwards. */
 function served(
   value: number | null,
   asked: StoreInput,
@@ -206,7 +206,7 @@ function served(
 }
 
 describe('the model of the store', () => {
-  it('answers as the machine does, and nothing else', () => {
+  it('allows exactly the results of the real state machine', () => {
     fc.assert(
       fc.property(
         fc.option(fc.nat(3)),
@@ -226,7 +226,7 @@ describe('the model of the store', () => {
     );
   });
 
-  it('takes for possible after anything what is possible after some value', () => {
+  it('allows a result in an unknown state if some value would allow it', () => {
     fc.assert(
       fc.property(fc.option(fc.nat(3)), input, (value, asked) => {
         const { output, after } = served(value, asked);
@@ -236,7 +236,7 @@ describe('the model of the store', () => {
     );
   });
 
-  it('knows what only looks', () => {
+  it('identifies the operations that only read', () => {
     fc.assert(
       fc.property(fc.option(fc.nat(3)), input, (value, asked) => {
         const { output, after } = served(value, asked);

@@ -7,32 +7,33 @@ import { describeOperation, storeModel } from './store-model.ts';
 import type { StoreInput, StoreOutput } from './store-model.ts';
 
 /**
- * How far the search goes for one answer. Answers name the value found, so that there is hardly ever more than one order
- * to try; where unknown outcomes leave too many, the answer is not judged, nor counted.
+ * The search budget per response. Responses include the value that was found, so there is rarely more than
+ * one order to try. If unknown outcomes leave too many, the response is neither checked nor counted.
  */
-const STEPS_PER_ANSWER = 20_000;
+const STEPS_PER_RESPONSE = 20_000;
 
-/** An operation that a client is having done. */
-interface Open {
-  /** Of the watch. */
+/** A client's operation that is in progress. */
+interface PendingOperation {
+  /** The operation's id in the linearizability checker. */
   readonly id: number;
   readonly input: StoreInput;
 }
 
 /**
- * linearizable: what clients see of the store is what one machine would have answered that serves one operation after the
- * other, each between its question and its answer (Herlihy and Wing, 1990). It begins when the client first sends it, and
- * uses only the requests and responses of clients.
+ * Checks linearizability (Herlihy and Wing, 1990): clients observe the store as if one machine executed the
+ * operations one at a time, each between its request and its response. An operation begins when its client
+ * first sends it. Only the clients' requests and responses are used.
  */
-export class Linearizable {
+export class LinearizabilityCheck {
   private readonly view: View;
   private readonly report: Reporter;
   private readonly trust: ClockTrust;
   private readonly byLease: boolean;
-  private readonly watch = new LinearizabilityWatch(storeModel, { stepsPerAnswer: STEPS_PER_ANSWER });
-  /** By client: the tag of what it is asking at present, and the operation, if it is one of the store's. */
+  private readonly watch = new LinearizabilityWatch(storeModel, { stepsPerAnswer: STEPS_PER_RESPONSE });
+  /** By client: the tag of its current request. */
   private readonly tags: number[] = [];
-  private readonly open: (Open | undefined)[] = [];
+  /** By client: its operation in progress, if that accesses the store. */
+  private readonly open: (PendingOperation | undefined)[] = [];
 
   constructor(context: ClusterContext, view: View, report: Reporter) {
     this.view = view;
@@ -45,34 +46,36 @@ export class Linearizable {
     }
   }
 
-  /** A client sends something. Sent again under the same tag, it is the same operation still. */
-  sent(client: number, payload: Payload): void {
+  /**
+   * Records the start of an operation that a client sends. A retry with the same tag is the same operation.
+   */
+  onSend(client: number, payload: Payload): void {
     const input = inputOf(payload);
     if (input === undefined || !('tag' in payload) || this.tags[client] === payload.tag) return;
     this.tags[client] = payload.tag;
     this.open[client] = { id: this.watch.invoke(this.view.name(client), input), input };
   }
 
-  /** A client reports how its operation has ended. */
-  told(client: number, body: ClusterTypes['Response']): void {
+  /** Records the outcome that a client reports for its operation, and checks the history. */
+  onOutcome(client: number, body: ClusterTypes['Response']): void {
     const open = this.open[client];
     if (open === undefined || body.kind !== 'outcome') return;
-    // It says so of what it does not even begin, while it is at work on something else.
+    // OVERLOADED refers to a new operation that the client did not start, not to the one in progress.
     if (body.status === 'failed' && body.reason === 'OVERLOADED') return;
     this.open[client] = undefined;
     switch (body.status) {
       case 'failed':
-        this.judge(client, this.watch.fail(open.id));
+        this.reportVerdict(client, this.watch.fail(open.id));
         return;
       case 'written': {
         const { result } = body;
         if (result.kind !== 'put' && result.kind !== 'cas') return;
         const swapped = result.kind === 'cas' && result.swapped;
-        this.judge(client, this.watch.ok(open.id, { found: result.previous, swapped }));
+        this.reportVerdict(client, this.watch.ok(open.id, { found: result.previous, swapped }));
         return;
       }
       case 'read':
-        this.judge(client, this.watch.ok(open.id, { found: body.value, swapped: false }));
+        this.reportVerdict(client, this.watch.ok(open.id, { found: body.value, swapped: false }));
         return;
       case 'done':
       case 'unknown':
@@ -80,33 +83,33 @@ export class Linearizable {
     }
   }
 
-  /** A client that went down never hears how its operation has ended. */
-  stopped(client: number): void {
+  /** Marks the operation of a client that has stopped as having an unknown outcome. */
+  onStop(client: number): void {
     const open = this.open[client];
     if (open === undefined) return;
     this.open[client] = undefined;
     this.watch.info(open.id);
   }
 
-  private judge(client: number, verdict: LinearizabilityVerdict): void {
+  private reportVerdict(client: number, verdict: LinearizabilityVerdict): void {
     if (verdict === 'linearizable') this.report.exercise('linearizable');
     const { window } = this.watch;
     if (verdict !== 'not-linearizable' || window === null) return;
     const { culprit, operations, key } = window;
     this.report.violate('linearizable', {
       node: client,
-      message: `No order of the clients' operations on key ${key} explains the response to ${culprit.process} (${told(culprit)}).${leaseHint(this.trust, this.byLease)}`,
+      message: `No order of the clients' operations on key ${key} explains the response to ${culprit.process} (${formatOperation(culprit)}).${leaseHint(this.trust, this.byLease)}`,
       expected: 'an order in which each operation lies between its request and its response',
-      seen: operations.map((each) => `${each.process} ${told(each)}`).join('; '),
+      seen: operations.map((each) => `${each.process} ${formatOperation(each)}`).join('; '),
     });
   }
 }
 
-function told({ input, output }: Operation<StoreInput, StoreOutput>): string {
+function formatOperation({ input, output }: Operation<StoreInput, StoreOutput>): string {
   return describeOperation(input, output);
 }
 
-/** What a request asks of the store, if it does. */
+/** Returns the store operation that a payload requests, or undefined if it requests none. */
 function inputOf(payload: Payload): StoreInput | undefined {
   if (payload.kind === 'read') return { op: 'get', key: payload.query.key };
   if (payload.kind !== 'command') return undefined;

@@ -2,19 +2,20 @@ import { ClockTrust, leaseHint } from '../clock-trust.ts';
 import type { Payload, Reporter, View, ClusterContext } from '../cluster.ts';
 
 /**
- * read-your-writes: a read that a client sends after it has heard of its own write reflects that write. What it asks is
- * known by its tag.
+ * Checks read-your-writes: a read that a client sends after its own write was acknowledged reflects that
+ * write. Reads are identified by their tags.
  */
 export class OwnWrites {
   private readonly view: View;
   private readonly report: Reporter;
   private readonly trust: ClockTrust;
-  /** Whether reads may rest on clocks. */
+  /** Whether reads can rely on leases, and therefore on clocks. */
   private readonly byLease: boolean;
-  /** By client: the highest index of a write that it knows of. */
+  /** By client: the highest index of a write that was acknowledged to it. */
   private readonly known: number[] = [];
-  /** By client: tag of its present read and what it knew when it first sent it. */
+  /** By client: the tag of its current read. */
   private readonly tags: number[] = [];
+  /** By client: the index of its last acknowledged write when it first sent its current read. */
   private readonly floors: number[] = [];
 
   constructor(context: ClusterContext, view: View, report: Reporter) {
@@ -29,36 +30,36 @@ export class OwnWrites {
     }
   }
 
-  /** A client sends something. Sent again under the same tag, a read began when it was first sent. */
-  sent(client: number, payload: Payload): void {
+  /** Records the start of a client's read. A retry with the same tag is the same read. */
+  onSend(client: number, payload: Payload): void {
     if (payload.kind !== 'read' || this.tags[client] === payload.tag) return;
     this.tags[client] = payload.tag;
     this.floors[client] = this.known[client] ?? 0;
   }
 
-  /** A client receives something. */
-  received(client: number, from: number, payload: Payload): void {
+  /** Records an acknowledged write, or checks the response to a read. */
+  onDeliver(client: number, from: number, payload: Payload): void {
     if (payload.kind === 'result') {
       if (payload.index > (this.known[client] ?? 0)) this.known[client] = payload.index;
     } else if (payload.kind === 'answer' && payload.tag === this.tags[client]) {
-      this.judge(client, from, payload.index);
+      this.checkRead(client, from, payload.index);
     }
   }
 
-  /** A client that starts anew remembers nothing. */
-  started(client: number): void {
+  /** Forgets the writes of a client that has restarted. */
+  onStart(client: number): void {
     this.known[client] = 0;
     this.tags[client] = -1;
   }
 
-  private judge(client: number, from: number, index: number): void {
+  private checkRead(client: number, from: number, index: number): void {
     const floor = this.floors[client] ?? 0;
     if (floor > 0) this.report.exercise('read-your-writes');
     if (index >= floor) return;
     this.report.violate('read-your-writes', {
       node: from,
       others: [client],
-      message: `${this.view.name(client)} reads from ${this.view.name(from)} a state from before its own write.${leaseHint(this.trust, this.byLease)}`,
+      message: `${this.view.name(client)} reads a state from ${this.view.name(from)} that does not include its own earlier write.${leaseHint(this.trust, this.byLease)}`,
       expected: `a state at ${floor} or later`,
       seen: `the state at ${index}`,
     });

@@ -2,13 +2,13 @@ import type { SequentialModel } from '../../../sim/index.ts';
 import { ANYTHING } from '../../../sim/index.ts';
 import type { Key, Value } from '../../../core/key-value/index.ts';
 
-/** What a client asks of the cluster's store. */
+/** An operation that a client requests from the cluster's key-value store. */
 export type StoreInput =
   | { readonly op: 'get'; readonly key: Key }
   | { readonly op: 'put'; readonly key: Key; readonly value: number }
   | { readonly op: 'cas'; readonly key: Key; readonly expected: Value; readonly value: number };
 
-/** What it is answered: the value that it found, and of a comparison, whether that matched and was replaced. */
+/** The result of a store operation: the value that it found, and whether a compare-and-swap replaced it. */
 export interface StoreOutput {
   readonly found: Value;
   readonly swapped: boolean;
@@ -16,7 +16,10 @@ export interface StoreOutput {
 
 type StoreState = Value | typeof ANYTHING;
 
-/** What the store does for a single client, written down a second time: one value by key, nothing to begin with. */
+/**
+ * The sequential specification of the store, written independently of the core: one value per key, initially
+ * null.
+ */
 export const storeModel: SequentialModel<StoreState, StoreInput, StoreOutput> = {
   name: 'store',
   partition: ({ key }) => key,
@@ -31,7 +34,7 @@ export const storeModel: SequentialModel<StoreState, StoreInput, StoreOutput> = 
       case 'put':
         return input.value;
       case 'cas': {
-        // Where neither the state nor the answer says it, it may have matched.
+        // If neither the state nor the response reveals the value, the comparison may have matched.
         const matches = before === ANYTHING || before === input.expected;
         if (output !== undefined && output.swapped !== matches) return undefined;
         return matches ? input.value : before;
@@ -44,19 +47,19 @@ export const storeModel: SequentialModel<StoreState, StoreInput, StoreOutput> = 
   overwrites: ({ op }, output) => op === 'put' && output === undefined,
 };
 
-/** An operation and its answer, in a few words. */
+/** Formats a store operation and its result, such as `put 3: found 2`. */
 export function describeOperation(input: StoreInput, output: StoreOutput | undefined): string {
   const what =
     input.op === 'get'
       ? 'get'
       : input.op === 'put'
         ? `put ${input.value}`
-        : `cas ${word(input.expected)}→${input.value}`;
+        : `cas ${formatValue(input.expected)}→${input.value}`;
   if (output === undefined) return `${what}: unknown`;
-  if (input.op === 'cas' && !output.swapped) return `${what}: no, found ${word(output.found)}`;
-  return `${what}: found ${word(output.found)}`;
+  if (input.op === 'cas' && !output.swapped) return `${what}: no, found ${formatValue(output.found)}`;
+  return `${what}: found ${formatValue(output.found)}`;
 }
 
-function word(value: Value): string {
+function formatValue(value: Value): string {
   return value === null ? 'nothing' : String(value);
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { RunResult } from '../../../sim/index.ts';
 import { play } from '../../regressions/testing/play.ts';
 
-/** A leader sleeps for 10 s, and is asked as it wakes for what its successor has changed meanwhile. */
+/** Suspends a leader for 10 s. As it resumes, it receives a read of a key that its successor has changed. */
 function woken(
   reads: 'lease' | 'read-index',
   properties: string,
@@ -30,14 +30,14 @@ properties: ${properties}
 }
 
 describe('a leader that was suspended', () => {
-  it.each([1, 2, 3])('serves a stale read by its lease, which nothing excuses (seed %i)', (seed) => {
+  it.each([1, 2, 3])('serves a stale read by its lease, which is a violation (seed %i)', (seed) => {
     expect(woken('lease', '[linearizable]', seed).violation?.property).toBe('linearizable');
-    // Among all properties, the first to see it names the cause.
+    // With all properties selected, the first one to fail names the cause.
     expect(woken('lease', 'all', seed).violation?.property).toBe('read-index-sound');
   });
 
   it.each([1, 2, 3])(
-    'serves none where reads ask a majority, and nothing else is wrong (seed %i)',
+    'serves no stale read with read-index, and violates no other property (seed %i)',
     (seed) => {
       const { violation, properties } = woken('read-index', 'all', seed);
       expect(violation).toBeNull();
@@ -45,7 +45,7 @@ describe('a leader that was suspended', () => {
     },
   );
 
-  it('is another matter than one that is paused, whose clock tells it that its lease is over', () => {
+  it('differs from a paused leader, whose clock shows that its lease has expired', () => {
     expect(woken('lease', 'all', 1, 'pause').violation).toBeNull();
   });
 });

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterEvent } from '../../../core/controller/index.ts';
 import type { Member } from '../../../core/raft/index.ts';
-import { leading } from '../testing/building.ts';
-import { ControllerBench } from '../testing/controllers.ts';
+import { asLeader } from '../testing/building.ts';
+import { ControllerFixture } from '../testing/controllers.ts';
 import { clusterEventsFamily } from './cluster-events.ts';
 
 type Details = Partial<Pick<ClusterEvent, 'index' | 'peers' | 'leader'>>;
 
-/** A controller reports. */
+/** Makes a controller emit a cluster event. */
 function says(
-  b: ControllerBench,
+  b: ControllerFixture,
   node: number,
   eventType: ClusterEvent['eventType'],
   more: Details = {},
@@ -23,15 +23,15 @@ const peers = (...ids: readonly number[]): NonNullable<ClusterEvent['peers']> =>
 const members = (...ids: readonly number[]): readonly Member[] =>
   ids.map((id) => ({ id, incarnation: id + 1, suffrage: 'voter' }));
 
-/** One controller that has reported the members that it found on its disk. */
-function bench(): ControllerBench {
-  const b = new ControllerBench(clusterEventsFamily()).startController(0);
+/** Starts one controller that has reported the members on its disk. */
+function bench(): ControllerFixture {
+  const b = new ControllerFixture(clusterEventsFamily()).startController(0);
   says(b, 0, 'members.changed', { index: b.controller(0).raft.configuration.index, peers: peers(0, 1, 2) });
   return b;
 }
 
-/** Its committed configuration is another: the next entry of its log. */
-function reconfigured(b: ControllerBench, ...ids: readonly number[]): ControllerBench {
+/** Commits a new configuration as the next entry of the controller's log. */
+function reconfigured(b: ControllerFixture, ...ids: readonly number[]): ControllerFixture {
   const { configuration, durable } = b.controller(0).raft;
   const entry = { kind: 'configuration', term: 1, members: members(...ids), removed: [] } as const;
   const log = { ...durable.log, entries: [entry], length: 1 };
@@ -39,31 +39,31 @@ function reconfigured(b: ControllerBench, ...ids: readonly number[]): Controller
   return b.raft(0, { configuration: active, durable: { ...durable, log }, commit: 2 });
 }
 
-/** It leads a term. */
-function elected(b: ControllerBench, term: number): void {
+/** Makes the controller the leader of a term. */
+function elected(b: ControllerFixture, term: number): void {
   const { durable } = b.controller(0).raft;
-  b.raft(0, { ...leading({ ...b.controller(0).raft, durable: { ...durable, term } }, []), leader: 0 });
+  b.raft(0, { ...asLeader({ ...b.controller(0).raft, durable: { ...durable, term } }, []), leader: 0 });
 }
 
 describe('membership-events (S0.6)', () => {
-  it('is content with one event for each change, with its index and its members', () => {
+  it('passes if each change has one event with its index and its members', () => {
     const b = reconfigured(bench(), 0, 1);
     says(b, 0, 'members.changed', { index: 2, peers: peers(0, 1) });
     expect(b.end().violated).toEqual([]);
     expect(b.exercised.get('membership-events')).toBe(2);
   });
 
-  it('sees a change that is not reported', () => {
+  it('fails if a change is not reported', () => {
     expect(reconfigured(bench(), 0, 1).end().violated).toEqual(['membership-events']);
   });
 
-  it('sees a change that is reported twice', () => {
+  it('fails if a change is reported twice', () => {
     const b = reconfigured(bench(), 0, 1);
     for (let i = 0; i < 2; i += 1) says(b, 0, 'members.changed', { index: 2, peers: peers(0, 1) });
     expect(b.violated).toEqual(['membership-events']);
   });
 
-  it('sees other members, another index, and an empty list (#2692)', () => {
+  it('fails on the wrong members, the wrong index, or an empty list (OpenZiti #2692)', () => {
     for (const wrong of [
       { index: 2, peers: peers(0, 1, 2) },
       { index: 4, peers: peers(0, 1) },
@@ -75,21 +75,24 @@ describe('membership-events (S0.6)', () => {
     }
   });
 
-  it('owes nothing across a crash', () => {
+  it('expects no event for a step that a crash interrupted', () => {
     expect(reconfigured(bench(), 0, 1).stop(0).end().violated).toEqual([]);
   });
 });
 
 describe('membership-remembered (S0.6, OpenZiti #2906, #3501)', () => {
-  /** A step after which the view is another, so that the lists are looked at. */
-  function moved(b: ControllerBench): ControllerBench {
+  /** Takes a step that changes the view, so that the lists are checked. */
+  function moved(b: ControllerFixture): ControllerFixture {
     const state = b.controller(0);
     if (state.view === null) throw new Error('it has not started');
     return b.release(0, { ...state, view: { ...state.view } });
   }
 
-  /** Two members are left, which it has said, and it comes back and says this, and that its lists are those at `settled`. */
-  function back(settled: number, index: number, ...ids: readonly number[]): ControllerBench {
+  /**
+   * The controller reports that two members are left, restarts, and reports the given members. Its lists are
+   * those at `settled`.
+   */
+  function back(settled: number, index: number, ...ids: readonly number[]): ControllerFixture {
     const b = reconfigured(bench(), 0, 1).ignoring('membership-events');
     says(b, 0, 'members.changed', { index: 2, peers: peers(0, 1) });
     const state = b.controller(0);
@@ -104,19 +107,19 @@ describe('membership-remembered (S0.6, OpenZiti #2906, #3501)', () => {
     expect(b.exercised.get('membership-remembered')).toBe(1);
   });
 
-  it('sees members from before those that were reported', () => {
+  it('fails if a report has older members than an earlier one', () => {
     const b = back(0, 1, 0, 1, 2);
     expect(b.violated).toEqual(['membership-remembered']);
     expect(b.violations[0]?.detail.message).toContain('reports older members');
   });
 
-  it('sees lists from before the last report', () => {
+  it('fails if the lists are older than the last report', () => {
     const b = back(0, 2, 0, 1);
     expect(b.violated).toContain('membership-remembered');
     expect(b.violations.at(-1)?.detail.message).toContain('lists other members than it has reported');
   });
 
-  it('sees other members in the list than in the report', () => {
+  it('fails if the list has different members than the report', () => {
     const b = reconfigured(bench(), 0, 1).ignoring('membership-events');
     says(b, 0, 'members.changed', { index: 2, peers: peers(0, 1, 2) });
     expect(moved(b).end().violated).toEqual(['membership-remembered']);
@@ -130,8 +133,8 @@ describe('membership-remembered (S0.6, OpenZiti #2906, #3501)', () => {
   });
 });
 
-describe('leadership-events (S0.6, #2684)', () => {
-  it('is content with gained and lost, once for each term', () => {
+describe('leadership-events (S0.6, OpenZiti #2684)', () => {
+  it('passes if gaining and losing leadership are each reported once per term', () => {
     const b = bench();
     elected(b, 3);
     says(b, 0, 'leadership.gained');
@@ -141,7 +144,7 @@ describe('leadership-events (S0.6, #2684)', () => {
     expect(b.exercised.get('leadership-events')).toBe(2);
   });
 
-  it('sees leadership gained twice in one term', () => {
+  it('fails if gaining leadership is reported twice in one term', () => {
     const b = bench();
     elected(b, 3);
     says(b, 0, 'leadership.gained');
@@ -149,7 +152,7 @@ describe('leadership-events (S0.6, #2684)', () => {
     expect(b.violated).toContain('leadership-events');
   });
 
-  it('sees that it is not reported', () => {
+  it('fails if a change of leadership is not reported', () => {
     const b = bench();
     elected(b, 3);
     expect(b.end().violated).toEqual(['leadership-events']);
@@ -157,7 +160,7 @@ describe('leadership-events (S0.6, #2684)', () => {
 });
 
 describe('events-are-changes (S0.6)', () => {
-  it('is content with turns', () => {
+  it('passes if opposite events alternate', () => {
     const b = bench();
     for (const type of ['peer.connected', 'peer.disconnected', 'peer.connected'] as const) {
       says(b, 0, type, { peers: peers(1) });
@@ -168,7 +171,7 @@ describe('events-are-changes (S0.6)', () => {
     expect(b.exercised.get('events-are-changes')).toBe(5);
   });
 
-  it('sees a peer that goes without having come, and a leader reported twice', () => {
+  it('fails if a peer disconnects without having connected, or a leader is reported twice', () => {
     const gone = bench();
     says(gone, 0, 'peer.disconnected', { peers: peers(1) });
     expect(gone.violated).toEqual(['events-are-changes']);

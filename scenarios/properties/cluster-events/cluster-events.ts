@@ -4,12 +4,12 @@ import { asController } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View } from '../cluster.ts';
 import { memberOf, settledConfiguration } from '../log-reading.ts';
-import { expectedOf, idsOf } from './expected-events.ts';
-import type { Expected } from './expected-events.ts';
-import { Remembered } from './remembered.ts';
+import { expectedEventsOf, idsOf } from './expected-events.ts';
+import type { ExpectedEvent } from './expected-events.ts';
+import { MembershipMemory } from './remembered.ts';
 import type { PropertyInfo } from '../../../sim/index.ts';
 
-/** What {@link ClusterEvents} checks. */
+/** The properties that {@link clusterEventsFamily} checks. */
 const CLUSTER_EVENTS: readonly PropertyInfo[] = [
   {
     id: 'membership-events',
@@ -28,7 +28,7 @@ const CLUSTER_EVENTS: readonly PropertyInfo[] = [
   {
     id: 'events-are-changes',
     sentence:
-      'A peer is reported as connected and as disconnected alternately, and so are a leader and its absence.',
+      'The events for a connected and a disconnected peer alternate, and so do the events for having and not having a leader.',
     requirements: ['S0.6'],
     kind: 'always',
   },
@@ -48,65 +48,71 @@ const CLUSTER_EVENTS: readonly PropertyInfo[] = [
   },
 ];
 
-/** Whether every change is reported to operators, and each once (S0.6). */
+/**
+ * Returns the family of properties that ensure that every change is reported to operators exactly once
+ * (requirement S0.6).
+ */
 export function clusterEventsFamily(): ClusterFamily {
   return {
     name: 'cluster-events',
     properties: CLUSTER_EVENTS,
-    monitor: (view, report) => new ClusterEvents(view, report),
+    monitor: (view, report) => new ClusterEventsMonitor(view, report),
   };
 }
 
-/** What a node has reported since it started. */
-interface Reported {
-  /** What its last step has to be followed by, and has not been yet. */
-  owed: Expected[];
-  /** The event in which that was released: what follows from it is told in the same. */
-  owedIn: number;
+/** The monitor's record of the events that a node has reported since its start. */
+interface EventRecord {
+  /** The events that must follow the node's last step and have not been reported yet. */
+  pending: ExpectedEvent[];
+  /** The simulator event that released that step. Its cluster events must be reported in the same one. */
+  pendingSince: number;
   readonly connected: Set<number>;
-  /** Null before the first report. */
+  /** Whether the node's last report was that it has a leader. Null before the first report. */
   hasLeader: boolean | null;
 }
 
-class ClusterEvents implements ClusterMonitor {
+class ClusterEventsMonitor implements ClusterMonitor {
   readonly stepsOf = ['raft', 'view'];
   private readonly view: View;
   private readonly report: Reporter;
-  private readonly remembered: Remembered;
-  private readonly reported: Reported[] = [];
-  /** By node: the last term in which it has said that it leads; a term is led once, restarts included. */
-  private readonly gained: number[] = [];
+  private readonly memory: MembershipMemory;
+  private readonly reported: EventRecord[] = [];
+  /**
+   * By node: the last term in which it reported gaining leadership. A node leads a term only once, even
+   * across restarts.
+   */
+  private readonly lastLedTerm: number[] = [];
 
   constructor(view: View, report: Reporter) {
     this.view = view;
     this.report = report;
-    this.remembered = new Remembered(view, report);
+    this.memory = new MembershipMemory(view, report);
     for (let node = 0; node < view.nodeCount; node += 1) {
-      this.reported.push({ owed: [], owedIn: -1, connected: new Set(), hasLeader: null });
-      this.gained.push(-1);
+      this.reported.push({ pending: [], pendingSince: -1, connected: new Set(), hasLeader: null });
+      this.lastLedTerm.push(-1);
     }
   }
 
   onStop(node: number): void {
-    // What a crash has cut off is not owed any more.
-    this.reported[node] = { owed: [], owedIn: -1, connected: new Set(), hasLeader: null };
+    // Events that a crash has prevented are no longer expected.
+    this.reported[node] = { pending: [], pendingSince: -1, connected: new Set(), hasLeader: null };
   }
 
   onStep(node: number, before: ClusterTypes['State'] | undefined, after: ClusterTypes['State']): void {
     const now = asController(after);
     const reported = this.reported[node];
     if (now === undefined || reported === undefined) return;
-    if (reported.owed.length > 0) this.unpaid(node, reported);
+    if (reported.pending.length > 0) this.reportMissing(node, reported);
     const was = asController(before);
-    if (was !== undefined) this.remembered.look(node, was);
+    if (was !== undefined) this.memory.checkLists(node, was);
     if (was === undefined || was.raft !== now.raft) {
-      const expected = expectedOf(was, now);
+      const expected = expectedEventsOf(was, now);
       if (expected.length > 0) {
-        reported.owed = [...expected];
-        reported.owedIn = this.view.events;
+        reported.pending = [...expected];
+        reported.pendingSince = this.view.events;
       }
     }
-    if (was?.view !== now.view) this.look(node, now);
+    if (was?.view !== now.view) this.checkMemberList(node, now);
   }
 
   onNote(node: number, note: ClusterTypes['Note']): void {
@@ -117,25 +123,25 @@ class ClusterEvents implements ClusterMonitor {
     switch (event.eventType) {
       case 'members.changed':
         this.report.exercise('membership-events');
-        this.remembered.heard(node, event);
-        this.paid(node, reported, 'membership-events', event);
+        this.memory.onMembersChanged(node, event);
+        this.matchExpected(node, reported, 'membership-events', event);
         return;
       case 'leadership.gained':
         this.report.exercise('leadership-events');
-        this.paid(node, reported, 'leadership-events', event);
-        this.once(node);
+        this.matchExpected(node, reported, 'leadership-events', event);
+        this.checkOncePerTerm(node);
         return;
       case 'leadership.lost':
         this.report.exercise('leadership-events');
-        this.paid(node, reported, 'leadership-events', event);
+        this.matchExpected(node, reported, 'leadership-events', event);
         return;
       case 'peer.connected':
       case 'peer.disconnected':
-        this.turned(node, reported, event);
+        this.checkPeerEvent(node, reported, event);
         return;
       case 'state.has_leader':
       case 'state.is_leaderless':
-        this.led(node, reported, event);
+        this.checkLeaderEvent(node, reported, event);
         return;
       case 'peer.not_member':
       case 'state.ro':
@@ -146,63 +152,76 @@ class ClusterEvents implements ClusterMonitor {
 
   onEnd(): void {
     this.reported.forEach((reported, node) => {
-      if (reported.owed.length > 0) this.unpaid(node, reported);
+      if (reported.pending.length > 0) this.reportMissing(node, reported);
       const state = asController(this.view.state(node));
-      if (state !== undefined) this.remembered.look(node, state);
+      if (state !== undefined) this.memory.checkLists(node, state);
     });
   }
 
-  private paid(
+  private matchExpected(
     node: number,
-    reported: Reported,
+    reported: EventRecord,
     property: 'membership-events' | 'leadership-events',
     event: ClusterEvent,
   ): void {
-    if (reported.owed.length > 0 && reported.owedIn !== this.view.events) this.unpaid(node, reported);
-    const { owed } = reported;
+    if (reported.pending.length > 0 && reported.pendingSince !== this.view.events)
+      this.reportMissing(node, reported);
+    const { pending } = reported;
     const ids = idsOf(event.peers ?? []);
-    const at = owed.findIndex(
+    const at = pending.findIndex(
       (each) =>
         each.kind === event.eventType &&
         (each.kind !== 'members.changed' || (each.index === event.index && each.ids === ids)),
     );
     if (at >= 0) {
-      owed.splice(at, 1);
+      pending.splice(at, 1);
       return;
     }
-    const due = owed.map(wordOf).join(', ');
-    this.wrong(
+    const due = pending.map(formatExpected).join(', ');
+    this.violate(
       property,
       node,
       'reports an event that has not happened',
       due === '' ? 'no event' : due,
-      toldOf(event),
+      formatEvent(event),
     );
   }
 
-  private unpaid(node: number, reported: Reported): void {
-    const [first] = reported.owed;
-    reported.owed = [];
+  private reportMissing(node: number, reported: EventRecord): void {
+    const [first] = reported.pending;
+    reported.pending = [];
     if (first === undefined) return;
     const property = first.kind === 'members.changed' ? 'membership-events' : 'leadership-events';
-    this.wrong(property, node, 'does not report what has happened', wordOf(first), 'no event');
+    this.violate(
+      property,
+      node,
+      'does not report an event that has happened',
+      formatExpected(first),
+      'no event',
+    );
   }
 
-  private once(node: number): void {
+  private checkOncePerTerm(node: number): void {
     const term = asController(this.view.state(node))?.raft.durable.term ?? -1;
-    if ((this.gained[node] ?? -1) >= term) {
-      this.wrong('leadership-events', node, 'reports its leadership twice', 'once', `again in term ${term}`);
+    if ((this.lastLedTerm[node] ?? -1) >= term) {
+      this.violate(
+        'leadership-events',
+        node,
+        'reports its leadership twice',
+        'once',
+        `again in term ${term}`,
+      );
     }
-    this.gained[node] = term;
+    this.lastLedTerm[node] = term;
   }
 
-  private turned(node: number, { connected }: Reported, event: ClusterEvent): void {
-    const comes = event.eventType === 'peer.connected';
+  private checkPeerEvent(node: number, { connected }: EventRecord, event: ClusterEvent): void {
+    const isConnecting = event.eventType === 'peer.connected';
     for (const { id } of event.peers ?? []) {
       this.report.exercise('events-are-changes');
-      if (connected.has(id) === comes) {
+      if (connected.has(id) === isConnecting) {
         const name = this.view.name(id);
-        this.wrong(
+        this.violate(
           'events-are-changes',
           node,
           'reports a peer state that has not changed',
@@ -210,19 +229,19 @@ class ClusterEvents implements ClusterMonitor {
           `${event.eventType} ${name}`,
         );
       }
-      if (comes) connected.add(id);
+      if (isConnecting) connected.add(id);
       else connected.delete(id);
     }
   }
 
-  private led(node: number, reported: Reported, event: ClusterEvent): void {
+  private checkLeaderEvent(node: number, reported: EventRecord, event: ClusterEvent): void {
     const hasLeader = event.eventType === 'state.has_leader';
     this.report.exercise('events-are-changes');
     if (hasLeader === reported.hasLeader || hasLeader !== (event.leader ?? -1) >= 0) {
-      this.wrong(
+      this.violate(
         'events-are-changes',
         node,
-        'reports again that there is a leader, or none',
+        'reports a leader state that has not changed, or that contradicts the leader that it names',
         'a change',
         event.eventType,
       );
@@ -230,7 +249,7 @@ class ClusterEvents implements ClusterMonitor {
     reported.hasLeader = hasLeader;
   }
 
-  private look(node: number, state: ControllerState): void {
+  private checkMemberList(node: number, state: ControllerState): void {
     const configuration = settledConfiguration(state);
     const { members } = configuration;
     if (members.length === 0 || state.raft.durable.removed) return;
@@ -249,7 +268,7 @@ class ClusterEvents implements ClusterMonitor {
       }
       if (!isVoter && isConnected) continue;
       const name = this.view.name(id);
-      this.wrong(
+      this.violate(
         'listed-members',
         node,
         'lists a node that is neither a member nor connected',
@@ -258,28 +277,28 @@ class ClusterEvents implements ClusterMonitor {
       );
     }
     if (isRight && inside === members.length) return;
-    const word = (id: number, votes: boolean): string =>
+    const formatMember = (id: number, votes: boolean): string =>
       `${this.view.name(id)}${votes ? '' : ' (non-voter)'}`;
     const expected = members
       .toSorted((a, b) => a.id - b.id)
-      .map(({ id, suffrage }) => word(id, suffrage === 'voter'));
+      .map(({ id, suffrage }) => formatMember(id, suffrage === 'voter'));
     const seen = listed
       .filter(({ id }) => memberOf(configuration, id) !== undefined)
-      .map(({ id, isVoter }) => word(id, isVoter));
-    this.wrong('listed-members', node, 'lists the wrong members', expected.join(' '), seen.join(' '));
+      .map(({ id, isVoter }) => formatMember(id, isVoter));
+    this.violate('listed-members', node, 'lists the wrong members', expected.join(' '), seen.join(' '));
   }
 
-  private wrong(property: string, node: number, what: string, expected: string, seen: string): void {
+  private violate(property: string, node: number, what: string, expected: string, seen: string): void {
     this.report.violate(property, { node, message: `${this.view.name(node)} ${what}.`, expected, seen });
   }
 }
 
-function wordOf(expected: Expected): string {
+function formatExpected(expected: ExpectedEvent): string {
   return expected.kind === 'members.changed'
     ? `members.changed at ${expected.index}: ${expected.ids}`
     : expected.kind;
 }
 
-function toldOf({ eventType, index, peers }: ClusterEvent): string {
+function formatEvent({ eventType, index, peers }: ClusterEvent): string {
   return index === undefined ? eventType : `${eventType} at ${index}: ${idsOf(peers ?? [])}`;
 }

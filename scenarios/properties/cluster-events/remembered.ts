@@ -4,85 +4,86 @@ import { asController } from '../../raft-cluster/types.ts';
 import type { Reporter, View } from '../cluster.ts';
 import { idsOf } from './expected-events.ts';
 
-/** The last report about the members, from one disk. */
-interface Told {
+/** The last `members.changed` event that a controller has reported from one disk. */
+interface MembersReport {
   readonly incarnation: number;
-  /** Of the node: so often it had been started. */
+  /** The number of times that the node had started at the time of the report. */
   readonly starts: number;
   readonly index: number;
-  /** Sorted. */
+  /** The ids of the members, in ascending order. */
   readonly ids: readonly number[];
 }
 
 /**
- * Whether no controller reports an older state than before. It compares events with events alone, not with what a
- * controller considers committed.
+ * Checks membership-remembered: no controller reports older members than it has reported before. It compares
+ * events only with earlier events, not with what the controller considers committed.
  */
-export class Remembered {
+export class MembershipMemory {
   private readonly view: View;
   private readonly report: Reporter;
-  private readonly told: (Told | undefined)[] = [];
-  private readonly looked: ControllerState['view'][] = [];
+  private readonly lastReports: (MembersReport | undefined)[] = [];
+  private readonly checkedViews: ControllerState['view'][] = [];
 
   constructor(view: View, report: Reporter) {
     this.view = view;
     this.report = report;
     for (let node = 0; node < view.nodeCount; node += 1) {
-      this.told.push(undefined);
-      this.looked.push(null);
+      this.lastReports.push(undefined);
+      this.checkedViews.push(null);
     }
   }
 
-  /** A controller has reported members. */
-  heard(node: number, { index, peers }: ClusterEvent): void {
+  /** Checks that a `members.changed` event is not older than the previous one from the same disk. */
+  onMembersChanged(node: number, { index, peers }: ClusterEvent): void {
     const incarnation = asController(this.view.state(node))?.raft.durable.incarnation ?? -1;
     const starts = this.view.starts(node);
-    const before = this.on(node, incarnation);
+    const before = this.lastReportOf(node, incarnation);
     const now = {
       incarnation,
       starts,
       index: index ?? -1,
       ids: (peers ?? []).map(({ id }) => id).sort((a, b) => a - b),
     };
-    this.told[node] = now;
+    this.lastReports[node] = now;
     if (before === undefined) return;
     if (before.starts !== starts) this.report.exercise('membership-remembered');
     if (now.index >= before.index) return;
-    const told = ({ index: at, ids }: Told): string => `members.changed at ${at}: ${ids.join(' ')}`;
-    this.wrong(node, 'reports older members than it reported before', told(before), told(now));
+    const format = ({ index: at, ids }: MembersReport): string =>
+      `members.changed at ${at}: ${ids.join(' ')}`;
+    this.violate(node, 'reports older members than it reported before', format(before), format(now));
   }
 
-  /** All that a step has reported is told: what it lists is that. */
-  look(node: number, state: ControllerState): void {
-    if (this.looked[node] === state.view) return;
-    this.looked[node] = state.view;
+  /** Checks that a controller lists the members that it reported last. Call it after all events of a step. */
+  checkLists(node: number, state: ControllerState): void {
+    if (this.checkedViews[node] === state.view) return;
+    this.checkedViews[node] = state.view;
     const { removed, incarnation } = state.raft.durable;
     const listed = listControllers(state);
     if (removed) {
       this.report.exercise('membership-remembered');
       const members = listMembers(state);
       if (listed.length + members.length > 0)
-        this.wrong(
+        this.violate(
           node,
-          'knows that it was removed, and lists members',
+          'knows that it was removed, but still lists members',
           'none',
           `${idsOf(listed)} / ${idsOf(members)}`,
         );
       return;
     }
-    const expected = this.on(node, incarnation)?.ids ?? [];
+    const expected = this.lastReportOf(node, incarnation)?.ids ?? [];
     if (listed.length === expected.length && expected.every((id) => listed.some((line) => line.id === id)))
       return;
-    this.wrong(node, 'lists other members than it has reported', expected.join(' '), idsOf(listed));
+    this.violate(node, 'lists different members than it has reported', expected.join(' '), idsOf(listed));
   }
 
-  /** The last report from that disk. */
-  private on(node: number, incarnation: number): Told | undefined {
-    const told = this.told[node];
-    return told?.incarnation === incarnation ? told : undefined;
+  /** Returns the node's last report if it came from this incarnation. */
+  private lastReportOf(node: number, incarnation: number): MembersReport | undefined {
+    const last = this.lastReports[node];
+    return last?.incarnation === incarnation ? last : undefined;
   }
 
-  private wrong(node: number, what: string, expected: string, seen: string): void {
+  private violate(node: number, what: string, expected: string, seen: string): void {
     const message = `${this.view.name(node)} ${what}.`;
     this.report.violate('membership-remembered', { node, message, expected, seen });
   }

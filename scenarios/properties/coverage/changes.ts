@@ -11,20 +11,20 @@ const RACED = sometimes(
 );
 const RIVALS = sometimes(
   'configurations-raced',
-  'Two nodes that lead, one of them already superseded, each have an uncommitted configuration of their own.',
+  'Two leaders, one of them already superseded, each have an uncommitted configuration of their own.',
   ['S0.3'],
 );
 
-/** Changes of membership that meet each other. */
-export function changes(): ClusterFamily {
+/** Returns the family of coverage properties for concurrent membership changes. */
+export function changeCoverage(): ClusterFamily {
   return {
     name: 'changes-seen',
     properties: [RACED, RIVALS],
-    monitor: (view, report) => new Changes(view, report),
+    monitor: (view, report) => new ChangeCoverage(view, report),
   };
 }
 
-class Changes implements ClusterMonitor {
+class ChangeCoverage implements ClusterMonitor {
   /** A node may forward a request to the leader. */
   readonly deliversOf = ['operate-ask', 'join-ask'];
   private readonly view: View;
@@ -37,14 +37,14 @@ class Changes implements ClusterMonitor {
 
   onRequest(node: number, _id: number, body: ClusterTypes['Request']): void {
     const { kind } = body;
-    if (kind === 'change' || kind === 'join') this.requested(node);
-    else if (kind === 'operate' && body.wish.verb !== 'transfer-leadership') this.requested(node);
+    if (kind === 'change' || kind === 'join') this.onChangeRequest(node);
+    else if (kind === 'operate' && body.wish.verb !== 'transfer-leadership') this.onChangeRequest(node);
   }
 
   onDeliver(_from: number, to: number, payload: Payload): void {
     if (!isMembershipPayload(payload)) return;
     const isTransfer = payload.kind === 'operate-ask' && payload.wish.verb === 'transfer-leadership';
-    if (!isTransfer) this.requested(to);
+    if (!isTransfer) this.onChangeRequest(to);
   }
 
   onNote(node: number, note: ClusterTypes['Note']): void {
@@ -58,11 +58,11 @@ class Changes implements ClusterMonitor {
     }
   }
 
-  private requested(node: number): void {
+  private onChangeRequest(node: number): void {
     if (this.hasOpenChange(node)) this.report.exercise(RACED.id);
   }
 
-  /** Whether it leads, and has appended a configuration that is not committed. */
+  /** Returns whether a node leads and has an uncommitted configuration. */
   private hasOpenChange(node: number): boolean {
     const state = asMember(this.view.state(node));
     return state?.role.kind === 'leader' && state.configuration.index > state.commit;

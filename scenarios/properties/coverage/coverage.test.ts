@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
-import { Bench } from '../testing/bench.ts';
+import { MonitorFixture } from '../testing/bench.ts';
 import { voters } from '../testing/building.ts';
 import { coverage, COVERAGE } from './coverage.ts';
 
@@ -28,8 +28,8 @@ const configured = (count: number, index: number, committed: boolean): Note => (
   committed,
 });
 
-/** What makes each of them seen, in a cluster of three that has just started. */
-const SIGHTS: Record<string, (b: Bench) => unknown> = {
+/** For each property, the events that reach it in a newly started cluster of three. */
+const SIGHTS: Record<string, (b: MonitorFixture) => unknown> = {
   'leader-changed': (b) => b.note(0, gained(2)).note(1, gained(3)),
   'leader-fell': (b) => b.note(0, gained(2)).stop(0),
   'election-contested': (b) =>
@@ -66,16 +66,16 @@ const SIGHTS: Record<string, (b: Bench) => unknown> = {
   'restarted-blank': (b) => b.stop(0).start(0),
 };
 
-describe('what a campaign should have seen', () => {
-  it.each(COVERAGE.map((info) => [info.id]))('%s is seen when it happens, and not before', (id) => {
-    const b = new Bench(coverage()).startAll();
+describe('the coverage properties', () => {
+  it.each(COVERAGE.map((info) => [info.id]))('%s is reached when its event happens, and not before', (id) => {
+    const b = new MonitorFixture(coverage()).startAll();
     expect(b.exercised.size).toBe(0);
     SIGHTS[id]?.(b);
     expect(b.exercised.has(id)).toBe(true);
   });
 
-  it('does not take a first leader for a change, nor a leader’s next term for a repeated candidacy', () => {
-    const b = new Bench(coverage()).startAll();
+  it("do not count the first leader as a change, or a leader's next term as a repeated candidacy", () => {
+    const b = new MonitorFixture(coverage()).startAll();
     b.note(0, { kind: 'candidate', term: 2, transfer: false }).note(0, gained(2));
     b.note(0, { kind: 'leadership-lost', term: 2, reason: 'check-quorum' }).note(0, {
       kind: 'pre-candidate',
@@ -85,8 +85,8 @@ describe('what a campaign should have seen', () => {
     expect([...b.exercised.keys()]).toEqual(['leader-fell']);
   });
 
-  it('does not take a cut that lasts for one that has ended, nor a candidate for its own rival', () => {
-    const b = new Bench(coverage()).startAll();
+  it('do not count an ongoing cut as healed, or a candidate as its own rival', () => {
+    const b = new MonitorFixture(coverage()).startAll();
     b.fault({ kind: 'isolate', node: 'ctrl1' }).fault({ kind: 'crash', node: 'ctrl2' }, true);
     b.note(0, { kind: 'candidate', term: 2, transfer: false });
     b.note(0, { kind: 'candidate', term: 2, transfer: true });
@@ -94,8 +94,8 @@ describe('what a campaign should have seen', () => {
   });
 });
 
-it('a configuration that a snapshot brings once more is no change', () => {
-  const b = new Bench(coverage()).startAll();
+it('does not count a configuration that a snapshot repeats as a change', () => {
+  const b = new MonitorFixture(coverage()).startAll();
   b.note(0, configured(3, 0, true));
   expect(b.exercised.has('configuration-changed')).toBe(false);
   b.note(0, configured(4, 5, true)).note(0, configured(4, 5, true));

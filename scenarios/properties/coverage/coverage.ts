@@ -3,7 +3,10 @@ import { isMembershipNote } from '../../raft-cluster/membership-words.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View } from '../cluster.ts';
 
-/** What a campaign should have seen: where it never happens, nothing that depends on it was tested. */
+/**
+ * The general situations that a campaign should reach. If one never occurs, the code that handles it is
+ * untested.
+ */
 export const COVERAGE: readonly PropertyInfo[] = [
   sometimes('leader-changed', 'Two consecutive terms have different leaders.', ['C4', 'S0.7']),
   sometimes('leader-fell', 'A leader goes down or steps down.', ['C3', 'C4']),
@@ -33,32 +36,42 @@ export const COVERAGE: readonly PropertyInfo[] = [
   sometimes('restarted-blank', 'A member restarts with a blank disk.', ['S0.7']),
 ];
 
-/** What must be seen at least once in a campaign. */
+/**
+ * Returns the family of general coverage properties, each of which should be reached at least once in a
+ * campaign.
+ */
 export function coverage(): ClusterFamily {
-  return { name: 'coverage', properties: COVERAGE, monitor: (view, report) => new Coverage(view, report) };
+  return {
+    name: 'coverage',
+    properties: COVERAGE,
+    monitor: (view, report) => new CoverageMonitor(view, report),
+  };
 }
 
-/** Candidacies of older terms are forgotten. */
-const TERMS_KEPT = 256;
+/** The number of recent terms whose candidates are remembered. */
+const MAX_TERMS = 256;
 
-/** Hears of rare things only: requests and answers, notes, faults. */
-class Coverage implements ClusterMonitor {
+/**
+ * Counts the general coverage properties. It observes only infrequent events: requests, responses, notes and
+ * faults.
+ */
+class CoverageMonitor implements ClusterMonitor {
   private readonly view: View;
   private readonly report: Reporter;
   private leader = -1;
   /** The last term that had a leader. */
-  private won = 0;
-  /** Who led last, as far as it has said so itself: by node. */
-  private readonly leads: boolean[] = [];
+  private lastLedTerm = 0;
+  /** By node: whether it leads, according to its own notes. */
+  private readonly isLeader: boolean[] = [];
   private readonly candidates = new Map<number, number>();
-  private readonly configured: number[] = [];
-  /** By node: the index of the last committed configuration that it told of. */
-  private readonly settled: number[] = [];
+  private readonly appendedIndex: number[] = [];
+  /** By node: the index of the last committed configuration that it has logged. */
+  private readonly committedIndex: number[] = [];
   private readonly voters: (ReadonlySet<number> | undefined)[] = [];
-  private readonly started: boolean[] = [];
-  /** By open request: the event in which a read arrived, or -1 for anything else. */
+  private readonly hasStarted: boolean[] = [];
+  /** By request id: the event in which a pending read arrived. */
   private readonly reads = new Map<number, number>();
-  /** By session: the highest sequence number that has reached a member. */
+  /** By session: the highest sequence number that has reached a leader. */
   private readonly sequences = new Map<number, number>();
 
   constructor(view: View, report: Reporter) {
@@ -72,15 +85,15 @@ class Coverage implements ClusterMonitor {
       case 'leadership-gained':
         if (this.leader >= 0 && this.leader !== node) this.report.exercise('leader-changed');
         this.leader = node;
-        this.won = note.term;
-        this.leads[node] = true;
+        this.lastLedTerm = note.term;
+        this.isLeader[node] = true;
         return;
       case 'leadership-lost':
-        this.leads[node] = false;
+        this.isLeader[node] = false;
         this.report.exercise('leader-fell');
         return;
       case 'pre-candidate':
-        if (this.candidates.get(note.term - 1) === node && this.won !== note.term - 1) {
+        if (this.candidates.get(note.term - 1) === node && this.lastLedTerm !== note.term - 1) {
           this.report.exercise('candidacy-repeated');
         }
         return;
@@ -88,12 +101,12 @@ class Coverage implements ClusterMonitor {
         const rival = this.candidates.get(note.term);
         if (rival !== undefined && rival !== node) this.report.exercise('election-contested');
         else this.candidates.set(note.term, node);
-        this.candidates.delete(note.term - TERMS_KEPT);
+        this.candidates.delete(note.term - MAX_TERMS);
         return;
       }
       case 'truncated':
         this.report.exercise('log-truncated');
-        if ((this.configured[node] ?? 0) >= note.from) this.report.exercise('configuration-rolled-back');
+        if ((this.appendedIndex[node] ?? 0) >= note.from) this.report.exercise('configuration-rolled-back');
         return;
       case 'compacted':
         this.report.exercise('log-compacted');
@@ -102,7 +115,7 @@ class Coverage implements ClusterMonitor {
         this.report.exercise('snapshot-installed');
         return;
       case 'configuration':
-        this.configuration(node, note);
+        this.onConfiguration(node, note);
         return;
       case 'removed':
         this.report.exercise('member-removed');
@@ -120,18 +133,19 @@ class Coverage implements ClusterMonitor {
 
   onStart(node: number): void {
     if (!this.view.isMember(node)) return;
-    if (this.started[node] === true) {
+    if (this.hasStarted[node] === true) {
       const blank = this.view.durable(node) === undefined;
       this.report.exercise(blank ? 'restarted-blank' : 'restarted-with-disk');
     }
-    this.started[node] = true;
-    this.leads[node] = false;
+    this.hasStarted[node] = true;
+    this.isLeader[node] = false;
   }
 
   onStop(node: number): void {
-    if (this.leads[node] === true) this.report.exercise('leader-fell');
-    this.leads[node] = false;
-    // What it was asked will never be answered; what others were asked is seen again soon enough.
+    if (this.isLeader[node] === true) this.report.exercise('leader-fell');
+    this.isLeader[node] = false;
+    // The stopped node's reads get no response. Dropping the others too is harmless, because new reads follow
+    // soon.
     this.reads.clear();
   }
 
@@ -145,17 +159,17 @@ class Coverage implements ClusterMonitor {
   onRequest(node: number, id: number, body: ClusterTypes['Request']): void {
     if (body.kind === 'operation') return;
     if (body.kind === 'read') this.reads.set(id, this.view.events);
-    if (body.kind === 'command' && this.leads[node] === true) {
+    if (body.kind === 'command' && this.isLeader[node] === true) {
       if ((this.sequences.get(body.session) ?? 0) >= body.sequence) this.report.exercise('command-retried');
       else this.sequences.set(body.session, body.sequence);
     }
   }
 
   onRespond(_node: number, id: number, body: ClusterTypes['Response']): void {
-    const asked = this.reads.size === 0 ? undefined : this.reads.get(id);
-    if (asked !== undefined) this.reads.delete(id);
-    if (body.kind === 'answer' && asked !== undefined) {
-      this.report.exercise(asked === this.view.events ? 'read-by-lease' : 'read-by-index');
+    const arrivedIn = this.reads.size === 0 ? undefined : this.reads.get(id);
+    if (arrivedIn !== undefined) this.reads.delete(id);
+    if (body.kind === 'answer' && arrivedIn !== undefined) {
+      this.report.exercise(arrivedIn === this.view.events ? 'read-by-lease' : 'read-by-index');
     } else if (body.kind === 'transferred') {
       this.report.exercise('transfer-done');
     } else if (body.kind === 'refused') {
@@ -164,15 +178,15 @@ class Coverage implements ClusterMonitor {
     }
   }
 
-  private configuration(node: number, note: ClusterTypes['Note'] & { kind: 'configuration' }): void {
+  private onConfiguration(node: number, note: ClusterTypes['Note'] & { kind: 'configuration' }): void {
     const { configuration } = note;
     if (!note.committed) {
-      this.configured[node] = configuration.index;
+      this.appendedIndex[node] = configuration.index;
       return;
     }
-    // An installed snapshot tells a node again what it knew.
-    if (configuration.index > (this.settled[node] ?? 0)) this.report.exercise('configuration-changed');
-    this.settled[node] = configuration.index;
+    // An installed snapshot can repeat a configuration that the node already knew.
+    if (configuration.index > (this.committedIndex[node] ?? 0)) this.report.exercise('configuration-changed');
+    this.committedIndex[node] = configuration.index;
     const before = this.voters[node];
     const now = new Set<number>();
     for (const member of configuration.members) if (member.suffrage === 'voter') now.add(member.id);
@@ -182,7 +196,7 @@ class Coverage implements ClusterMonitor {
   }
 }
 
-/** A state that a campaign should reach at least once: where it never does, nothing that depends on it was tested. */
+/** Defines a coverage property: a situation that a campaign should reach at least once. */
 export function sometimes(id: string, sentence: string, requirements: readonly string[]): PropertyInfo {
   return { id, sentence, requirements, kind: 'sometimes' };
 }

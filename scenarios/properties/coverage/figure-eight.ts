@@ -10,25 +10,28 @@ const FIGURE_EIGHT = sometimes(
   ['S0.7'],
 );
 
-/** The shape of figure 8 (c) of the Raft paper. */
+/** Returns the family with the coverage property for the situation in figure 8 (c) of the Raft paper. */
 export function figureEight(): ClusterFamily {
   return {
     name: 'figure-eight',
     properties: [FIGURE_EIGHT],
-    monitor: (view, report) => new FigureEight(view, report),
+    monitor: (view, report) => new FigureEightCoverage(view, report),
   };
 }
 
 /**
- * Looks at logs only while some leader has committed nothing of its own term, which is soon over, and only as far as they
- * differ. What such a leader has committed already can have no rival: the elections' own rules see to that.
+ * Compares logs only during the short time in which a leader has committed nothing of its own term, and only
+ * where they differ. Entries that the leader has already committed can have no rival, by the election rules.
  */
-class FigureEight implements ClusterMonitor {
+class FigureEightCoverage implements ClusterMonitor {
   private readonly view: View;
   private readonly report: Reporter;
-  /** Who leads and has, as far as is known, committed nothing of its term; and the term for which the shape was seen. */
-  private young: { readonly node: number; readonly term: number; seen: boolean }[] = [];
-  /** By voter: how far its log agrees with the leader's. Reused. */
+  /**
+   * The leaders that are not known to have committed in their terms, and whether the situation was already
+   * counted for each.
+   */
+  private newLeaders: { readonly node: number; readonly term: number; seen: boolean }[] = [];
+  /** By voter: the index up to which its log agrees with the leader's. The array is reused. */
   private readonly agreed: number[] = [];
 
   constructor(view: View, report: Reporter) {
@@ -40,8 +43,8 @@ class FigureEight implements ClusterMonitor {
     if (note.kind === 'leadership-lost') this.forget(node);
     if (note.kind !== 'leadership-gained') return;
     this.forget(node);
-    this.young.push({ node, term: note.term, seen: false });
-    this.look();
+    this.newLeaders.push({ node, term: note.term, seen: false });
+    this.check();
   }
 
   onStop(node: number): void {
@@ -53,47 +56,50 @@ class FigureEight implements ClusterMonitor {
     before: ClusterTypes['Durable'] | undefined,
     after: ClusterTypes['Durable'],
   ): void {
-    if (this.young.length === 0) return;
+    if (this.newLeaders.length === 0) return;
     if (before !== undefined && asImage(before).log === asImage(after).log) return;
-    this.look();
+    this.check();
   }
 
   private forget(node: number): void {
-    if (this.young.length > 0) this.young = this.young.filter((each) => each.node !== node);
+    if (this.newLeaders.length > 0) this.newLeaders = this.newLeaders.filter((each) => each.node !== node);
   }
 
-  private look(): void {
-    let grown = false;
-    for (const leader of this.young) {
+  private check(): void {
+    let hasFinished = false;
+    for (const leader of this.newLeaders) {
       const state = asMember(this.view.state(leader.node));
-      // Its first step as leader may still wait for its save.
+      // The leader's first step may still be waiting for its save.
       if (state?.role.kind !== 'leader' || state.durable.term !== leader.term) continue;
-      if (state.commit >= state.role.firstIndex) grown = leader.seen = true;
-      else if (!leader.seen && this.hasShape(state, state.role.firstIndex - 1)) {
+      if (state.commit >= state.role.firstIndex) hasFinished = leader.seen = true;
+      else if (!leader.seen && this.isFigureEight(state, state.role.firstIndex - 1)) {
         leader.seen = true;
-        grown = true;
+        hasFinished = true;
         this.report.exercise(FIGURE_EIGHT.id);
       }
     }
-    if (grown) this.young = this.young.filter(({ seen }) => !seen);
+    if (hasFinished) this.newLeaders = this.newLeaders.filter(({ seen }) => !seen);
   }
 
-  /** `last`: index of the leader's last entry of an earlier term. */
-  private hasShape(leader: MemberState, last: number): boolean {
+  /**
+   * Returns whether the logs are in the situation of figure 8 (c). `last` is the index of the leader's last
+   * entry of an earlier term.
+   */
+  private isFigureEight(leader: MemberState, last: number): boolean {
     const { members } = leader.configuration;
     const { log } = leader.durable;
     const majority = Math.floor(votersIn(members) / 2) + 1;
     const { agreed } = this;
-    let apart = false;
+    let hasDivergence = false;
     for (const { id, suffrage } of members) {
       agreed[id] = 0;
       const other = suffrage === 'voter' ? this.logOf(id) : undefined;
       if (other === undefined) continue;
       const shared = sharedUpTo(log, other, last);
       agreed[id] = shared;
-      if (shared < last && lastIndexOf(other) > shared) apart = true;
+      if (shared < last && lastIndexOf(other) > shared) hasDivergence = true;
     }
-    if (!apart) return false;
+    if (!hasDivergence) return false;
     for (const { id, suffrage } of members) {
       const rival = suffrage === 'voter' ? this.logOf(id) : undefined;
       if (rival === undefined || !this.couldBeElected(rival, leader, majority)) continue;
@@ -127,7 +133,10 @@ class FigureEight implements ClusterMonitor {
   }
 }
 
-/** The last index up to `last` at which two logs agree; what either has compacted is committed, and the same in both. */
+/**
+ * Returns the last index up to `last` at which two logs agree. Compacted entries are committed, and so count
+ * as equal.
+ */
 function sharedUpTo(log: ClusterLog, other: ClusterLog, last: number): number {
   let index = Math.min(last, lastIndexOf(log), lastIndexOf(other));
   const base = Math.max(log.baseIndex, other.baseIndex);

@@ -1,27 +1,27 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
-import { Bench } from '../testing/bench.ts';
-import { gathering } from './gathering.ts';
+import { MonitorFixture } from '../testing/bench.ts';
+import { discoveryCoverage } from './gathering.ts';
 
 type Note = ClusterTypes['Note'];
 
-const bench = (): Bench => new Bench(gathering()).startAll();
+const bench = (): MonitorFixture => new MonitorFixture(discoveryCoverage()).startAll();
 
 describe('founding-contested', () => {
   const ballot = { round: 1, node: 0, incarnation: 1 };
-  const stands = (b: Bench, node: number, to: number): Bench =>
+  const stands = (b: MonitorFixture, node: number, to: number): MonitorFixture =>
     b.send(node, to, { kind: 'founding-prepare', to: 1, deployment: 'd', expect: 3, ballot });
-  const contested = (b: Bench): number => b.exercised.get('founding-contested') ?? 0;
+  const contested = (b: MonitorFixture): number => b.exercised.get('founding-contested') ?? 0;
 
-  it('is seen when a second node stands up', () => {
+  it('is reached when a second node proposes a bootstrap', () => {
     expect(contested(stands(stands(bench(), 0, 1), 1, 2))).toBe(1);
   });
 
-  it('is not seen when one asks all, again and again', () => {
+  it('is not reached if one node proposes repeatedly', () => {
     expect(contested(stands(stands(stands(bench(), 0, 1), 0, 2), 0, 1))).toBe(0);
   });
 
-  it('is not seen when a cluster has been founded before', () => {
+  it('is not reached if a cluster already exists', () => {
     const charter = { cluster: 1, founders: [] };
     expect(contested(stands(stands(bench(), 0, 1).note(0, { kind: 'founding-chosen', charter }), 1, 2))).toBe(
       0,
@@ -31,27 +31,30 @@ describe('founding-contested', () => {
 
 describe('suspicion-refuted', () => {
   type Standing = Extract<Note, { kind: 'gossip' }>['standing'];
-  const holds = (b: Bench, observer: number, about: number, standing: Standing): Bench =>
+  const holds = (b: MonitorFixture, observer: number, about: number, standing: Standing): MonitorFixture =>
     b.note(observer, { kind: 'gossip', node: about, standing });
-  const refuted = (b: Bench): number => b.exercised.get('suspicion-refuted') ?? 0;
+  const refuted = (b: MonitorFixture): number => b.exercised.get('suspicion-refuted') ?? 0;
 
-  it.each<Standing>(['suspect', 'dead'])('is seen when one that was %s is alive after all', (standing) => {
-    const b = holds(bench(), 0, 1, standing);
-    expect(refuted(b)).toBe(0);
-    expect(refuted(holds(holds(b, 0, 1, 'alive'), 0, 1, 'alive'))).toBe(1);
-  });
+  it.each<Standing>(['suspect', 'dead'])(
+    'is reached when a node that was %s turns out to be alive',
+    (standing) => {
+      const b = holds(bench(), 0, 1, standing);
+      expect(refuted(b)).toBe(0);
+      expect(refuted(holds(holds(b, 0, 1, 'alive'), 0, 1, 'alive'))).toBe(1);
+    },
+  );
 
-  it('is not seen when one is heard of for the first time, or was forgotten meanwhile', () => {
+  it('is not reached for a node that is new or was forgotten', () => {
     expect(refuted(holds(bench(), 0, 1, 'alive'))).toBe(0);
     expect(refuted(holds(holds(holds(bench(), 0, 1, 'dead'), 0, 1, 'forgotten'), 0, 1, 'alive'))).toBe(0);
   });
 
-  it('is not seen when it is another that was suspected, or by another', () => {
+  it('is not reached if the suspicion concerned a different node or observer', () => {
     expect(refuted(holds(holds(bench(), 0, 1, 'suspect'), 0, 2, 'alive'))).toBe(0);
     expect(refuted(holds(holds(bench(), 0, 1, 'suspect'), 2, 1, 'alive'))).toBe(0);
   });
 
-  it('is not seen when the node that suspected it has crashed meanwhile', () => {
+  it('is not reached if the suspecting node has crashed meanwhile', () => {
     expect(refuted(holds(holds(bench(), 0, 1, 'suspect').stop(0), 0, 1, 'alive'))).toBe(0);
   });
 });
@@ -62,19 +65,19 @@ describe('leaderless-warning-over', () => {
       .note(0, { kind: 'leaderless-ended', episode: { since: 0, length: 9, level } })
       .exercised.get('leaderless-warning-over') ?? 0;
 
-  it('is seen when an episode ends that was warned of', () => {
+  it('is reached when an episode with a warning ends', () => {
     expect(ends('warning')).toBe(1);
     expect(ends('critical')).toBe(1);
   });
 
-  it('is not seen without a warning, or while the episode lasts', () => {
+  it('is not reached without a warning, or before the episode ends', () => {
     expect(ends('none')).toBe(0);
     const b = bench().note(0, { kind: 'leaderless', level: 'warning', timeSinceLeader: 9 });
     expect(b.exercised.size).toBe(0);
   });
 });
 
-describe('what controllers note', () => {
+describe("a coverage property for a controller's note", () => {
   it.each<[string, Note, Note]>([
     [
       'rival-cluster-met',
@@ -91,7 +94,7 @@ describe('what controllers note', () => {
       { kind: 'preferred-handover', to: 1 },
       { kind: 'transfer-started', term: 1, target: 1 },
     ],
-  ])('%s is seen in its note, and in no other', (id, note, other) => {
+  ])('%s is reached by its own note, and by no other', (id, note, other) => {
     expect(bench().note(0, other).exercised.size).toBe(0);
     expect([...bench().note(0, note).exercised]).toEqual([[id, 1]]);
   });

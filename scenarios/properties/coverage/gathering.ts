@@ -27,53 +27,53 @@ const PREFERRED = sometimes(
   ['S0.8'],
 );
 
-/** How controllers find each other, and lose each other. */
-export function gathering(): ClusterFamily {
+/** Returns the family of coverage properties for how controllers find and lose each other. */
+export function discoveryCoverage(): ClusterFamily {
   return {
     name: 'gathering-seen',
     properties: [CONTESTED, RIVAL, REFUTED, EVICTED, WARNED, PREFERRED],
-    monitor: (_view, report) => new Gathering(report),
+    monitor: (_view, report) => new DiscoveryCoverage(report),
   };
 }
 
 type GossipNote = Extract<ClusterTypes['Note'], { readonly kind: 'gossip' }>;
 
-class Gathering implements ClusterMonitor {
+class DiscoveryCoverage implements ClusterMonitor {
   readonly sendsOf = ['founding-prepare'];
   private readonly report: Reporter;
-  /** The node that last proposed a cluster, -1 for none; and whether one is founded. */
-  private founder = -1;
-  private founded = false;
-  /** By observer and node: the node is listed as suspect or dead. */
-  private readonly doubted: boolean[][] = [];
+  /** The node that last proposed a bootstrap, or -1. */
+  private proposer = -1;
+  private isBootstrapped = false;
+  /** By observer and node: whether the observer lists the node as suspect or dead. */
+  private readonly suspected: boolean[][] = [];
 
   constructor(report: Reporter) {
     this.report = report;
   }
 
   onSend(from: number): void {
-    if (this.founded || from === this.founder) return;
-    if (this.founder >= 0) this.report.exercise(CONTESTED.id);
-    this.founder = from;
+    if (this.isBootstrapped || from === this.proposer) return;
+    if (this.proposer >= 0) this.report.exercise(CONTESTED.id);
+    this.proposer = from;
   }
 
   onNote(node: number, note: ClusterTypes['Note']): void {
     const { kind } = note;
-    if (kind === 'gossip') this.gossip(node, note.node, note.standing);
-    else if (kind === 'founding-chosen') this.founded = true;
+    if (kind === 'gossip') this.onGossip(node, note.node, note.standing);
+    else if (kind === 'founding-chosen') this.isBootstrapped = true;
     else if (kind === 'rival-cluster') this.report.exercise(RIVAL.id);
     else if (kind === 'evicted') this.report.exercise(EVICTED.id);
     else if (kind === 'preferred-handover') this.report.exercise(PREFERRED.id);
     else if (kind === 'leaderless-ended' && note.episode.level !== 'none') this.report.exercise(WARNED.id);
   }
 
-  /** What a node held of the others is gone with it. */
+  /** Forgets the suspicions of a node that has stopped. */
   onStop(node: number): void {
-    this.doubted[node] = [];
+    this.suspected[node] = [];
   }
 
-  private gossip(node: number, about: number, standing: GossipNote['standing']): void {
-    const held = (this.doubted[node] ??= []);
+  private onGossip(node: number, about: number, standing: GossipNote['standing']): void {
+    const held = (this.suspected[node] ??= []);
     if (held[about] === true && standing === 'alive') this.report.exercise(REFUTED.id);
     held[about] = standing === 'suspect' || standing === 'dead';
   }

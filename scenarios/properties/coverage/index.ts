@@ -1,19 +1,29 @@
 import type { ClusterFamily, ClusterContext } from '../cluster.ts';
-import { changes } from './changes.ts';
+import { changeCoverage } from './changes.ts';
 import { coverage } from './coverage.ts';
 import { figureEight } from './figure-eight.ts';
-import { gathering } from './gathering.ts';
-import { joins } from './joins.ts';
-import { leases } from './leases.ts';
-import { snapshots } from './snapshots.ts';
-import { transfers } from './transfers.ts';
+import { discoveryCoverage } from './gathering.ts';
+import { joinCoverage } from './joins.ts';
+import { leaseCoverage } from './leases.ts';
+import { snapshotCoverage } from './snapshots.ts';
+import { transferCoverage } from './transfers.ts';
 
-/** The states that a campaign over any cluster should reach. They judge nothing, and listen to what is rare. */
+/**
+ * Returns the coverage properties for any Raft cluster. They cannot be violated; they count situations that a
+ * campaign should reach.
+ */
 export function raftCoverage(context: ClusterContext): readonly ClusterFamily[] {
-  return [coverage(), figureEight(), snapshots(), transfers(context), changes(), leases()];
+  return [
+    coverage(),
+    figureEight(),
+    snapshotCoverage(),
+    transferCoverage(context),
+    changeCoverage(),
+    leaseCoverage(),
+  ];
 }
 
-/** The states that a campaign over controllers should reach. */
+/** Returns the additional coverage properties for clusters of controllers. */
 export function controllerCoverage(): readonly ClusterFamily[] {
-  return [joins(), gathering()];
+  return [joinCoverage(), discoveryCoverage()];
 }

@@ -2,17 +2,17 @@ import { describe, expect, it } from 'vitest';
 import type { MembershipNote } from '../../../core/controller/index.ts';
 import { STEPS } from '../join-validation/join-progress.ts';
 import type { JoinStep } from '../join-validation/join-progress.ts';
-import { Bench } from '../testing/bench.ts';
-import { joins } from './joins.ts';
+import { MonitorFixture } from '../testing/bench.ts';
+import { joinCoverage } from './joins.ts';
 
 const LEADER = 0;
 const TARGET = 3;
 
 type Outcome = Extract<MembershipNote, { kind: 'join-audit' }>['outcome'];
 
-class Join extends Bench {
+class Join extends MonitorFixture {
   constructor() {
-    super(joins(), 4);
+    super(joinCoverage(), 4);
     this.startAll(4);
     this.send(LEADER, TARGET, { kind: 'join-check', cluster: 1, join: 7, layer: 'network' });
   }
@@ -30,7 +30,7 @@ class Join extends Bench {
     });
   }
 
-  /** All steps before this one are passed. */
+  /** Passes all steps before this one. */
   upTo(step: JoinStep): this {
     for (const each of STEPS.slice(0, STEPS.indexOf(step))) this.audit(each);
     return this;
@@ -59,24 +59,24 @@ class Join extends Bench {
 describe.each(STEPS)('join-interrupted-at-%s', (step) => {
   const interrupted = [`join-interrupted-at-${step}`];
 
-  it('is seen, and no other, when the leader or the node crashes in it', () => {
+  it('is the only one reached if the leader or the node crashes in that step', () => {
     expect(new Join().upTo(step).seen).toEqual([]);
     expect(new Join().upTo(step).stop(LEADER).seen).toEqual(interrupted);
     expect(new Join().upTo(step).stop(TARGET).seen).toEqual(interrupted);
   });
 
-  it('is seen, once, when they lose each other in it, in one direction at least', () => {
+  it('is reached once if they lose contact in that step, in at least one direction', () => {
     expect(new Join().upTo(step).cut(LEADER, TARGET).cut(TARGET, LEADER).stop(TARGET).seen).toEqual(
       interrupted,
     );
     expect(new Join().upTo(step).cut(TARGET, LEADER).seen).toEqual(interrupted);
   });
 
-  it('is not seen when another node crashes, or is cut off', () => {
+  it('is not reached if another node crashes or is cut off', () => {
     expect(new Join().upTo(step).stop(1).cut(LEADER, 2).cut(2, TARGET).seen).toEqual([]);
   });
 
-  it('is not seen where they had lost each other when it began', () => {
+  it('is not reached if they had no contact when the step began', () => {
     const b = new Join().upTo(step).cut(LEADER, TARGET);
     const next = STEPS[STEPS.indexOf(step) + 1];
     b.audit(step).stop(TARGET);
@@ -84,13 +84,13 @@ describe.each(STEPS)('join-interrupted-at-%s', (step) => {
     if (next !== undefined) expect(new Join().upTo(next).stop(TARGET).seen).not.toEqual(interrupted);
   });
 
-  it('is not seen when the step was not passed, or the join has ended', () => {
+  it('is not reached if the previous step failed or the join has ended', () => {
     expect(new Join().upTo(step).audit(step, 'refused').stop(TARGET).seen).toEqual([]);
     expect(new Join().upTo(step).audit(step, 'unknown').stop(TARGET).seen).toEqual([]);
     expect(new Join().upTo(step).ends().stop(TARGET).seen).toEqual([]);
   });
 
-  it('is not seen once the leader has stepped down', () => {
+  it('is not reached once the leader has stepped down', () => {
     const b = new Join()
       .upTo(step)
       .note(LEADER, { kind: 'leadership-lost', term: 2, reason: 'check-quorum' });
@@ -98,15 +98,15 @@ describe.each(STEPS)('join-interrupted-at-%s', (step) => {
   });
 });
 
-describe('what interrupts a join', () => {
-  it('is seen again in a later step, if they have found each other again by then', () => {
+describe('the interruption of a join', () => {
+  it('is counted again in a later step if contact was restored in between', () => {
     const b = new Join().upTo('state').cut(LEADER, TARGET).mend().audit('state').stop(TARGET);
     expect(b.seen).toEqual(['join-interrupted-at-state', 'join-interrupted-at-consistency']);
   });
 
-  it('is nothing before a join has begun, and after it has succeeded', () => {
+  it('is not counted before a join begins or after it has succeeded', () => {
     expect(new Join().upTo('binding').audit('binding').stop(TARGET).seen).toEqual([]);
-    const idle = new Bench(joins(), 4).startAll(4).stop(TARGET).stop(LEADER);
+    const idle = new MonitorFixture(joinCoverage(), 4).startAll(4).stop(TARGET).stop(LEADER);
     expect(idle.exercised.size).toBe(0);
   });
 });

@@ -10,7 +10,7 @@ import { sometimes } from './coverage.ts';
 
 type Audit = Extract<MembershipNote, { kind: 'join-audit' }>;
 
-const WORDS: Readonly<Record<JoinStep, string>> = {
+const STEP_DESCRIPTIONS: Readonly<Record<JoinStep, string>> = {
   network: 'the network check runs',
   state: 'the state check runs',
   consistency: 'the consistency check runs',
@@ -19,40 +19,42 @@ const WORDS: Readonly<Record<JoinStep, string>> = {
   binding: 'the node is being bound to the cluster',
 };
 
-/** One for each step, in their order. */
+/** One coverage property for each step of a join, in order. */
 const INTERRUPTED: readonly PropertyInfo[] = STEPS.map((step) =>
   sometimes(
     `join-interrupted-at-${step}`,
-    `The leader or the joining node crashes, or they lose contact, while ${WORDS[step]}.`,
+    `The leader or the joining node crashes, or they lose contact, while ${STEP_DESCRIPTIONS[step]}.`,
     ['S2.5'],
   ),
 );
 
-/** What comes between the steps of a join. */
-export function joins(): ClusterFamily {
+/** Returns the family of coverage properties for faults that interrupt the steps of a join. */
+export function joinCoverage(): ClusterFamily {
   return {
     name: 'joins-seen',
     properties: INTERRUPTED,
-    monitor: (view, report) => new Joins(view, report),
+    monitor: (view, report) => new JoinCoverage(view, report),
   };
 }
 
-/** A join under way. */
-interface Underway {
+/** A join in progress. */
+interface ActiveJoin {
   readonly leader: number;
   readonly target: number;
-  /** Which of the steps it is at. */
+  /** The index of the current step in {@link STEPS}. */
   step: number;
-  /** They could reach each other when the step began, and nothing has come in between since. */
-  whole: boolean;
+  /**
+   * Whether the leader and the node were connected when the step began, and have not been interrupted since.
+   */
+  isIntact: boolean;
 }
 
-/** Follows the joins that leaders conduct, one at a time each, and those that are being bound. */
-class Joins implements ClusterMonitor {
+/** Tracks the joins in progress, including those in the binding step, and counts their interruptions. */
+class JoinCoverage implements ClusterMonitor {
   readonly sendsOf = ['join-check'];
   private readonly view: View;
   private readonly report: Reporter;
-  private open: Underway[] = [];
+  private open: ActiveJoin[] = [];
 
   constructor(view: View, report: Reporter) {
     this.view = view;
@@ -62,12 +64,12 @@ class Joins implements ClusterMonitor {
   onSend(from: number, to: number, payload: Payload): void {
     if (!isMembershipPayload(payload) || payload.kind !== 'join-check' || payload.layer !== 'network') return;
     if (this.of(from, to) === undefined) {
-      this.open.push({ leader: from, target: to, step: 0, whole: !areDisconnected(this.view, from, to) });
+      this.open.push({ leader: from, target: to, step: 0, isIntact: !areDisconnected(this.view, from, to) });
     }
   }
 
   onNote(node: number, note: ClusterTypes['Note']): void {
-    if (note.kind === 'join-audit') this.audited(node, note);
+    if (note.kind === 'join-audit') this.onAudit(node, note);
     else if (this.open.length === 0) return;
     else if (note.kind === 'join-ended' || note.kind === 'join-given-up') this.drop(node, note.node);
     else if (note.kind === 'leadership-lost') this.drop(node, -1);
@@ -82,32 +84,32 @@ class Joins implements ClusterMonitor {
   onConditions(): void {
     if (this.open.length === 0) return;
     for (const each of this.open) {
-      if (each.whole && areDisconnected(this.view, each.leader, each.target)) this.interrupt(each);
+      if (each.isIntact && areDisconnected(this.view, each.leader, each.target)) this.interrupt(each);
     }
   }
 
-  private audited(node: number, { node: target, layer, outcome }: Audit): void {
+  private onAudit(node: number, { node: target, layer, outcome }: Audit): void {
     const join = this.of(node, target);
     if (join === undefined) return;
     const next = STEPS.indexOf(layer) + 1;
     if (outcome !== 'passed' || next === STEPS.length) this.drop(node, target);
     else if (next > join.step) {
       join.step = next;
-      join.whole = !areDisconnected(this.view, node, target);
+      join.isIntact = !areDisconnected(this.view, node, target);
     }
   }
 
-  private interrupt(join: Underway): void {
+  private interrupt(join: ActiveJoin): void {
     const state = INTERRUPTED[join.step];
-    if (join.whole && state !== undefined) this.report.exercise(state.id);
-    join.whole = false;
+    if (join.isIntact && state !== undefined) this.report.exercise(state.id);
+    join.isIntact = false;
   }
 
-  private of(leader: number, target: number): Underway | undefined {
+  private of(leader: number, target: number): ActiveJoin | undefined {
     return this.open.find((each) => each.leader === leader && each.target === target);
   }
 
-  /** Forgets what a leader was doing for a node; -1 for all. */
+  /** Forgets a leader's join of `target`, or all of its joins if `target` is -1. */
   private drop(leader: number, target: number): void {
     this.open = this.open.filter((each) => each.leader !== leader || (target >= 0 && each.target !== target));
   }

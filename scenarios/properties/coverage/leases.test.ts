@@ -1,28 +1,31 @@
 import { describe, expect, it } from 'vitest';
 import { leaseDuration } from '../../../core/raft/index.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
-import { Bench } from '../testing/bench.ts';
-import { follower, leading, options, prepared } from '../testing/building.ts';
-import { leases } from './leases.ts';
+import { MonitorFixture } from '../testing/bench.ts';
+import { follower, asLeader, options, preparedDisk } from '../testing/building.ts';
+import { leaseCoverage } from './leases.ts';
 
 const CLIENT = 3;
 const LEASE = leaseDuration(options);
 const read: ClusterTypes['Request'] = { kind: 'read', tag: 1, query: { kind: 'get', key: 0 } };
 const answer: ClusterTypes['Response'] = { kind: 'answer', tag: 1, index: 1, answer: null };
 
-/** The first of three leads, with a lease that runs from now on. */
-function led(): Bench {
-  const b = new Bench(leases()).startAll();
-  return b.step(0, leading(follower(0, prepared(0)), [1, 1, 1], { quorumSentAt: b.world.localClock(0) }));
+/** The first of three members leads, with a lease that starts now. */
+function led(): MonitorFixture {
+  const b = new MonitorFixture(leaseCoverage()).startAll();
+  return b.step(
+    0,
+    asLeader(follower(0, preparedDisk(0)), [1, 1, 1], { quorumSentAt: b.world.localClock(0) }),
+  );
 }
 
 describe('isolated-leader-asked', () => {
-  const asked = (b: Bench, node = 0, origin = CLIENT): number => {
+  const asked = (b: MonitorFixture, node = 0, origin = CLIENT): number => {
     b.request(node, read, origin);
     return b.exercised.get('isolated-leader-asked') ?? 0;
   };
 
-  it('is seen when a client reaches a leader that has lost the others, in one direction at least', () => {
+  it("is reached when a client's request arrives at a leader that is cut off in at least one direction", () => {
     const b = led();
     expect(asked(b)).toBe(0);
     b.world.setOneWay(0, 1, { cut: true });
@@ -30,11 +33,11 @@ describe('isolated-leader-asked', () => {
     expect(asked(b.conditions())).toBe(1);
   });
 
-  it('is seen when the others are down', () => {
+  it('is reached if the other members are down', () => {
     expect(asked(led().stop(1).stop(2))).toBe(1);
   });
 
-  it('is not seen when one of three is lost, or when the links are whole again', () => {
+  it('is not reached if only one of three members is lost, or once the links are repaired', () => {
     const b = led();
     b.world.setLink(0, 1, { cut: true });
     expect(asked(b.conditions())).toBe(0);
@@ -44,7 +47,7 @@ describe('isolated-leader-asked', () => {
     expect(asked(b.conditions())).toBe(0);
   });
 
-  it('is not seen when a follower is asked, or no request comes from outside', () => {
+  it('is not reached if a follower receives the request, or it does not come from a client', () => {
     const b = led();
     b.world.setLinks(0, { cut: true });
     b.world.setLinks(1, { cut: true });
@@ -62,17 +65,17 @@ describe('lease-nearly-over', () => {
     return b.exercised.get('lease-nearly-over') ?? 0;
   };
 
-  it('is seen when a read is answered in the last tenth of the lease', () => {
+  it('is reached when a read is served in the last tenth of the lease', () => {
     expect(readAfter(Math.ceil(LEASE * 0.9))).toBe(1);
     expect(readAfter(LEASE - 1)).toBe(1);
   });
 
-  it('is not seen before that, nor when the lease is over', () => {
+  it('is not reached earlier, or after the lease has expired', () => {
     expect(readAfter(Math.ceil(LEASE * 0.9) - 2)).toBe(0);
     expect(readAfter(LEASE)).toBe(0);
   });
 
-  it('is not seen when the answer took a round of messages', () => {
+  it('is not reached if the read waited for a round of heartbeats', () => {
     expect(readAfter(Math.ceil(LEASE * 0.9), 1)).toBe(0);
   });
 });

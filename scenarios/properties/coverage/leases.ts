@@ -17,23 +17,25 @@ const NEARLY_OVER = sometimes(
   ['S3.3'],
 );
 
-/** Leaders at the end of what they may rely on. */
-export function leases(): ClusterFamily {
+/**
+ * Returns the family of coverage properties for leaders that are isolated or near the end of their leases.
+ */
+export function leaseCoverage(): ClusterFamily {
   return {
     name: 'leases-seen',
     properties: [ISOLATED, NEARLY_OVER],
-    monitor: (view, report) => new Leases(view, report),
+    monitor: (view, report) => new LeaseEdgeCoverage(view, report),
   };
 }
 
-class Leases implements ClusterMonitor {
+class LeaseEdgeCoverage implements ClusterMonitor {
   private readonly view: View;
   private readonly report: Reporter;
-  /** The read that arrived last, and in which event. */
+  /** The id of the last read that arrived. `event` is the number of the event in which it did. */
   private read = -1;
   private event = -1;
-  /** The leader that was asked last, in which configuration and conditions, and whether it was isolated in them. */
-  private asked = -1;
+  /** The leader for which `isolated` was last computed. The next two fields complete the cache key. */
+  private cachedLeader = -1;
   private configuration: MemberState['configuration'] | null = null;
   private version = -1;
   private isolated = false;
@@ -63,15 +65,18 @@ class Leases implements ClusterMonitor {
     if (left > 0 && left * 10 <= state.fixed.lease) this.report.exercise(NEARLY_OVER.id);
   }
 
-  /** Found out anew only where the conditions have changed since. */
+  /**
+   * Returns whether a leader is cut off from a majority. The result is cached until the conditions or the
+   * configuration change.
+   */
   private isIsolated(node: number, { configuration }: MemberState): boolean {
     const { view } = this;
     if (
-      this.asked !== node ||
+      this.cachedLeader !== node ||
       this.configuration !== configuration ||
       this.version !== view.conditionVersion
     ) {
-      this.asked = node;
+      this.cachedLeader = node;
       this.configuration = configuration;
       this.version = view.conditionVersion;
       let reached = 0;

@@ -10,20 +10,21 @@ const IN_CONFLICT = sometimes(
   ['S0.7'],
 );
 
-/** What becomes of a log when a snapshot is installed. */
-export function snapshots(): ClusterFamily {
+/** Returns the family with the coverage property for snapshots that replace conflicting entries. */
+export function snapshotCoverage(): ClusterFamily {
   return {
     name: 'snapshots-seen',
     properties: [IN_CONFLICT],
-    monitor: (_view, report) => new Snapshots(report),
+    monitor: (_view, report) => new SnapshotCoverage(report),
   };
 }
 
 /**
- * A log contradicts a snapshot if it has an entry of another term where the snapshot ends, or, ending before, one of a
- * later term than the snapshot's: terms never fall along a log. A snapshot of its own making it never contradicts.
+ * Counts installed snapshots that conflict with the log. A log conflicts if it has a different term at the
+ * snapshot's last index, or is shorter and ends with a later term, because terms never decrease along a log.
+ * A member's own snapshot never conflicts.
  */
-class Snapshots implements ClusterMonitor {
+class SnapshotCoverage implements ClusterMonitor {
   private readonly report: Reporter;
 
   constructor(report: Reporter) {
@@ -40,7 +41,7 @@ class Snapshots implements ClusterMonitor {
     if (was === undefined || was.snapshot === snapshot || was.log.length === 0) return;
     const { log } = was;
     const index = Math.min(snapshot.index, lastIndexOf(log));
-    // What it has compacted was committed.
+    // Compacted entries were committed, so they cannot conflict.
     if (index <= log.baseIndex) return;
     const term = termOf(log, index);
     if (index === snapshot.index ? term !== snapshot.term : term > snapshot.term) {

@@ -1,34 +1,34 @@
 import { describe, expect, it } from 'vitest';
-import { Bench } from '../testing/bench.ts';
-import { context, follower, inOffice, leading, options, prepared } from '../testing/building.ts';
+import { MonitorFixture } from '../testing/bench.ts';
+import { context, follower, withLeaderRole, asLeader, options, preparedDisk } from '../testing/building.ts';
 import type { MemberState } from '../cluster.ts';
-import { transfers } from './transfers.ts';
+import { transferCoverage } from './transfers.ts';
 
-const state = (b: Bench, node: number): MemberState => b.world.node(node).state as MemberState;
+const state = (b: MonitorFixture, node: number): MemberState => b.world.node(node).state as MemberState;
 const hands = (
   target: number,
 ): { transfer: NonNullable<Extract<MemberState['role'], { kind: 'leader' }>['transfer']> } => ({
   transfer: { target, request: 5, tag: 1, announced: false },
 });
 
-/** The first of three leads, and has begun to hand over to the second. */
-function begun(): Bench {
-  const b = new Bench(transfers(context)).startAll();
-  const { term } = prepared(0);
-  b.step(0, leading(follower(0, prepared(0)), [1, 1, 1], hands(1)));
+/** The first of three members leads, and has started a transfer to the second. */
+function begun(): MonitorFixture {
+  const b = new MonitorFixture(transferCoverage(context)).startAll();
+  const { term } = preparedDisk(0);
+  b.step(0, asLeader(follower(0, preparedDisk(0)), [1, 1, 1], hands(1)));
   return b.note(0, { kind: 'transfer-started', term, target: 1 });
 }
 
-const seen = (b: Bench): number => b.exercised.get('transfer-interrupted') ?? 0;
+const seen = (b: MonitorFixture): number => b.exercised.get('transfer-interrupted') ?? 0;
 
 describe('transfer-interrupted', () => {
-  it('is seen when the target or the leader crashes', () => {
+  it('is reached when the target or the leader crashes', () => {
     expect(seen(begun())).toBe(0);
     expect(seen(begun().stop(1))).toBe(1);
     expect(seen(begun().stop(0))).toBe(1);
   });
 
-  it('is seen, once, when they lose each other, in one direction at least', () => {
+  it('is reached once if they lose contact in at least one direction', () => {
     for (const [from, to] of [
       [0, 1],
       [1, 0],
@@ -39,31 +39,31 @@ describe('transfer-interrupted', () => {
     }
   });
 
-  it('is not seen when another node crashes, or is cut off', () => {
+  it('is not reached if another node crashes or is cut off', () => {
     const b = begun().stop(2);
     b.world.setLinks(2, { cut: true });
     expect(seen(b.conditions())).toBe(0);
   });
 
-  it('is not seen where the target was out of reach from the beginning', () => {
-    const b = new Bench(transfers(context)).startAll();
+  it('is not reached if the target was unreachable from the start', () => {
+    const b = new MonitorFixture(transferCoverage(context)).startAll();
     b.world.setLink(0, 1, { cut: true });
-    b.step(0, leading(follower(0, prepared(0)), [1, 1, 1], hands(1)));
-    b.note(0, { kind: 'transfer-started', term: prepared(0).term, target: 1 });
+    b.step(0, asLeader(follower(0, preparedDisk(0)), [1, 1, 1], hands(1)));
+    b.note(0, { kind: 'transfer-started', term: preparedDisk(0).term, target: 1 });
     expect(seen(b.conditions().stop(1))).toBe(0);
   });
 
-  it('is not seen once the leader has given up', () => {
+  it('is not reached once the leader has abandoned the transfer', () => {
     const b = begun();
-    expect(seen(b.step(0, inOffice(state(b, 0), { transfer: null })).stop(1))).toBe(0);
+    expect(seen(b.step(0, withLeaderRole(state(b, 0), { transfer: null })).stop(1))).toBe(0);
   });
 
-  it('is not seen once there is another leader', () => {
-    const b = begun().note(1, { kind: 'leadership-gained', term: prepared(0).term + 1 });
+  it('is not reached once there is a new leader', () => {
+    const b = begun().note(1, { kind: 'leadership-gained', term: preparedDisk(0).term + 1 });
     expect(seen(b.stop(0))).toBe(0);
   });
 
-  it('is not seen when the leader crashes long after', () => {
+  it('is not reached if the leader crashes much later', () => {
     expect(
       seen(
         begun()

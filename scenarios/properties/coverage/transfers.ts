@@ -11,30 +11,32 @@ const INTERRUPTED = sometimes(
   ['S0.7'],
 );
 
-/** What comes between the beginning of a transfer and its end. */
-export function transfers(context: ClusterContext): ClusterFamily {
+/** Returns the family with the coverage property for faults that interrupt a leadership transfer. */
+export function transferCoverage(context: ClusterContext): ClusterFamily {
   return {
     name: 'transfers-seen',
     properties: [INTERRUPTED],
-    monitor: (view, report) => new Transfers(context.options.electionTimeout, view, report),
+    monitor: (view, report) => new TransferCoverage(context.options.electionTimeout, view, report),
   };
 }
 
-/** A transfer under way, as it began. */
-interface Begun {
+/** A leadership transfer in progress. */
+interface ActiveTransfer {
   readonly leader: number;
   readonly target: number;
   readonly term: number;
-  /** True time by which it is over, unless its leader was held up. */
+  /** The true time by which the transfer ends, unless its leader is delayed. */
   readonly until: Micros;
 }
 
-/** Remembers the transfers under way: hardly ever more than one. */
-class Transfers implements ClusterMonitor {
+/**
+ * Tracks the transfers in progress, of which there is rarely more than one, and counts their interruptions.
+ */
+class TransferCoverage implements ClusterMonitor {
   private readonly timeout: Micros;
   private readonly view: View;
   private readonly report: Reporter;
-  private open: Begun[] = [];
+  private open: ActiveTransfer[] = [];
 
   constructor(timeout: Micros, view: View, report: Reporter) {
     this.timeout = timeout;
@@ -64,17 +66,20 @@ class Transfers implements ClusterMonitor {
     this.end((each) => areDisconnected(this.view, each.leader, each.target));
   }
 
-  private end(interrupted: (each: Begun) => boolean): void {
+  private end(interrupted: (each: ActiveTransfer) => boolean): void {
     this.open = this.open.filter((each) => {
-      if (!this.lasts(each)) return false;
+      if (!this.isInProgress(each)) return false;
       if (!interrupted(each)) return true;
       this.report.exercise(INTERRUPTED.id);
       return false;
     });
   }
 
-  /** The leader that has just crashed has no state any more: it had the transfer in hand for so long at most. */
-  private lasts({ leader, target, term, until }: Begun): boolean {
+  /**
+   * Returns whether a transfer is still in progress. A leader that has just crashed has no state, so the
+   * transfer's timeout decides.
+   */
+  private isInProgress({ leader, target, term, until }: ActiveTransfer): boolean {
     const state = asMember(this.view.state(leader));
     if (state === undefined) return this.view.now <= until;
     const { role, durable } = state;

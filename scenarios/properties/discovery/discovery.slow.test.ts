@@ -2,17 +2,17 @@ import { describe, expect, it } from 'vitest';
 import { watchedScenario } from '../../findings/testing/watched-scenario.ts';
 import type { InitialConfiguration } from '../../../core/controller/index.ts';
 import { DEFAULTS } from '../../file/defaults.ts';
-import { ControllerBench } from '../testing/controllers.ts';
-import { leading } from '../testing/building.ts';
-import { founding } from './founding.ts';
+import { ControllerFixture } from '../testing/controllers.ts';
+import { asLeader } from '../testing/building.ts';
+import { bootstrapAgreement } from './founding.ts';
 import { quorums } from './quorums.ts';
-import { sabotaged, timerNamed } from './testing/sabotaged.ts';
+import { runSabotaged, timerNamed } from './testing/sabotaged.ts';
 
 const SECOND = 1_000_000;
 const DISCOVERY = timerNamed('discovery');
 
-/** A controller's disk shows that it knows the cluster of the first node alone. */
-function decides(b: ControllerBench, node: number): ControllerBench {
+/** Makes a controller's disk show a decided cluster that consists of only the first node. */
+function decides(b: ControllerFixture, node: number): ControllerFixture {
   const { raft, membership, settled } = b.controller(node);
   const charter = { cluster: 5, founders: [{ node: 0, incarnation: 5, address: 'tls:a:1' }] };
   const founding = { ...membership.bootstrap.durable, decided: charter };
@@ -25,19 +25,19 @@ const untouched = (): object => ({});
 describe('searches-in-order (S0.1, S0.2)', () => {
   const check = ['searches-in-order'];
 
-  it('is content with controllers as they are, whatever services they have', () => {
+  it('passes for unmodified controllers with any discovery services', () => {
     for (const discovery of [
       { dns: [1, 1] as const },
       { seeds: 'none', registries: [1, 1] as const } as const,
     ]) {
-      const { verdict, properties } = sabotaged(check, untouched, discovery);
+      const { verdict, properties } = runSabotaged(check, untouched, discovery);
       expect(verdict).toBe('passed');
       expect(properties.find(({ id }) => id === 'searches-in-order')?.exercised).toBeGreaterThan(3);
     }
   });
 
-  it('takes what leaves in the midst of a step, before it saves, for the step’s own', () => {
-    const { verdict, properties } = sabotaged(check, (_, out) => {
+  it('attributes messages that are sent before a save to the step that sent them', () => {
+    const { verdict, properties } = runSabotaged(check, (_, out) => {
       let image: Parameters<typeof out.save>[0] | undefined;
       return {
         save(durable) {
@@ -54,8 +54,8 @@ describe('searches-in-order (S0.1, S0.2)', () => {
     expect(properties.find(({ id }) => id === 'searches-in-order')?.exercised).toBeGreaterThan(3);
   });
 
-  it('sees a seed that is never asked', () => {
-    const { violation } = sabotaged(check, (node, out) => ({
+  it('fails if a seed is never queried', () => {
+    const { violation } = runSabotaged(check, (node, out) => ({
       send(to, message) {
         if (node !== 1 || to !== 2 || message.kind !== 'hello') out.send(to, message);
       },
@@ -64,8 +64,8 @@ describe('searches-in-order (S0.1, S0.2)', () => {
     expect(violation?.message).toContain('one of its seeds');
   });
 
-  it('sees a service that is asked before the seeds', () => {
-    const { violation } = sabotaged(
+  it('fails if a service is queried before the seeds', () => {
+    const { violation } = runSabotaged(
       check,
       (_, out) => ({
         send(to, message) {
@@ -78,8 +78,8 @@ describe('searches-in-order (S0.1, S0.2)', () => {
     expect(violation?.message).toContain('before its seeds');
   });
 
-  it('sees a service that is never asked', () => {
-    const { violation } = sabotaged(
+  it('fails if a service is never queried', () => {
+    const { violation } = runSabotaged(
       check,
       (_, out) => ({
         send(to, message) {
@@ -91,12 +91,12 @@ describe('searches-in-order (S0.1, S0.2)', () => {
     expect(violation?.message).toContain('one of its services');
   });
 
-  it('sees who asks again too soon, too late, and never', () => {
+  it('fails if a controller retries too soon, too late, or never', () => {
     for (const [min, max] of [
       [1000, 1000],
       [25 * SECOND, 25 * SECOND],
     ] as const) {
-      const { violation } = sabotaged(check, (_, out) => ({
+      const { violation } = runSabotaged(check, (_, out) => ({
         setTimer(timer, least, most) {
           if (timer === DISCOVERY) out.setTimer(timer, min, max);
           else out.setTimer(timer, least, most);
@@ -104,7 +104,7 @@ describe('searches-in-order (S0.1, S0.2)', () => {
       }));
       expect(violation?.property).toBe('searches-in-order');
     }
-    const { violation } = sabotaged(
+    const { violation } = runSabotaged(
       check,
       (_, out) => ({
         setTimer(timer, least, most) {
@@ -118,14 +118,14 @@ describe('searches-in-order (S0.1, S0.2)', () => {
 });
 
 describe('gossip-spreads (S0.2)', () => {
-  it('is content with controllers as they are', () => {
-    const { verdict, properties } = sabotaged(['gossip-spreads'], untouched);
+  it('passes for unmodified controllers', () => {
+    const { verdict, properties } = runSabotaged(['gossip-spreads'], untouched);
     expect(verdict).toBe('passed');
     expect(properties.find(({ id }) => id === 'gossip-spreads')?.exercised).toBeGreaterThan(5);
   });
 
-  it('sees a node that answers no probe', () => {
-    const { violation } = sabotaged(['gossip-spreads'], (node, out) => ({
+  it('fails if a node responds to no probe', () => {
+    const { violation } = runSabotaged(['gossip-spreads'], (node, out) => ({
       send(to, message) {
         if (node !== 2 || !message.kind.startsWith('gossip')) out.send(to, message);
       },
@@ -134,8 +134,8 @@ describe('gossip-spreads (S0.2)', () => {
   });
 });
 
-describe('gossip-spreads where links are full', () => {
-  it('is not judged: answers to probes come too late, whatever the controllers do', () => {
+describe('gossip-spreads on saturated links', () => {
+  it('is not checked, because responses to probes are late whatever the controllers do', () => {
     const scenario = `
 name: thin-links
 summary: all links carry 300 B/s
@@ -153,14 +153,14 @@ properties: [gossip-spreads]
 describe('founding-agrees (S0.5, S2.8)', () => {
   const check = ['founding-agrees'];
 
-  it('is content with controllers as they are', () => {
-    const { verdict, properties } = sabotaged(check, untouched);
+  it('passes for unmodified controllers', () => {
+    const { verdict, properties } = runSabotaged(check, untouched);
     expect(verdict).toBe('passed');
     expect(properties.find(({ id }) => id === 'founding-agrees')?.exercised).toBeGreaterThan(5);
   });
 
-  it('sees a promise that is sent before it is durable', () => {
-    const { violation } = sabotaged(check, (_, out) => ({
+  it('fails if a promise is sent before it is durable', () => {
+    const { violation } = runSabotaged(check, (_, out) => ({
       save(durable) {
         if (!('membership' in durable) || durable.membership.founding?.decided !== null) out.save(durable);
       },
@@ -168,8 +168,8 @@ describe('founding-agrees (S0.5, S2.8)', () => {
     expect(violation?.message).toContain('that its disk does not hold');
   });
 
-  it('sees a promise that is taken back', () => {
-    const { violation } = sabotaged(check, (_, out) => ({
+  it('fails if a promise is withdrawn', () => {
+    const { violation } = runSabotaged(check, (_, out) => ({
       save(durable) {
         out.save(durable);
         if (!('membership' in durable)) return;
@@ -186,12 +186,12 @@ describe('founding-agrees (S0.5, S2.8)', () => {
     expect(violation?.message).toContain('withdraws a promise');
   });
 
-  it('sees two charters in one ballot, and one without a quorum', () => {
+  it('fails on two initial configurations in one ballot, and on one without a quorum', () => {
     const renamed = (charter: InitialConfiguration, cluster: number): InitialConfiguration => ({
       cluster,
       founders: charter.founders,
     });
-    const two = sabotaged(check, (node, out) => ({
+    const two = runSabotaged(check, (node, out) => ({
       save(durable) {
         const founding = 'membership' in durable ? durable.membership.founding : null;
         if (!('membership' in durable) || founding === null || founding.accepted === null)
@@ -206,7 +206,7 @@ describe('founding-agrees (S0.5, S2.8)', () => {
       },
     }));
     expect(two.violation?.message).toContain('Two charters are proposed in one ballot');
-    const alone = sabotaged(check, (_, out) => ({
+    const alone = runSabotaged(check, (_, out) => ({
       save(durable) {
         const founding = 'membership' in durable ? durable.membership.founding : null;
         if (!('membership' in durable) || founding === null || founding.decided === null)
@@ -223,10 +223,10 @@ describe('founding-agrees (S0.5, S2.8)', () => {
     expect(alone.violation?.message).toContain('no quorum has accepted');
   });
 
-  it('sees a cluster of one node alone, unless an operator has asked that node for it', () => {
+  it('fails on a single-node cluster, unless an operator has requested it from that node', () => {
     for (const bootstrapExpect of [0, 3]) {
-      const alone = (ask: (b: ControllerBench) => void): string[] => {
-        const b = new ControllerBench(founding({ ...DEFAULTS.controller, bootstrapExpect }));
+      const alone = (ask: (b: ControllerFixture) => void): string[] => {
+        const b = new ControllerFixture(bootstrapAgreement({ ...DEFAULTS.controller, bootstrapExpect }));
         b.startController(0, 0).startController(1, 0);
         ask(b);
         return decides(decides(b, 0), 1).violated;
@@ -252,25 +252,25 @@ describe('founding-agrees (S0.5, S2.8)', () => {
 });
 
 describe('gossip-decides-nothing (S0.7)', () => {
-  it('sees a leader without the votes of a majority, whatever it has heard of others', () => {
-    const b = new ControllerBench(quorums()).startControllers();
+  it('fails if a node leads without the votes of a majority, whatever gossip has reported', () => {
+    const b = new ControllerFixture(quorums()).startControllers();
     const state = b.controller(0);
-    b.release(0, { ...state, raft: { ...state.raft, ...leading(state.raft, []) } });
+    b.release(0, { ...state, raft: { ...state.raft, ...asLeader(state.raft, []) } });
     expect(b.violated).toEqual(['gossip-decides-nothing']);
   });
 
-  it('sees a commit that a majority does not hold', () => {
-    const state = new ControllerBench(quorums()).startControllers().controller(0);
-    const raft = { ...state.raft, ...leading(state.raft, []) };
-    const other = new ControllerBench(quorums()).startController(1).startController(2);
+  it('fails if a leader commits an entry that no majority has', () => {
+    const state = new ControllerFixture(quorums()).startControllers().controller(0);
+    const raft = { ...state.raft, ...asLeader(state.raft, []) };
+    const other = new ControllerFixture(quorums()).startController(1).startController(2);
     other.startWith(0, { ...state, raft });
     expect(other.violated).toEqual([]);
     other.release(0, { ...state, raft: { ...raft, commit: raft.commit + 1 } });
     expect(other.violated).toEqual(['gossip-decides-nothing']);
   });
 
-  it('sees a charter that fewer nodes than expected have promised', () => {
-    const b = new ControllerBench(quorums()).startControllers();
+  it('fails if fewer nodes than expected have promised an initial configuration', () => {
+    const b = new ControllerFixture(quorums()).startControllers();
     const state = b.controller(0);
     const { discovery } = state.fixed.settings;
     const settings = { ...state.fixed.settings, discovery: { ...discovery, bootstrapExpect: 3 } };

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import type { ControllerState } from '../../../core/controller/index.ts';
 import { DEFAULTS } from '../../file/defaults.ts';
-import { ControllerBench, documented } from '../testing/controllers.ts';
-import { buriesWithin, failureDetection } from './failure-detection.ts';
+import { ControllerFixture, documented } from '../testing/controllers.ts';
+import { failureDetectedWithin, failureDetection } from './failure-detection.ts';
 
 type Rumour = ControllerState['membership']['gossip']['entries'][number]['update'];
 
-const BOUND = buriesWithin(3, DEFAULTS.controller.gossip);
+const BOUND = failureDetectedWithin(3, DEFAULTS.controller.gossip);
 
-/** Three controllers, of which the first holds something of the third. */
-class BuryingBench extends ControllerBench {
+/** Three controllers, of which the first has the given gossip entry for the third. */
+class BuryingBench extends ControllerFixture {
   constructor() {
     super(failureDetection(documented, DEFAULTS.controller));
     this.startControllers();
@@ -25,7 +25,7 @@ class BuryingBench extends ControllerBench {
 }
 
 describe('gossip-buries', () => {
-  it('accepts a stopped node that is listed as dead', () => {
+  it('passes if a stopped node is listed as dead', () => {
     const b = new BuryingBench().stop(2);
     b.holds('suspect', 0).pass(BOUND - 1);
     b.holds('dead', 0).pass(2 * BOUND);
@@ -33,14 +33,14 @@ describe('gossip-buries', () => {
     expect(b.exercised.get('gossip-buries')).toBe(1);
   });
 
-  it('sees a stopped node that is still listed as alive or suspect', () => {
+  it('fails if a stopped node is still listed as alive or suspect', () => {
     for (const standing of ['alive', 'suspect'] as const) {
       const b = new BuryingBench().stop(2);
       expect(b.holds(standing, 0).pass(BOUND).violated).toEqual(['gossip-buries']);
     }
   });
 
-  it('gives it time again after a newer word from when it was there, and after a pause of its own', () => {
+  it('restarts the bound after a newer update from before the stop, and after a pause of the observer', () => {
     const newer = new BuryingBench().stop(2);
     newer.pass(BOUND - 1).end();
     newer.holds('alive', 1).pass(1);
@@ -53,7 +53,7 @@ describe('gossip-buries', () => {
     expect(paused.conditions().pass(1).violated).toEqual([]);
   });
 
-  it('expects nothing for a node that is back', () => {
+  it('expects nothing for a node that has restarted', () => {
     const b = new BuryingBench().stop(2).pass(1);
     expect(b.startController(2).pass(2 * BOUND).violated).toEqual([]);
   });

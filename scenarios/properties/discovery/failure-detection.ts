@@ -7,61 +7,69 @@ import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } fr
 import { Connectivity } from '../connectivity.ts';
 import { wakeUpScheduler } from '../alarms.ts';
 
-/** What {@link failureDetection} checks. */
-const BURIES: readonly PropertyInfo[] = [
+/** The property that {@link failureDetection} checks. */
+const FAILURE_DETECTION: readonly PropertyInfo[] = [
   {
     id: 'gossip-buries',
     sentence:
-      'A controller that has been down for longer than a probe round and the suspicion timeout is dead, or forgotten, for every controller that has been running for as long.',
+      'A controller that has been down for longer than a probe round and the suspicion timeout is declared dead, or forgotten, by every controller that has been running for that time.',
     requirements: ['S0.2'],
     kind: 'eventually',
   },
 ];
 
-/** Whether the gossip calls the dead dead (S0.2). */
+/** Returns the family with the property that gossip declares stopped nodes dead (requirement S0.2). */
 export function failureDetection(context: ClusterContext, controller: AboveRaft): ClusterFamily {
   return {
     name: 'burying',
-    properties: BURIES,
-    monitor: (view, report) => new Burying(context, controller, view, report),
+    properties: FAILURE_DETECTION,
+    monitor: (view, report) => new FailureDetectionMonitor(context, controller, view, report),
   };
 }
 
-/** One probe in so many goes to a dead node. */
-const LOST_EVERY = 5;
-/** The pending probe, the unanswered one, the one after it, and the one that finds suspicion over. */
-const PROBES_MORE = 4;
-/** A save that a node may still make while it counts as running; a timer waits for it. */
-const LATE: Micros = 100_000;
+/** The interval, in probes, at which a probe goes to a dead node. */
+const DEAD_PROBE_INTERVAL = 5;
+/**
+ * The probes beyond one round: the pending one, the unanswered one, the next one, and the one that finds the
+ * suspicion expired.
+ */
+const EXTRA_PROBES = 4;
+/** The longest save of a node that still counts as running. Each probe's timer may have to wait for one. */
+const MAX_SAVE_DELAY: Micros = 100_000;
 
 /**
- * Within this a node that runs has found out by itself that another is gone: in its turn it probes that one, without an
- * answer, which takes a probe's timeout longer than one with; and then suspicion has its time.
+ * Returns the time within which a running node declares a stopped one dead by itself: one round of probes,
+ * each of which may time out, plus the suspicion timeout.
  */
-export function buriesWithin(nodes: number, settings: GossipSettings): Micros {
+export function failureDetectedWithin(nodes: number, settings: GossipSettings): Micros {
   const { probeInterval, probeTimeout, suspicionIntervals } = settings;
   const others = nodes - 1;
-  const probes = others + Math.ceil(others / (LOST_EVERY - 1)) + PROBES_MORE;
+  const probes = others + Math.ceil(others / (DEAD_PROBE_INTERVAL - 1)) + EXTRA_PROBES;
   const digits = String(nodes).length;
-  return probes * (probeInterval + probeTimeout + LATE) + suspicionIntervals * digits * probeInterval;
+  return (
+    probes * (probeInterval + probeTimeout + MAX_SAVE_DELAY) + suspicionIntervals * digits * probeInterval
+  );
 }
 
-/** A node still lists a stopped node as alive or suspect, by the gossip update with this number. */
+/**
+ * An observer's listing of a stopped node as alive or suspect, with the refutation number of that gossip
+ * update.
+ */
 interface Belief {
   readonly refutation: number;
   readonly since: Micros;
 }
 
-class Burying implements ClusterMonitor {
+class FailureDetectionMonitor implements ClusterMonitor {
   private readonly view: View;
   private readonly report: Reporter;
   readonly parts: readonly ClusterMonitor[];
   private readonly connectivity: Connectivity;
   private readonly bound: Micros;
   private readonly nodes: readonly number[];
-  /** By node that is down, and by node that knows of it. */
+  /** By stopped node and then by observer: the outdated listing. */
   private readonly beliefs = new Map<number, (Belief | undefined)[]>();
-  private readonly lookAgain: () => void;
+  private readonly scheduleCheck: () => void;
 
   constructor(context: ClusterContext, controller: AboveRaft, view: View, report: Reporter) {
     this.view = view;
@@ -69,8 +77,8 @@ class Burying implements ClusterMonitor {
     this.connectivity = Connectivity.of(context, view);
     this.parts = [this.connectivity];
     this.nodes = memberNodes(view);
-    this.bound = buriesWithin(this.nodes.length, controller.gossip);
-    this.lookAgain = wakeUpScheduler(view, report, this.bound);
+    this.bound = failureDetectedWithin(this.nodes.length, controller.gossip);
+    this.scheduleCheck = wakeUpScheduler(view, report, this.bound);
   }
 
   onStart(node: number): void {
@@ -80,9 +88,9 @@ class Burying implements ClusterMonitor {
   onStop(node: number): void {
     if (!this.view.isMember(node)) return;
     const beliefs: (Belief | undefined)[] = [];
-    for (const knower of this.nodes) {
-      const refutation = this.refutationOf(knower, node);
-      if (refutation >= 0) beliefs[knower] = { refutation, since: this.view.now };
+    for (const observer of this.nodes) {
+      const refutation = this.refutationOf(observer, node);
+      if (refutation >= 0) beliefs[observer] = { refutation, since: this.view.now };
     }
     this.beliefs.set(node, beliefs);
     this.report.wakeAt(this.view.now + this.bound);
@@ -91,44 +99,48 @@ class Burying implements ClusterMonitor {
   onWake(): void {
     let isOpen = false;
     for (const [node, beliefs] of this.beliefs) {
-      for (const knower of this.nodes) {
-        if (knower === node) continue;
-        this.look(node, knower, beliefs);
-        if (beliefs[knower] !== undefined) isOpen = true;
+      for (const observer of this.nodes) {
+        if (observer === node) continue;
+        this.check(node, observer, beliefs);
+        if (beliefs[observer] !== undefined) isOpen = true;
       }
     }
-    if (isOpen) this.lookAgain();
+    if (isOpen) this.scheduleCheck();
   }
 
-  private look(node: number, knower: number, beliefs: (Belief | undefined)[]): void {
+  private check(node: number, observer: number, beliefs: (Belief | undefined)[]): void {
     const { view } = this;
-    const belief = beliefs[knower];
+    const belief = beliefs[observer];
     if (belief !== undefined && view.now < belief.since + this.bound) return;
-    const refutation = this.refutationOf(knower, node);
+    const refutation = this.refutationOf(observer, node);
     if (refutation < 0) {
-      if (belief !== undefined && view.isUp(knower)) this.report.exercise('gossip-buries');
-      beliefs[knower] = undefined;
+      if (belief !== undefined && view.isUp(observer)) this.report.exercise('gossip-buries');
+      beliefs[observer] = undefined;
       return;
     }
     const isOld = belief?.refutation === refutation;
-    if (isOld && this.connectivity.heldSince('works', knower, knower, view.now - this.bound)) {
+    if (isOld && this.connectivity.heldSince('works', observer, observer, view.now - this.bound)) {
       this.report.violate('gossip-buries', {
-        node: knower,
+        node: observer,
         others: [node],
-        message: `${view.name(knower)} still considers ${view.name(node)} alive, which has been down for too long.`,
+        message: `${view.name(observer)} still considers ${view.name(node)} alive, although that node has been down for too long.`,
         expected: `dead, or forgotten, within ${this.bound} µs`,
         seen: `refutation ${refutation}, not dead`,
       });
       return;
     }
-    // A newer update from before the stop may have come through others, or the node could not probe all the time.
-    beliefs[knower] = { refutation, since: view.now };
+    // Restart the bound: a newer update from before the stop has arrived through others, or the observer
+    // could not probe all the time.
+    beliefs[observer] = { refutation, since: view.now };
   }
 
-  /** The number of the gossip update by which `knower` lists the node as alive or suspect; -1 if it does neither. */
-  private refutationOf(knower: number, node: number): number {
-    const state = asController(this.view.state(knower));
-    if (knower === node || state === undefined) return -1;
+  /**
+   * Returns the refutation number with which `observer` lists the node as alive or suspect, or -1 if it does
+   * neither.
+   */
+  private refutationOf(observer: number, node: number): number {
+    const state = asController(this.view.state(observer));
+    if (observer === node || state === undefined) return -1;
     for (const { update } of state.membership.gossip.entries) {
       if (update.node === node) return update.standing === 'dead' ? -1 : update.refutation;
     }

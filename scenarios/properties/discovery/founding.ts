@@ -12,54 +12,57 @@ import {
 } from '../founding-record.ts';
 import type { Ballot, BallotRecord } from '../founding-record.ts';
 
-/** What {@link founding} checks. */
-const AGREES: readonly PropertyInfo[] = [
+/** The property that {@link bootstrapAgreement} checks. */
+const BOOTSTRAP_AGREEMENT: readonly PropertyInfo[] = [
   {
     id: 'founding-agrees',
     sentence:
-      'Bootstrap follows Paxos. Promises and acceptances are durable before they are sent, and never fall behind. A proposal has the promises of bootstrapExpect disks, and proposes what they report in the highest ballot. An initial configuration (charter) is decided when bootstrapExpect disks hold it in one ballot, or when an operator has asked its only member to bootstrap it; no other charter is accepted in a later ballot, unless as many disks have promised that ballot and none of them holds the decided charter.',
+      'Bootstrap follows Paxos. Promises and acceptances are durable before they are sent, and their ballots never decrease. A proposal needs the promises of `bootstrapExpect` disks, and repeats the value that they report with the highest ballot. An initial configuration is decided when `bootstrapExpect` disks accept it in one ballot, or when an operator asks its only member to bootstrap it. No other one is accepted in a later ballot, unless that ballot has the promises of as many disks that did not accept the decided one.',
     requirements: ['S0.5', 'S2.8'],
     kind: 'always',
   },
 ];
 
-/** Whether a founding is single-decree Paxos, as its disks show (S0.5). */
-export function founding(controller: AboveRaft): ClusterFamily {
+/**
+ * Returns the family with the property that a bootstrap follows single-decree Paxos, as the disks show
+ * (requirement S0.5).
+ */
+export function bootstrapAgreement(controller: AboveRaft): ClusterFamily {
   return {
     name: 'agreeing',
-    properties: AGREES,
-    monitor: (view, report) => new Agreeing(controller.bootstrapExpect, view, report),
+    properties: BOOTSTRAP_AGREEMENT,
+    monitor: (view, report) => new BootstrapAgreementMonitor(controller.bootstrapExpect, view, report),
   };
 }
 
-class Agreeing implements ClusterMonitor {
+class BootstrapAgreementMonitor implements ClusterMonitor {
   readonly sendsOf = ['founding-promise', 'founding-accepted'];
-  private readonly expect: number;
+  private readonly quorum: number;
   private readonly view: View;
   private readonly report: Reporter;
-  private readonly record: BootstrapHistory;
-  private readonly asked = new OperatorBootstraps();
-  readonly parts = [this.asked];
-  /** Clusters that were there before the run, on prepared disks. */
+  private readonly history: BootstrapHistory;
+  private readonly byOperators = new OperatorBootstraps();
+  readonly parts = [this.byOperators];
+  /** The ids of the clusters that existed on prepared disks before the run. */
   private readonly prepared = new Set<number>();
-  /** The first charter that a quorum held in one ballot. */
+  /** The first initial configuration that a quorum accepted in one ballot. */
   private chosen: {
     readonly ballot: Ballot;
-    readonly charter: InitialConfiguration;
+    readonly configuration: InitialConfiguration;
     readonly disks: ReadonlySet<number>;
   } | null = null;
 
-  constructor(expect: number, view: View, report: Reporter) {
-    this.expect = expect;
+  constructor(quorum: number, view: View, report: Reporter) {
+    this.quorum = quorum;
     this.view = view;
     this.report = report;
-    this.record = new BootstrapHistory(expect);
+    this.history = new BootstrapHistory(quorum);
   }
 
   onStart(node: number, disk: Disk<ClusterTypes>): void {
     if (this.view.starts(node) > 1 || disk.kind !== 'durable') return;
-    const charter = bootstrapStateOf(disk.durable)?.decided ?? null;
-    if (charter !== null) this.prepared.add(charter.cluster);
+    const configuration = bootstrapStateOf(disk.durable)?.decided ?? null;
+    if (configuration !== null) this.prepared.add(configuration.cluster);
   }
 
   onDurable(node: number, before: ClusterTypes['Durable'] | undefined, after: ClusterTypes['Durable']): void {
@@ -69,82 +72,106 @@ class Agreeing implements ClusterMonitor {
     if (now === null || now === was) return;
     this.report.exercise('founding-agrees');
     if (was !== null && compareBallots(now.promised, was.promised) < 0) {
-      this.violate(node, 'It withdraws a promise.', told(was.promised), told(now.promised));
+      this.violate(
+        node,
+        'withdraws a bootstrap promise',
+        formatBallot(was.promised),
+        formatBallot(now.promised),
+      );
     }
-    const record = this.record.record(after.membership.joining.incarnation, was, now);
+    const record = this.history.record(after.membership.joining.incarnation, was, now);
     if (record !== null && now.accepted !== null) {
-      const { ballot, charter } = now.accepted;
+      const { ballot, charter: configuration } = now.accepted;
       if (compareBallots(ballot, was?.promised ?? now.promised) < 0) {
-        this.violate(node, 'It accepts in a ballot below its promise.', told(now.promised), told(ballot));
+        this.violate(
+          node,
+          'accepts a bootstrap proposal in a ballot below its promise',
+          formatBallot(now.promised),
+          formatBallot(ballot),
+        );
       }
-      this.accepts(node, charter, record);
+      this.checkAcceptance(node, configuration, record);
     }
-    if (now.decided !== null && (was?.decided ?? null) === null) this.decides(node, now.decided);
+    if (now.decided !== null && (was?.decided ?? null) === null) this.checkDecision(node, now.decided);
   }
 
   onSend(from: number, _to: number, payload: Payload): void {
     if (payload.kind !== 'founding-promise' && payload.kind !== 'founding-accepted') return;
     const held = bootstrapStateOf(this.view.durable(from));
     const { ballot } = payload;
-    const vouched = payload.kind === 'founding-promise' ? held?.promised : held?.accepted?.ballot;
-    const kept = vouched !== undefined && compareBallots(vouched, ballot) >= 0;
-    if (kept) return;
-    this.violate(from, `It sends a ${payload.kind} that its disk does not hold.`, told(ballot), 'less');
+    const onDisk = payload.kind === 'founding-promise' ? held?.promised : held?.accepted?.ballot;
+    const isDurable = onDisk !== undefined && compareBallots(onDisk, ballot) >= 0;
+    if (isDurable) return;
+    this.violate(
+      from,
+      `sends a bootstrap ${payload.kind === 'founding-promise' ? 'promise' : 'acceptance'} that is not on its disk`,
+      formatBallot(ballot),
+      'a lower ballot, or none',
+    );
   }
 
-  private accepts(node: number, charter: InitialConfiguration, record: BallotRecord): void {
+  private checkAcceptance(node: number, configuration: InitialConfiguration, record: BallotRecord): void {
     const { ballot, proposal: first, disks } = record;
-    if (first !== null && !isSameInitialConfiguration(first, charter)) {
-      this.violate(node, 'Two charters are proposed in one ballot.', words(first), words(charter));
-    }
-    if (disks.size === 1 && !this.record.isProposable(record)) {
+    if (first !== null && !isSameInitialConfiguration(first, configuration)) {
       this.violate(
         node,
-        'It accepts a charter that the promises in its ballot do not allow.',
-        `${String(this.expect)} promises, and the charter that they report in the highest ballot, if any`,
-        `${String(record.promises.size)} promises, and ${words(charter)}`,
+        'accepts a second initial configuration in one ballot',
+        formatConfiguration(first),
+        formatConfiguration(configuration),
+      );
+    }
+    if (disks.size === 1 && !this.history.isProposable(record)) {
+      this.violate(
+        node,
+        'accepts an initial configuration that the promises in its ballot do not allow',
+        `${String(this.quorum)} promises, and the initial configuration that they report in the highest ballot, if any`,
+        `${String(record.promises.size)} promises, and ${formatConfiguration(configuration)}`,
       );
     }
     const { chosen } = this;
     if (chosen === null) {
-      if (disks.size >= this.expect) this.chosen = { ballot, charter, disks };
+      if (disks.size >= this.quorum) this.chosen = { ballot, configuration, disks };
     } else if (
       compareBallots(ballot, chosen.ballot) > 0 &&
-      !isSameInitialConfiguration(chosen.charter, charter) &&
-      !this.record.hasDisjointQuorum(record, chosen.disks)
+      !isSameInitialConfiguration(chosen.configuration, configuration) &&
+      !this.history.hasDisjointQuorum(record, chosen.disks)
     ) {
       this.violate(
         node,
-        'It accepts another charter than the chosen one.',
-        words(chosen.charter),
-        words(charter),
+        'accepts an initial configuration other than the chosen one',
+        formatConfiguration(chosen.configuration),
+        formatConfiguration(configuration),
       );
     }
   }
 
-  /** An operator's charter, and one from before the run, need no quorum. */
-  private decides(node: number, charter: InitialConfiguration): void {
-    if (this.prepared.has(charter.cluster) || this.asked.isRequested(node, charter)) return;
-    if (this.expect > 0 && this.record.isChosen(charter)) return;
+  /**
+   * Checks that a decided initial configuration was chosen by a quorum. One that an operator requested, or
+   * that predates the run, needs none.
+   */
+  private checkDecision(node: number, configuration: InitialConfiguration): void {
+    if (this.prepared.has(configuration.cluster) || this.byOperators.isRequested(node, configuration)) return;
+    if (this.quorum > 0 && this.history.isChosen(configuration)) return;
     this.violate(
       node,
-      'It considers a charter chosen that no quorum has accepted and no operator has requested.',
-      this.expect === 0
+      'considers an initial configuration chosen that no quorum has accepted and no operator has requested',
+      this.quorum === 0
         ? 'an init that bootstraps it'
-        : `${this.expect} disks that hold ${words(charter)} in one ballot, or an init that bootstraps it`,
-      `neither, for ${words(charter)}`,
+        : `${this.quorum} disks that hold ${formatConfiguration(configuration)} in one ballot, or an init that bootstraps it`,
+      `neither, for ${formatConfiguration(configuration)}`,
     );
   }
 
-  private violate(node: number, message: string, expected: string, seen: string): void {
+  private violate(node: number, what: string, expected: string, seen: string): void {
+    const message = `${this.view.name(node)} ${what}.`;
     this.report.violate('founding-agrees', { node, message, expected, seen });
   }
 }
 
-function words({ cluster, founders }: InitialConfiguration): string {
+function formatConfiguration({ cluster, founders }: InitialConfiguration): string {
   return `cluster ${cluster} of nodes ${founders.map(({ node }) => node).join(' ')}`;
 }
 
-function told({ round, node }: Ballot): string {
+function formatBallot({ round, node }: Ballot): string {
   return `ballot ${round} of node ${node}`;
 }

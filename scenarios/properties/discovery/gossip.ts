@@ -7,8 +7,8 @@ import { memberNodes } from '../../facts/members.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } from '../cluster.ts';
 import { Connectivity } from '../connectivity.ts';
 
-/** What {@link gossip} checks. */
-const SPREADS: readonly PropertyInfo[] = [
+/** The property that {@link gossip} checks. */
+const GOSSIP_SPREADS: readonly PropertyInfo[] = [
   {
     id: 'gossip-spreads',
     sentence:
@@ -18,32 +18,37 @@ const SPREADS: readonly PropertyInfo[] = [
   },
 ];
 
-/** Every fifth probe goes to a dead node, in turn; each may have to be found twice, and its refutation has to spread. */
-const PROBES_FOR_EACH = 10;
-/** For a suspicion that is under way when all is well again. */
-const PROBES_MORE = 30;
+/**
+ * The probe intervals allowed per node. Only every fifth probe goes to a dead node; each node may have to be
+ * found twice, and its refutation must spread.
+ */
+const PROBES_PER_NODE = 10;
+/** The additional probe intervals allowed for a suspicion that is in progress when the faults end. */
+const EXTRA_PROBES = 30;
 
-/** Whether gossip makes all nodes known to all (S0.2). */
+/**
+ * Returns the family with the property that gossip makes all nodes known to each other (requirement S0.2).
+ */
 export function gossip(context: ClusterContext, controller: AboveRaft): ClusterFamily {
   return {
     name: 'spreading',
-    properties: SPREADS,
-    monitor: (view, report) => new Spreading(context, controller, view, report),
+    properties: GOSSIP_SPREADS,
+    monitor: (view, report) => new GossipMonitor(context, controller, view, report),
   };
 }
 
-class Spreading implements ClusterMonitor {
+class GossipMonitor implements ClusterMonitor {
   readonly stepsOf = ['cluster'];
   private readonly view: View;
   private readonly report: Reporter;
   readonly parts: readonly ClusterMonitor[];
   private readonly connectivity: Connectivity;
-  private readonly promised: boolean;
+  private readonly isChecked: boolean;
   private readonly bound: number;
   private readonly nodes: readonly number[];
-  /** True time since which nothing has changed. */
+  /** The true time since which nothing has changed. */
   private since = 0;
-  private judged = -1;
+  private checkedPeriod = -1;
 
   constructor(context: ClusterContext, controller: AboveRaft, view: View, report: Reporter) {
     this.view = view;
@@ -51,44 +56,51 @@ class Spreading implements ClusterMonitor {
     this.connectivity = Connectivity.of(context, view);
     this.parts = [this.connectivity];
     this.nodes = memberNodes(view);
-    // Where no answer to a probe can be in time, a suspected node refutes it for ever. On full links none is.
+    // If responses to probes cannot arrive in time, as on saturated links, nodes are suspected again and
+    // again, so nothing is checked.
     const { latency, bandwidth } = context.profile.network;
-    this.promised = bandwidth === undefined && 2 * latency[1] <= controller.gossip.probeTimeout;
-    this.bound = (PROBES_FOR_EACH * this.nodes.length + PROBES_MORE) * controller.gossip.probeInterval;
+    this.isChecked = bandwidth === undefined && 2 * latency[1] <= controller.gossip.probeTimeout;
+    this.bound = (PROBES_PER_NODE * this.nodes.length + EXTRA_PROBES) * controller.gossip.probeInterval;
   }
 
   onConditions(): void {
-    this.changed();
+    this.restartBound();
   }
 
-  /** A node belongs to another cluster than before, or to one at last: that is news. */
+  /** Restarts the bound when a node joins or leaves a cluster, because that news must spread too. */
   onStep(): void {
-    this.changed();
+    this.restartBound();
   }
 
   onWake(): void {
     const { view } = this;
-    if (!this.promised || this.judged === this.since || view.now < this.since + this.bound) return;
-    this.judged = this.since;
+    if (!this.isChecked || this.checkedPeriod === this.since || view.now < this.since + this.bound) return;
+    this.checkedPeriod = this.since;
     const running = this.nodes.filter((node) => view.isUp(node));
     if (!this.connectivity.allWork(running, this.since)) return;
-    for (const knower of this.nodes) {
-      const state = asController(view.state(knower));
-      if (state === undefined || !belongs(state)) continue;
+    for (const observer of this.nodes) {
+      const state = asController(view.state(observer));
+      if (state === undefined || !isClusterMember(state)) continue;
       for (const node of this.nodes) {
         const other = asController(view.state(node));
-        if (node === knower || other === undefined || !belongs(other) || other.cluster !== state.cluster)
+        if (
+          node === observer ||
+          other === undefined ||
+          !isClusterMember(other) ||
+          other.cluster !== state.cluster
+        )
           continue;
         this.report.exercise('gossip-spreads');
         const held = state.membership.gossip.entries.find(({ update }) => update.node === node)?.update;
         const { address } = other.fixed.settings;
-        // Where messages are lost a suspicion may be under way at any time; it is refuted before it becomes a death.
-        const there = held !== undefined && held.standing !== 'dead';
-        if (there && held.address === address && held.cluster === other.cluster) continue;
+        // With message loss, a node may be a suspect at any time, but it refutes that before it is declared
+        // dead.
+        const isKnown = held !== undefined && held.standing !== 'dead';
+        if (isKnown && held.address === address && held.cluster === other.cluster) continue;
         this.report.violate('gossip-spreads', {
-          node: knower,
+          node: observer,
           others: [node],
-          message: `${view.name(knower)} does not know where ${view.name(node)} is, although nothing has changed for ${this.bound} µs.`,
+          message: `${view.name(observer)} does not know ${view.name(node)} as alive at its address, although nothing has changed for ${this.bound} µs.`,
           expected: `alive at ${address}, in cluster ${other.cluster}`,
           seen:
             held === undefined
@@ -100,12 +112,12 @@ class Spreading implements ClusterMonitor {
     }
   }
 
-  private changed(): void {
+  private restartBound(): void {
     this.since = Math.max(this.view.now, this.connectivity.clearFrom);
     this.report.wakeAt(this.since + this.bound);
   }
 }
 
-function belongs({ raft, cluster }: ControllerState): boolean {
+function isClusterMember({ raft, cluster }: ControllerState): boolean {
   return cluster !== 0 && isMember(raft) && !raft.durable.removed;
 }

@@ -5,27 +5,30 @@ import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Configuration, Reporter, View } from '../cluster.ts';
 import { describeMembers, lastIndexOf, majorityOf } from '../log-reading.ts';
 
-/** What {@link quorums} checks. */
-const DECIDES: readonly PropertyInfo[] = [
+/** The property that {@link quorums} checks. */
+const QUORUMS: readonly PropertyInfo[] = [
   {
     id: 'gossip-decides-nothing',
     sentence:
-      "An election and a commit need a majority of the configuration's voters, and a bootstrap needs bootstrapExpect nodes, however many controllers gossip and discovery know.",
+      "An election and a commit need a majority of the configuration's voters, and a bootstrap needs `bootstrapExpect` nodes, however many controllers gossip and discovery know.",
     requirements: ['S0.7'],
     kind: 'always',
   },
 ];
 
-/** Whether quorums are those of the configuration, and of the settings before there is one (S0.7). */
+/**
+ * Returns the family with the property that quorums come from the configuration, or from the settings during
+ * a bootstrap, and never from gossip (requirement S0.7).
+ */
 export function quorums(): ClusterFamily {
   return {
     name: 'deciding',
-    properties: DECIDES,
-    monitor: (view, report) => new Deciding(view, report),
+    properties: QUORUMS,
+    monitor: (view, report) => new QuorumMonitor(view, report),
   };
 }
 
-class Deciding implements ClusterMonitor {
+class QuorumMonitor implements ClusterMonitor {
   readonly stepsOf = ['decisions'];
   private readonly view: View;
   private readonly report: Reporter;
@@ -46,13 +49,13 @@ class Deciding implements ClusterMonitor {
     if (before === undefined || after === undefined) return;
     const { role, commit } = after.raft;
     if (role.kind === 'leader') {
-      if (before.raft.role.kind !== 'leader') this.elected(node, before, after, input);
-      else if (commit > before.raft.commit) this.committed(node, before, after);
+      if (before.raft.role.kind !== 'leader') this.checkElection(node, before, after, input);
+      else if (commit > before.raft.commit) this.checkCommit(node, before, after);
     }
-    this.founding(node, before, after, input);
+    this.checkBootstrap(node, before, after, input);
   }
 
-  private elected(
+  private checkElection(
     node: number,
     before: ControllerState,
     after: ControllerState,
@@ -61,33 +64,35 @@ class Deciding implements ClusterMonitor {
     const { role } = before.raft;
     const granted = role.kind === 'candidate' ? role.granted : [];
     const last = input?.kind === 'receive' ? input.from : -1;
-    const holds = (id: number): boolean => id === node || id === last || granted.includes(id);
-    this.counted(node, 'leads', after, before.raft.configuration, holds);
+    const supports = (id: number): boolean => id === node || id === last || granted.includes(id);
+    this.checkMajority(node, 'leads', after, before.raft.configuration, supports);
   }
 
-  private committed(node: number, before: ControllerState, after: ControllerState): void {
+  private checkCommit(node: number, before: ControllerState, after: ControllerState): void {
     const { role, commit, durable } = after.raft;
     if (role.kind !== 'leader') return;
     const { progress } = role;
     const own = lastIndexOf(durable.log);
-    const holds = (id: number): boolean => (id === node ? own : (progress[id]?.match ?? 0)) >= commit;
-    // A step that commits and then appends the next configuration has counted by the one before.
+    const supports = (id: number): boolean => (id === node ? own : (progress[id]?.match ?? 0)) >= commit;
+    // A step that commits and then appends a configuration has counted by the previous configuration.
     const { configuration } = after.raft;
     const counted = configuration.index > commit ? before.raft.configuration : configuration;
-    const either = majority(configuration, holds) ? configuration : counted;
-    this.counted(node, `commits up to ${commit}`, after, either, holds);
+    const either = hasMajority(configuration, supports) ? configuration : counted;
+    this.checkMajority(node, `commits up to ${commit}`, after, either, supports);
   }
 
-  private counted(
+  private checkMajority(
     node: number,
     what: string,
     after: ControllerState,
     configuration: Configuration,
-    holds: (id: number) => boolean,
+    supports: (id: number) => boolean,
   ): void {
-    if (known(after) !== configuration.members.length) this.report.exercise('gossip-decides-nothing');
-    if (majority(configuration, holds)) return;
-    const supporters = configuration.members.filter(({ id, suffrage }) => suffrage === 'voter' && holds(id));
+    if (countAlive(after) !== configuration.members.length) this.report.exercise('gossip-decides-nothing');
+    if (hasMajority(configuration, supports)) return;
+    const supporters = configuration.members.filter(
+      ({ id, suffrage }) => suffrage === 'voter' && supports(id),
+    );
     this.report.violate('gossip-decides-nothing', {
       node,
       message: `${this.view.name(node)} ${what} without a majority of the voters of its configuration.`,
@@ -97,7 +102,7 @@ class Deciding implements ClusterMonitor {
     });
   }
 
-  private founding(
+  private checkBootstrap(
     node: number,
     { membership: { bootstrap: before } }: ControllerState,
     after: ControllerState,
@@ -108,18 +113,24 @@ class Deciding implements ClusterMonitor {
     const expect = after.fixed.settings.discovery.bootstrapExpect;
     const { attempt } = bootstrap;
     if (attempt !== null && attempt.proposal !== null && attempt.proposal !== before.attempt?.proposal) {
-      if (known(after) !== expect) this.report.exercise('gossip-decides-nothing');
-      this.took(node, 'proposes a charter', expect, attempt.promised.length);
+      if (countAlive(after) !== expect) this.report.exercise('gossip-decides-nothing');
+      this.checkQuorumSize(node, 'proposes an initial configuration', expect, attempt.promised.length);
     }
     if (bootstrap.durable.decided === null || before.durable.decided !== null || before.attempt === null)
       return;
-    // Of its own counting, and not because it was told.
+    // Check only a decision that the node reached by counting acceptances, not one that it learned from
+    // another node.
     if (input?.kind !== 'receive' || input.message.kind !== 'founding-accepted') return;
     this.report.exercise('gossip-decides-nothing');
-    this.took(node, 'decides on a charter', expect, before.attempt.accepted.length + 1);
+    this.checkQuorumSize(
+      node,
+      'decides on an initial configuration',
+      expect,
+      before.attempt.accepted.length + 1,
+    );
   }
 
-  private took(node: number, what: string, expect: number, count: number): void {
+  private checkQuorumSize(node: number, what: string, expect: number, count: number): void {
     if (count >= expect) return;
     this.violate(
       node,
@@ -134,14 +145,14 @@ class Deciding implements ClusterMonitor {
   }
 }
 
-function majority({ members }: Configuration, holds: (id: number) => boolean): boolean {
+function hasMajority({ members }: Configuration, supports: (id: number) => boolean): boolean {
   let held = 0;
-  for (const { id, suffrage } of members) if (suffrage === 'voter' && holds(id)) held += 1;
+  for (const { id, suffrage } of members) if (suffrage === 'voter' && supports(id)) held += 1;
   return held >= majorityOf(members);
 }
 
-/** How many nodes the gossip believes to be there, this one included. */
-function known({ membership }: ControllerState): number {
+/** Returns the number of nodes that a controller's gossip lists as alive, including the controller itself. */
+function countAlive({ membership }: ControllerState): number {
   let count = 1;
   for (const { update } of membership.gossip.entries) if (update.standing === 'alive') count += 1;
   return count;

@@ -1,56 +1,59 @@
 import type { Micros } from '../../../sim/index.ts';
 import type { Member } from '../cluster.ts';
 
-/** A member that a leader's new configuration does not contain any more. */
+/** A member that a leader's new configuration removes. */
 export interface Departure {
   readonly leader: number;
   readonly member: Member;
-  /** Voters before it. */
+  /** The number of voters before the removal. */
   readonly voters: number;
-  /** True time, and the leader's own clock, of the input that made it do so. */
+  /** The true time of the input that caused the removal. `local` is the same moment by the leader's clock. */
   readonly at: Micros;
   readonly local: Micros;
 }
 
-/** Since when each node has been a member, and which have voted. */
+/** Tracks since when each node has been a member, and which members have been voters. */
 export class MembershipTimes {
-  /** By node: the incarnation that is a member, and since when. */
+  /** By node: the incarnation that is a member. `since` holds the true time since which it has been one. */
   private readonly incarnation: number[] = [];
   private readonly since: Micros[] = [];
   /** By node: the latest incarnation that was a voter in a committed configuration, and the first term of a leader that knew it. */
   private readonly voter: { readonly incarnation: number; readonly term: number }[] = [];
 
-  /** A leader of this term has it as a member of a committed configuration. */
-  isCommitted(member: Member, term: number): void {
+  /** Records a member of a configuration that a leader of this term knows to be committed. */
+  recordCommitted(member: Member, term: number): void {
     const { id, incarnation, suffrage } = member;
     const voter = this.voter[id];
     if (suffrage === 'voter' && (voter?.incarnation !== incarnation || voter.term > term)) {
       this.voter[id] = { incarnation, term };
     }
-    this.isMember(member, 0);
+    this.recordMember(member, 0);
   }
 
-  /** A leader has it as a member, and has had it since then if that was not known before. */
-  isMember({ id, incarnation }: Member, since: Micros): void {
+  /** Records a member of a leader's configuration. `since` is used only if this incarnation is new. */
+  recordMember({ id, incarnation }: Member, since: Micros): void {
     if (this.incarnation[id] === incarnation) return;
     this.incarnation[id] = incarnation;
     this.since[id] = since;
   }
 
-  /** Whether it was a voter in this term or before. A leader that was deposed cannot know what came later. */
+  /**
+   * Returns whether the member was a voter in this term or an earlier one. A deposed leader cannot know of
+   * later terms.
+   */
   hasVoted({ id, incarnation }: Member, term: number): boolean {
     const voter = this.voter[id];
     return voter?.incarnation === incarnation && voter.term <= term;
   }
 
-  /** Since when it has been a member. */
+  /** Returns the true time since which the member has been one, or 0 if that is unknown. */
   sinceOf({ id, incarnation }: Member): Micros {
     return this.incarnation[id] === incarnation ? (this.since[id] ?? 0) : 0;
   }
 }
 
-/** How many members automatic removal may take: at most ⌊(voters − 1)/2⌋ in any one eviction time. */
-export class Quota {
+/** Tracks the limit on evictions: at most ⌊(voters − 1)/2⌋ within any period as long as the eviction time. */
+export class EvictionQuota {
   private readonly span: Micros;
   private recent: Departure[] = [];
 
@@ -58,15 +61,20 @@ export class Quota {
     this.span = span;
   }
 
-  /** One more has gone: how many have in the time that ends now, and how many may. */
-  take(departure: Departure): { readonly taken: number; readonly allowed: number } {
+  /**
+   * Records an eviction. Returns the number of evictions in the period that ends now, and the number allowed.
+   */
+  record(departure: Departure): { readonly taken: number; readonly allowed: number } {
     this.recent = this.recent.filter(({ at }) => departure.at - at < this.span);
     this.recent.push(departure);
     const before = this.recent[0]?.voters ?? departure.voters;
     return { taken: this.recent.length, allowed: Math.floor((before - 1) / 2) };
   }
 
-  /** From when on one more may surely go, of so many voters; never where none may. */
+  /**
+   * Returns the true time from which another eviction is certainly allowed with this number of voters, or
+   * Infinity if none is.
+   */
   freeFrom(voters: number, now: Micros): Micros {
     const recent = this.recent.filter(({ at }) => now - at <= 2 * this.span);
     let fewest = voters;

@@ -1,25 +1,25 @@
 import { describe, expect, it } from 'vitest';
 import type { Member } from '../cluster.ts';
 import { DEFAULTS } from '../../file/defaults.ts';
-import { ControllerBench, documented } from '../testing/controllers.ts';
+import { ControllerFixture, documented } from '../testing/controllers.ts';
 import { eviction } from './eviction.ts';
 
 const SECOND = 1_000_000;
 const TIMER = { kind: 'timer', timer: 0 } as const;
 
-/** Controllers of which the first leads, that evict after ten seconds of silence (or never). */
-class Cluster extends ControllerBench {
+/** Starts controllers that evict after ten seconds of silence (or never), with the first as leader. */
+class Cluster extends ControllerFixture {
   constructor(count = 5, minimumVoters = 3, after: number | null = 10 * SECOND) {
     const controller = { ...DEFAULTS.controller, eviction: { after, minimumVoters } };
     super(eviction({ ...documented, controller }, controller), count);
-    this.startControllers().leads(0);
+    this.startControllers().makeLeader(0);
   }
 
-  /** So much time passes, in which the leader keeps its lease and hears all but these, every second. */
+  /** Lets time pass while the leader keeps its lease and hears from all but the given nodes every second. */
   hearing(micros: number, ...silent: readonly number[]): this {
     for (let left = micros; left > 0; left -= SECOND) {
       this.pass(Math.min(left, SECOND));
-      this.renews(0);
+      this.renewLease(0);
       for (const { id } of this.members()) {
         if (id !== 0 && !silent.includes(id)) this.says(id);
       }
@@ -27,7 +27,7 @@ class Cluster extends ControllerBench {
     return this;
   }
 
-  /** A node says something, of whatever kind, to the leader. */
+  /** Delivers an arbitrary message from a node to the leader. */
   says(node: number): this {
     return this.deliver(node, 0, { kind: 'timeout-now', term: 0, to: 0 });
   }
@@ -36,7 +36,7 @@ class Cluster extends ControllerBench {
     return this.controller(0).raft.configuration.members;
   }
 
-  /** The leader makes another configuration. */
+  /** Makes the leader append a new configuration. */
   sets(members: readonly Member[]): this {
     const state = this.controller(0);
     const { configuration, commit } = state.raft;
@@ -50,7 +50,7 @@ class Cluster extends ControllerBench {
     return this.sets(this.members().filter(({ id }) => id !== node));
   }
 
-  /** An operator asks some member to have a node removed. */
+  /** Sends an operator's request for the removal of a node to a member. */
   wanted(node: number): this {
     this.request(1, { kind: 'operate', tag: 1, wish: { verb: 'remove', node } });
     return this;
@@ -58,7 +58,7 @@ class Cluster extends ControllerBench {
 }
 
 describe('eviction-keeps-quorum (S0.4)', () => {
-  it('is content with a leader that has heard nothing for the eviction time', () => {
+  it('passes if the leader has heard nothing from the member for the eviction time', () => {
     const b = new Cluster()
       .hearing(15 * SECOND, 4)
       .evicts(4)
@@ -68,7 +68,7 @@ describe('eviction-keeps-quorum (S0.4)', () => {
     expect(b.exercised.get('evicts')).toBe(1);
   });
 
-  it('sees one that evicts a member that it has just heard, by any message', () => {
+  it('fails if the leader has just received any message from the member', () => {
     expect(
       new Cluster()
         .hearing(15 * SECOND, 4)
@@ -78,7 +78,7 @@ describe('eviction-keeps-quorum (S0.4)', () => {
     expect(new Cluster().hearing(15 * SECOND).evicts(4).violated).toEqual(['eviction-keeps-quorum']);
   });
 
-  it('takes what a node says with another disk for no word of the member', () => {
+  it('does not count a message from a node with a new disk as one from the old member', () => {
     const b = new Cluster()
       .hearing(5 * SECOND)
       .stop(4)
@@ -88,17 +88,17 @@ describe('eviction-keeps-quorum (S0.4)', () => {
     expect(b.hearing(12 * SECOND).evicts(4).violated).toEqual([]);
   });
 
-  it('sees a leader without a lease', () => {
+  it('fails if the leader has no lease', () => {
     const b = new Cluster().hearing(11 * SECOND, 4).pass(4 * SECOND);
     expect(b.evicts(4).violated).toEqual(['eviction-keeps-quorum']);
   });
 
-  it('sees fewer voters left than the minimum', () => {
+  it('fails if fewer voters than the minimum remain', () => {
     const b = new Cluster(3).hearing(15 * SECOND, 2);
     expect(b.evicts(2).violated).toEqual(['eviction-keeps-quorum']);
   });
 
-  it('sees more than ⌊(voters − 1)/2⌋ in one eviction time, and is content when they are spread', () => {
+  it('fails on more than ⌊(voters − 1)/2⌋ evictions within one eviction time, but not if they are spread out', () => {
     const b = new Cluster(5, 1)
       .hearing(15 * SECOND, 2, 3, 4)
       .evicts(4)
@@ -119,7 +119,7 @@ describe('eviction-keeps-quorum (S0.4)', () => {
     ).toEqual([]);
   });
 
-  it('sees a member evicted that has hardly been one', () => {
+  it('fails if the evicted member has only just joined', () => {
     const b = new Cluster(5)
       .hearing(15 * SECOND, 4)
       .evicts(4)
@@ -131,26 +131,26 @@ describe('eviction-keeps-quorum (S0.4)', () => {
 });
 
 describe('evicts (S0.4)', () => {
-  it('sees a leader that does not, and no sooner than the bound', () => {
+  it('fails if the leader does not evict, but not before the bound', () => {
     const b = new Cluster().conditions();
     expect(b.hearing(14 * SECOND, 4).violated).toEqual([]);
     expect(b.hearing(4 * SECOND, 4).violated).toEqual(['evicts']);
   });
 
-  it('asks for nothing where the minimum or the quota forbid it, or the leader hears all members', () => {
+  it('expects no eviction if the minimum or the quota forbids it, or the leader hears from all members', () => {
     expect(new Cluster(3).conditions().hearing(60 * SECOND, 2).violated).toEqual([]);
     expect(new Cluster(2, 1).conditions().hearing(60 * SECOND, 1).violated).toEqual([]);
     expect(new Cluster().conditions().hearing(60 * SECOND).violated).toEqual([]);
   });
 
-  it('counts from when the member joined, which may never have said a word since', () => {
+  it('measures the silence from the time when the member joined, even if it has never sent a message', () => {
     const b = new Cluster().conditions().hearing(30 * SECOND);
     b.sets([...b.members(), { id: 5, incarnation: 95, suffrage: 'learner' }]);
     expect(b.hearing(14 * SECOND, 5).violated).toEqual([]);
     expect(b.hearing(4 * SECOND, 5).violated).toEqual(['evicts']);
   });
 
-  it('counts from the present lease', () => {
+  it('measures the silence from the start of the current lease', () => {
     const b = new Cluster()
       .conditions()
       .hearing(9 * SECOND, 4)
@@ -161,18 +161,18 @@ describe('evicts (S0.4)', () => {
 });
 
 describe('removed-for-a-reason (S0.3, S0.4)', () => {
-  it('is content with what an operator wanted, and with suffrage that changes in place', () => {
+  it('passes for a removal that an operator requested, and for a change of suffrage', () => {
     const b = new Cluster(5, 3, null).wanted(4).evicts(4);
     b.sets(b.members().map((each) => (each.id === 3 ? { ...each, suffrage: 'learner' as const } : each)));
     expect(b.end().violated).toEqual([]);
     expect(b.exercised.get('removed-for-a-reason')).toBe(2);
   });
 
-  it('sees a removal without a request, such as one during a change of suffrage', () => {
+  it('fails on a removal without a request, such as one during a change of suffrage', () => {
     expect(new Cluster(5, 3, null).evicts(4).violated).toEqual(['removed-for-a-reason']);
   });
 
-  it('excuses no eviction by an answered request', () => {
+  it('does not accept a completed request as the reason for an eviction', () => {
     const b = new Cluster(5, 3, null);
     const request = b.request(1, { kind: 'operate', tag: 1, wish: { verb: 'remove', node: 4 } });
     b.evicts(4);
@@ -188,26 +188,26 @@ describe('removed-for-a-reason (S0.3, S0.4)', () => {
 });
 
 describe('replacement-without-downtime (S0.8)', () => {
-  /** All three members are replaced by others, after so long a time without a lease. */
+  /** Replaces all three members, with the given time without a lease. */
   function replaced(gap: number): Cluster {
     const b = new Cluster(3, 3, null)
       .conditions()
       .hearing(60 * SECOND)
       .pass(gap);
     for (const node of [0, 1, 2]) b.wanted(node);
-    b.renews(0);
+    b.renewLease(0);
     b.sets(b.members().map(({ id }) => ({ id, incarnation: 90 + id, suffrage: 'voter' as const })));
     return b;
   }
 
-  it('accepts a moment without a leader, and reports the share', () => {
+  it('allows a short time without a leader, and reports the share', () => {
     const b = replaced(4 * SECOND).end();
     expect(b.violated).toEqual([]);
     expect(b.exercised.get('replacement-without-downtime')).toBe(1);
     expect(b.shared.get('leadershipShare')?.n).toBe(64_000);
   });
 
-  it('sees that there was none for too long, and asks for nothing where other things went wrong', () => {
+  it('fails if there was no leader for too long, unless other faults occurred', () => {
     expect(replaced(10 * SECOND).end().violated).toEqual(['replacement-without-downtime']);
     const isolated = replaced(10 * SECOND).fault({ kind: 'isolate', node: 'ctrl1' });
     expect(isolated.end().violated).toEqual([]);

@@ -14,19 +14,19 @@ import type {
 } from '../cluster.ts';
 import { votersIn } from '../log-reading.ts';
 import { OperatorRequests } from '../operator-requests.ts';
-import { MembershipTimes, Quota } from './departure.ts';
+import { MembershipTimes, EvictionQuota } from './departure.ts';
 import type { Departure } from './departure.ts';
-import { Hearing } from './hearing.ts';
-import { Overdue } from './overdue.ts';
+import { ContactTimes } from './hearing.ts';
+import { EvictionDeadline } from './overdue.ts';
 import { Replacement } from './replacement.ts';
 import { LeaseTimes } from './lease-times.ts';
 
-/** What {@link eviction} checks. */
+/** The properties that {@link eviction} checks. */
 const EVICTION: readonly PropertyInfo[] = [
   {
     id: 'eviction-keeps-quorum',
     sentence:
-      'A member that no operator removed leaves the configuration only through a leader with a lease that has not heard from it for the eviction time; in any such period at most ⌊(voters − 1)/2⌋ members are evicted, and the configured minimum of voters remains.',
+      'Without an operator’s request, a member is removed only by a leader that holds a lease and has not heard from it for the eviction time; in any such period at most ⌊(voters − 1)/2⌋ members are evicted, and the configured minimum of voters remains.',
     requirements: ['S0.4'],
     kind: 'always',
   },
@@ -53,40 +53,45 @@ const EVICTION: readonly PropertyInfo[] = [
   },
 ];
 
-/** Which members are removed, and whether there is a reason (S0.3, S0.4, S0.8). */
+/**
+ * Returns the family of properties about which members are removed, and why (requirements S0.3, S0.4 and
+ * S0.8).
+ */
 export function eviction(context: ClusterContext, controller: AboveRaft): ClusterFamily {
   return {
     name: 'eviction',
     properties: EVICTION,
-    monitor: (view, report) => new EvictionWatch(context, controller, view, report),
+    monitor: (view, report) => new EvictionMonitor(context, controller, view, report),
   };
 }
 
-/** The rule in force, as the properties hold it against what happens. */
-interface Rule {
-  /** The eviction time by a leader's clock, and the least that this may be in truth. */
+/** The eviction settings of a run, with the trackers that check them. */
+interface EvictionPolicy {
+  /**
+   * The eviction time by a leader's clock. `minAfter` is the shortest true time to which it can correspond.
+   */
   readonly after: Micros;
-  readonly least: Micros;
+  readonly minAfter: Micros;
   readonly minimumVoters: number;
-  readonly quota: Quota;
-  readonly overdue: Overdue;
+  readonly quota: EvictionQuota;
+  readonly overdue: EvictionDeadline;
 }
 
-class EvictionWatch implements ClusterMonitor {
+class EvictionMonitor implements ClusterMonitor {
   readonly parts: readonly ClusterMonitor[];
   readonly stepsOf = ['raft', 'contact', 'progress'];
-  /** Contact between nodes matters only where members are evicted. */
+  /** Deliveries and timers are observed only if eviction is enabled. */
   readonly onDeliver?: NonNullable<ClusterMonitor['onDeliver']>;
   readonly onTimer?: NonNullable<ClusterMonitor['onTimer']>;
   private readonly view: View;
   private readonly report: Reporter;
-  private readonly rule: Rule | null;
-  private readonly hearing: Hearing;
+  private readonly policy: EvictionPolicy | null;
+  private readonly contacts: ContactTimes;
   private readonly leaseTimes: LeaseTimes;
   private readonly replacement: Replacement;
   private readonly requests: OperatorRequests;
   private readonly membershipTimes = new MembershipTimes();
-  /** By node: its own clock, and true time, when its present step began. */
+  /** By node: the local time at which its current step began. `at` holds the same moment in true time. */
   private readonly local: Micros[] = [];
   private readonly at: Micros[] = [];
 
@@ -96,48 +101,48 @@ class EvictionWatch implements ClusterMonitor {
     this.report = report;
     this.requests = OperatorRequests.of(view);
     this.parts = [this.requests];
-    this.hearing = new Hearing(view);
+    this.contacts = new ContactTimes(view);
     this.leaseTimes = new LeaseTimes(view);
     this.replacement = new Replacement(view, report, this.leaseTimes);
     if (after === null) {
-      this.rule = null;
+      this.policy = null;
       return;
     }
-    const least = Math.floor(after * (1 - (2 * context.options.clockDriftPpm) / 1_000_000));
-    const overdue = new Overdue(context, view, report, { after, minimumVoters });
-    this.rule = { after, least, minimumVoters, quota: new Quota(least), overdue };
+    const minAfter = Math.floor(after * (1 - (2 * context.options.clockDriftPpm) / 1_000_000));
+    const overdue = new EvictionDeadline(context, view, report, { after, minimumVoters });
+    this.policy = { after, minAfter, minimumVoters, quota: new EvictionQuota(minAfter), overdue };
     this.parts = [this.requests, overdue.connectivity];
     this.onDeliver = (from, to, _payload, sentAt) => {
-      this.hearing.delivered(from, to, sentAt);
-      this.begins(to);
+      this.contacts.onDeliver(from, to, sentAt);
+      this.onStepStart(to);
     };
     this.onTimer = (node) => {
-      this.begins(node);
+      this.onStepStart(node);
     };
   }
 
   onStart(node: number, disk: Disk<ClusterTypes>): void {
-    this.begins(node);
-    this.hearing.started(node, disk.kind !== 'durable');
-    this.rule?.overdue.begin();
+    this.onStepStart(node);
+    this.contacts.onStart(node, disk.kind !== 'durable');
+    this.policy?.overdue.begin();
   }
 
   onStop(node: number): void {
-    this.leaseTimes.stopped(node);
+    this.leaseTimes.onStop(node);
   }
 
-  /** A leader evicts a member: that must not be as new as one whose join may still come to nothing. */
+  /** Checks that an evicted member has been a member for the whole eviction time. */
   onNote(node: number, note: ClusterTypes['Note']): void {
-    if (note.kind !== 'evicted' || this.rule === null) return;
+    if (note.kind !== 'evicted' || this.policy === null) return;
     const known = asMember(this.view.state(node))?.configuration.members;
     const member = known?.find(({ id, incarnation }) => id === note.node && incarnation === note.incarnation);
     if (member === undefined) return;
     this.report.exercise('eviction-keeps-quorum');
-    this.expectSilence(this.rule, node, member, this.at[node] ?? this.view.now);
+    this.checkMembershipAge(this.policy, node, member, this.at[node] ?? this.view.now);
   }
 
   onRequest(node: number): void {
-    this.begins(node);
+    this.onStepStart(node);
   }
 
   onStep(node: number, before: ClusterTypes['State'] | undefined, after: ClusterTypes['State']): void {
@@ -145,36 +150,41 @@ class EvictionWatch implements ClusterMonitor {
     if (state === undefined) return;
     const was = asMember(before);
     if (was?.durable.incarnation !== state.durable.incarnation)
-      this.hearing.is(node, state.durable.incarnation);
-    if (was?.role !== state.role) this.leaseTimes.stepped(node, state);
+      this.contacts.onIncarnation(node, state.durable.incarnation);
+    if (was?.role !== state.role) this.leaseTimes.update(node, state);
     if (was === undefined) return;
-    if (was.configuration !== state.configuration) this.configured(node, was, state);
-    this.rule?.overdue.stepped(node, was, state);
+    if (was.configuration !== state.configuration) this.onConfiguration(node, was, state);
+    this.policy?.overdue.onStep(node, was, state);
   }
 
   onFault(fault: Fault, ended: boolean): void {
-    if (!ended) this.replacement.struck(fault);
+    if (!ended) this.replacement.onFault(fault);
   }
 
   onConditions(): void {
-    // A clock that runs faster or slower now ends a lease at another time.
+    // A change of a clock's rate moves the true time at which a lease ends.
     for (let node = 0; node < this.view.nodeCount; node += 1) {
       const state = asMember(this.view.state(node));
-      if (state !== undefined) this.leaseTimes.stepped(node, state);
+      if (state !== undefined) this.leaseTimes.update(node, state);
     }
-    this.replacement.look();
+    this.replacement.onConditions();
   }
 
   onWake(): void {
-    if (this.rule === null) return;
-    const late = this.rule.overdue.wake(this.hearing, this.leaseTimes, this.membershipTimes, this.rule.quota);
+    if (this.policy === null) return;
+    const late = this.policy.overdue.wake(
+      this.contacts,
+      this.leaseTimes,
+      this.membershipTimes,
+      this.policy.quota,
+    );
     if (late === null) return;
     const { leader, member, silentFor } = late;
     this.report.violate('evicts', {
       node: leader,
       others: [member.id],
-      message: `${this.view.name(leader)} leads with a lease and has not removed ${this.view.name(member.id)}, from which it has heard nothing for ${String(silentFor)} µs.`,
-      expected: `a removal within ${String(this.rule.after)} µs and the bound`,
+      message: `${this.view.name(leader)} leads with a lease but has not removed ${this.view.name(member.id)}, from which it has heard nothing for ${String(silentFor)} µs.`,
+      expected: `a removal within ${String(this.policy.after)} µs and the bound`,
       seen: 'a configuration with that member',
     });
   }
@@ -183,13 +193,13 @@ class EvictionWatch implements ClusterMonitor {
     this.replacement.end();
   }
 
-  private begins(node: number): void {
+  private onStepStart(node: number): void {
     this.local[node] = this.view.localClock(node);
     this.at[node] = this.view.now;
   }
 
-  /** A member's configuration is another. Where it leads, it has made it itself. */
-  private configured(node: number, was: MemberState, state: MemberState): void {
+  /** Checks the removals in a configuration that a leader has appended. Changes at followers are ignored. */
+  private onConfiguration(node: number, was: MemberState, state: MemberState): void {
     const { members } = state.configuration;
     const now = this.at[node] ?? this.view.now;
     const leads =
@@ -197,75 +207,84 @@ class EvictionWatch implements ClusterMonitor {
     if (!leads) return;
     const before = was.configuration.members;
     for (const member of before) {
-      // A leader changes a configuration only once that is committed; a promotion that is not may come to nothing.
-      this.membershipTimes.isCommitted(member, state.durable.term);
+      // A leader replaces a configuration only once it is committed, so only now do its promotions count.
+      this.membershipTimes.recordCommitted(member, state.durable.term);
       const kept = members.find(({ id }) => id === member.id);
       if (kept?.incarnation === member.incarnation) {
         if (kept.suffrage !== member.suffrage) this.report.exercise('removed-for-a-reason');
         continue;
       }
       const local = this.local[node] ?? this.view.localClock(node);
-      this.departed({ leader: node, member, voters: votersIn(before), at: now, local }, state);
+      this.checkRemoval({ leader: node, member, voters: votersIn(before), at: now, local }, state);
     }
-    for (const member of members) this.membershipTimes.isMember(member, now);
-    this.replacement.configured(members);
+    for (const member of members) this.membershipTimes.recordMember(member, now);
+    this.replacement.onConfiguration(members);
   }
 
-  private departed(departure: Departure, state: MemberState): void {
+  private checkRemoval(departure: Departure, state: MemberState): void {
     const { member } = departure;
     this.report.exercise('removed-for-a-reason');
     if (this.requests.requestsFor(member.id, 'removed', state.durable.term).length > 0) return;
-    if (member.suffrage !== 'voter' && (!this.hearing.tookPart(member) || this.isJoining(member, state)))
+    if (member.suffrage !== 'voter' && (!this.contacts.tookPart(member) || this.isJoining(member, state)))
       return;
-    if (this.rule === null) {
+    if (this.policy === null) {
       const seen = 'no request for it, and no evictions';
-      this.violate('removed-for-a-reason', departure, 'removes', 'an operator that wanted it removed', seen);
+      this.violate(
+        'removed-for-a-reason',
+        departure,
+        'removes',
+        'a request of an operator for the removal',
+        seen,
+      );
       return;
     }
-    this.judge(departure, state, this.rule);
+    this.checkEviction(departure, state, this.policy);
   }
 
-  /** Whether its join is not settled: it has never voted, and the leader's log does not say that it is bound. */
+  /**
+   * Returns whether a member's join is incomplete: it has never been a voter, and the leader has no record of
+   * its binding.
+   */
   private isJoining(member: Member, { durable, replica }: MemberState): boolean {
     const bound = replica.machine.bound[member.id]?.incarnation === member.incarnation;
     return !bound && !this.membershipTimes.hasVoted(member, durable.term);
   }
 
-  private judge(departure: Departure, state: MemberState, rule: Rule): void {
+  private checkEviction(departure: Departure, state: MemberState, policy: EvictionPolicy): void {
     const { leader, member, voters, at, local } = departure;
     this.report.exercise('eviction-keeps-quorum');
-    const { taken, allowed } = rule.quota.take(departure);
-    const heard = this.hearing.localOf(leader, member);
+    const { taken, allowed } = policy.quota.record(departure);
+    const heard = this.contacts.localOf(leader, member);
     const until = leaseUntil(state);
     if (taken > allowed) {
-      const most = `at most ${String(allowed)} in ${String(rule.after)} µs`;
-      this.violate('eviction-keeps-quorum', departure, 'evicts', most, String(taken));
-    } else if (member.suffrage === 'voter' && voters - 1 < rule.minimumVoters) {
-      const least = `at least ${String(rule.minimumVoters)} voters left`;
+      const limit = `at most ${String(allowed)} in ${String(policy.after)} µs`;
+      this.violate('eviction-keeps-quorum', departure, 'evicts', limit, String(taken));
+    } else if (member.suffrage === 'voter' && voters - 1 < policy.minimumVoters) {
+      const least = `at least ${String(policy.minimumVoters)} voters left`;
       this.violate('eviction-keeps-quorum', departure, 'evicts', least, `${String(voters)} before it`);
     } else if (until < 0 || local >= until) {
       this.violate('eviction-keeps-quorum', departure, 'evicts', 'a valid lease', 'none');
-    } else if (heard >= 0 && local - heard < rule.after) {
+    } else if (heard >= 0 && local - heard < policy.after) {
       const silent = `${String(local - heard)} µs since its last message`;
       this.violate(
         'eviction-keeps-quorum',
         departure,
         'evicts',
-        `${String(rule.after)} µs of silence`,
+        `${String(policy.after)} µs of silence`,
         silent,
       );
-    } else if (this.expectSilence(rule, leader, member, at)) {
+    } else if (this.checkMembershipAge(policy, leader, member, at)) {
       this.report.exercise('evicts');
-      const since = Math.max(this.hearing.timeOf(leader, member), this.leaseTimes.sinceOf(leader), 0);
+      const since = Math.max(this.contacts.timeOf(leader, member), this.leaseTimes.sinceOf(leader), 0);
       this.report.measure('evictionMs', Math.round((at - since) / 1000));
     }
   }
 
-  /** Whether it has been a member for long enough to be evicted; a violation if not. */
-  private expectSilence(rule: Rule, leader: number, member: Member, at: Micros): boolean {
+  /** Returns whether a member has been one for long enough to be evicted, and reports a violation if not. */
+  private checkMembershipAge(policy: EvictionPolicy, leader: number, member: Member, at: Micros): boolean {
     const age = at - this.membershipTimes.sinceOf(member);
-    if (age >= rule.least) return true;
-    const silence = `${String(rule.after)} µs of silence`;
+    if (age >= policy.minAfter) return true;
+    const silence = `${String(policy.after)} µs of silence`;
     this.violate(
       'eviction-keeps-quorum',
       { leader, member },
@@ -286,7 +305,7 @@ class EvictionWatch implements ClusterMonitor {
     this.report.violate(property, {
       node: leader,
       others: [member.id],
-      message: `${this.view.name(leader)} ${what} ${this.view.name(member.id)}, a ${member.suffrage === 'staging' ? 'staging member' : member.suffrage}.`,
+      message: `${this.view.name(leader)} ${what} ${this.view.name(member.id)}, a ${member.suffrage === 'staging' ? 'staging member' : member.suffrage}, ${property === 'removed-for-a-reason' ? 'without a reason' : 'although the eviction rules do not allow it'}.`,
       expected,
       seen,
     });

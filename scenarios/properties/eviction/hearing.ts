@@ -3,16 +3,19 @@ import { asImage } from '../../raft-cluster/types.ts';
 import type { Member, View } from '../cluster.ts';
 
 /**
- * When each node last received a message of each other one, by the simulation's own deliveries. A node whose disk was
- * lost is another member: its messages are not the former one's. Disks are counted from 0 by node, and a member is of the
- * disk on which it was first seen.
+ * Tracks when each node last received a message from each other node, from the simulator's deliveries. A node
+ * with a new disk is a new member, so its messages do not count for the old one. Each node's disks are
+ * numbered, and a member belongs to the disk on which it was first seen.
  */
-export class Hearing {
+export class ContactTimes {
   private readonly view: View;
   private readonly count: number;
-  /** By node: when it was started with a blank disk, each time. */
+  /** By node: the true times at which it started with a blank disk. */
   private readonly blankAt: Micros[][] = [];
-  /** By node: the disk on which each incarnation was seen. Grows with the number of joins alone. */
+  /**
+   * By node: the number of the disk on which each incarnation was seen. The maps grow only with the number of
+   * joins.
+   */
   private readonly disks: Map<number, number>[] = [];
   /** By pair, receiver first: the disk that sent what arrived last, and when that was, by the receiver's clock and in truth. */
   private readonly disk: number[] = [];
@@ -40,20 +43,20 @@ export class Hearing {
     }
   }
 
-  /** A node starts, and finds its disk blank or not. */
-  started(node: number, blank: boolean): void {
+  /** Records that a node starts, and whether its disk is blank. */
+  onStart(node: number, blank: boolean): void {
     if (blank) this.blankAt[node]?.push(this.view.now);
   }
 
-  /** A node is this incarnation now. */
-  is(node: number, incarnation: number): void {
+  /** Records the disk on which a node has become this incarnation. */
+  onIncarnation(node: number, incarnation: number): void {
     const disks = this.disks[node];
     if (disks !== undefined && !disks.has(incarnation))
       disks.set(incarnation, this.diskAt(node, this.view.now));
   }
 
-  /** Something has arrived. */
-  delivered(from: number, to: number, sentAt: Micros): void {
+  /** Records the delivery of a message. */
+  onDeliver(from: number, to: number, sentAt: Micros): void {
     const pair = to * this.count + from;
     const disk = this.diskAt(from, sentAt);
     const latest = this.disk[pair] ?? -1;
@@ -68,14 +71,14 @@ export class Hearing {
     this.at[pair] = this.view.now;
   }
 
-  /** Whether the member's node has ever been that member. */
+  /** Returns whether the member's node has ever run as this incarnation. */
   tookPart({ id, incarnation }: Member): boolean {
     return (
       this.disks[id]?.has(incarnation) === true || asImage(this.view.durable(id))?.incarnation === incarnation
     );
   }
 
-  /** The receiver's own clock when it last heard the member; -1 for never. */
+  /** Returns the receiver's local time when it last heard from the member, or -1 if it never has. */
   localOf(receiver: number, { id, incarnation }: Member): Micros {
     const pair = receiver * this.count + id;
     const disk = this.disks[id]?.get(incarnation);
@@ -84,7 +87,7 @@ export class Hearing {
     return disk === this.formerDisk[pair] ? (this.formerLocal[pair] ?? -1) : -1;
   }
 
-  /** True time when it last heard the member; -1 for never. */
+  /** Returns the true time when the receiver last heard from the member, or -1 if it never has. */
   timeOf(receiver: number, { id, incarnation }: Member): Micros {
     const pair = receiver * this.count + id;
     const disk = this.disks[id]?.get(incarnation);
@@ -93,7 +96,9 @@ export class Hearing {
     return disk === this.formerDisk[pair] ? (this.formerAt[pair] ?? -1) : -1;
   }
 
-  /** How many times it had been started blank by then. */
+  /**
+   * Returns the number of the node's disk at a true time, which is the number of its blank starts until then.
+   */
   private diskAt(node: number, at: Micros): number {
     const times = this.blankAt[node];
     if (times === undefined) return 0;

@@ -2,13 +2,16 @@ import { leaseUntil } from '../../../core/raft/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 import type { MemberState, View } from '../cluster.ts';
 
-/** Since when leaders have held their leases without a break, in true time, and for how long there was any. */
+/**
+ * Tracks, in true time, since when each leader has held a lease without interruption, and for how long any
+ * leader has held one.
+ */
 export class LeaseTimes {
   private readonly view: View;
   private readonly since: Micros[] = [];
   private readonly end: Micros[] = [];
   private readonly term: number[] = [];
-  /** Up to where the time with a lease has been counted; -1 before the first. */
+  /** The true time up to which lease time has been accumulated, or -1 before the first lease. */
   private settledAt = -1;
   private held = 0;
   private whole = 0;
@@ -22,48 +25,53 @@ export class LeaseTimes {
     }
   }
 
-  /** A node's state is another. */
-  stepped(node: number, state: MemberState): void {
+  /** Reads a node's lease from its new state. */
+  update(node: number, state: MemberState): void {
     const local = leaseUntil(state);
     if (local < 0 && (this.end[node] ?? -1) < 0) return;
     const { now } = this.view;
     const end = local < 0 ? -1 : this.view.trueTimeOf(node, local);
     if (end === this.end[node] && this.term[node] === state.durable.term) return;
-    this.settle();
+    this.accumulate();
     const valid = end > now;
     if (valid && this.settledAt < 0) this.settledAt = now;
     if (!valid) this.since[node] = -1;
-    else if (!this.holds(node) || this.term[node] !== state.durable.term) this.since[node] = now;
+    else if (!this.holdsLease(node) || this.term[node] !== state.durable.term) this.since[node] = now;
     this.end[node] = end;
     this.term[node] = state.durable.term;
   }
 
-  /** A node has gone down. */
-  stopped(node: number): void {
-    this.settle();
+  /** Ends the lease of a node that has stopped. */
+  onStop(node: number): void {
+    this.accumulate();
     this.since[node] = -1;
     this.end[node] = -1;
   }
 
-  /** Since when the node has held a lease without a break; -1 if it holds none. */
+  /**
+   * Returns the true time since which the node has held a lease without interruption, or -1 if it holds none.
+   */
   sinceOf(node: number): Micros {
-    return this.holds(node) ? (this.since[node] ?? -1) : -1;
+    return this.holdsLease(node) ? (this.since[node] ?? -1) : -1;
   }
 
-  /** Milliseconds since the first lease, and those with a lease; each is counted in one call only. */
-  taken(): { readonly right: number; readonly n: number } {
-    this.settle();
-    const taken = { right: Math.round(this.held / 1000), n: Math.round(this.whole / 1000) };
+  /**
+   * Returns and resets the accumulated milliseconds: `n` since the first lease, and `right` with a valid
+   * lease.
+   */
+  takeTotals(): { readonly right: number; readonly n: number } {
+    this.accumulate();
+    const totals = { right: Math.round(this.held / 1000), n: Math.round(this.whole / 1000) };
     this.held = 0;
     this.whole = 0;
-    return taken;
+    return totals;
   }
 
-  private holds(node: number): boolean {
+  private holdsLease(node: number): boolean {
     return (this.end[node] ?? -1) > this.view.now;
   }
 
-  private settle(): void {
+  private accumulate(): void {
     const { now } = this.view;
     if (this.settledAt < 0 || now <= this.settledAt) return;
     let latest = 0;

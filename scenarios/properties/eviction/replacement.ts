@@ -5,12 +5,14 @@ import { sameMembers } from '../log-reading.ts';
 import type { LeaseTimes } from './lease-times.ts';
 import { descriptorOf } from '../../../sim/index.ts';
 
-/** While members are replaced one by one, some leader holds a lease for at least this share of the time. */
-const SHARE = 0.97;
+/**
+ * The minimum share of the time in which some leader must hold a lease while members are replaced one by one.
+ */
+const MIN_LEASE_SHARE = 0.97;
 
 /**
- * replacement-without-downtime, and the measure `leadershipShare`: of the milliseconds from the first lease on, until the
- * faults are over, those in which some leader held one.
+ * Checks replacement-without-downtime, and reports the measure `leadershipShare`: the share of the time, from
+ * the first lease until the faults end, in which some leader held a lease.
  */
 export class Replacement {
   private readonly view: View;
@@ -18,9 +20,9 @@ export class Replacement {
   private readonly leaseTimes: LeaseTimes;
   private first: readonly Member[] | null = null;
   private latest: readonly Member[] = [];
-  /** Something has gone wrong besides. */
-  private spoiled = false;
-  private done = false;
+  /** Whether a fault other than the replacement has occurred, which exempts the run. */
+  private hasOtherFault = false;
+  private hasEnded = false;
 
   constructor(view: View, report: Reporter, leaseTimes: LeaseTimes) {
     this.view = view;
@@ -28,46 +30,49 @@ export class Replacement {
     this.leaseTimes = leaseTimes;
   }
 
-  /** A leader has made this configuration. */
-  configured(members: readonly Member[]): void {
+  /** Records the members of a configuration that a leader has appended. */
+  onConfiguration(members: readonly Member[]): void {
     this.latest = members;
   }
 
-  /** A fault strikes: the operator starts nodes, and stops and wipes those that are no members. */
-  struck(fault: Fault): void {
+  /**
+   * Records an injected fault. Starting nodes, and stopping or wiping non-members, is part of a replacement;
+   * any other fault exempts the run.
+   */
+  onFault(fault: Fault): void {
     this.begin();
     if (fault.kind === 'crash' || fault.kind === 'diskWipe')
-      this.spoiled ||= this.latest.some(({ id }) => this.view.name(id) === fault.node);
-    else if (descriptorOf(fault).isRepair !== true) this.spoiled = true;
+      this.hasOtherFault ||= this.latest.some(({ id }) => this.view.name(id) === fault.node);
+    else if (descriptorOf(fault).isRepair !== true) this.hasOtherFault = true;
   }
 
-  /** The conditions have changed: perhaps the faults are over. */
-  look(): void {
+  /** Ends the measurement if the faults are over. */
+  onConditions(): void {
     this.begin();
     if (this.view.now >= this.view.recoveryFrom) this.end();
   }
 
   end(): void {
-    if (this.done) return;
-    this.done = true;
-    const { right, n } = this.leaseTimes.taken();
+    if (this.hasEnded) return;
+    this.hasEnded = true;
+    const { right, n } = this.leaseTimes.takeTotals();
     if (n > 0) this.report.share('leadershipShare', right, n);
     const { first, latest } = this;
-    if (this.spoiled || first === null || sameMembers(first, latest)) return;
+    if (this.hasOtherFault || first === null || sameMembers(first, latest)) return;
     const left = first.filter((one) => latest.some((other) => isSame(one, other)));
     if (left.length > 0) return;
     this.report.exercise('replacement-without-downtime');
-    if (right >= SHARE * n) return;
+    if (right >= MIN_LEASE_SHARE * n) return;
     this.report.violate('replacement-without-downtime', {
       node: null,
       message:
-        'While all members were replaced, one after the other, there was no leader with a lease for too long.',
-      expected: `a lease for ${String(100 * SHARE)} % of the time or more`,
+        'While all members were replaced one by one, the cluster spent too much time without a leader that held a lease.',
+      expected: `a lease for ${String(100 * MIN_LEASE_SHARE)} % of the time or more`,
       seen: `${String(right)} of ${String(n)} ms`,
     });
   }
 
-  /** Who the members are before anything happens. */
+  /** Records the initial members, if that has not been done yet. */
   private begin(): void {
     if (this.first !== null) return;
     for (let node = 0; node < this.view.nodeCount; node += 1) {

@@ -4,19 +4,22 @@ import type { BalancerSettings } from '../../balancer/balancer-settings.ts';
 import type { BalancerState, Connection } from '../../balancer/balancer-state.ts';
 import { asBalancer } from '../../raft-cluster/types.ts';
 import type { ClusterContext } from '../cluster.ts';
-import { Bench } from '../testing/bench.ts';
-import { context as calm, inOffice } from '../testing/building.ts';
+import { MonitorFixture } from '../testing/bench.ts';
+import { context as calm, withLeaderRole } from '../testing/building.ts';
 import { elect, stateOf } from '../testing/election.ts';
 import { leaderEndpoint } from './leader-endpoint.ts';
 
-/** Its node: after three members. */
+/** The balancer's node, which follows the three members. */
 const BALANCER = 3;
 const MS = 1_000;
 
 const fast: BalancerSettings = { ...BALANCER_PROFILES.fast, mode: 'tcp' };
 
-/** Three members and a balancer, which a test plays. The fast profile: down after 2 failures, up after 1 pass. */
-class Played extends Bench {
+/**
+ * Three members and a balancer that the test controls. With the fast profile, a server is down after two
+ * failed checks, and up after one pass.
+ */
+class Played extends MonitorFixture {
   private readonly settings: BalancerSettings;
   private connections: readonly Connection[] = [];
   private tag = 0;
@@ -30,7 +33,7 @@ class Played extends Bench {
     this.shows([1, 1, 1]);
   }
 
-  /** The balancer's step: the health that it gives each server, and the check under way. */
+  /** Takes a step of the balancer that sets each server's health and its pending check. */
   shows(health: readonly number[], checks: readonly number[] = [0, 0, 0]): this {
     const backends = health.map((each, i) => ({ health: each, check: checks[i] ?? 0, connected: false }));
     const fixed = { servers: [0, 1, 2], settings: this.settings };
@@ -39,13 +42,13 @@ class Played extends Bench {
     return this.release(BALANCER, state);
   }
 
-  /** The balancer's step: the connections that it has then. */
+  /** Takes a step of the balancer that sets its connections. */
   connects(connections: readonly Connection[]): this {
     this.connections = connections;
     return this.shows(this.healths());
   }
 
-  /** A whole check of a server, and the health that the balancer gives it then. */
+  /** Performs a complete check of a server, and sets the resulting health. */
   checks(server: number, status: 200 | 429 | 'silence', health: number): this {
     this.tag += 1;
     const { tag } = this;
@@ -61,22 +64,22 @@ class Played extends Bench {
     return this.shows(before.with(server, health));
   }
 
-  /** The balancer passes a request on. */
+  /** Makes the balancer forward a request. */
   sendsTo(server: number): this {
     return this.send(BALANCER, server, { kind: 'read', tag: 1, query: { kind: 'get', key: 1 } });
   }
 
-  /** A member leads, and keeps its lease for so long. */
+  /** Makes a member lead and keep its lease for the given time. */
   holdsLease(node: number, micros: number): this {
     if (stateOf(this, node).role.kind !== 'leader') elect(this, node, [(node + 1) % 3]);
     for (let left = micros; left > 0; left -= 50 * MS) {
-      this.step(node, inOffice(stateOf(this, node), { quorumSentAt: this.world.localClock(node) }));
+      this.step(node, withLeaderRole(stateOf(this, node), { quorumSentAt: this.world.localClock(node) }));
       this.pass(Math.min(50 * MS, left));
     }
     return this;
   }
 
-  /** A leader commits the first entry of its term. */
+  /** Makes a leader commit the first entry of its term. */
   commits(node: number): this {
     const state = stateOf(this, node);
     if (state.role.kind !== 'leader') throw new Error('not a leader');
@@ -89,7 +92,7 @@ class Played extends Bench {
 }
 
 describe('balancer-follows (S3.3)', () => {
-  it('sees a request to a node that has been unable to answer 200 for longer than fall intervals and failed checks take', () => {
+  it('fails on a request to a node that has been unable to return 200 for longer than `fall` checks take', () => {
     const lease = 199_799;
     const bound = 2 * (500 + 500) * MS;
     const lost = (): Played => new Played().holdsLease(0, MS).pass(lease - MS);
@@ -100,7 +103,7 @@ describe('balancer-follows (S3.3)', () => {
     expect(late.sendsTo(0).violated).toEqual(['balancer-follows']);
   });
 
-  it.each(['is paused', 'is down', 'cannot be reached'])('sees a request to a leader that %s', (how) => {
+  it.each(['is paused', 'is down', 'cannot be reached'])('fails on a request to a leader that %s', (how) => {
     const played = new Played().holdsLease(0, 100 * MS);
     if (how === 'is paused') played.world.node(0).paused = true;
     if (how === 'is down') played.stop(0);
@@ -109,7 +112,7 @@ describe('balancer-follows (S3.3)', () => {
     expect(played.sendsTo(0).violated).toEqual(['balancer-follows']);
   });
 
-  it('sees a leader that the balancer does not reach within a failed check, rise intervals and rise passed checks', () => {
+  it('fails if the balancer does not mark a leader up within one failed check and `rise` passed checks', () => {
     const away = (): Played => new Played().checks(0, 429, 0);
     const late = away().holdsLease(0, 1_499 * MS);
     expect(late.violated).toEqual([]);
@@ -121,7 +124,7 @@ describe('balancer-follows (S3.3)', () => {
     expect(reached.end().violated).toEqual([]);
   });
 
-  it('is content with requests over a connection that may stay open', () => {
+  it('allows requests over an existing connection that may stay open', () => {
     const lost = (played: Played): Played => played.holdsLease(0, MS).pass(5_000 * MS);
     const passedOn = { client: 4, server: 0, asked: 1, tag: 7, refused: false };
     const answered = { ...passedOn, tag: 0 };
@@ -135,7 +138,7 @@ describe('balancer-follows (S3.3)', () => {
     expect(open.sendsTo(0).violated).toEqual(['balancer-follows']);
   });
 
-  it('gives a node that answers 429 less time than one that may be silent', () => {
+  it('allows less time for a node that returns 429 than for one that may be silent', () => {
     const lost = (): Played =>
       new Played({ ...BALANCER_PROFILES.standard, rise: 1, mode: 'tcp' }).pass(3_000 * MS).holdsLease(0, MS);
     const sentAfter = (played: Played, ms: number): readonly string[] =>
@@ -147,7 +150,7 @@ describe('balancer-follows (S3.3)', () => {
     expect(sentAfter(lost(), 8_100)).toEqual(['balancer-follows']);
   });
 
-  it('counts from when a 200 arrives that was sent in time', () => {
+  it('starts the bound when a 200 that was valid at its sending arrives', () => {
     const late = (): Played => {
       const answer = { kind: 'http-response', tag: 1, status: 200, allow: null, body: null } as const;
       return new Played()
@@ -168,7 +171,7 @@ describe('balancer-follows (S3.3)', () => {
     ).toEqual(['balancer-follows']);
   });
 
-  it('expects nothing over slow links', () => {
+  it('is not checked over slow links', () => {
     const played = new Played().checks(0, 429, 0);
     played.world.setLink(0, BALANCER, { latency: [MS, 51 * MS] });
     played.conditions();
@@ -177,29 +180,29 @@ describe('balancer-follows (S3.3)', () => {
 });
 
 describe('balancer-counts (S3.3)', () => {
-  it('is content with two failures in a row before down, and one pass before up', () => {
+  it('passes if a server is down after two consecutive failures and up after one pass', () => {
     const played = new Played();
     played.checks(0, 200, 2).checks(0, 429, 1).checks(0, 'silence', 0).checks(0, 200, 2);
     expect(played.end().violated).toEqual([]);
     expect(played.exercised.get('balancer-counts')).toBe(2);
   });
 
-  it('sees one marked down too soon, or too late', () => {
+  it('fails if a server is marked down too soon or too late', () => {
     expect(new Played().checks(0, 200, 2).checks(0, 429, 0).violated).toEqual(['balancer-counts']);
     expect(new Played().checks(0, 200, 2).checks(0, 429, 1).checks(0, 429, 1).violated).toEqual([
       'balancer-counts',
     ]);
   });
 
-  it('sees the first failure of all not count for down', () => {
+  it('fails if a server stays up after its very first check has failed', () => {
     expect(new Played().checks(0, 429, 1).violated).toEqual(['balancer-counts']);
   });
 
-  it('sees one marked up without a pass', () => {
+  it('fails if a server is marked up without a passed check', () => {
     expect(new Played().checks(0, 429, 0).checks(0, 'silence', 2).violated).toEqual(['balancer-counts']);
   });
 
-  it('sees a check that outlasts its timeout', () => {
+  it('fails if a check exceeds its timeout', () => {
     const played = new Played();
     played.shows([1, 1, 1], [7, 0, 0]);
     played.send(BALANCER, 0, { kind: 'connect', tag: 7 });
@@ -209,10 +212,10 @@ describe('balancer-counts (S3.3)', () => {
   });
 });
 
-describe('the time that failing over takes', () => {
+describe('the failover time', () => {
   const since = (played: Played, at: number): number => Math.round((played.world.now - at) / 1000);
 
-  it('runs from the last possible commit to the next first one, and to when the balancer knows of it', () => {
+  it("runs from the old leader's last possible commit to the new leader's first commit, and to the balancer's switch", () => {
     const played = new Played();
     played
       .holdsLease(0, 100 * MS)
@@ -231,7 +234,7 @@ describe('the time that failing over takes', () => {
     expect(played.measured.get('loadBalancerFailoverMs')).toEqual([gained + 50]);
   });
 
-  it('counts the time for which the old leader was cut off, but still led', () => {
+  it('includes the time in which the old leader was cut off but still led', () => {
     const played = new Played();
     played
       .holdsLease(0, 100 * MS)

@@ -5,27 +5,30 @@ import type { ConnectRequest } from '../../../core/controller/index.ts';
 import type { Reporter, View } from '../cluster.ts';
 import { isServerUp } from './following.ts';
 
-/** What has come of the checks of one server. */
-interface Checked {
-  /** Tag of the check under way; 0 for none. */
+/** The monitor's record of the health checks of one server. */
+interface ServerRecord {
+  /** The tag of the pending check, or 0 if there is none. */
   open: number;
-  /** The balancer's own clock when it was sent. */
-  askedAt: number;
-  /** Checks that have passed, and failed, in a row. */
+  /** The balancer's local time at which the pending check was sent. */
+  sentAt: number;
+  /** The number of consecutive passed checks. `failed` is the number of consecutive failed ones. */
   passed: number;
   failed: number;
   up: boolean;
-  /** No check has passed yet, nor has one failed: the first that fails is enough. */
-  untried: boolean;
+  /** Whether no check has completed yet, in which case a single failure marks the server down. */
+  isUnchecked: boolean;
 }
 
-/** balancer-counts: keeps the checker's own count of every check sent and answered, and holds the balancer's marks to it. */
-export class CountingChecks {
+/**
+ * Checks balancer-counts: it counts every health check and response itself, and compares the result with the
+ * balancer's up and down marks.
+ */
+export class HealthCheckCounter {
   private readonly view: View;
   private readonly report: Reporter;
   private readonly balancer: number;
   private readonly settings: BalancerSettings;
-  private readonly records: Checked[] = [];
+  private readonly records: ServerRecord[] = [];
 
   constructor(view: View, report: Reporter, balancer: number, settings: BalancerSettings) {
     this.view = view;
@@ -35,43 +38,43 @@ export class CountingChecks {
     this.reset();
   }
 
-  /** The balancer starts. */
+  /** Resets all records when the balancer starts. */
   reset(): void {
     this.records.length = 0;
     for (let node = 0; node < this.view.nodeCount; node += 1) {
-      this.records.push({ open: 0, askedAt: 0, passed: 0, failed: 0, up: true, untried: true });
+      this.records.push({ open: 0, sentAt: 0, passed: 0, failed: 0, up: true, isUnchecked: true });
     }
   }
 
-  /** The balancer connects to a node for a check; what it asked before has not been answered in time. */
-  asked(node: number, { tag }: ConnectRequest): void {
+  /** Records the start of a check of a node. A check that is still pending counts as failed. */
+  onCheckSent(node: number, { tag }: ConnectRequest): void {
     const record = this.records[node];
     if (record === undefined) return;
-    this.unanswered(record);
+    this.failPending(record);
     record.open = tag;
-    record.askedAt = this.view.localClock(this.balancer);
+    record.sentAt = this.view.localClock(this.balancer);
   }
 
-  /** An answer of a node is handed to the balancer. */
-  answered(node: number, tag: number, passed: boolean): void {
+  /** Records a node's response to a check when it is delivered to the balancer. */
+  onResponse(node: number, tag: number, passed: boolean): void {
     const record = this.records[node];
     if (record === undefined || record.open !== tag) return;
     record.open = 0;
     count(record, passed);
   }
 
-  /** The balancer took a step: returns the nodes that it has marked down in it. */
-  stepped(state: BalancerState): readonly number[] {
+  /** Checks the balancer's marks after a step. Returns the nodes that the step has marked down. */
+  onStep(state: BalancerState): readonly number[] {
     const fallen: number[] = [];
     for (const node of state.fixed.servers) {
       const record = this.records[node];
       const server = state.fixed.servers.indexOf(node);
       if (record === undefined) continue;
       if (record.open !== 0 && state.backends[server]?.check !== record.open) {
-        this.patience(node, record);
-        this.unanswered(record);
+        this.checkTimeout(node, record);
+        this.failPending(record);
       }
-      this.judge(node, record, isServerUp(state, node));
+      this.checkMark(node, record, isServerUp(state, node));
       if (record.up && !isServerUp(state, node)) fallen.push(node);
       if (record.up !== isServerUp(state, node)) {
         record.up = !record.up;
@@ -82,11 +85,11 @@ export class CountingChecks {
     return fallen;
   }
 
-  private judge(node: number, record: Checked, isNowUp: boolean): void {
+  private checkMark(node: number, record: ServerRecord, isNowUp: boolean): void {
     const { fall, rise } = this.settings;
-    const { up, passed, failed, untried } = record;
-    const due = up ? failed < (untried ? 1 : fall) : passed >= rise;
-    if (passed + failed > 0) record.untried = false;
+    const { up, passed, failed, isUnchecked } = record;
+    const due = up ? failed < (isUnchecked ? 1 : fall) : passed >= rise;
+    if (passed + failed > 0) record.isUnchecked = false;
     if (due === isNowUp) {
       if (up !== isNowUp) this.report.exercise('balancer-counts');
       return;
@@ -101,10 +104,10 @@ export class CountingChecks {
     });
   }
 
-  /** A check that ends without an answer must not have outlasted its timeout. */
-  private patience(node: number, { askedAt }: Checked): void {
+  /** Checks that a check that ends without a response has not exceeded its timeout. */
+  private checkTimeout(node: number, { sentAt }: ServerRecord): void {
     const { view, balancer } = this;
-    const waited = view.localClock(balancer) - askedAt;
+    const waited = view.localClock(balancer) - sentAt;
     const longest = longestCheck(this.settings);
     if (waited <= longest + 1) return;
     this.report.violate('balancer-counts', {
@@ -116,13 +119,13 @@ export class CountingChecks {
     });
   }
 
-  private unanswered(record: Checked): void {
+  private failPending(record: ServerRecord): void {
     if (record.open !== 0) count(record, false);
     record.open = 0;
   }
 }
 
-function count(record: Checked, passed: boolean): void {
+function count(record: ServerRecord, passed: boolean): void {
   record.passed = passed ? record.passed + 1 : 0;
   record.failed = passed ? 0 : record.failed + 1;
 }

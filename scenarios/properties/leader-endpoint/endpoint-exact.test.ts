@@ -2,19 +2,19 @@ import { describe, expect, it } from 'vitest';
 import type { HttpResponse } from '../../../core/controller/index.ts';
 import { handleHttpRequest } from '../../../core/controller/health/health.ts';
 import { DEFAULTS } from '../../file/defaults.ts';
-import { ControllerBench, documented } from '../testing/controllers.ts';
+import { ControllerFixture, documented } from '../testing/controllers.ts';
 import { leaderEndpoint } from './leader-endpoint.ts';
 
 const TARGET = '/health-checks/controller/raft';
 
-/** Three controllers, the first of which leads with a lease. */
-function led(): ControllerBench {
-  return new ControllerBench(leaderEndpoint(documented), 3).startControllers().leads(0);
+/** Three controllers, of which the first leads with a lease. */
+function led(): ControllerFixture {
+  return new ControllerFixture(leaderEndpoint(documented), 3).startControllers().makeLeader(0);
 }
 
-/** A node answers as the core does, with something changed. */
+/** Makes a node respond as the core does, with the given changes. */
 function answers(
-  bench: ControllerBench,
+  bench: ControllerFixture,
   node: number,
   change: Partial<HttpResponse> = {},
   method = 'GET',
@@ -28,7 +28,7 @@ function answers(
 }
 
 describe('endpoint-exact (S3.1)', () => {
-  it('is content with 200 from the leader, 429 from a follower', () => {
+  it('passes if the leader returns 200 and a follower 429', () => {
     const bench = led();
     expect(answers(bench, 0)).toEqual([]);
     expect(answers(bench, 1)).toEqual([]);
@@ -38,17 +38,17 @@ describe('endpoint-exact (S3.1)', () => {
   it.each([
     [0, 429],
     [1, 200],
-  ] as const)('sees node %i answer %i', (node, status) => {
+  ] as const)('fails if node %i returns %i', (node, status) => {
     expect(answers(led(), node, { status })).toEqual(['endpoint-exact']);
   });
 
-  it('sees a leader answer 200 at the instant at which its lease is over, by its own clock', () => {
+  it('fails if a leader returns 200 at the instant when its lease expires by its own clock', () => {
     const lease = Math.floor(((DEFAULTS.raft.heartbeatTimeout - 1) * 999_500) / 1_000_500);
     expect(answers(led().pass(lease - 1), 0, { status: 200 })).toEqual([]);
     expect(answers(led().pass(lease), 0, { status: 200 })).toEqual(['endpoint-exact']);
   });
 
-  it('sees 200 from a leader that is handing over', () => {
+  it('fails on a 200 from a leader that is handing over', () => {
     const bench = led();
     const { role } = bench.controller(0).raft;
     if (role.kind !== 'leader') throw new Error('no leader');
@@ -56,7 +56,7 @@ describe('endpoint-exact (S3.1)', () => {
     expect(answers(bench, 0, { status: 200 })).toEqual(['endpoint-exact']);
   });
 
-  it('is content with other paths, methods and forms', () => {
+  it('passes for other paths, methods and formats', () => {
     for (const [method, target] of [
       ['POST', '/nowhere'],
       ['POST', TARGET],
@@ -73,7 +73,7 @@ describe('endpoint-exact (S3.1)', () => {
     }
   });
 
-  it('sees a follower answer 429 where the leader is not asked for', () => {
+  it('fails if a follower returns 429 on a path other than the leader endpoint', () => {
     expect(answers(led(), 1, { status: 429 }, 'GET', '/health-checks')).toEqual(['endpoint-exact']);
   });
 
@@ -100,7 +100,7 @@ describe('endpoint-exact (S3.1)', () => {
       'GET',
       `${TARGET}?type=short`,
     ],
-  ])('sees %s', (_, change, method, target) => {
+  ])('fails on %s', (_, change, method, target) => {
     expect(answers(led(), 0, change, method, target)).toEqual(['endpoint-exact']);
   });
 });

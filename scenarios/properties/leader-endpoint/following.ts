@@ -8,28 +8,28 @@ import type { Reporter, View } from '../cluster.ts';
 import type { Connectivity } from '../connectivity.ts';
 import { NodeAlarms } from '../alarms.ts';
 
-/** The balancer's links may take this long for the bound to be promised. */
+/** The maximum latency of the balancer's links at which a response counts as certain. */
 const MAX_DELAY: Micros = 50_000;
 
-/** A node that runs answers a check within this: there and back twice, and a few saves in between. */
-const ANSWERING: Micros = 4 * MAX_DELAY + 400_000;
+/** The time within which a running node responds to a check: two round trips and a few saves. */
+const MAX_RESPONSE_TIME: Micros = 4 * MAX_DELAY + 400_000;
 
 /**
- * balancer-follows: the balancer sends nothing to a node that has long been unable to answer 200, and has one as up that
- * has long been able to. For the former a node that might have answered counts as able, for the latter only one that
- * surely would have.
+ * Checks balancer-follows: the balancer sends no request to a node that has long been unable to return 200,
+ * and marks a node up that has long been able to. Doubt favours the balancer: the first rule counts a node as
+ * able if it might have returned 200, the second only if it certainly would have.
  */
-export class Following {
+export class BalancerRouting {
   private readonly view: View;
   private readonly report: Reporter;
   private readonly connectivity: Connectivity;
   private readonly balancer: number;
   private readonly settings: BalancerSettings;
-  private readonly might: LeaderAvailability[] = [];
-  private readonly would: LeaderAvailability[] = [];
-  /** Since when each node surely answers checks, 200 or not; Infinity while it may not. */
-  private readonly answersSince: Micros[] = [];
-  /** Set to the end of the bound within which each node is to be reached. */
+  private readonly possible: LeaderAvailability[] = [];
+  private readonly certain: LeaderAvailability[] = [];
+  /** By node: the true time since which it certainly responds to checks, with any status, or Infinity. */
+  private readonly responsiveSince: Micros[] = [];
+  /** By node: an alarm at the end of the bound within which the balancer must mark it up. */
   private readonly alarms: NodeAlarms;
   private readonly drift: number;
 
@@ -50,13 +50,13 @@ export class Following {
     // The balancer's clock may run slow.
     this.drift = 1 + (2 * driftPpm) / 1_000_000;
     for (let node = 0; node < view.nodeCount; node += 1) {
-      this.might.push(new LeaderAvailability());
-      this.would.push(new LeaderAvailability());
-      this.answersSince.push(Infinity);
+      this.possible.push(new LeaderAvailability());
+      this.certain.push(new LeaderAvailability());
+      this.responsiveSince.push(Infinity);
     }
   }
 
-  /** The conditions have changed. */
+  /** Updates each node's availability after a change of the conditions. */
   refresh(): void {
     const { view, balancer } = this;
     for (let node = 0; node < view.nodeCount; node += 1) {
@@ -65,161 +65,171 @@ export class Following {
       const back = view.link(node, balancer);
       const passable = !there.cut && !there.clogged && !back.cut && !back.clogged;
       const up = view.isUp(node) && !view.isPaused(node);
-      this.might[node]?.setOpen(up && passable, view.now);
+      this.possible[node]?.setReachable(up && passable, view.now);
       const clear = there.loss === 0 && back.loss === 0;
       const slowest = Math.max(there.latency[1], back.latency[1]);
-      // A check that times out before an answer can arrive says nothing of the node.
+      // A check that times out before a response can arrive reveals nothing about the node.
       const roundTrip = there.latency[1] + back.latency[1];
       const prompt = slowest <= MAX_DELAY && findShortLimit(this.settings, roundTrip) === null;
       const held = view.heldUpUntil(balancer, node) > view.now || view.heldUpUntil(node, balancer) > view.now;
       const surely = this.connectivity.runs(node) && passable && clear && prompt && !held;
-      this.would[node]?.setOpen(surely, view.now);
-      this.answersSince[node] = surely ? Math.min(this.answersSince[node] ?? Infinity, view.now) : Infinity;
-      this.await(node);
+      this.certain[node]?.setReachable(surely, view.now);
+      this.responsiveSince[node] = surely
+        ? Math.min(this.responsiveSince[node] ?? Infinity, view.now)
+        : Infinity;
+      this.scheduleCheck(node);
     }
   }
 
-  /** A node's lease ends at that true time. */
-  leased(node: number, end: Micros): void {
+  /** Records the true time at which a node's lease ends. */
+  onLease(node: number, end: Micros): void {
     const { now } = this.view;
-    this.might[node]?.setLease(end, now);
-    this.would[node]?.setLease(end, now);
-    this.await(node);
+    this.possible[node]?.setLease(end, now);
+    this.certain[node]?.setLease(end, now);
+    this.scheduleCheck(node);
   }
 
-  /** A node's 200 arrives at the balancer. */
-  heard(node: number, sentAt: Micros): void {
-    this.might[node]?.heard(sentAt, this.view.now);
+  /** Records that a node's 200 response has arrived at the balancer. */
+  onSuccessResponse(node: number, sentAt: Micros): void {
+    this.possible[node]?.onSuccessResponse(sentAt, this.view.now);
   }
 
-  /** The balancer passes a client's request on to a node, over a connection that it has just chosen. */
-  sent(node: number): void {
-    const unable = this.might[node]?.unableFor(this.view.now) ?? 0;
+  /** Checks a client request that the balancer forwards to a node that it has just chosen. */
+  checkForwarded(node: number): void {
+    const unable = this.possible[node]?.unavailableFor(this.view.now) ?? 0;
     if (unable > 0) this.report.exercise('balancer-follows');
-    // A check that began before the node answered may take as long as any.
-    const answered =
-      (this.answersSince[node] ?? Infinity) + longestCheck(this.settings) <= this.view.now - unable;
-    const bound = this.within(downWithin(this.settings, answered ? ANSWERING : Infinity));
+    // A check that began before the node became responsive can take the full timeout.
+    const wasResponsive =
+      (this.responsiveSince[node] ?? Infinity) + longestCheck(this.settings) <= this.view.now - unable;
+    const bound = this.withDrift(downWithin(this.settings, wasResponsive ? MAX_RESPONSE_TIME : Infinity));
     if (unable <= bound) return;
-    const seen = `a request to a node that was not for ${unable} µs`;
-    this.wrong(node, 'still sends requests to', `only to nodes able to return 200 ${bound} µs ago`, seen);
+    const seen = `a request to a node that has been unable to for ${unable} µs`;
+    this.violate(
+      node,
+      `still sends requests to ${this.view.name(node)}, which has long been unable to return 200`,
+      `only to nodes able to return 200 ${bound} µs ago`,
+      seen,
+    );
   }
 
-  /** A node may have been able for as long as the bound. */
+  /** Checks each node that may have been available for the whole bound. */
   wake(): void {
     const { now } = this.view;
     this.alarms.ring((node) => {
-      if ((this.would[node]?.ableFor(now) ?? 0) >= this.reachBound) this.reaches(node);
-      else this.await(node);
+      if ((this.certain[node]?.availableFor(now) ?? 0) >= this.reachBound) this.checkMarkedUp(node);
+      else this.scheduleCheck(node);
     });
   }
 
-  /** The balancer has marked a server down. */
-  markedDown(node: number): void {
-    if ((this.would[node]?.ableFor(this.view.now) ?? 0) >= this.reachBound) this.reaches(node);
+  /** Checks that a server that the balancer has marked down was not available for the whole bound. */
+  onMarkedDown(node: number): void {
+    if ((this.certain[node]?.availableFor(this.view.now) ?? 0) >= this.reachBound) this.checkMarkedUp(node);
   }
 
   private get reachBound(): Micros {
-    return this.within(upWithin(this.settings, ANSWERING));
+    return this.withDrift(upWithin(this.settings, MAX_RESPONSE_TIME));
   }
 
-  private within(duration: Micros): Micros {
+  private withDrift(duration: Micros): Micros {
     return Math.ceil(duration * this.drift) + 2;
   }
 
-  private await(node: number): void {
+  private scheduleCheck(node: number): void {
     const { now } = this.view;
-    if (this.would[node]?.isAble(now) !== true || this.alarms.isSet(node)) return;
-    const left = this.reachBound - (this.would[node]?.ableFor(now) ?? 0);
+    if (this.certain[node]?.isAvailable(now) !== true || this.alarms.isSet(node)) return;
+    const left = this.reachBound - (this.certain[node]?.availableFor(now) ?? 0);
     if (left >= 0) this.alarms.set(node, now + left);
   }
 
-  private reaches(node: number): void {
+  private checkMarkedUp(node: number): void {
     this.report.exercise('balancer-follows');
     const state = asBalancer(this.view.state(this.balancer));
     if (state === undefined || isServerUp(state, node)) return;
-    const able = this.would[node]?.ableFor(this.view.now) ?? 0;
+    const able = this.certain[node]?.availableFor(this.view.now) ?? 0;
     const expected = `up within ${this.reachBound} µs`;
-    this.wrong(
+    this.violate(
       node,
-      'does not reach',
+      `has not marked ${this.view.name(node)} up, although it has long been able to return 200`,
       expected,
       `down, although it has been able to return 200 for ${able} µs`,
     );
   }
 
-  private wrong(node: number, what: string, expected: string, seen: string): void {
+  private violate(node: number, what: string, expected: string, seen: string): void {
     const { view, balancer } = this;
     this.report.violate('balancer-follows', {
       node: balancer,
       others: [node],
-      message: `${view.name(balancer)} ${what} ${view.name(node)}.`,
+      message: `${view.name(balancer)} ${what}.`,
       expected,
       seen,
     });
   }
 }
 
-/** Whether the balancer would send a client to this node. */
+/** Returns whether the balancer has this node marked up, and so would send clients to it. */
 export function isServerUp(state: BalancerState, node: number): boolean {
   const server = state.fixed.servers.indexOf(node);
   const health = state.backends[server]?.health;
   return health !== undefined && isUp(health, state.fixed.settings);
 }
 
-/** A lease ends by the node's own clock: its true time is rounded. */
+/** The rounding error of converting a lease's end from local to true time, in microseconds. */
 const ROUNDING = 2;
 
 /**
- * Since when one node has been able to do something, and when it last was: it is able while it is `open` and its lease has
- * not ended. Told of changes only; between them nothing needs to be looked at.
+ * Tracks the periods in which one node is available as leader, that is, is reachable and holds a lease. It is
+ * updated only on changes.
  */
 class LeaderAvailability {
-  private open = false;
-  /** True time at which its lease ends. */
+  private isReachable = false;
+  /** The true time at which the node's lease ends. */
   private leaseEnd = 0;
-  /** True time at which the present, or the last, span of being able began. */
+  /** The true time at which the current or last period of availability began. */
   private since = 0;
-  /** The last true time at which it is known to have been able. */
+  /** The last true time at which the node is known to have been available. */
   private last = 0;
 
-  /** Whether it runs and can be reached. */
-  setOpen(open: boolean, now: Micros): void {
+  /** Sets whether the node is running and reachable. */
+  setReachable(isReachable: boolean, now: Micros): void {
     this.settle(now);
-    const was = this.isAble(now);
-    this.open = open;
-    if (!was && this.isAble(now)) this.since = now;
+    const was = this.isAvailable(now);
+    this.isReachable = isReachable;
+    if (!was && this.isAvailable(now)) this.since = now;
   }
 
   setLease(end: Micros, now: Micros): void {
     this.settle(now);
-    const was = this.isAble(now);
+    const was = this.isAvailable(now);
     this.leaseEnd = end;
-    if (!was && this.isAble(now)) this.since = now;
+    if (!was && this.isAvailable(now)) this.since = now;
   }
 
-  isAble(now: Micros): boolean {
-    return this.open && now < this.leaseEnd;
+  isAvailable(now: Micros): boolean {
+    return this.isReachable && now < this.leaseEnd;
   }
 
-  /** What it sent while it was able arrives only now: until then nobody could know better. */
-  heard(sentAt: Micros, now: Micros): void {
+  /**
+   * Extends the last availability to now if a response that was sent during it arrives, because the balancer
+   * cannot know better.
+   */
+  onSuccessResponse(sentAt: Micros, now: Micros): void {
     this.settle(now);
     if (sentAt <= this.last + ROUNDING) this.last = Math.max(this.last, now);
   }
 
-  /** For how long it has not been able; 0 if it is. */
-  unableFor(now: Micros): Micros {
+  /** Returns the time for which the node has been unavailable, or 0 if it is available. */
+  unavailableFor(now: Micros): Micros {
     this.settle(now);
-    return this.isAble(now) ? 0 : now - this.last;
+    return this.isAvailable(now) ? 0 : now - this.last;
   }
 
-  /** For how long it has been able without a break; 0 if it is not. */
-  ableFor(now: Micros): Micros {
-    return this.isAble(now) ? now - this.since : 0;
+  /** Returns the time for which the node has been available without interruption, or 0 if it is not. */
+  availableFor(now: Micros): Micros {
+    return this.isAvailable(now) ? now - this.since : 0;
   }
 
   private settle(now: Micros): void {
-    if (this.open) this.last = Math.max(this.last, Math.min(now, this.leaseEnd));
+    if (this.isReachable) this.last = Math.max(this.last, Math.min(now, this.leaseEnd));
   }
 }

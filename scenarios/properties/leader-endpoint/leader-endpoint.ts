@@ -16,12 +16,12 @@ import type {
   ClusterContext,
 } from '../cluster.ts';
 import { Connectivity } from '../connectivity.ts';
-import { CountingChecks } from './counting-checks.ts';
-import { expectedAnswer, leaseEndOf, toldBy } from './expected-answer.ts';
-import { Failover } from './failover.ts';
-import { Following } from './following.ts';
+import { HealthCheckCounter } from './counting-checks.ts';
+import { expectedResponse, leaseEndOf, formatResponse } from './expected-answer.ts';
+import { FailoverTimer } from './failover.ts';
+import { BalancerRouting } from './following.ts';
 
-/** What {@link leaderEndpoint} checks. */
+/** The properties that {@link leaderEndpoint} checks. */
 const LEADER_ENDPOINT: readonly PropertyInfo[] = [
   {
     id: 'endpoint-exact',
@@ -33,14 +33,14 @@ const LEADER_ENDPOINT: readonly PropertyInfo[] = [
   {
     id: 'balancer-follows',
     sentence:
-      'A load balancer chooses no node that would not have returned 200 for longer than fall intervals and fall failed checks take, and uses a node that has become able to, and stays reachable, within the time of one failed check, rise intervals and rise passed checks.',
+      'A load balancer stops choosing a node that cannot return 200 within the time that `fall` failed checks and their intervals take. It starts using a node that can return 200 and stays reachable within the time that one failed check, `rise` passed checks and their intervals take.',
     requirements: ['S3.3', 'S3.4'],
     kind: 'eventually',
   },
   {
     id: 'balancer-counts',
     sentence:
-      'The load balancer marks a server up after exactly rise successful checks in a row, and down after exactly fall failed ones, or when the very first check fails.',
+      'The load balancer marks a server up after exactly `rise` successful checks in a row, and down after exactly `fall` failed ones, or when the very first check fails.',
     requirements: ['S3.3'],
     kind: 'always',
   },
@@ -48,16 +48,19 @@ const LEADER_ENDPOINT: readonly PropertyInfo[] = [
 
 type State = ClusterTypes['State'];
 
-/** Whether health checks tell the truth about the leader, and a load balancer that goes by them follows it (S3). */
+/**
+ * Returns the family of properties that ensure that health checks identify the leader, and that a load
+ * balancer follows them (requirement S3).
+ */
 export function leaderEndpoint(context: ClusterContext): ClusterFamily {
   return {
     name: 'leader-endpoint',
     properties: LEADER_ENDPOINT,
-    monitor: (view, report) => new LeaderEndpoint(context, view, report),
+    monitor: (view, report) => new LeaderEndpointMonitor(context, view, report),
   };
 }
 
-class LeaderEndpoint implements ClusterMonitor {
+class LeaderEndpointMonitor implements ClusterMonitor {
   readonly stepsOf?: readonly string[];
   readonly sendsOf = ['connect', ...FORWARDED_KINDS];
   readonly deliversOf: readonly string[];
@@ -66,17 +69,20 @@ class LeaderEndpoint implements ClusterMonitor {
   private readonly report: Reporter;
   readonly parts: readonly ClusterMonitor[];
   private readonly connectivity: Connectivity;
-  /** Health checks that are being answered, by id. */
+  /** The health check requests that have no response yet, by id. */
   private readonly open = new Map<number, HttpRequest>();
-  /** Node of the balancer; -1 where there is none. */
+  /** The balancer's node, or -1 if there is none. */
   private readonly balancer: number;
-  private readonly failover: Failover;
+  private readonly failover: FailoverTimer;
   private readonly clientWait: ClientWait;
-  private readonly following: Following | null;
-  private readonly counting: CountingChecks | null;
-  private readonly isPlain: boolean;
-  /** Whether what the balancer passes on in this step goes over a connection that it may not close. */
-  private overKept = false;
+  private readonly routing: BalancerRouting | null;
+  private readonly checkCounter: HealthCheckCounter | null;
+  private readonly isTcpCheck: boolean;
+  /**
+   * Whether the request that the balancer forwards in this step uses an existing connection that it must keep
+   * open.
+   */
+  private usesKeptConnection = false;
 
   constructor(context: ClusterContext, view: View, report: Reporter) {
     this.context = context;
@@ -86,114 +92,117 @@ class LeaderEndpoint implements ClusterMonitor {
     this.parts = [this.connectivity];
     const balancer = context.balancer === undefined ? -1 : balancerNode(view);
     this.balancer = balancer;
-    // A balancer is judged even where a step leaves it as it was.
+    // With a balancer, all steps are observed, because even one that leaves its state unchanged must be
+    // checked.
     if (balancer < 0) this.stepsOf = ['raft', 'contact'];
-    this.failover = new Failover(view, report, balancer, context.options.heartbeatInterval);
+    this.failover = new FailoverTimer(view, report, balancer, context.options.heartbeatInterval);
     this.clientWait = new ClientWait(view, report);
     const { balancer: settings, options, profile } = context;
     const drift = Math.max(options.clockDriftPpm, profile.clocks.driftPpm);
-    // A plain check says nothing of the leader.
-    this.isPlain = settings?.check === 'tcp';
-    this.deliversOf = [this.isPlain ? 'connected' : 'http-response'];
-    this.following =
-      settings === undefined || this.isPlain
+    // A TCP check does not identify the leader.
+    this.isTcpCheck = settings?.check === 'tcp';
+    this.deliversOf = [this.isTcpCheck ? 'connected' : 'http-response'];
+    this.routing =
+      settings === undefined || this.isTcpCheck
         ? null
-        : new Following(view, report, this.connectivity, balancer, settings, drift);
-    this.counting = settings === undefined ? null : new CountingChecks(view, report, balancer, settings);
+        : new BalancerRouting(view, report, this.connectivity, balancer, settings, drift);
+    this.checkCounter =
+      settings === undefined ? null : new HealthCheckCounter(view, report, balancer, settings);
   }
 
   onStep(node: number, before: State | undefined, after: State): void {
     if (node === this.balancer) {
-      this.balanced(before, after);
+      this.onBalancerStep(before, after);
       return;
     }
     const now = asMember(after);
     if (now === undefined) return;
-    this.failover.stepped(node, now);
+    this.failover.onStep(node, now);
     const was = asMember(before);
     if (was?.role === now.role) return;
     if (was !== undefined && was.role.kind !== 'leader' && now.role.kind !== 'leader') return;
-    this.leased(node, now);
+    this.updateLease(node, now);
   }
 
   onSend(from: number, to: number, payload: Payload): void {
     if (from !== this.balancer) return;
-    if (payload.kind === 'connect') this.counting?.asked(to, payload);
-    else if (!this.overKept && FORWARDED_KINDS.includes(payloadKinds[kindOf(payload)] ?? ''))
-      this.following?.sent(to);
+    if (payload.kind === 'connect') this.checkCounter?.onCheckSent(to, payload);
+    else if (!this.usesKeptConnection && FORWARDED_KINDS.includes(payloadKinds[kindOf(payload)] ?? ''))
+      this.routing?.checkForwarded(to);
   }
 
   onDeliver(from: number, to: number, payload: Payload, sentAt: Micros): void {
     if (to !== this.balancer) return;
-    if (payload.kind === 'connected' && this.isPlain) this.counting?.answered(from, payload.tag, true);
+    if (payload.kind === 'connected' && this.isTcpCheck)
+      this.checkCounter?.onResponse(from, payload.tag, true);
     if (payload.kind !== 'http-response') return;
-    this.counting?.answered(from, payload.tag, payload.status === 200);
-    if (payload.status === 200) this.following?.heard(from, sentAt);
+    this.checkCounter?.onResponse(from, payload.tag, payload.status === 200);
+    if (payload.status === 200) this.routing?.onSuccessResponse(from, sentAt);
   }
 
   onRequest(node: number, id: number, body: ClusterTypes['Request'], _origin: number, sentAt: Micros): void {
-    if (!this.view.isMember(node)) this.clientWait.asked(id, body, sentAt);
+    if (!this.view.isMember(node)) this.clientWait.onRequest(id, body, sentAt);
     if (body.kind === 'http' && this.view.isMember(node)) this.open.set(id, body);
   }
 
   onRespond(node: number, id: number, body: ClusterTypes['Response']): void {
-    this.clientWait.answered(id);
+    this.clientWait.onResponse(id);
     const request = this.open.get(id);
     if (request === undefined) return;
     this.open.delete(id);
-    if (body.kind === 'http-response') this.answered(node, request, body);
+    if (body.kind === 'http-response') this.checkResponse(node, request, body);
   }
 
   onStart(node: number): void {
-    if (node === this.balancer) this.counting?.reset();
+    if (node === this.balancer) this.checkCounter?.reset();
   }
 
   onStop(node: number): void {
-    this.failover.stopped(node);
-    if (this.view.isMember(node)) this.following?.leased(node, 0);
+    this.failover.onLeaderEnd(node);
+    if (this.view.isMember(node)) this.routing?.onLease(node, 0);
   }
 
   onConditions(): void {
     const { view } = this;
-    // A clock may run at another rate now.
+    // A clock's rate may have changed, which moves the end of its lease.
     for (let node = 0; node < view.nodeCount; node += 1) {
       const state = view.isMember(node) ? asMember(view.state(node)) : undefined;
-      if (state?.role.kind === 'leader') this.leased(node, state);
+      if (state?.role.kind === 'leader') this.updateLease(node, state);
     }
-    this.following?.refresh();
+    this.routing?.refresh();
   }
 
   onWake(): void {
-    this.following?.wake();
+    this.routing?.wake();
   }
 
   onEnd(): void {
     this.clientWait.end();
   }
 
-  private leased(node: number, state: MemberState): void {
+  private updateLease(node: number, state: MemberState): void {
     const end = leaseEndOf(state, this.context.options);
     const ends = end < 0 ? 0 : this.view.trueTimeOf(node, end);
-    this.following?.leased(node, ends);
+    this.routing?.onLease(node, ends);
   }
 
-  private balanced(before: State | undefined, after: State): void {
+  private onBalancerStep(before: State | undefined, after: State): void {
     const state = asBalancer(after);
     if (state === undefined) return;
-    this.overKept = passesOverKept(asBalancer(before), state);
-    const fallen = this.counting?.stepped(state) ?? [];
-    for (const node of fallen) this.following?.markedDown(node);
-    this.failover.looked();
+    this.usesKeptConnection = forwardsOverKeptConnection(asBalancer(before), state);
+    const fallen = this.checkCounter?.onStep(state) ?? [];
+    for (const node of fallen) this.routing?.onMarkedDown(node);
+    this.failover.checkBalancer();
   }
 
-  private answered(node: number, request: HttpRequest, response: HttpResponse): void {
+  private checkResponse(node: number, request: HttpRequest, response: HttpResponse): void {
     const { view } = this;
     const state = asMember(view.state(node));
     if (state === undefined) return;
     this.report.exercise('endpoint-exact');
     const now = view.localClock(node);
-    const expected = expectedAnswer(request, state, this.context.options, now);
-    const seen = toldBy(response);
+    const expected = expectedResponse(request, state, this.context.options, now);
+    const seen = formatResponse(response);
     if (seen === expected) return;
     this.report.violate('endpoint-exact', {
       node,
@@ -204,8 +213,14 @@ class LeaderEndpoint implements ClusterMonitor {
   }
 }
 
-/** Whether a step passes a client's request on over a connection that may stay open, whatever becomes of its server. */
-function passesOverKept(before: BalancerState | undefined, { fixed, connections }: BalancerState): boolean {
+/**
+ * Returns whether a step forwards a client's request over a connection that stays open regardless of its
+ * server's health.
+ */
+function forwardsOverKeptConnection(
+  before: BalancerState | undefined,
+  { fixed, connections }: BalancerState,
+): boolean {
   const { mode, shutdownSessions } = fixed.settings;
   if (mode !== 'tcp' || shutdownSessions === true) return false;
   return connections.some(({ client, server, clientTag, tag }) => {
@@ -214,11 +229,14 @@ function passesOverKept(before: BalancerState | undefined, { fixed, connections 
   });
 }
 
-/** The longest time that a client waited for an answer in this run (`longestClientWaitMs`), with its retries. */
+/**
+ * Measures `longestClientWaitMs`: the longest time that a client waited for an operation in this run,
+ * including retries.
+ */
 class ClientWait {
   private readonly view: View;
   private readonly report: Reporter;
-  /** By request: when the client was asked for it. */
+  /** By request id: the true time at which the client was given the operation. */
   private readonly open = new Map<number, Micros>();
   private longest: Micros = -1;
 
@@ -227,20 +245,20 @@ class ClientWait {
     this.report = report;
   }
 
-  /** A client is asked to write or read. Operators' requests have bounds of their own. */
-  asked(id: number, body: ClusterTypes['Request'], at: Micros): void {
+  /** Records the start of a client's read or write. Operators' requests have their own bounds. */
+  onRequest(id: number, body: ClusterTypes['Request'], at: Micros): void {
     if (body.kind !== 'operation') return;
     if (body.op === 'put' || body.op === 'cas' || body.op === 'get') this.open.set(id, at);
   }
 
-  answered(id: number): void {
+  onResponse(id: number): void {
     const at = this.open.get(id);
     if (at === undefined) return;
     this.open.delete(id);
     this.longest = Math.max(this.longest, this.view.now - at);
   }
 
-  /** Clients that still wait have waited until now. */
+  /** Reports the measure at the end of the run, including the operations that are still pending. */
   end(): void {
     for (const at of this.open.values()) this.longest = Math.max(this.longest, this.view.now - at);
     if (this.longest >= 0) this.report.measure('longestClientWaitMs', Math.round(this.longest / 1000));

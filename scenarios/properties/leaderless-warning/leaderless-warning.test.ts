@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { LeaderlessEpisode } from '../../../core/controller/index.ts';
-import { ControllerBench, documented } from '../testing/controllers.ts';
+import { ControllerFixture, documented } from '../testing/controllers.ts';
 import { leaderlessWarning } from './leaderless-warning.ts';
 import { controllerSettings, WarningDriver } from './testing/knowing.ts';
 
@@ -8,7 +8,7 @@ const SECOND = 1_000_000;
 
 /** Starts three controllers that know no leader. The tests observe the first one. */
 function started(): WarningDriver {
-  const bench = new ControllerBench(leaderlessWarning(documented, controllerSettings), 3);
+  const bench = new ControllerFixture(leaderlessWarning(documented, controllerSettings), 3);
   bench.startController(0);
   return new WarningDriver(bench);
 }

@@ -1,7 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import type { Member, Suffrage } from '../../../core/raft/index.ts';
-import { Bench } from '../testing/bench.ts';
-import { configure, context, inOffice, noop, options, peer, voters, withImage } from '../testing/building.ts';
+import { MonitorFixture } from '../testing/bench.ts';
+import {
+  configure,
+  context,
+  withLeaderRole,
+  noop,
+  options,
+  peer,
+  voters,
+  withImage,
+} from '../testing/building.ts';
 import { append, commit, elect, entriesOf, stateOf, write } from '../testing/election.ts';
 import { membership } from './membership.ts';
 
@@ -10,9 +19,17 @@ const NEWCOMER = 3;
 const newcomer = (suffrage: Suffrage): Member => ({ id: NEWCOMER, incarnation: 44, suffrage });
 
 describe('promoted-when-caught-up', () => {
-  /** Node 0 leads and has committed up to 5 in two steps, half an election timeout apart; a staging member is at `match`. */
-  const promotes = (match: number, restAfter: number, as: Suffrage = 'voter', heardNow = true): Bench => {
-    const b = new Bench(membership(context), 4).startAll();
+  /**
+   * Node 0 leads and has committed up to 5 in two steps, half an election timeout apart. A staging member's
+   * match index is `match`.
+   */
+  const promotes = (
+    match: number,
+    restAfter: number,
+    as: Suffrage = 'voter',
+    heardNow = true,
+  ): MonitorFixture => {
+    const b = new MonitorFixture(membership(context), 4).startAll();
     elect(b, 0, [1]);
     const change = configure(2, [...voters(3), newcomer('staging')]);
     write(b, 0, ...entriesOf(b, 0), change, noop(2), noop(2));
@@ -22,43 +39,43 @@ describe('promoted-when-caught-up', () => {
     b.pass(restAfter);
     const heard = heardNow ? b.world.localClock(0) : -1;
     const known = { ...peer(44, match), ackedSentAt: heard };
-    b.step(0, inOffice(stateOf(b, 0), { progress: [undefined, peer(2, 5), peer(3, 5), known] }));
+    b.step(0, withLeaderRole(stateOf(b, 0), { progress: [undefined, peer(2, 5), peer(3, 5), known] }));
     const before = stateOf(b, 0);
     const promotion = configure(2, [...voters(3), newcomer(as)]);
     return b.step(0, withImage(before, { ...before.durable, log: append(before, promotion) }));
   };
 
-  it('sees the promotion of a learner that lacks what was committed an election timeout ago', () => {
+  it('fails if a promoted member lacks entries that were committed an election timeout ago', () => {
     expect(promotes(3, electionTimeout / 2).violated).toEqual(['promoted-when-caught-up']);
     expect(promotes(4, 2 * electionTimeout).violated).toEqual(['promoted-when-caught-up']);
     expect(promotes(0, 0).violated).toEqual(['promoted-when-caught-up']);
   });
 
-  it('lets one lag behind what was committed since then', () => {
+  it('allows a promoted member to lack entries that were committed since then', () => {
     const b = promotes(4, electionTimeout / 2).end();
     expect(b.violated).toEqual([]);
     expect(b.exercised.get('promoted-when-caught-up')).toBe(1);
     expect(promotes(5, 2 * electionTimeout).violated).toEqual([]);
   });
 
-  it('counts from when the leader last heard from a peer, for it may have waited for its disk since', () => {
+  it("measures from the leader's last contact with a peer, because the leader may have waited for its disk since", () => {
     expect(promotes(4, electionTimeout / 2, 'voter', false).violated).toEqual([]);
   });
 
-  it('asks nothing of learners', () => {
+  it('does not apply to learners', () => {
     const b = promotes(0, 2 * electionTimeout, 'learner').end();
     expect(b.violated).toEqual([]);
     expect(b.exercised.has('promoted-when-caught-up')).toBe(false);
   });
 
-  it('sees one made a voter who was no member before', () => {
-    const b = new Bench(membership(context), 4).startAll();
+  it('fails if a node becomes a voter without having been a member', () => {
+    const b = new MonitorFixture(membership(context), 4).startAll();
     elect(b, 0, [1]);
     commit(b, 0, 2);
     b.pass(2 * electionTimeout);
     b.step(
       0,
-      inOffice(stateOf(b, 0), {
+      withLeaderRole(stateOf(b, 0), {
         progress: [undefined, { ...peer(2, 2), ackedSentAt: b.world.now }, peer(3, 2)],
       }),
     );

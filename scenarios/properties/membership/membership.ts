@@ -9,7 +9,7 @@ import { Removals } from './removals.ts';
 type State = ClusterTypes['State'];
 type Durable = ClusterTypes['Durable'];
 
-/** What {@link membership} checks. */
+/** The properties that {@link membership} checks. */
 const MEMBERSHIP: readonly PropertyInfo[] = [
   {
     id: 'promoted-when-caught-up',
@@ -27,17 +27,17 @@ const MEMBERSHIP: readonly PropertyInfo[] = [
   },
 ];
 
-/** How members come and go (S0.3, S0.4). */
+/** Returns the family of properties about promoting and removing members (requirements S0.3 and S0.4). */
 export function membership(context: ClusterContext): ClusterFamily {
   return {
     name: 'membership',
     properties: MEMBERSHIP,
-    monitor: (view, report) => new Membership(context, view, report),
+    monitor: (view, report) => new MembershipMonitor(context, view, report),
   };
 }
 
-/** Finds out what changed, by reference, and tells the checkers concerned. */
-class Membership implements ClusterMonitor {
+/** Detects what a step has changed, by comparing references, and notifies the checkers concerned. */
+class MembershipMonitor implements ClusterMonitor {
   readonly stepsOf = ['raft'];
   readonly sendsOf = ['vote-response', 'append'];
   readonly deliversOf = ['vote', 'vote-response'];
@@ -57,44 +57,44 @@ class Membership implements ClusterMonitor {
     const held = asImage(before);
     if (held === undefined) return;
     const image = asImage(after);
-    if (held.log !== image.log) this.removals.compacted(node, held, image);
-    if (held.removed) this.removals.saved(node, held, image);
+    if (held.log !== image.log) this.removals.onCompaction(node, held, image);
+    if (held.removed) this.removals.onSave(node, held, image);
   }
 
   onStop(node: number): void {
-    this.removals.stopped(node);
+    this.removals.onStop(node);
   }
 
   onDeliver(from: number, to: number, payload: Payload): void {
-    if (payload.kind === 'vote') this.removals.asked(to, from, payload);
-    else if (payload.kind === 'vote-response') this.removals.told(to, payload);
+    if (payload.kind === 'vote') this.removals.onVoteRequest(to, from, payload);
+    else if (payload.kind === 'vote-response') this.removals.onNoticeDelivered(to, payload);
   }
 
   onStep(node: number, before: State | undefined, after: State, input: Input<ClusterTypes> | null): void {
-    this.removals.stepped(node, input);
+    this.removals.onStep(node, input);
     if (before === after) return;
     const now = asMember(after);
     if (now === undefined) return;
     const was = asMember(before);
-    this.removals.heeded(node, now);
+    this.removals.checkReaction(node, now);
     if (now.commit > this.committed) {
-      this.removals.committed(node, now);
+      this.removals.onCommit(node, now);
       this.committed = now.commit;
-      this.promotions.committed(now.commit);
+      this.promotions.onCommit(now.commit);
     }
-    if (now.durable.removed && was?.durable.removed !== true) this.removals.learnt(node, now);
+    if (now.durable.removed && was?.durable.removed !== true) this.removals.onRemovalKnown(node, now);
     if (was === undefined) return;
-    if (was.configuration !== now.configuration) this.promotions.changed(node, was, now);
-    if (was.commit !== now.commit) this.removals.read(node, now);
+    if (was.configuration !== now.configuration) this.promotions.onConfiguration(node, was, now);
+    if (was.commit !== now.commit) this.removals.checkOwnRemoval(node, now);
   }
 
   onSend(from: number, to: number, payload: Payload): void {
-    if (payload.kind === 'append') this.removals.announced(from, payload.commit);
+    if (payload.kind === 'append') this.removals.onCommitSent(from, payload.commit);
     else if (payload.kind === 'vote-response' && payload.removedAt > 0)
-      this.removals.says(from, to, payload.removedAt);
+      this.removals.onNoticeSent(from, to, payload.removedAt);
   }
 
   onEnd(): void {
-    this.removals.ended();
+    this.removals.onEnd();
   }
 }

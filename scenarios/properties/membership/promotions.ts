@@ -4,17 +4,21 @@ import { memberOf } from '../log-reading.ts';
 
 const MILLION = 1_000_000;
 
-/** Leaders that go on after a standstill of more than so many election timeouts are not judged: the past is forgotten. */
-const REMEMBERED = 20;
+/**
+ * The length of the commit history that is kept, in election timeouts. A leader that resumes after a longer
+ * stall is not checked.
+ */
+const HISTORY_TIMEOUTS = 20;
 
-/** A member's role while it leads. */
-type Lead = Extract<MemberState['role'], { kind: 'leader' }>;
+/** The role state of a leader. */
+type LeaderRole = Extract<MemberState['role'], { kind: 'leader' }>;
 
 /**
- * promoted-when-caught-up (dissertation, 4.2.1): a round of catching up replicates what the log held when it began, and
- * promotes if it took no longer than an election timeout. So a new voter holds all that was committed an
- * election timeout before. When the leader decided is not seen, for its save comes in between; that it was not before it
- * sent the last message that a peer has answered, is.
+ * Checks promoted-when-caught-up (Raft dissertation, section 4.2.1). A catch-up round replicates the log as
+ * it was at the round's start, and promotes the member if it took at most an election timeout. A new voter
+ * therefore has every entry that was committed an election timeout before the decision. A save hides the
+ * exact time of the decision, so the check uses a lower bound: the sending of the last message that a peer
+ * has acknowledged.
  */
 export class Promotions {
   private readonly view: View;
@@ -22,7 +26,10 @@ export class Promotions {
   private readonly trust: ClockTrust;
   private readonly timeout: number;
   private readonly driftPpm: number;
-  /** When the highest committed index of all rose, and to what; what is too old to matter is dropped. */
+  /**
+   * The true times at which the highest commit index increased. `indices` holds the new values. Old records
+   * are dropped.
+   */
   private times: number[] = [];
   private indices: number[] = [];
 
@@ -34,20 +41,20 @@ export class Promotions {
     this.driftPpm = context.options.clockDriftPpm;
   }
 
-  /** More is committed than ever before. */
-  committed(index: number): void {
+  /** Records a new highest commit index. */
+  onCommit(index: number): void {
     this.times.push(this.view.now);
     this.indices.push(index);
     if (this.times.length < 4096) return;
-    const oldest = this.view.now - REMEMBERED * this.timeout;
-    // The last index from before that time is still needed.
+    const oldest = this.view.now - HISTORY_TIMEOUTS * this.timeout;
+    // Keep the last record before that time, which was still current then.
     const first = Math.max(0, this.times.findIndex((time) => time >= oldest) - 1);
     this.times = this.times.slice(first);
     this.indices = this.indices.slice(first);
   }
 
-  /** A member's active configuration is another. */
-  changed(node: number, was: MemberState, now: MemberState): void {
+  /** Checks each member that a leader's new configuration makes a voter. */
+  onConfiguration(node: number, was: MemberState, now: MemberState): void {
     const role = now.role;
     if (role.kind !== 'leader' || was.role.kind !== 'leader' || was.durable.term !== now.durable.term) return;
     for (const member of now.configuration.members) {
@@ -58,24 +65,27 @@ export class Promotions {
     }
   }
 
-  private check(node: number, id: number, state: MemberState, role: Lead): void {
+  private check(node: number, id: number, state: MemberState, role: LeaderRole): void {
     if (!this.trust.isTrusted) return;
     this.report.exercise('promoted-when-caught-up');
-    const bar = this.committedBefore(this.view.now - this.sinceBar(node, role));
+    const requiredIndex = this.committedBefore(this.view.now - this.ageOfCutoff(node, role));
     const match = role.progress[id]?.match ?? 0;
-    if (match >= bar) return;
+    if (match >= requiredIndex) return;
     const { view } = this;
     this.report.violate('promoted-when-caught-up', {
       node,
       others: [id],
       message: `${view.name(node)} promotes ${view.name(id)}, which has not caught up.`,
-      expected: `a log that equals the leader's up to ${bar}, committed more than an election timeout ago`,
+      expected: `a log that equals the leader's up to ${requiredIndex}, committed more than an election timeout ago`,
       seen: `up to ${match}; the leader has committed ${state.commit}`,
     });
   }
 
-  /** How long ago, in true time and at the most, it was an election timeout before the leader last heard from a peer. */
-  private sinceBar(node: number, role: Lead): number {
+  /**
+   * Returns an upper bound, in true time, on the time since the moment one election timeout before the
+   * leader's last contact with a peer.
+   */
+  private ageOfCutoff(node: number, role: LeaderRole): number {
     let heard = role.electedAt;
     for (const peer of role.progress)
       if (peer !== undefined && peer.ackedSentAt > heard) heard = peer.ackedSentAt;
@@ -83,7 +93,7 @@ export class Promotions {
     return Math.ceil((elapsed * MILLION) / (MILLION - this.driftPpm)) + 1;
   }
 
-  /** The highest index that was committed before that time; 0 if that is not known any more. */
+  /** Returns the highest index that was committed before a true time, or 0 if that has been forgotten. */
   private committedBefore(time: number): number {
     let at = this.times.length - 1;
     while (at >= 0 && (this.times[at] ?? 0) >= time) at -= 1;

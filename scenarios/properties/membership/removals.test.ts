@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { Configuration, Member, VoteRequest, VoteResponse } from '../../../core/raft/index.ts';
 import type { Image } from '../cluster.ts';
-import { Bench } from '../testing/bench.ts';
+import { MonitorFixture } from '../testing/bench.ts';
 import {
   configure,
   context,
   follower,
   noop,
-  prepared,
+  preparedDisk,
   voters,
   withEntries,
   withImage,
@@ -18,7 +18,7 @@ import { membership } from './membership.ts';
 const NEWCOMER = 3;
 
 describe('removal-is-final', () => {
-  const removed = { ...prepared(2), removed: true };
+  const removed = { ...preparedDisk(2), removed: true };
   const without = configure(1, voters(3).slice(0, 2), [{ id: 2, incarnation: 3 }]);
 
   /** Node 0 notifies node 2 that the configuration at this index has removed it. */
@@ -32,16 +32,16 @@ describe('removal-is-final', () => {
     removedAt,
   });
 
-  /** Node 2 was removed, and that is committed. */
-  const withRemoval = (): Bench => {
-    const b = new Bench(membership(context)).startAll();
+  /** The removal of node 2 is committed. */
+  const withRemoval = (): MonitorFixture => {
+    const b = new MonitorFixture(membership(context)).startAll();
     write(b, 0, without);
     commit(b, 0, 2);
     return b;
   };
 
-  it('sees a member that takes itself to be removed while no committed configuration lacks it', () => {
-    const b = new Bench(membership(context)).startAll();
+  it('fails if a member considers itself removed although no committed configuration removes it', () => {
+    const b = new MonitorFixture(membership(context)).startAll();
     write(b, 0, without);
     b.step(2, withImage(stateOf(b, 2), removed));
     expect(b.violated).toEqual(['removal-is-final']);
@@ -50,7 +50,7 @@ describe('removal-is-final', () => {
     expect(rightly.violated).toEqual([]);
   });
 
-  it('sees one notified of its removal before that is committed', () => {
+  it('fails if a member is notified of its removal before it is committed', () => {
     const b = withRemoval();
     b.send(0, 2, notice(2));
     expect(b.violated).toEqual([]);
@@ -58,7 +58,7 @@ describe('removal-is-final', () => {
     expect(b.violated).toEqual(['removal-is-final']);
   });
 
-  it('is silent about a member that knows, and keeps it over a restart', () => {
+  it('passes if a member learns of its removal and remembers it across a restart', () => {
     const b = withRemoval();
     b.step(2, withImage(stateOf(b, 2), removed));
     b.stop(2).start(2, removed);
@@ -67,22 +67,22 @@ describe('removal-is-final', () => {
     expect(b.exercised.get('removal-is-final')).toBeGreaterThan(1);
   });
 
-  it('sees a disk that forgets it, unless it is another one', () => {
+  it('fails if a disk loses the record of the removal, unless it is a new disk', () => {
     const forgets = withRemoval();
-    forgets.step(2, withImage(stateOf(forgets, 2), removed)).save(2, prepared(2));
+    forgets.step(2, withImage(stateOf(forgets, 2), removed)).save(2, preparedDisk(2));
     expect(forgets.violated).toEqual(['removal-is-final']);
     const wiped = withRemoval();
-    wiped.step(2, withImage(stateOf(wiped, 2), removed)).save(2, { ...prepared(2), incarnation: 77 });
+    wiped.step(2, withImage(stateOf(wiped, 2), removed)).save(2, { ...preparedDisk(2), incarnation: 77 });
     expect(wiped.violated).toEqual([]);
   });
 
-  it('sees a member that knows it while its disk does not', () => {
-    const b = new Bench(membership(context)).startAll();
+  it('fails if a member knows of its removal but its disk has no record of it', () => {
+    const b = new MonitorFixture(membership(context)).startAll();
     b.release(2, withImage(stateOf(b, 2), removed));
     expect(b.violated).toEqual(['removal-is-final']);
   });
 
-  it('sees a candidate that receives the notice and goes on', () => {
+  it('fails if a candidate ignores the notice of its removal', () => {
     const told = (removedAt: number, knows: boolean): string[] => {
       const b = withRemoval();
       b.step(2, { ...stateOf(b, 2), role: { kind: 'pre-candidate', granted: [2] } });
@@ -93,23 +93,23 @@ describe('removal-is-final', () => {
     };
     expect(told(9, false)).toEqual(['removal-is-final']);
     expect(told(9, true)).toEqual([]);
-    // No committed configuration had removed it by then.
+    // No committed configuration had removed it at that index.
     expect(told(1, false)).toEqual([]);
   });
 
-  it('sees a candidate that ignores it because its own uncommitted configuration has a higher index', () => {
+  it('fails if a candidate ignores the notice because its own uncommitted configuration has a higher index', () => {
     const b = withRemoval();
     write(b, 2, noop(1), noop(1), configure(1, voters(3)));
     expect(stateOf(b, 2).configuration.index).toBeGreaterThan(2);
     b.step(2, { ...stateOf(b, 2), role: { kind: 'pre-candidate', granted: [2] } });
     b.deliver(0, 2, notice(2));
     expect(b.violated).toEqual([]);
-    // It has changed nothing, so that no step of its is reported before the next message reaches it.
+    // The step changed nothing, so the monitor sees none before the next message arrives.
     b.deliver(1, 2, notice(2));
     expect(b.violated).toEqual(['removal-is-final']);
   });
 
-  it('sees a member that says nothing when a member asks whose removal it has committed', () => {
+  it('fails if a member that has committed a removal does not report it to the removed candidate', () => {
     const asked = (answers: boolean, incarnation = 3, preVote = true): string[] => {
       const b = withRemoval();
       const message: VoteRequest = {
@@ -130,14 +130,14 @@ describe('removal-is-final', () => {
     };
     expect(asked(false)).toEqual(['removal-is-final']);
     expect(asked(true)).toEqual([]);
-    // The node that came back blank was never removed.
+    // The new incarnation on the blank disk was never removed.
     expect(asked(false, 77)).toEqual([]);
     expect(asked(false, 3, false)).toEqual([]);
   });
 
-  it('sees a member that reads of it and goes on', () => {
+  it('fails if a member commits its own removal and continues', () => {
     const reads = (knows: boolean): string[] => {
-      const b = new Bench(membership(context)).startAll();
+      const b = new MonitorFixture(membership(context)).startAll();
       write(b, 2, without);
       const state = stateOf(b, 2);
       b.step(2, { ...withImage(state, { ...state.durable, removed: knows }), commit: 2 });
@@ -147,16 +147,16 @@ describe('removal-is-final', () => {
     expect(reads(true)).toEqual([]);
   });
 
-  it('lets a newcomer read of times before it joined', () => {
-    const b = new Bench(membership(context), 4).startAll();
-    const state = follower(NEWCOMER, withEntries(prepared(NEWCOMER), without));
+  it('allows a new member to commit configurations from before it joined', () => {
+    const b = new MonitorFixture(membership(context), 4).startAll();
+    const state = follower(NEWCOMER, withEntries(preparedDisk(NEWCOMER), without));
     b.start(NEWCOMER, state.durable, state).step(NEWCOMER, { ...state, commit: 2 });
     expect(b.violated).toEqual([]);
   });
 
-  it('sees an incarnation come back that was removed, and lets another one come', () => {
-    const returns = (incarnation: number): Bench => {
-      const b = new Bench(membership(context)).startAll();
+  it('fails if a removed incarnation returns, and allows a new one to join', () => {
+    const returns = (incarnation: number): MonitorFixture => {
+      const b = new MonitorFixture(membership(context)).startAll();
       const again = configure(1, [...voters(2), { id: 2, incarnation, suffrage: 'learner' }]);
       write(b, 0, without);
       commit(b, 0, 2);
@@ -169,7 +169,7 @@ describe('removal-is-final', () => {
     expect(returns(77).exercised.get('removal-is-final')).toBe(1);
   });
 
-  /** The image whose log begins behind `index`, and whose snapshot holds this configuration. */
+  /** Returns the image with its log compacted up to `index`, and this configuration in its snapshot. */
   const compacted = (image: Image, index: number, configuration: Configuration): Image => {
     const { entries, length, baseIndex } = image.log;
     const rest = entries.slice(index - baseIndex, length);
@@ -184,10 +184,10 @@ describe('removal-is-final', () => {
     members: voters(2),
     removed: [{ id: 2, incarnation: 3 }],
   });
-  const knows = (b: Bench): string[] => b.step(2, withImage(stateOf(b, 2), removed)).end().violated;
+  const knows = (b: MonitorFixture): string[] => b.step(2, withImage(stateOf(b, 2), removed)).end().violated;
 
-  it('knows of a removal that is compacted in the step that commits it', () => {
-    const b = new Bench(membership(context)).startAll();
+  it('detects a removal that is compacted in the step that commits it', () => {
+    const b = new MonitorFixture(membership(context)).startAll();
     write(b, 0, without);
     const before = stateOf(b, 0);
     const image = compacted(before.durable, 2, among(2));
@@ -195,9 +195,9 @@ describe('removal-is-final', () => {
     expect(knows(b)).toEqual([]);
   });
 
-  it('knows of each of several, even if the last lets the node come back', () => {
+  it('detects each of several compacted changes, even if the last one adds the node again', () => {
     const returns = (incarnation: number): string[] => {
-      const b = new Bench(membership(context)).startAll();
+      const b = new MonitorFixture(membership(context)).startAll();
       const again: Member = { id: 2, incarnation, suffrage: 'learner' };
       write(b, 0, without, configure(1, [...voters(2), again]));
       const before = stateOf(b, 0);
@@ -208,15 +208,15 @@ describe('removal-is-final', () => {
     expect(returns(77)).toEqual([]);
   });
 
-  it('knows of one that no disk has held before its log began behind it', () => {
-    const b = new Bench(membership(context)).startAll();
+  it('detects a removal that was compacted before any disk showed its entry', () => {
+    const b = new MonitorFixture(membership(context)).startAll();
     const before = stateOf(b, 0);
     b.step(0, { ...withImage(before, compacted(before.durable, 2, among(2))), commit: 2 });
     expect(knows(b)).toEqual([]);
   });
 
-  it('reads configurations in their order where the log goes further back than the snapshot', () => {
-    const b = new Bench(membership(context)).startAll();
+  it('reads configurations in order if the log reaches further back than the snapshot', () => {
+    const b = new MonitorFixture(membership(context)).startAll();
     const again: Member = { id: 2, incarnation: 77, suffrage: 'learner' };
     write(b, 0, without, configure(1, [...voters(2), again]));
     const before = stateOf(b, 0);
@@ -226,8 +226,8 @@ describe('removal-is-final', () => {
     expect(b.violated).toEqual([]);
   });
 
-  it('does not take for committed what a disk has lost to another history', () => {
-    const b = new Bench(membership(context)).startAll();
+  it('does not treat entries that a conflicting snapshot has replaced as committed', () => {
+    const b = new MonitorFixture(membership(context)).startAll();
     write(b, 0, without);
     const before = stateOf(b, 0);
     const { configuration } = before.durable.snapshot;
@@ -238,8 +238,8 @@ describe('removal-is-final', () => {
     expect(knows(b)).toEqual(['removal-is-final']);
   });
 
-  it('judges by what is committed, not by what a deposed leader appended', () => {
-    const b = new Bench(membership(context)).startAll();
+  it('uses committed configurations, not those that a deposed leader appended', () => {
+    const b = new MonitorFixture(membership(context)).startAll();
     write(b, 1, without);
     write(b, 1, noop(2));
     commit(b, 1, 2);

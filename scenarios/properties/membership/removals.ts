@@ -6,24 +6,29 @@ import type { Image, Member, MemberState, Reporter, View } from '../cluster.ts';
 import { entryOf, lastIndexOf, termOf, hasMember } from '../log-reading.ts';
 
 /**
- * removal-is-final: who was removed can come back only blank, as another incarnation. It reads the committed
- * configurations itself, and does not rely on what they say of earlier removals.
+ * Checks removal-is-final: a removed node can return only with a blank disk, as a new incarnation. It derives
+ * the removals from the committed configurations, and does not rely on their lists of removed members.
  */
 export class Removals {
   private readonly view: View;
   private readonly report: Reporter;
   /** The members of the latest committed configuration. */
   private members: readonly Member[] = [];
-  /** Up to where the committed configurations have been read. */
+  /** The index up to which committed configurations have been read. */
   private readTo = 0;
   /**
-   * By id and incarnation, for members that were removed: the index of the committed configuration that removed them.
-   * Grows with the number of removals alone.
+   * By node and incarnation: the index of the committed configuration that removed it. The map grows only
+   * with the number of removals.
    */
-  private readonly gone = new Map<number, Map<number, number>>();
-  /** By node, the removed member that has just asked it for a pre-vote and is owed a notice, and its request. */
-  private readonly owed = new Map<number, { readonly to: number; readonly request: VoteRequest }>();
-  /** By node, the notice of its removal that a candidate has received, until it is seen what it has done about it. */
+  private readonly removedAt = new Map<number, Map<number, number>>();
+  /**
+   * By node: the pre-vote request from a removed member to which it must respond with a notice of removal.
+   */
+  private readonly dueNotices = new Map<number, { readonly to: number; readonly request: VoteRequest }>();
+  /**
+   * By node: the notice of its own removal that it has received as a candidate, until its reaction has been
+   * checked.
+   */
   private readonly received = new Map<number, VoteResponse>();
 
   constructor(view: View, report: Reporter) {
@@ -31,60 +36,66 @@ export class Removals {
     this.report = report;
   }
 
-  /** A disk that said that its member was removed is written to. */
-  saved(node: number, before: Image, after: Image): void {
+  /** Checks that a save keeps the disk's record of its member's removal. */
+  onSave(node: number, before: Image, after: Image): void {
     if (after.incarnation !== before.incarnation) return;
     this.report.exercise('removal-is-final');
     if (after.removed) return;
     this.violate(node, 'has lost the record of its removal', 'the record on its disk', 'none');
   }
 
-  /** A member knows that it was removed, since this step or since its start. */
-  learnt(node: number, state: MemberState): void {
+  /**
+   * Checks a member that has learned of its removal, in a step or at its start: the removal must be real and
+   * on its disk.
+   */
+  onRemovalKnown(node: number, state: MemberState): void {
     this.report.exercise('removal-is-final');
     const image = asImage(this.view.durable(node));
     if (image?.incarnation === state.durable.incarnation && !image.removed) {
-      const what = 'knows that it was removed, and its disk has no record of it';
+      const what = 'knows that it was removed, but its disk has no record of it';
       this.violate(node, what, 'a record of the removal on disk', 'none');
     }
-    this.isTrue(node, state);
+    this.checkReallyRemoved(node, state);
   }
 
-  /** A request for a vote arrives: a member that has committed the removal of the candidate must say so. */
-  asked(node: number, from: number, request: VoteRequest): void {
-    this.unanswered(node);
+  /**
+   * Records that a notice is due if a pre-vote request comes from a candidate whose removal the receiver has
+   * committed.
+   */
+  onVoteRequest(node: number, from: number, request: VoteRequest): void {
+    this.checkNoticeSent(node);
     const state = asMember(this.view.state(node));
     if (state === undefined || state.durable.removed || request.to !== state.durable.incarnation) return;
-    const index = this.gone.get(from)?.get(request.incarnation) ?? Infinity;
+    const index = this.removedAt.get(from)?.get(request.incarnation) ?? Infinity;
     if (!request.preVote || state.commit < index) return;
     this.report.exercise('removal-is-final');
-    this.owed.set(node, { to: from, request });
+    this.dueNotices.set(node, { to: from, request });
   }
 
-  /** A member has taken a step, after which the notice that it owed has left it. */
-  stepped(node: number, input: Input<ClusterTypes> | null): void {
-    if (this.owed.size === 0) return;
-    const owed = this.owed.get(node);
-    if (owed === undefined || (input?.kind === 'receive' && input.message === owed.request)) return;
-    this.unanswered(node);
+  /** Checks, at a member's next step, that it has sent the notice that was due. */
+  onStep(node: number, input: Input<ClusterTypes> | null): void {
+    if (this.dueNotices.size === 0) return;
+    const due = this.dueNotices.get(node);
+    if (due === undefined || (input?.kind === 'receive' && input.message === due.request)) return;
+    this.checkNoticeSent(node);
   }
 
-  /** A member has gone down. */
-  stopped(node: number): void {
-    this.owed.delete(node);
+  /** Forgets the pending notices of a member that has stopped. */
+  onStop(node: number): void {
+    this.dueNotices.delete(node);
     this.received.delete(node);
   }
 
-  private unanswered(node: number): void {
-    const owed = this.owed.get(node);
-    if (owed === undefined) return;
-    const what = `knows that ${this.view.name(owed.to)} was removed, and does not say so in response to its pre-vote request`;
-    this.violate(node, what, 'a notice of removal', 'none', owed.to);
+  private checkNoticeSent(node: number): void {
+    const due = this.dueNotices.get(node);
+    if (due === undefined) return;
+    const what = `knows that ${this.view.name(due.to)} was removed, but does not report that in response to its pre-vote request`;
+    this.violate(node, what, 'a notice of removal', 'none', due.to);
   }
 
-  /** A member notifies another of its removal by the configuration at `index`. */
-  says(node: number, to: number, index: number): void {
-    if (this.owed.get(node)?.to === to) this.owed.delete(node);
+  /** Checks that a notice of removal that a member sends refers to a committed configuration at `index`. */
+  onNoticeSent(node: number, to: number, index: number): void {
+    if (this.dueNotices.get(node)?.to === to) this.dueNotices.delete(node);
     const state = asMember(this.view.state(node));
     if (state === undefined) return;
     this.report.exercise('removal-is-final');
@@ -93,24 +104,24 @@ export class Removals {
     this.violate(node, what, `one at ${state.commit} or before`, `the one at ${index}`, to);
   }
 
-  /** Who knows that it was removed takes no part any more: it must be so. */
-  private isTrue(node: number, { durable, configuration, commit }: MemberState): void {
+  /** Checks that a member that considers itself removed really was removed, because it stops taking part. */
+  private checkReallyRemoved(node: number, { durable, configuration, commit }: MemberState): void {
     const { incarnation } = durable;
-    if (this.gone.get(node)?.has(incarnation) === true) return;
-    // What it holds itself may be older than what was first seen of the committed log.
+    if (this.removedAt.get(node)?.has(incarnation) === true) return;
+    // The member's own configuration can be older than the first committed one that the monitor saw.
     if (configuration.index <= commit && !hasMember(configuration, node, incarnation)) return;
-    const what = 'considers itself removed';
+    const what = 'considers itself removed, although no committed configuration has removed it';
     this.violate(node, what, 'a committed configuration without it', 'none that it is missing from');
   }
 
   /**
-   * A candidate receives a notice of removal. Whether it is true is read off the committed log: the candidate's own
-   * configuration may be an uncommitted one of an earlier term, whose index says nothing.
+   * Records a valid notice of removal that a candidate receives. Validity is decided by the committed log,
+   * because the candidate's own configuration may be an uncommitted one of an earlier term.
    */
-  told(node: number, message: VoteResponse): void {
+  onNoticeDelivered(node: number, message: VoteResponse): void {
     const state = asMember(this.view.state(node));
     if (state === undefined) return;
-    this.heeded(node, state);
+    this.checkReaction(node, state);
     const { durable, role } = state;
     if (role.kind !== 'pre-candidate' && role.kind !== 'candidate') return;
     if (message.to !== durable.incarnation || message.removedAt < this.removalOf(node, state)) return;
@@ -119,10 +130,10 @@ export class Removals {
   }
 
   /**
-   * Something else happens to a member, so that it has dealt with the notice that it received. A step that changed nothing
-   * is not reported, and that is just what a member does that ignores one.
+   * Checks that a member has acted on a notice of its removal, once its next event occurs. A member that
+   * ignores the notice changes nothing, so the monitor sees no step for it.
    */
-  heeded(node: number, now: MemberState): void {
+  checkReaction(node: number, now: MemberState): void {
     if (this.received.size === 0) return;
     const notice = this.received.get(node);
     if (notice === undefined) return;
@@ -132,16 +143,19 @@ export class Removals {
     this.violate(node, 'continues after a notice of its removal', 'a record of the removal on disk', seen);
   }
 
-  /** The run is over: a member that still writes to its disk may be recording its removal. */
-  ended(): void {
+  /**
+   * Checks the pending notices at the end of the run, except at members that may still be saving their
+   * removal.
+   */
+  onEnd(): void {
     for (const node of [...this.received.keys()]) {
       const state = asMember(this.view.state(node));
-      if (state !== undefined && this.view.savingSince(node) < 0) this.heeded(node, state);
+      if (state !== undefined && this.view.savingSince(node) < 0) this.checkReaction(node, state);
     }
   }
 
-  /** A member's commit index has risen, perhaps over its own removal. */
-  read(node: number, now: MemberState): void {
+  /** Checks that a member whose commit index has passed its own removal knows of it. */
+  checkOwnRemoval(node: number, now: MemberState): void {
     const index = this.removalOf(node, now);
     if (now.commit < index) return;
     this.report.exercise('removal-is-final');
@@ -155,65 +169,68 @@ export class Removals {
     );
   }
 
-  /** The index of the committed configuration that removed this member; above every index if none did. */
+  /**
+   * Returns the index of the committed configuration that removed this member, or Infinity if there is none.
+   */
   private removalOf(node: number, { durable }: MemberState): number {
-    return this.gone.get(node)?.get(durable.incarnation) ?? Infinity;
+    return this.removedAt.get(node)?.get(durable.incarnation) ?? Infinity;
   }
 
   /**
-   * A disk is written to whose log may begin later than before. What is compacted is committed; and a step may commit and
-   * compact at once, so that its log lacks, when it is released, what the disk has held.
+   * Reads the configurations that a save compacts. They are committed, and a step that commits and compacts
+   * at once no longer has them when it is released.
    */
-  compacted(node: number, before: Image, after: Image): void {
+  onCompaction(node: number, before: Image, after: Image): void {
     const { baseIndex, baseTerm } = after.log;
     if (baseIndex <= this.readTo || after.incarnation !== before.incarnation) return;
-    // Logs that agree in one entry agree in all before it.
+    // Logs that agree at one entry agree on all earlier entries.
     if (termOf(before.log, baseIndex) === baseTerm) this.readUpTo(node, before, baseIndex);
   }
 
-  /** More is committed than ever before: what the member holds. */
-  committed(node: number, { commit, durable }: MemberState): void {
+  /** Reads the configurations up to a member's commit index, which is the highest so far. */
+  onCommit(node: number, { commit, durable }: MemberState): void {
     this.readUpTo(node, durable, commit);
   }
 
   /**
-   * A leader says how far it has committed. It may crash before the step is over in which it has, so that no state ever shows it.
+   * Reads the configurations up to a commit index that a leader sends. The leader may crash before that step
+   * is released, so that no state ever shows it.
    */
-  announced(node: number, commit: number): void {
+  onCommitSent(node: number, commit: number): void {
     if (commit <= this.readTo) return;
     const image = asImage(this.view.durable(node));
     if (image !== undefined) this.readUpTo(node, image, commit);
   }
 
-  /** Everything up to `index` is committed, and stands in the image's log or below its base. */
+  /** Reads the committed configurations up to `index` from a disk image. */
   private readUpTo(node: number, { log, snapshot }: Image, index: number): void {
     const { configuration } = snapshot;
     if (this.members.length === 0) this.members = configuration.members;
-    // One save may append and compact: then the latest configuration is all that is left.
+    // One save can both append and compact, and then only the snapshot's configuration is left.
     if (configuration.index > this.readTo && configuration.index <= log.baseIndex) {
-      this.replaced(node, configuration.index, configuration.members);
+      this.recordConfiguration(node, configuration.index, configuration.members);
     }
     const from = Math.max(this.readTo, log.baseIndex);
     this.readTo = Math.max(from, Math.min(index, lastIndexOf(log)));
     for (let at = from + 1; at <= this.readTo; at += 1) {
       const entry = entryOf(log, at);
-      if (entry?.kind === 'configuration') this.replaced(node, at, entry.members);
+      if (entry?.kind === 'configuration') this.recordConfiguration(node, at, entry.members);
     }
   }
 
-  private replaced(node: number, index: number, members: readonly Member[]): void {
+  private recordConfiguration(node: number, index: number, members: readonly Member[]): void {
     for (const { id, incarnation } of this.members) {
       if (members.some((each) => each.id === id && each.incarnation === incarnation)) continue;
-      const gone = this.gone.get(id);
-      if (gone === undefined) this.gone.set(id, new Map([[incarnation, index]]));
-      else gone.set(incarnation, index);
+      const removedAt = this.removedAt.get(id);
+      if (removedAt === undefined) this.removedAt.set(id, new Map([[incarnation, index]]));
+      else removedAt.set(incarnation, index);
     }
     this.members = members;
     for (const { id, incarnation } of members) {
-      const gone = this.gone.get(id);
-      if (gone === undefined) continue;
+      const removedAt = this.removedAt.get(id);
+      if (removedAt === undefined) continue;
       this.report.exercise('removal-is-final');
-      if (!gone.has(incarnation)) continue;
+      if (!removedAt.has(incarnation)) continue;
       const what = `is a member again from ${index} on, as the incarnation that was removed`;
       this.violate(id, what, 'another incarnation, of a blank disk', `incarnation ${incarnation}`, node);
     }

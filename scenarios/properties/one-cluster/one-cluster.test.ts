@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULTS } from '../../file/defaults.ts';
-import { ControllerBench, documented } from '../testing/controllers.ts';
+import { ControllerFixture, documented } from '../testing/controllers.ts';
 import { leaderReturnsWithin } from '../bounds.ts';
 import type { ClusterContext } from '../cluster.ts';
 import { oneCluster } from './one-cluster.ts';
@@ -8,27 +8,27 @@ import { oneCluster } from './one-cluster.ts';
 const SECOND = 1_000_000;
 const MINUTE = 60 * SECOND;
 
-/** Three controllers that ought to have founded their cluster themselves. */
-function bench(bootstrapExpect = 3): ControllerBench {
+/** Three controllers that must bootstrap their cluster themselves. */
+function bench(bootstrapExpect = 3): ControllerFixture {
   const controller = { ...DEFAULTS.controller, bootstrapExpect };
-  return new ControllerBench(oneCluster({ ...documented, controller }, controller)).startControllers();
+  return new ControllerFixture(oneCluster({ ...documented, controller }, controller)).startControllers();
 }
 
-/** A controller belongs to that cluster now; 0 for a blank one. */
-function belongs(b: ControllerBench, node: number, cluster: number): ControllerBench {
+/** Makes a controller belong to this cluster, or makes it blank if the id is 0. */
+function belongs(b: ControllerFixture, node: number, cluster: number): ControllerFixture {
   b.release(node, { ...b.controller(node), cluster }, { kind: 'timer', timer: 0 });
   return b;
 }
 
 describe('one-cluster-id (S0.5, S2.8)', () => {
-  it('is content with nodes that belong to one cluster, or to none', () => {
+  it('passes if all nodes belong to one cluster or to none', () => {
     const b = bench();
     belongs(b, 1, 0);
     expect(b.conditions().violated).toEqual([]);
     expect(b.exercised.get('one-cluster-id')).toBe(3);
   });
 
-  it('sees a node that belongs to another', () => {
+  it('fails if a node belongs to a second cluster', () => {
     const b = belongs(bench(), 2, 77);
     expect(b.violated).toEqual(['one-cluster-id']);
   });
@@ -41,8 +41,11 @@ describe('one-cluster-id (S0.5, S2.8)', () => {
   });
 });
 
-/** A controller's disk, of this number, has accepted and promised a charter of a cluster named after its founder. */
-function accepts(b: ControllerBench, disk: number, cluster: number, round: number): void {
+/**
+ * Makes a controller's disk with this number promise and accept a cluster whose id is that of its initial
+ * member.
+ */
+function accepts(b: ControllerFixture, disk: number, cluster: number, round: number): void {
   const { raft, membership, settled } = b.controller(0);
   const ballot = { round, node: 0, incarnation: cluster };
   const charter = { cluster, founders: [{ node: 0, incarnation: cluster, address: 'tls:a:1' }] };
@@ -54,24 +57,24 @@ function accepts(b: ControllerBench, disk: number, cluster: number, round: numbe
   }
 }
 
-describe('one-cluster-id, of a second cluster', () => {
-  /** The first cluster is accepted by so many disks, the second by three others. */
-  function second(disks: number): ControllerBench {
+describe('one-cluster-id, with a second cluster', () => {
+  /** The given number of disks accept the first cluster, and three others the second. */
+  function second(disks: number): ControllerFixture {
     const b = bench();
     for (let disk = 0; disk < disks; disk += 1) accepts(b, 10 + disk, 1, 1);
     for (let disk = 0; disk < 3; disk += 1) accepts(b, 20 + disk, 2, 2);
     return b;
   }
 
-  it('excuses it where as many disks as it takes have founded each', () => {
+  it('allows it if disjoint quorums have bootstrapped the two clusters', () => {
     expect(belongs(second(3), 2, 2).violated).toEqual([]);
   });
 
-  it('sees it where fewer have founded the first', () => {
+  it('fails if less than a quorum has bootstrapped the first cluster', () => {
     expect(belongs(second(2), 2, 2).violated).toEqual(['one-cluster-id']);
   });
 
-  it.each([1, 2])('excuses it where an operator has founded cluster %i of the two', (founded) => {
+  it.each([1, 2])('allows it if an operator has bootstrapped cluster %i of the two', (founded) => {
     const b = founded === 1 ? second(0) : bench();
     const { raft, membership, settled } = b.controller(0);
     const decided = { cluster: founded, founders: [{ node: 0, incarnation: founded, address: 'tls:a:1' }] };
@@ -91,9 +94,9 @@ describe('one-cluster-id, of a second cluster', () => {
 describe('forms (S0.2, S0.4, S0.5)', () => {
   const bound = 4 * MINUTE + leaderReturnsWithin(documented);
 
-  it('sees founders enough that found nothing, though the first of all works with too few', () => {
+  it('fails if enough connected nodes do not bootstrap, even if the first node reaches too few', () => {
     const controller = { ...DEFAULTS.controller, bootstrapExpect: 3 };
-    const b = new ControllerBench(oneCluster({ ...documented, controller }, controller), 4);
+    const b = new ControllerFixture(oneCluster({ ...documented, controller }, controller), 4);
     const blank = bench().controller(0);
     const { settings } = blank.fixed;
     const fixed = {
@@ -105,22 +108,22 @@ describe('forms (S0.2, S0.4, S0.5)', () => {
     expect(b.conditions().pass(bound).violated).toEqual(['forms']);
   });
 
-  it('accepts that all nodes are members by then', () => {
+  it('passes if all nodes are members within the bound', () => {
     const b = bench().pass(bound);
     expect(b.conditions().violated).toEqual([]);
     expect(b.exercised.get('forms')).toBe(2);
   });
 
-  it('sees a node that is left out, and no sooner than the bound allows', () => {
+  it('fails if a node is left out, but not before the bound', () => {
     const controller = { ...DEFAULTS.controller, bootstrapExpect: 3 };
-    const b = new ControllerBench(oneCluster({ ...documented, controller }, controller));
+    const b = new ControllerFixture(oneCluster({ ...documented, controller }, controller));
     b.startController(0).startController(2);
     b.startWith(1, { ...bench().controller(1), cluster: 0 });
     expect(b.pass(bound - 1).violated).toEqual([]);
     expect(b.pass(1).violated).toEqual(['forms']);
   });
 
-  it('asks for no more members where the network is too slow for any leader, but still for a cluster', () => {
+  it('requires a cluster but no further members if the network is too slow for a stable leader', () => {
     const controller = { ...DEFAULTS.controller, bootstrapExpect: 3 };
     const slow: ClusterContext = {
       ...documented,
@@ -131,7 +134,7 @@ describe('forms (S0.2, S0.4, S0.5)', () => {
     };
     const late = 4 * MINUTE + leaderReturnsWithin(slow);
     const found = (clusters: readonly number[]): readonly string[] => {
-      const b = new ControllerBench(oneCluster({ ...slow, controller }, controller));
+      const b = new ControllerFixture(oneCluster({ ...slow, controller }, controller));
       clusters.forEach((cluster, node) => b.startWith(node, { ...bench().controller(node), cluster }));
       return b.conditions().pass(late).violated;
     };
@@ -139,18 +142,18 @@ describe('forms (S0.2, S0.4, S0.5)', () => {
     expect(found([0, 0, 0])).toEqual(['forms']);
   });
 
-  it('names bootstrapExpect where there are fewer controllers than that', () => {
+  it('names bootstrapExpect if there are fewer controllers than that', () => {
     const controller = { ...DEFAULTS.controller, bootstrapExpect: 5 };
-    const b = new ControllerBench(oneCluster({ ...documented, controller }, controller));
+    const b = new ControllerFixture(oneCluster({ ...documented, controller }, controller));
     for (const node of [0, 1, 2]) b.startWith(node, { ...bench().controller(node), cluster: 0 });
     expect(b.conditions().pass(bound).violated).toEqual(['forms']);
     expect(b.violations[0]?.detail.message).toContain('bootstrapExpect: 5 controllers, and there are 3');
   });
 
-  it('sees founders enough that found nothing, although another node is cut off', () => {
-    const found = (seeds: readonly number[]): ControllerBench => {
+  it('fails if enough connected nodes do not bootstrap, even if another node is cut off', () => {
+    const found = (seeds: readonly number[]): ControllerFixture => {
       const controller = { ...DEFAULTS.controller, bootstrapExpect: 2 };
-      const b = new ControllerBench(oneCluster({ ...documented, controller }, controller));
+      const b = new ControllerFixture(oneCluster({ ...documented, controller }, controller));
       const first = bench();
       for (const node of [0, 1, 2]) {
         const state = first.controller(node);
@@ -165,16 +168,16 @@ describe('forms (S0.2, S0.4, S0.5)', () => {
       return b.conditions().pass(bound);
     };
     expect(found([0]).violated).toEqual(['forms']);
-    // Without seeds they cannot find each other, and nothing is expected.
+    // Without seeds, the nodes cannot find each other, so nothing is expected.
     expect(found([]).violated).toEqual([]);
   });
 
-  it('does not ask for those who were removed and have left', () => {
+  it('does not expect removed nodes to rejoin', () => {
     const b = belongs(bench(), 1, 0).pass(bound);
     expect(b.violated).toEqual([]);
   });
 
-  it('asks for nothing while links are cut, or where the cluster is there from the start', () => {
+  it('expects nothing while links are cut, or if the cluster exists from the start', () => {
     const cut = bench();
     cut.world.setLinks(2, { cut: true });
     cut.conditions();

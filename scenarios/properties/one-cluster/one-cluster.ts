@@ -8,90 +8,96 @@ import { leaderReturnsWithin, areTimeoutsSufficient } from '../bounds.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } from '../cluster.ts';
 import { OperatorBootstraps, BootstrapHistory, bootstrapStateOf } from '../founding-record.ts';
 import { Connectivity } from '../connectivity.ts';
-import { PossibleFounders, truthfulSince } from './possible-founders.ts';
+import { BootstrapCandidates, truthfulSince } from './possible-founders.ts';
 
-/** What {@link OneCluster} checks. */
+/** The properties that {@link oneCluster} checks. */
 const ONE_CLUSTER: readonly PropertyInfo[] = [
   {
     id: 'one-cluster-id',
     sentence:
-      'However nodes start, and whatever they learn of each other, all nodes that ever belong to a cluster belong to the same one. The exception: bootstrapExpect disks that took no part in bootstrapping the first cluster may bootstrap another, if as many disks, or an operator, bootstrapped the first.',
+      'However nodes start, and whatever they learn of each other, all nodes that ever belong to a cluster belong to the same one. As an exception, `bootstrapExpect` disks that took no part in bootstrapping the first cluster may bootstrap another, if as many disks, or an operator, bootstrapped the first.',
     requirements: ['S0.5', 'S2.8'],
     kind: 'always',
   },
   {
     id: 'forms',
     sentence:
-      'A cluster is bootstrapped within the bound once bootstrapExpect controllers run, can exchange messages pairwise, and can find each other through correct responses; among them must be every controller that ever accepted a charter, or that an accepted charter names. Once all controllers do so, each that was not removed belongs to the cluster, if the timeouts leave time for elections.',
+      'A cluster is bootstrapped within the bound once `bootstrapExpect` controllers run, can exchange messages pairwise, and can find each other through correct responses; among them must be every controller that has accepted a proposed initial configuration, or that such a proposal names. Once all controllers do so, each that was not removed belongs to the cluster, if the timeouts leave time for elections.',
     requirements: ['S0.2', 'S0.4', 'S0.5'],
     kind: 'eventually',
   },
 ];
 
 /**
- * As many of the longest waits: until all have asked where the others are, until founders try again, until those that were
- * not founders ask to be joined, and once more for what was lost or came to nothing.
+ * The number of maximum retry intervals in the bound: one each for discovery, for another bootstrap attempt,
+ * for the other nodes' join requests, and for lost or failed attempts.
  */
-const WAITS = 4;
-/** Between two looks at whether services tell the truth at last. */
-const LOOKS = 10_000_000;
+const RETRY_INTERVALS = 4;
+/** The interval between checks while a discovery service still lies, in microseconds. */
+const CHECK_INTERVAL = 10_000_000;
 
-/** Whether the nodes of a deployment end up in one cluster, and only in one (S0.5). */
+/**
+ * Returns the family of properties that ensure that the nodes of a deployment form exactly one cluster
+ * (requirement S0.5).
+ */
 export function oneCluster(context: ClusterContext, controller: AboveRaft): ClusterFamily {
   return {
     name: 'one-cluster',
     properties: ONE_CLUSTER,
-    monitor: (view, report) => new OneCluster(context, controller, view, report),
+    monitor: (view, report) => new OneClusterMonitor(context, controller, view, report),
   };
 }
 
-class OneCluster implements ClusterMonitor {
+class OneClusterMonitor implements ClusterMonitor {
   readonly stepsOf = ['cluster'];
   private readonly view: View;
   private readonly report: Reporter;
   readonly parts: readonly ClusterMonitor[];
   private readonly connectivity: Connectivity;
   private readonly bound: number;
-  private readonly expect: number;
-  private readonly record: BootstrapHistory;
-  private readonly asked = new OperatorBootstraps();
-  /** Who founds it themselves; elsewhere the cluster is there from the start. */
-  private readonly founds: boolean;
-  /** Whether the settings let a leader stay in contact: founding needs none, but only a leader joins the others. */
-  private readonly leads: boolean;
-  /** The cluster that the first node belonged to; 0 before. */
+  private readonly quorum: number;
+  private readonly history: BootstrapHistory;
+  private readonly byOperators = new OperatorBootstraps();
+  /** Whether the nodes bootstrap the cluster themselves. Otherwise, it exists from the start. */
+  private readonly isBootstrapping: boolean;
+  /**
+   * Whether the timeouts allow a stable leader. A bootstrap needs none, but only a leader can join the other
+   * nodes.
+   */
+  private readonly canHaveLeader: boolean;
+  /** The id of the first cluster to which any node belonged, or 0. */
   private cluster = 0;
   private first = -1;
   private since = 0;
-  /** The beginning of the span whose bound has been looked at. */
-  private judged = -1;
-  /** Nodes that were removed and have left: whether they come back is up to the operator. */
+  /** The start of the last period whose deadline has been checked. */
+  private checkedPeriod = -1;
+  /** The nodes that were removed and have become blank. Whether they return is up to the operator. */
   private readonly left = new Set<number>();
 
   constructor(context: ClusterContext, controller: AboveRaft, view: View, report: Reporter) {
     this.view = view;
     this.report = report;
     this.connectivity = Connectivity.of(context, view);
-    this.parts = [this.connectivity, this.asked];
-    this.founds = controller.bootstrapExpect > 0;
-    this.leads = areTimeoutsSufficient(context);
-    this.bound = WAITS * controller.retry.max + leaderReturnsWithin(context);
-    this.expect = controller.bootstrapExpect;
-    this.record = new BootstrapHistory(this.expect);
+    this.parts = [this.connectivity, this.byOperators];
+    this.isBootstrapping = controller.bootstrapExpect > 0;
+    this.canHaveLeader = areTimeoutsSufficient(context);
+    this.bound = RETRY_INTERVALS * controller.retry.max + leaderReturnsWithin(context);
+    this.quorum = controller.bootstrapExpect;
+    this.history = new BootstrapHistory(this.quorum);
   }
 
   onConditions(): void {
     this.since = this.view.now;
-    if (this.founds) this.report.wakeAt(this.since + this.bound);
+    if (this.isBootstrapping) this.report.wakeAt(this.since + this.bound);
   }
 
   onDurable(node: number, before: ClusterTypes['Durable'] | undefined, after: ClusterTypes['Durable']): void {
     const now = bootstrapStateOf(after);
-    if (!this.founds || now === null || !('membership' in after)) return;
+    if (!this.isBootstrapping || now === null || !('membership' in after)) return;
     const was = bootstrapStateOf(before);
     if (now === was) return;
-    this.record.record(after.membership.joining.incarnation, was, now);
-    if (now.decided !== null) this.asked.isRequested(node, now.decided);
+    this.history.record(after.membership.joining.incarnation, was, now);
+    if (now.decided !== null) this.byOperators.isRequested(node, now.decided);
   }
 
   onStep(node: number, before: ClusterTypes['State'] | undefined, after: ClusterTypes['State']): void {
@@ -106,15 +112,16 @@ class OneCluster implements ClusterMonitor {
     if (this.cluster === 0) {
       this.cluster = now.cluster;
       this.first = node;
-      if (this.founds) this.report.measure('foundedMs', Math.round(this.view.now / 1000));
+      if (this.isBootstrapping) this.report.measure('foundedMs', Math.round(this.view.now / 1000));
     }
     if (now.cluster === this.cluster) return;
-    // Two quorums without a disk in common, or an operator's word: nothing can be promised of so many disks.
-    if (this.founds && this.isExcused(now.cluster)) return;
+    // A second cluster cannot be prevented if there are enough disks for disjoint quorums, or if an operator
+    // requests it.
+    if (this.isBootstrapping && this.isExcused(now.cluster)) return;
     this.report.violate('one-cluster-id', {
       node,
       others: [this.first],
-      message: `${this.view.name(node)} belongs to another cluster than ${this.view.name(this.first)}.`,
+      message: `${this.view.name(node)} belongs to a different cluster than ${this.view.name(this.first)}.`,
       expected: `cluster ${String(this.cluster)}`,
       seen: `cluster ${String(now.cluster)}`,
     });
@@ -123,18 +130,18 @@ class OneCluster implements ClusterMonitor {
   onWake(): void {
     const { view } = this;
     const since = Math.max(this.since, truthfulSince(view));
-    if (!this.founds || this.judged >= since) return;
+    if (!this.isBootstrapping || this.checkedPeriod >= since) return;
     if (view.now < since + this.bound) {
       if (view.now >= this.since + this.bound)
-        this.report.wakeAt(Math.max(since + this.bound, view.now + LOOKS));
+        this.report.wakeAt(Math.max(since + this.bound, view.now + CHECK_INTERVAL));
       return;
     }
-    this.judged = since;
-    const candidates = new PossibleFounders(view, this.expect, (a, b) =>
+    this.checkedPeriod = since;
+    const candidates = new BootstrapCandidates(view, this.quorum, (a, b) =>
       this.connectivity.heldSince('works', a, b, since),
     );
-    this.mustHaveFormed(candidates);
-    if (this.cluster !== 0 && !this.leads) return;
+    this.checkBootstrapped(candidates);
+    if (this.cluster !== 0 && !this.canHaveLeader) return;
     if (!this.connectivity.allWork(candidates.all, this.since) || !candidates.isConnected(candidates.all))
       return;
     this.report.exercise('forms');
@@ -144,7 +151,7 @@ class OneCluster implements ClusterMonitor {
       if (state.cluster !== 0 && isMember(state.raft)) continue;
       this.report.violate('forms', {
         node,
-        message: `${view.name(node)} belongs to no cluster, although all controllers can exchange messages and nothing has changed for ${String(this.bound)} µs.${this.tooFew()}`,
+        message: `${view.name(node)} belongs to no cluster, although all controllers can exchange messages and nothing has changed for ${String(this.bound)} µs.${this.tooFewHint()}`,
         expected: 'a member of the cluster',
         seen: state.cluster === 0 ? 'a blank node' : 'bound, and not a member',
       });
@@ -152,34 +159,40 @@ class OneCluster implements ClusterMonitor {
     }
   }
 
-  /** Enough founders have found and reached each other: there is a cluster by now. */
-  private mustHaveFormed(candidates: PossibleFounders): void {
-    const founders = candidates.founders();
-    if (founders === null || !candidates.isConnected(founders)) return;
+  /** Checks that a cluster exists if enough nodes have been able to find and reach each other. */
+  private checkBootstrapped(candidates: BootstrapCandidates): void {
+    const initialMembers = candidates.findQuorum();
+    if (initialMembers === null || !candidates.isConnected(initialMembers)) return;
     this.report.exercise('forms');
     if (this.cluster !== 0) return;
-    const [node = -1] = founders;
+    const [node = -1] = initialMembers;
     this.report.violate('forms', {
       node,
-      others: founders.slice(1),
-      message: `No cluster is bootstrapped, although ${String(founders.length)} nodes have found and reached each other for ${String(this.bound)} µs.`,
+      others: initialMembers.slice(1),
+      message: `No cluster is bootstrapped, although ${String(initialMembers.length)} nodes have found and reached each other for ${String(this.bound)} µs.`,
       expected: 'a cluster',
       seen: 'blank nodes',
     });
   }
 
-  /** What to add where no cluster can ever be founded. */
-  private tooFew(): string {
-    const { view, expect } = this;
+  /**
+   * Returns a hint for the violation message if there are too few controllers for a bootstrap, or an empty
+   * string.
+   */
+  private tooFewHint(): string {
+    const { view, quorum } = this;
     const members = memberNodes(view).length;
-    return this.cluster === 0 && members < expect
-      ? ` Bootstrap waits for bootstrapExpect: ${expect} controllers, and there are ${members}.`
+    return this.cluster === 0 && members < quorum
+      ? ` Bootstrap waits for bootstrapExpect: ${quorum} controllers, and there are ${members}.`
       : '';
   }
 
-  /** An operator's founding needs no quorum; for any other, a quorum must have known nothing of the first. */
+  /**
+   * Returns whether a second cluster is allowed: an operator bootstrapped it, or a quorum that knew nothing
+   * of the first.
+   */
   private isExcused(cluster: number): boolean {
-    if (this.asked.has(cluster)) return true;
-    return this.record.wasBootstrappedSeparately(cluster, this.cluster, this.asked.has(this.cluster));
+    if (this.byOperators.has(cluster)) return true;
+    return this.history.wasBootstrappedSeparately(cluster, this.cluster, this.byOperators.has(this.cluster));
   }
 }

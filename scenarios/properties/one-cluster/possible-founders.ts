@@ -4,62 +4,67 @@ import type { View } from '../cluster.ts';
 import { bootstrapStateOf } from '../founding-record.ts';
 import { WORKING_LOSS } from '../bounds.ts';
 
-/** Who can found a cluster together at this instant, and find each other. */
-export class PossibleFounders {
-  /** All controllers. */
+/** Determines which controllers can currently find each other and bootstrap a cluster together. */
+export class BootstrapCandidates {
+  /** The nodes of all controllers. */
   readonly all: readonly number[];
   private readonly view: View;
-  private readonly expect: number;
-  /** Whether two nodes have worked with each other for long enough. */
-  private readonly works: (a: number, b: number) => boolean;
+  private readonly quorum: number;
+  /** Returns whether two nodes have been connected for long enough. */
+  private readonly areConnected: (a: number, b: number) => boolean;
 
-  constructor(view: View, expect: number, works: (a: number, b: number) => boolean) {
+  constructor(view: View, quorum: number, areConnected: (a: number, b: number) => boolean) {
     this.view = view;
-    this.expect = expect;
-    this.works = works;
+    this.quorum = quorum;
+    this.areConnected = areConnected;
     this.all = memberNodes(view);
   }
 
   /**
-   * As many nodes as a founding takes that work pairwise, among them all whose disks hold something accepted and all whom
-   * that names; null if there are none.
+   * Returns a fully connected set of nodes that is large enough for a bootstrap, or null if none is found.
+   * The set includes every node that has accepted a proposal or is named in one.
    */
-  founders(): readonly number[] | null {
-    const founders = new Set<number>();
+  findQuorum(): readonly number[] | null {
+    const required = new Set<number>();
     for (const node of this.all) {
       const accepted = bootstrapStateOf(this.view.durable(node))?.accepted ?? null;
       if (accepted === null) continue;
-      founders.add(node);
-      for (const founder of accepted.charter.founders) founders.add(founder.node);
+      required.add(node);
+      for (const member of accepted.charter.founders) required.add(member.node);
     }
-    const needed = [...founders];
-    if (!needed.every((node) => this.fits(node, needed))) return null;
-    // The first node may exclude many that work with each other: each has a turn to be first.
+    const needed = [...required];
+    if (!needed.every((node) => this.isConnectedToAll(node, needed))) return null;
+    // The greedy search depends on its first node, which may exclude many others, so try each node as the
+    // first.
     for (const first of this.all) {
-      if (!this.fits(first, needed)) continue;
-      const clique = this.grown(new Set([...needed, first]));
-      if (clique.length >= this.expect) return clique;
+      if (!this.isConnectedToAll(first, needed)) continue;
+      const clique = this.extend(new Set([...needed, first]));
+      if (clique.length >= this.quorum) return clique;
     }
     return null;
   }
 
-  /** These nodes, and all others in turn that work with all chosen by then. */
-  private grown(nodes: Set<number>): readonly number[] {
-    for (const node of this.all) if (this.fits(node, [...nodes])) nodes.add(node);
+  /** Extends a set of nodes greedily with every node that is connected to all chosen so far. */
+  private extend(nodes: Set<number>): readonly number[] {
+    for (const node of this.all) if (this.isConnectedToAll(node, [...nodes])) nodes.add(node);
     return [...nodes].sort((a, b) => a - b);
   }
 
-  /** Whether seeds, and services that tell the truth, lead from each of these nodes to each other. */
+  /**
+   * Returns whether all these nodes can discover each other, directly or indirectly, through seeds and
+   * truthful services.
+   */
   isConnected(nodes: readonly number[]): boolean {
     const reached = new Set<number>(nodes.slice(0, 1));
     for (const node of reached) {
-      for (const other of nodes) if (this.leads(node, other) || this.leads(other, node)) reached.add(other);
+      for (const other of nodes)
+        if (this.canDiscover(node, other) || this.canDiscover(other, node)) reached.add(other);
     }
     return reached.size === nodes.length;
   }
 
-  /** Whether one of two nodes can learn of the other. */
-  private leads(from: number, to: number): boolean {
+  /** Returns whether the node `from` can discover the node `to` through a seed or a service. */
+  private canDiscover(from: number, to: number): boolean {
     const state = asController(this.view.state(from));
     if (state === undefined) return false;
     const { seeds, services } = state.fixed.settings.discovery;
@@ -76,12 +81,15 @@ export class PossibleFounders {
     return state.service.kind === 'registry' || to < state.service.named;
   }
 
-  private fits(node: number, others: readonly number[]): boolean {
-    return others.every((other) => this.works(node, other));
+  private isConnectedToAll(node: number, others: readonly number[]): boolean {
+    return others.every((other) => this.areConnected(node, other));
   }
 }
 
-/** True time since when no service has lied, as far as their clocks tell; now, while one does. */
+/**
+ * Returns the true time since which no discovery service has lied, estimated from their clocks, or the
+ * current time while one lies.
+ */
 export function truthfulSince(view: View): number {
   let since = 0;
   for (let node = 0; node < view.nodeCount; node += 1) {

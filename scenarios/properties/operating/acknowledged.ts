@@ -6,26 +6,29 @@ import type { Configuration, Reporter, View } from '../cluster.ts';
 
 type Done = Extract<OperatorOutcome, { kind: 'done' }>;
 
-/** A verb that waits for its answer. */
-export interface Question {
+/** An operator's request that has no response yet, with the state of the cluster at its arrival. */
+export interface PendingOperation {
   readonly node: number;
   readonly verb: OperatorVerb;
-  /** Index of the latest committed configuration then. */
-  readonly latestThen: number;
-  /** The leader of the highest term then; -1 for none. */
-  readonly leaderThen: number;
-  /** The highest term then that had a leader; -1 for none. */
-  readonly termThen: number;
+  /** The index of the latest committed configuration when the request arrived. */
+  readonly indexAtRequest: number;
+  /** The leader of the highest term when the request arrived, or -1. */
+  readonly leaderAtRequest: number;
+  /** The highest term that had had a leader when the request arrived, or -1. */
+  readonly termAtRequest: number;
 }
 
-/** wish-is-committed, wish-is-visible and transfer-moves-leadership: whether acknowledged requests are carried out. */
-export class Acknowledged {
+/**
+ * Checks that a confirmed operator request was really carried out: wish-is-committed, wish-is-visible and
+ * transfer-moves-leadership.
+ */
+export class ConfirmationCheck {
   private readonly view: View;
   private readonly report: Reporter;
   private readonly configurations: CommittedConfigurations;
-  /** By term, who has led it. */
+  /** The leader of each term. */
   private readonly leaders = new Map<number, number>();
-  /** The highest term that has had a leader; -1 for none. */
+  /** The highest term that has had a leader, or -1. */
   highestTerm = -1;
 
   constructor(view: View, report: Reporter, configurations: CommittedConfigurations) {
@@ -34,75 +37,77 @@ export class Acknowledged {
     this.configurations = configurations;
   }
 
-  /** The leader of the highest term so far; -1 for none. */
+  /** The leader of the highest term so far, or -1. */
   get leader(): number {
     return this.leaders.get(this.highestTerm) ?? -1;
   }
 
   /**
-   * A controller leads this term, as it says itself, or as a follower of it says: a new leader sends its first entry before
-   * it has saved it. Where it crashes first, a follower that was paused may be the only one to say so, when later terms
-   * have had their leaders. -1 for none.
+   * Records the leader of a term, as reported by itself or by a follower; -1 is ignored. A new leader sends
+   * its first entry before saving it, so if it crashes, a paused follower may be the only one to report it,
+   * even after later terms have had leaders.
    */
-  leads(node: number, term: number): void {
+  recordLeader(node: number, term: number): void {
     if (node < 0 || this.leaders.has(term)) return;
     this.leaders.set(term, node);
     this.highestTerm = Math.max(this.highestTerm, term);
   }
 
-  /** An operator's request is acknowledged. */
-  told(question: Question, { index, unchanged }: Done): void {
-    if (question.verb.verb === 'transfer-leadership') this.transferred(question, question.verb.to, unchanged);
-    else this.changed(question, index);
+  /** Checks an operator's request that a controller has confirmed. */
+  onConfirmed(operation: PendingOperation, { index, unchanged }: Done): void {
+    if (operation.verb.verb === 'transfer-leadership')
+      this.checkTransfer(operation, operation.verb.to, unchanged);
+    else this.checkChange(operation, index);
   }
 
-  private changed(question: Question, index: number): void {
-    const { node, verb, latestThen } = question;
+  private checkChange(operation: PendingOperation, index: number): void {
+    const { node, verb, indexAtRequest } = operation;
     const { view, configurations } = this;
     this.report.exercise('wish-is-committed');
     const configuration = configurations.at(index);
-    const expected = `a committed configuration at ${latestThen} or later that shows: ${wordOf(verb, view)}`;
+    const expected = `a committed configuration at ${indexAtRequest} or later that shows: ${formatCommand(verb, view)}`;
     if (configuration === undefined) {
-      this.wrong('wish-is-committed', node, verb, expected, `none is committed at ${index}`);
-    } else if (index < latestThen || !fulfils(verb, configuration)) {
-      this.wrong('wish-is-committed', node, verb, expected, this.membersIn(configuration));
+      this.violate('wish-is-committed', node, verb, expected, `none is committed at ${index}`);
+    } else if (index < indexAtRequest || !fulfils(verb, configuration)) {
+      this.violate('wish-is-committed', node, verb, expected, this.formatMembers(configuration));
     }
     const state = asController(view.state(node));
     if (state === undefined || !isMember(state.raft) || state.raft.durable.removed) return;
     this.report.exercise('wish-is-visible');
-    // In the middle of a step it is the disk that tells what will be shown, even after a crash.
+    // In the middle of a step, the disk determines what the controller will show, even after a crash.
     const disk = diskOf(view.durable(node));
     const kept = Math.max(disk?.settled ?? 0, disk?.raft.snapshot.configuration.index ?? 0);
     const shown = knownConfiguration(state);
     if (Math.max(shown.index, kept) >= index) return;
-    const seen = this.membersIn(shown);
-    this.wrong('wish-is-visible', node, verb, `the configuration at ${index}, or a later one`, seen);
+    const seen = this.formatMembers(shown);
+    this.violate('wish-is-visible', node, verb, `the configuration at ${index}, or a later one`, seen);
   }
 
-  private transferred(question: Question, to: number | null, unchanged: boolean): void {
-    const { node, verb, leaderThen, termThen } = question;
-    // Without a target, it is done when the leader that the controller first knew has stepped down.
+  private checkTransfer(operation: PendingOperation, to: number | null, unchanged: boolean): void {
+    const { node, verb, leaderAtRequest, termAtRequest } = operation;
+    // A transfer without a target is complete if the leader that the controller first knew has already
+    // stepped down.
     if (to === null && unchanged) return;
     this.report.exercise('transfer-moves-leadership');
-    const since = [...this.leaders].filter(([term]) => term > termThen);
+    const since = [...this.leaders].filter(([term]) => term > termAtRequest);
     const has = to === null ? since.length > 0 : since.some(([, leader]) => leader === to);
-    if (has || (unchanged && to === leaderThen)) return;
+    if (has || (unchanged && to === leaderAtRequest)) return;
     const expected = to === null ? 'another leader' : `${this.view.name(to)} as leader`;
-    const came = since.map(([term, leader]) => `${this.view.name(leader)} in term ${term}`).join(', ');
-    const seen = came === '' ? 'no new leader since the request' : came;
-    this.wrong('transfer-moves-leadership', node, verb, expected, seen);
+    const newLeaders = since.map(([term, leader]) => `${this.view.name(leader)} in term ${term}`).join(', ');
+    const seen = newLeaders === '' ? 'no new leader since the request' : newLeaders;
+    this.violate('transfer-moves-leadership', node, verb, expected, seen);
   }
 
-  private membersIn({ index, members }: Configuration): string {
-    const told = members.map(({ id, suffrage }) => {
+  private formatMembers({ index, members }: Configuration): string {
+    const names = members.map(({ id, suffrage }) => {
       return suffrage === 'voter' ? this.view.name(id) : `${this.view.name(id)} (${suffrage})`;
     });
-    return `${told.join(' ')} at ${index}`;
+    return `${names.join(' ')} at ${index}`;
   }
 
-  private wrong(property: string, node: number, verb: OperatorVerb, expected: string, seen: string): void {
+  private violate(property: string, node: number, verb: OperatorVerb, expected: string, seen: string): void {
     const name = this.view.name(node);
-    const message = `${name} confirms a request that was not executed: ${wordOf(verb, this.view)}.`;
+    const message = `${name} confirms a request that was not executed: ${formatCommand(verb, this.view)}.`;
     this.report.violate(property, { node, message, expected, seen });
   }
 }
@@ -118,8 +123,8 @@ function fulfils(verb: OperatorVerb, { members }: Configuration): boolean {
   }
 }
 
-/** A verb in words. */
-export function wordOf(verb: OperatorVerb, view: View): string {
+/** Formats an operator's command, such as `remove ctrl2`. */
+export function formatCommand(verb: OperatorVerb, view: View): string {
   switch (verb.verb) {
     case 'remove':
       return `remove ${view.name(verb.node)}`;
@@ -131,18 +136,18 @@ export function wordOf(verb: OperatorVerb, view: View): string {
 }
 
 /**
- * Every configuration that was ever committed, by history: what was committed when a controller started, and then each
- * one that a node reports as committed. A step may commit several, and is released after the last. Grows with the number
- * of changes alone.
+ * Records every committed configuration of a run: those that controllers start with, and each one that a node
+ * logs as committed. States alone would miss some, because a step can commit several. The list grows only
+ * with the number of changes.
  */
 export class CommittedConfigurations {
   private readonly configurations: Configuration[] = [];
 
-  /** The index of the latest one; -1 before the first. */
+  /** The index of the latest committed configuration, or -1 before the first. */
   latest = -1;
 
-  /** A controller knows it to be committed. Says whether that is news. */
-  learn(configuration: Configuration): boolean {
+  /** Records a committed configuration. Returns whether it was new. */
+  record(configuration: Configuration): boolean {
     const { index, members } = configuration;
     if (members.length === 0 || this.at(index) !== undefined) return false;
     this.configurations.push(configuration);
@@ -150,7 +155,7 @@ export class CommittedConfigurations {
     return true;
   }
 
-  /** The one at exactly this index. */
+  /** Returns the committed configuration at exactly this index, or undefined. */
   at(index: number): Configuration | undefined {
     return index > this.latest ? undefined : this.configurations.find((each) => each.index === index);
   }

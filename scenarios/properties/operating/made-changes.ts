@@ -4,27 +4,30 @@ import { sameMembers } from '../log-reading.ts';
 import { isDefiniteRefusal } from '../operator-requests.ts';
 import type { MemberChange, OperatorRequest, OperatorRequests } from '../operator-requests.ts';
 
-/** A change that a leader has appended, and the requests that explain it. */
-interface Made {
+/** A membership change that a leader has appended, with the requests that justify it. */
+interface AppendedChange {
   readonly leader: number;
   readonly configuration: Configuration;
   readonly target: number;
   readonly change: MemberChange;
   readonly explainedBy: Set<number>;
-  /** Every request that explained it was refused for certain. */
-  blamed: boolean;
-  committed: boolean;
+  /** Whether every request that justified the change has been definitely refused. */
+  isRefused: boolean;
+  isCommitted: boolean;
 }
 
-/** suffrage-is-asked-for and refused-wish-changes-nothing: how leaders change the configuration, and for which requests. */
-export class MadeChanges {
+/**
+ * Checks suffrage-is-asked-for and refused-wish-changes-nothing by matching leaders' configuration changes
+ * with operators' requests.
+ */
+export class RequestedChanges {
   private readonly view: View;
   private readonly report: Reporter;
   private readonly requests: OperatorRequests;
-  /** Every change that a request explains. Grows with the number of such changes. */
-  private readonly made: Made[] = [];
-  /** Members that a leader removes of its own accord, as `node/incarnation`. */
-  private readonly givenUp = new Set<string>();
+  /** Every change that a request has justified. The list grows with the number of such changes. */
+  private readonly changes: AppendedChange[] = [];
+  /** The members, as `node/incarnation`, that a leader removes without a request. */
+  private readonly automaticRemovals = new Set<string>();
 
   constructor(view: View, report: Reporter, requests: OperatorRequests) {
     this.view = view;
@@ -32,28 +35,36 @@ export class MadeChanges {
     this.requests = requests;
   }
 
-  /** A leader reports that it removes this member by itself. */
-  leaderRemoves(node: number, incarnation: number): void {
-    this.givenUp.add(`${node}/${incarnation}`);
+  /** Records that a leader has logged that it removes this member without a request. */
+  onAutomaticRemoval(node: number, incarnation: number): void {
+    this.automaticRemovals.add(`${node}/${incarnation}`);
   }
 
-  /** A leader has appended a configuration. */
-  appended(leader: number, was: MemberState, now: MemberState): void {
+  /** Matches the changes in a configuration that a leader has appended with the pending requests. */
+  onAppend(leader: number, was: MemberState, now: MemberState): void {
     const { configuration } = now;
     for (const member of was.configuration.members) {
       const change = changeOf(member, configuration.members);
       if (change === undefined) continue;
-      if (change === 'removed' && this.givenUp.has(`${member.id}/${member.incarnation}`)) continue;
+      if (change === 'removed' && this.automaticRemovals.has(`${member.id}/${member.incarnation}`)) continue;
       const requests = this.requests.requestsFor(member.id, change, now.durable.term);
-      if (change !== 'removed') this.isExplained(leader, member, change, requests);
+      if (change !== 'removed') this.checkRequested(leader, member, change, requests);
       if (requests.length === 0) continue;
       const explainedBy = new Set(requests.map(({ request }) => request));
       const { id: target } = member;
-      this.made.push({ leader, configuration, target, change, explainedBy, blamed: false, committed: false });
+      this.changes.push({
+        leader,
+        configuration,
+        target,
+        change,
+        explainedBy,
+        isRefused: false,
+        isCommitted: false,
+      });
     }
   }
 
-  private isExplained(
+  private checkRequested(
     leader: number,
     { id, suffrage }: Member,
     change: MemberChange,
@@ -71,29 +82,29 @@ export class MadeChanges {
     });
   }
 
-  /** An operator's request is answered. */
-  answered(request: number, outcome: OperatorOutcome): void {
+  /** Checks the changes that a request has justified, if its outcome is a definite refusal. */
+  onResponse(request: number, outcome: OperatorOutcome): void {
     if (!isDefiniteRefusal(outcome)) return;
     this.report.exercise('refused-wish-changes-nothing');
-    for (const each of this.made) {
-      // Another request may explain the change, whether its outcome is known or not.
+    for (const each of this.changes) {
+      // Another request may justify the change, whatever its outcome.
       if (!each.explainedBy.delete(request) || each.explainedBy.size > 0) continue;
-      each.blamed = true;
-      if (each.committed) this.wrong(each);
+      each.isRefused = true;
+      if (each.isCommitted) this.violate(each);
     }
   }
 
-  /** A configuration is committed. */
-  committed({ index, members }: Configuration): void {
-    for (const each of this.made) {
+  /** Checks that a committed configuration contains no change whose requests were all refused. */
+  onCommit({ index, members }: Configuration): void {
+    for (const each of this.changes) {
       const { configuration } = each;
       if (configuration.index !== index || !sameMembers(configuration.members, members)) continue;
-      each.committed = true;
-      if (each.blamed) this.wrong(each);
+      each.isCommitted = true;
+      if (each.isRefused) this.violate(each);
     }
   }
 
-  private wrong({ leader, target, change, configuration }: Made): void {
+  private violate({ leader, target, change, configuration }: AppendedChange): void {
     const name = this.view.name(target);
     this.report.violate('refused-wish-changes-nothing', {
       node: leader,
@@ -105,7 +116,10 @@ export class MadeChanges {
   }
 }
 
-/** How a member has changed; undefined if that needs no request. A staging member becomes a voter by itself. */
+/**
+ * Returns how a configuration changes a member, or undefined if that needs no request. A staging member is
+ * promoted automatically.
+ */
 function changeOf(member: Member, after: readonly Member[]): MemberChange | undefined {
   const now = after.find(({ id, incarnation }) => id === member.id && incarnation === member.incarnation);
   if (now === undefined) return 'removed';

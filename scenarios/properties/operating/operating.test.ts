@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { OperatorOutcome, OperatorVerb } from '../../../core/controller/index.ts';
 import type { Member, Suffrage } from '../../../core/raft/index.ts';
 import { DEFAULTS } from '../../file/defaults.ts';
-import { ControllerBench, documented } from '../testing/controllers.ts';
+import { ControllerFixture, documented } from '../testing/controllers.ts';
 import { operating } from './operating.ts';
 
 const TIMEOUT = DEFAULTS.controller.operate.timeout;
@@ -10,11 +10,11 @@ const demote: OperatorVerb = { verb: 'set-suffrage', node: 2, suffrage: 'learner
 const promote: OperatorVerb = { verb: 'set-suffrage', node: 2, suffrage: 'voter' };
 const remove: OperatorVerb = { verb: 'remove', node: 2 };
 
-/** Three controllers, of which the first leads; an operator asks the first one. */
-class OperatingBench extends ControllerBench {
+/** Three controllers, of which the first leads and receives the operator's requests. */
+class OperatingBench extends ControllerFixture {
   constructor() {
     super(operating(documented, DEFAULTS.controller));
-    this.startControllers().leads(0);
+    this.startControllers().makeLeader(0);
   }
 
   asks(operation: OperatorVerb, node = 0): number {
@@ -33,13 +33,18 @@ class OperatingBench extends ControllerBench {
     return this.answers(request, { kind: 'refused', refusal: { code, found: 'x', remedy: 'Do.' } });
   }
 
-  /** The leader appends a configuration in which the third controller is this, or is missing. */
+  /**
+   * Makes the leader append a configuration in which the third controller has this suffrage, or is missing.
+   */
   appends(index: number, suffrage?: Suffrage): this {
     const { configuration } = this.controller(0).raft;
     return this.raft(0, { configuration: { ...configuration, index, members: rolled(suffrage) } });
   }
 
-  /** That configuration is committed, as the leader says before its step is released, and shows after it. */
+  /**
+   * Commits that configuration: the leader logs the commit before its step is released, and shows it
+   * afterwards.
+   */
   commits(shows = true): this {
     const { configuration } = this.controller(0).raft;
     this.note(0, { kind: 'configuration', configuration, committed: true });
@@ -56,7 +61,7 @@ describe('wish-is-committed', () => {
   it.each([
     ['a removal', remove, undefined],
     ['a demotion', demote, 'learner'],
-  ] as const)('is content with %s that is committed', (_what, operation, suffrage) => {
+  ] as const)('passes for %s that is committed', (_what, operation, suffrage) => {
     const b = new OperatingBench();
     const id = b.asks(operation);
     b.appends(7, suffrage).commits().done(id, 7);
@@ -65,7 +70,7 @@ describe('wish-is-committed', () => {
     expect(b.exercised.get('wish-is-visible')).toBe(1);
   });
 
-  it('sees success before the commit, and of what has not been done at all (OpenZiti #2221, #2532)', () => {
+  it('fails if success is reported before the commit, or without any change (OpenZiti #2221, #2532)', () => {
     const early = new OperatingBench();
     const id = early.asks(remove);
     expect(early.appends(7).done(id, 7).violated).toContain('wish-is-committed');
@@ -76,7 +81,7 @@ describe('wish-is-committed', () => {
     }
   });
 
-  it('sees success by a configuration that another had replaced before the operator asked', () => {
+  it('fails if success refers to a configuration that was superseded before the request', () => {
     const old = new OperatingBench();
     old.asks(demote);
     old.asks(promote);
@@ -86,7 +91,7 @@ describe('wish-is-committed', () => {
 });
 
 describe('wish-is-visible', () => {
-  it('sees a controller that acknowledges a change that it does not show', () => {
+  it('fails if a controller confirms a change that it does not show', () => {
     const b = new OperatingBench();
     const id = b.asks(remove);
     b.appends(7).commits(false).done(id, 7);
@@ -97,7 +102,7 @@ describe('wish-is-visible', () => {
 describe('transfer-moves-leadership', () => {
   const transfer = (to: number | null): OperatorVerb => ({ verb: 'transfer-leadership', to });
 
-  it('accepts a target that has led since, as any node reports', () => {
+  it('passes if any node reports that the target has led since the request', () => {
     const b = new OperatingBench();
     const id = b.asks(transfer(1));
     b.note(2, { kind: 'leader-known', term: 5, leader: 1 }).done(id, 1);
@@ -105,12 +110,12 @@ describe('transfer-moves-leadership', () => {
     expect(b.end().exercised.get('transfer-moves-leadership')).toBe(1);
   });
 
-  it('is content when it led already', () => {
+  it('passes if the target was already the leader', () => {
     const b = new OperatingBench().note(1, { kind: 'leadership-gained', term: 5 });
     expect(b.done(b.asks(transfer(1)), 1, true).violated).toEqual([]);
   });
 
-  it('is content when that is heard only after a later leader, but not with a leader from before', () => {
+  it("passes if the target's term is reported after a later one, but not for a leader from before the request", () => {
     const late = new OperatingBench().note(0, { kind: 'leadership-gained', term: 5 });
     const id = late.asks(transfer(1));
     late
@@ -123,7 +128,7 @@ describe('transfer-moves-leadership', () => {
     expect(before.done(other, 1).violated).toEqual(['transfer-moves-leadership']);
   });
 
-  it('sees that there is no new leader, or another', () => {
+  it('fails if there is no new leader, or a different one than the target', () => {
     const none = new OperatingBench();
     expect(none.done(none.asks(transfer(null)), 1).violated).toEqual(['transfer-moves-leadership']);
     const other = new OperatingBench();
@@ -144,7 +149,7 @@ describe('suffrage-is-asked-for', () => {
     expect(b.exercised.get('suffrage-is-asked-for')).toBe(2);
   });
 
-  it('sees a demotion for a promotion, and one that was answered long ago', () => {
+  it('fails on a demotion when a promotion was requested, or when the request was completed long ago', () => {
     const other = new OperatingBench();
     other.asks(promote);
     expect(other.appends(7, 'learner').violated).toEqual(['suffrage-is-asked-for']);
@@ -156,7 +161,7 @@ describe('suffrage-is-asked-for', () => {
     expect(again.appends(10, 'learner').violated).toEqual(['suffrage-is-asked-for']);
   });
 
-  it('excuses a request whose outcome is unknown', () => {
+  it('allows a change for a request whose outcome is unknown', () => {
     const b = new OperatingBench();
     b.refuses(b.asks(demote), 'TIMEOUT').appends(7, 'learner');
     expect(b.violated).toEqual([]);
@@ -164,7 +169,7 @@ describe('suffrage-is-asked-for', () => {
 });
 
 describe('refused-wish-changes-nothing', () => {
-  it('sees a change that is committed before or after its request is refused', () => {
+  it('fails if a change is committed before or after its request is refused', () => {
     const before = new OperatingBench();
     const id = before.asks(remove);
     expect(before.appends(7).commits().refuses(id).violated).toEqual(['refused-wish-changes-nothing']);
@@ -176,7 +181,7 @@ describe('refused-wish-changes-nothing', () => {
     expect(after.commits().violated).toEqual(['refused-wish-changes-nothing']);
   });
 
-  it('accepts it if the outcome is unknown, if another request explains it, or if the leader evicts by itself', () => {
+  it('allows the change if the outcome is unknown, another request justifies it, or it is an eviction', () => {
     const unknown = new OperatingBench();
     const id = unknown.asks(remove);
     expect(unknown.appends(7).commits().refuses(id, 'TIMEOUT').violated).toEqual([]);
@@ -192,7 +197,7 @@ describe('refused-wish-changes-nothing', () => {
 });
 
 describe('wish-answered', () => {
-  it('accepts an answer in time, and none from a controller that goes down', () => {
+  it('passes if the response comes in time, or the controller stops', () => {
     const b = new OperatingBench();
     b.refuses(b.asks(remove), 'TIMEOUT');
     b.asks(remove, 1);
@@ -201,13 +206,13 @@ describe('wish-answered', () => {
     expect(b.exercised.get('wish-answered')).toBe(1);
   });
 
-  it('sees that there is none', () => {
+  it('fails if there is no response', () => {
     const b = new OperatingBench();
     b.asks(remove);
     expect(b.pass(2 * TIMEOUT).violated).toEqual(['wish-answered']);
   });
 
-  it('waits while the controller saves, for its timer may wait behind other inputs', () => {
+  it('waits while the controller saves, because its timer may be queued behind other inputs', () => {
     const b = new OperatingBench();
     b.asks(remove);
     b.world.node(0).savingSince = 0;

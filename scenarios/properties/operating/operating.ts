@@ -13,16 +13,16 @@ import type {
 import { Connectivity } from '../connectivity.ts';
 import { OperatorRequests } from '../operator-requests.ts';
 import { Deadlines } from '../alarms.ts';
-import { Acknowledged, wordOf, CommittedConfigurations } from './acknowledged.ts';
-import type { Question } from './acknowledged.ts';
-import { MadeChanges } from './made-changes.ts';
+import { ConfirmationCheck, formatCommand, CommittedConfigurations } from './acknowledged.ts';
+import type { PendingOperation } from './acknowledged.ts';
+import { RequestedChanges } from './made-changes.ts';
 
-/** What {@link operating} checks. */
+/** The properties that {@link operating} checks. */
 const OPERATING: readonly PropertyInfo[] = [
   {
     id: 'wish-is-committed',
     sentence:
-      'A node confirms a removal or a change of suffrage to an operator only if a committed configuration shows it that was in force at or after the request (OpenZiti #2221, #2532).',
+      'A node confirms a removal or a change of suffrage to an operator only if a committed configuration that was in force at or after the request contains the change (OpenZiti #2221, #2532).',
     requirements: ['S0.3'],
     kind: 'always',
   },
@@ -65,28 +65,36 @@ const OPERATING: readonly PropertyInfo[] = [
 
 type State = ClusterTypes['State'];
 
-/** Whether operators' requests are answered truthfully and carried out (S0.3). */
+/**
+ * Returns the family of properties that ensure that operators' requests are carried out and get truthful
+ * responses (requirement S0.3).
+ */
 export function operating(context: ClusterContext, controller: AboveRaft): ClusterFamily {
   return {
     name: 'operating',
     properties: OPERATING,
-    monitor: (view, report) => new Operating(context, controller, view, report),
+    monitor: (view, report) => new OperatingMonitor(context, controller, view, report),
   };
 }
 
-/** Tells the checkers what concerns them. */
-class Operating implements ClusterMonitor {
+/**
+ * Routes the simulator's events to the checkers of operators' requests, and checks the response deadlines.
+ */
+class OperatingMonitor implements ClusterMonitor {
   readonly stepsOf = ['raft'];
   private readonly view: View;
   readonly parts: readonly ClusterMonitor[];
   private readonly report: Reporter;
   private readonly configurations = new CommittedConfigurations();
-  private readonly acknowledged: Acknowledged;
-  private readonly changes: MadeChanges;
+  private readonly confirmations: ConfirmationCheck;
+  private readonly changes: RequestedChanges;
   private readonly deadlines: Deadlines;
   private readonly timeout: Micros;
-  /** By request, with when it must be answered by the own clock of the asked node. A stopped node owes no answer. */
-  private readonly questions = new Map<number, Question & { deadline: Micros }>();
+  /**
+   * The pending requests by id, each with the recipient's local time by which it must respond. A node that
+   * stops is exempt.
+   */
+  private readonly pending = new Map<number, PendingOperation & { deadline: Micros }>();
 
   constructor(context: ClusterContext, controller: AboveRaft, view: View, report: Reporter) {
     this.view = view;
@@ -94,8 +102,8 @@ class Operating implements ClusterMonitor {
     const connectivity = Connectivity.of(context, view);
     const requests = OperatorRequests.of(view);
     this.parts = [connectivity, requests];
-    this.acknowledged = new Acknowledged(view, report, this.configurations);
-    this.changes = new MadeChanges(view, report, requests);
+    this.confirmations = new ConfirmationCheck(view, report, this.configurations);
+    this.changes = new RequestedChanges(view, report, requests);
     this.deadlines = new Deadlines(view, report, connectivity);
     this.timeout = controller.operate.timeout;
   }
@@ -106,65 +114,65 @@ class Operating implements ClusterMonitor {
     const was = asController(before)?.raft;
     if (was !== undefined && was.configuration !== now.configuration) {
       const leads = was.role.kind === 'leader' && now.role.kind === 'leader';
-      if (leads && was.durable.term === now.durable.term) this.changes.appended(node, was, now);
+      if (leads && was.durable.term === now.durable.term) this.changes.onAppend(node, was, now);
     }
-    // What a disk begins with, and what a snapshot has brought, was committed before.
+    // The configuration on a disk at the start, or in a snapshot, was committed earlier.
     if (was?.configuration !== now.configuration && now.configuration.index <= now.commit) {
-      this.learn(now.configuration);
+      this.recordCommitted(now.configuration);
     }
   }
 
   onNote(node: number, note: ClusterTypes['Note']): void {
-    if (note.kind === 'leadership-gained') this.acknowledged.leads(node, note.term);
-    else if (note.kind === 'leader-known') this.acknowledged.leads(note.leader, note.term);
-    else if (note.kind === 'configuration' && note.committed) this.learn(note.configuration);
-    else if (note.kind === 'evicted') this.changes.leaderRemoves(note.node, note.incarnation);
-    else if (note.kind === 'join-given-up') this.changes.leaderRemoves(note.node, note.ticket);
+    if (note.kind === 'leadership-gained') this.confirmations.recordLeader(node, note.term);
+    else if (note.kind === 'leader-known') this.confirmations.recordLeader(note.leader, note.term);
+    else if (note.kind === 'configuration' && note.committed) this.recordCommitted(note.configuration);
+    else if (note.kind === 'evicted') this.changes.onAutomaticRemoval(note.node, note.incarnation);
+    else if (note.kind === 'join-given-up') this.changes.onAutomaticRemoval(note.node, note.ticket);
   }
 
   onRequest(node: number, id: number, body: ClusterTypes['Request']): void {
     if (body.kind !== 'operate') return;
-    this.questions.set(id, {
+    this.pending.set(id, {
       node,
       verb: body.wish,
-      latestThen: this.configurations.latest,
-      leaderThen: this.acknowledged.leader,
-      termThen: this.acknowledged.highestTerm,
+      indexAtRequest: this.configurations.latest,
+      leaderAtRequest: this.confirmations.leader,
+      termAtRequest: this.confirmations.highestTerm,
       deadline: this.deadlines.after(node, this.timeout),
     });
   }
 
   onRespond(_node: number, id: number, body: ClusterTypes['Response']): void {
     if (body.kind !== 'operated') return;
-    const question = this.questions.get(id);
-    if (question === undefined) return;
-    this.questions.delete(id);
+    const operation = this.pending.get(id);
+    if (operation === undefined) return;
+    this.pending.delete(id);
     const { outcome } = body;
     this.report.exercise('wish-answered');
-    if (outcome.kind === 'done') this.acknowledged.told(question, outcome);
-    this.changes.answered(id, outcome);
+    if (outcome.kind === 'done') this.confirmations.onConfirmed(operation, outcome);
+    this.changes.onResponse(id, outcome);
   }
 
   onStop(node: number): void {
-    for (const [id, question] of this.questions) if (question.node === node) this.questions.delete(id);
+    for (const [id, operation] of this.pending) if (operation.node === node) this.pending.delete(id);
   }
 
   onWake(): void {
     const { view } = this;
-    for (const question of this.questions.values()) {
-      const { node, verb, deadline } = question;
+    for (const operation of this.pending.values()) {
+      const { node, verb, deadline } = operation;
       if (!this.deadlines.isMissed(node, deadline)) continue;
-      question.deadline = Infinity;
+      operation.deadline = Infinity;
       this.report.violate('wish-answered', {
         node,
-        message: `${view.name(node)} has not responded to an operator's request: ${wordOf(verb, view)}.`,
+        message: `${view.name(node)} has not responded to an operator's request: ${formatCommand(verb, view)}.`,
         expected: `a response within ${this.timeout} µs`,
         seen: 'none',
       });
     }
   }
 
-  private learn(configuration: Configuration): void {
-    if (this.configurations.learn(configuration)) this.changes.committed(configuration);
+  private recordCommitted(configuration: Configuration): void {
+    if (this.configurations.record(configuration)) this.changes.onCommit(configuration);
   }
 }

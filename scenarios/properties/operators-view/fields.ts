@@ -4,18 +4,18 @@ import { haveTurned } from '../../raft-cluster/state-parts.ts';
 import type { View } from '../cluster.ts';
 import { memberOf, settledConfiguration } from '../log-reading.ts';
 
-/** OpenZiti's word for the version of a peer that is away. */
+/** The version that OpenZiti shows for a disconnected peer. */
 const NOT_CONNECTED = '<not connected>';
 
-/** A field of a list that is wrong. */
+/** A wrong field in a controller's member list. */
 interface WrongField {
   readonly id: number;
   readonly expected: string;
   readonly seen: string;
 }
 
-/** What is true of each controller, from its own settings: what the lists of the others must say of it. */
-export class TrueFields {
+/** Records each controller's real settings, and compares the member lists of all controllers with them. */
+export class MemberListCheck {
   private readonly view: View;
   private readonly settings: (ControllerState['fixed']['settings'] | undefined)[] = [];
 
@@ -23,49 +23,53 @@ export class TrueFields {
     this.view = view;
   }
 
-  /** A controller starts, with these settings. */
-  started(node: number, state: ControllerState): void {
+  /** Records the settings of a controller that starts. */
+  onStart(node: number, state: ControllerState): void {
     this.settings[node] = state.fixed.settings;
   }
 
-  /** The version that a controller runs; undefined for one that has never run. */
+  /** Returns a controller's version, or undefined if it has never run. */
   versionOf(node: number): string | undefined {
     return this.settings[node]?.version;
   }
 
-  /** The first field of a controller's list that is wrong; undefined if none is, null if the list is empty. */
-  wrongIn(state: ControllerState): WrongField | undefined | null {
+  /**
+   * Returns the first wrong field in a controller's member list, undefined if all are correct, or null if the
+   * list is empty.
+   */
+  findWrongField(state: ControllerState): WrongField | undefined | null {
     const listed = listMembers(state);
     if (listed.length === 0) return null;
     const configuration = settledConfiguration(state);
     for (const line of listed) {
       const { id } = line;
       const isSelf = id === state.raft.fixed.self;
-      const there = isSelf || isConnected(state, id);
+      const isPresent = isSelf || isConnected(state, id);
       const truth = this.settings[id];
-      // The settings of a node that has never run are unknown; only a founder's charter may have its address.
+      // The settings of a node that has never run are unknown; only an initial configuration can have its
+      // address.
       const address = truth === undefined ? line.addr : truth.address;
       const heard = isSelf || (state.status.peers[id]?.heardSentAt ?? -1) >= 0;
-      const connections = there && !isSelf && memberOf(configuration, id) !== undefined ? 1 : 0;
+      const connections = isPresent && !isSelf && memberOf(configuration, id) !== undefined ? 1 : 0;
       const wrong =
-        this.differs(id, 'addr', line.addr, isSelf || isLocated(state, id) ? address : '') ??
-        this.differs(id, 'isLeader', line.isLeader, state.raft.leader === id) ??
-        this.differs(id, 'version', line.version, there ? truth?.version : NOT_CONNECTED) ??
-        this.differs(id, 'isConnected', line.isConnected, there) ??
-        this.differs(
+        this.compareField(id, 'addr', line.addr, isSelf || isLocated(state, id) ? address : '') ??
+        this.compareField(id, 'isLeader', line.isLeader, state.raft.leader === id) ??
+        this.compareField(id, 'version', line.version, isPresent ? truth?.version : NOT_CONNECTED) ??
+        this.compareField(id, 'isConnected', line.isConnected, isPresent) ??
+        this.compareField(
           id,
           'isPreferredLeader',
           line.isPreferredLeader,
           heard && truth?.preferredLeader === true,
         ) ??
-        this.differs(id, 'isSelf', line.isSelf, isSelf) ??
-        this.differs(id, 'raftConnCount', line.raftConnCount, connections);
+        this.compareField(id, 'isSelf', line.isSelf, isSelf) ??
+        this.compareField(id, 'raftConnCount', line.raftConnCount, connections);
       if (wrong !== undefined) return wrong;
     }
     return undefined;
   }
 
-  private differs(
+  private compareField(
     id: number,
     field: keyof ListedMember,
     seen: unknown,
@@ -77,23 +81,28 @@ export class TrueFields {
   }
 }
 
-/** Whether anything has told a controller where another is: the log, the charter of the founding, or the gossip. */
+/**
+ * Returns whether a controller has learned another node's address, from the log, the initial configuration or
+ * gossip.
+ */
 function isLocated({ raft, membership }: ControllerState, id: number): boolean {
   if (raft.replica.machine.bound[id] !== undefined) return true;
-  const founders = membership.bootstrap.durable.decided?.founders ?? [];
-  if (founders.some(({ node }) => node === id)) return true;
+  const initialMembers = membership.bootstrap.durable.decided?.founders ?? [];
+  if (initialMembers.some(({ node }) => node === id)) return true;
   return membership.gossip.entries.some(({ update }) => update.node === id);
 }
 
-/** Whether a controller has watched a member for too short a time to miss its heartbeats. `at` is of its own clock. */
+/**
+ * Returns whether a controller has monitored a member for less than the base timeout at its local time `at`.
+ */
 export function isNewMember({ status, fixed }: ControllerState, id: number, at: number): boolean {
   const peer = status.peers[id];
   return peer !== undefined && at < peer.awaitedAt + fixed.settings.heartbeat.baseTimeout;
 }
 
 /**
- * Whether a controller is connected with another: as a member it sees that itself, of others it believes the gossip. A new
- * member that is not online yet stays what it was.
+ * Returns whether a controller should consider another node connected. It uses heartbeats for members, and
+ * gossip for other nodes. A new member that is not online yet keeps its previous state.
  */
 export function isConnected(state: ControllerState, id: number): boolean {
   const { raft, status, membership, view } = state;
@@ -108,8 +117,8 @@ export function isConnected(state: ControllerState, id: number): boolean {
   return false;
 }
 
-/** Whether anything that is reported to operators may have changed in this step. */
-export function mayTell(before: ControllerState, after: ControllerState): boolean {
+/** Returns whether a step may have changed anything that is reported to operators. */
+export function mayChangeReports(before: ControllerState, after: ControllerState): boolean {
   const [was, now] = [before.raft, after.raft];
   if (was !== now) {
     if (was.leader !== now.leader || was.configuration !== now.configuration) return true;
@@ -117,10 +126,10 @@ export function mayTell(before: ControllerState, after: ControllerState): boolea
     if (was.durable.removed !== now.durable.removed) return true;
   }
   if (before.view?.connected.length !== after.view?.connected.length) return true;
-  return haveTurned(before.status.peers, after.status.peers) || hasNews(before, after);
+  return haveTurned(before.status.peers, after.status.peers) || hasGossipChanged(before, after);
 }
 
-function hasNews(before: ControllerState, after: ControllerState): boolean {
+function hasGossipChanged(before: ControllerState, after: ControllerState): boolean {
   const [was, now] = [before.membership.gossip.entries, after.membership.gossip.entries];
   if (was === now) return false;
   if (was.length !== now.length) return true;

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterEvent, ControllerState } from '../../../core/controller/index.ts';
-import { ControllerBench } from '../testing/controllers.ts';
-import { TrueFields } from './fields.ts';
+import { ControllerFixture } from '../testing/controllers.ts';
+import { MemberListCheck } from './fields.ts';
 import { operatorsView } from './operators-view.ts';
 
 type Rumour = ControllerState['membership']['gossip']['entries'][number]['update'];
 
-/** Three controllers and a node that is none of theirs; the first one is looked at. */
-class ViewBench extends ControllerBench {
+/** Three controllers and one node that is not a member. The tests observe the first controller. */
+class ViewBench extends ControllerFixture {
   constructor() {
     super(operatorsView(), 4);
     for (const node of [0, 1, 2, 3]) this.startController(node, 3).says('state.is_leaderless', {}, node);
@@ -24,7 +24,7 @@ class ViewBench extends ControllerBench {
     });
   }
 
-  /** The gossip holds the fourth node to be there, or not. */
+  /** Sets whether gossip lists the fourth node as alive. */
   hears(standing: Rumour['standing']): this {
     const state = this.controller(0);
     const { address } = this.controller(3).fixed.settings;
@@ -37,34 +37,35 @@ class ViewBench extends ControllerBench {
 const MINUTE = 60_000_000;
 
 describe('peer-events', () => {
-  /** The first controller leads, and the fourth node, which is no member, connects with it. */
+  /** The first controller leads, and the fourth node, which is not a member, connects to it. */
   function visited(): ViewBench {
-    const b = new ViewBench().ignoring('leader-events').leads(0);
+    const b = new ViewBench().ignoring('leader-events').makeLeader(0);
     return b.hears('alive').saysOf('peer.connected', 3);
   }
 
-  it('accepts events for connections, and one for a node that is no member after a minute', () => {
-    const b = visited().sees(0, 1, true).saysOf('peer.connected', 1);
+  it('passes with events for connections, and one for a non-member after a minute', () => {
+    const b = visited().setOnline(0, 1, true).saysOf('peer.connected', 1);
     b.pass(MINUTE).saysOf('peer.not_member', 3).hears('dead').saysOf('peer.disconnected', 3);
-    b.sees(0, 1, false).saysOf('peer.disconnected', 1);
+    b.setOnline(0, 1, false).saysOf('peer.disconnected', 1);
     expect(b.end().violated).toEqual([]);
   });
 
   it.each([
-    ['a member connects without an event', () => new ViewBench().sees(0, 1, true)],
+    ['a member connects without an event', () => new ViewBench().setOnline(0, 1, true)],
     ['a connection is reported that does not exist', () => new ViewBench().saysOf('peer.connected', 2)],
     [
       'a new member is reported as disconnected before it can be missed',
       () =>
         new ViewBench()
-          .sees(0, 1, true)
+          .setOnline(0, 1, true)
           .saysOf('peer.connected', 1)
-          .sees(0, 1, false)
+          .setOnline(0, 1, false)
           .saysOf('peer.disconnected', 1),
     ],
     [
       'a member is called none',
-      () => visited().sees(0, 1, true).saysOf('peer.connected', 1).pass(MINUTE).saysOf('peer.not_member', 1),
+      () =>
+        visited().setOnline(0, 1, true).saysOf('peer.connected', 1).pass(MINUTE).saysOf('peer.not_member', 1),
     ],
     [
       'a node that is no member is reported too soon',
@@ -80,8 +81,8 @@ describe('peer-events', () => {
     [
       'it is not reported',
       () => {
-        const b = visited().pass(MINUTE).sees(0, 1, true).saysOf('peer.connected', 1);
-        return b.sees(0, 2, true).saysOf('peer.connected', 2);
+        const b = visited().pass(MINUTE).setOnline(0, 1, true).saysOf('peer.connected', 1);
+        return b.setOnline(0, 2, true).saysOf('peer.connected', 2);
       },
     ],
     [
@@ -91,23 +92,23 @@ describe('peer-events', () => {
         return b.pass(MINUTE).saysOf('peer.not_member', 3);
       },
     ],
-  ])('sees that %s', (_what, act) => {
+  ])('fails if %s', (_what, act) => {
     expect(act().end().violated).toEqual(['peer-events']);
   });
 
-  it('owes nothing across a crash', () => {
-    expect(new ViewBench().sees(0, 1, true).stop(0).end().violated).toEqual([]);
+  it('expects no event for a step that a crash interrupted', () => {
+    expect(new ViewBench().setOnline(0, 1, true).stop(0).end().violated).toEqual([]);
   });
 });
 
 describe('leader-events', () => {
-  it('is content with the first leader, another one that directly follows, and the end of that', () => {
+  it('passes for the first leader, a direct successor, and the loss of the leader', () => {
     const b = new ViewBench().raft(0, { leader: 1 }).says('state.has_leader', { leader: 1 });
     b.raft(0, { leader: 2 }).raft(0, { leader: -1 }).says('state.is_leaderless');
     expect(b.end().violated).toEqual([]);
   });
 
-  it('sees a leader that is untold, another one, and none, also at the start', () => {
+  it('fails if a leader or its absence is not reported, or the wrong one is, including at the start', () => {
     const untold = new ViewBench().raft(0, { leader: 1 });
     const other = new ViewBench().raft(0, { leader: 1 }).says('state.has_leader', { leader: 2 });
     const gone = new ViewBench().raft(0, { leader: 1 }).says('state.has_leader', { leader: 1 });
@@ -119,12 +120,12 @@ describe('leader-events', () => {
 });
 
 describe('mode-events', () => {
-  it('sees a cluster of one version that is reported as read-only', () => {
+  it('fails if a cluster with one version is reported as read-only', () => {
     expect(new ViewBench().says('state.ro').end().violated).toEqual(['mode-events']);
     expect(new ViewBench().says('state.rw').violated).toEqual(['mode-events']);
   });
 
-  it('sees two versions without an event, and accepts them with one', () => {
+  it('fails on two versions without an event, and passes with one', () => {
     const mixed = (): ViewBench => {
       const b = new ViewBench();
       const { fixed, ...rest } = b.controller(1);
@@ -132,7 +133,7 @@ describe('mode-events', () => {
       b.stop(1)
         .startWith(1, { ...rest, fixed: { ...fixed, settings } })
         .says('state.is_leaderless', {}, 1);
-      return b.ignoring('listed-fields').sees(0, 1, true).saysOf('peer.connected', 1);
+      return b.ignoring('listed-fields').setOnline(0, 1, true).saysOf('peer.connected', 1);
     };
     expect(mixed().end().violated).toEqual(['mode-events']);
     expect(mixed().says('state.ro').end().violated).toEqual([]);
@@ -140,23 +141,23 @@ describe('mode-events', () => {
 });
 
 describe('listed-fields', () => {
-  /** What is wrong in the list of the first controller, of which a test has altered what is true. */
+  /** Returns the wrong field in the first controller's list after the test has altered the real settings. */
   function wrong(b: ViewBench, change: Partial<ControllerState['fixed']['settings']>): string | undefined {
-    const fields = new TrueFields(b.world);
-    for (const node of [0, 1, 2]) fields.started(node, b.controller(node));
+    const fields = new MemberListCheck(b.world);
+    for (const node of [0, 1, 2]) fields.onStart(node, b.controller(node));
     const other = b.controller(1);
     const settings = { ...other.fixed.settings, ...change };
-    fields.started(1, { ...other, fixed: { ...other.fixed, settings } });
-    return fields.wrongIn(b.controller(0))?.expected;
+    fields.onStart(1, { ...other, fixed: { ...other.fixed, settings } });
+    return fields.findWrongField(b.controller(0))?.expected;
   }
 
-  it('is content with the fields as they are', () => {
-    const b = new ViewBench().sees(0, 1, true);
+  it('passes for unaltered fields', () => {
+    const b = new ViewBench().setOnline(0, 1, true);
     expect(wrong(b, {})).toBeUndefined();
     expect(b.end().exercised.get('listed-fields')).toBeGreaterThan(0);
   });
 
-  it('sees another address, another version, and a preference that was told', () => {
+  it('fails on a wrong address, a wrong version, or a wrong leader preference', () => {
     const b = new ViewBench().peer(0, 1, { online: true, heardSentAt: 5 });
     expect(wrong(b, { address: 'tls:elsewhere:1' })).toBe('addr tls:elsewhere:1 of ctrl2');
     expect(wrong(b, { version: 'v9' })).toBe('version v9 of ctrl2');

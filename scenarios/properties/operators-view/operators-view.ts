@@ -2,11 +2,11 @@ import type { ClusterEvent, ControllerState } from '../../../core/controller/ind
 import { asController } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View } from '../cluster.ts';
-import { TrueFields, isConnected, isNewMember, mayTell } from './fields.ts';
+import { MemberListCheck, isConnected, isNewMember, mayChangeReports } from './fields.ts';
 import type { PropertyInfo } from '../../../sim/index.ts';
 import { settledConfiguration } from '../log-reading.ts';
 
-/** What {@link operatorsView} checks. */
+/** The properties that {@link operatorsView} checks. */
 const OPERATORS_VIEW: readonly PropertyInfo[] = [
   {
     id: 'peer-events',
@@ -25,14 +25,14 @@ const OPERATORS_VIEW: readonly PropertyInfo[] = [
   {
     id: 'mode-events',
     sentence:
-      'state.ro and state.rw are reported alternately, and the cluster is read-only exactly where a controller is connected with one of another version.',
+      'The events state.ro and state.rw alternate, and the cluster is reported as read-only exactly when a controller is connected to one with a different version.',
     requirements: ['S0.6'],
     kind: 'always',
   },
   {
     id: 'listed-fields',
     sentence:
-      "Each line of the member list shows the controller's address once it is known, whether it is the leader, whether it is connected, its version, or <not connected>, whether it is preferred, once it has said so, whether it is the controller that was asked, and how many Raft connections lead to it.",
+      "Each line of the member list correctly shows a controller's address (once it is known), its version (or <not connected>), its number of Raft connections, and whether it is the leader, is connected, is a preferred leader (once it has announced that), and is the controller that produced the list.",
     requirements: ['S0.3', 'S0.6'],
     kind: 'always',
   },
@@ -40,36 +40,42 @@ const OPERATORS_VIEW: readonly PropertyInfo[] = [
 
 type State = ClusterTypes['State'];
 
-/** Whether the events and lists for operators are true (S0.6). */
+/**
+ * Returns the family of properties that ensure that the events and lists for operators are correct
+ * (requirement S0.6).
+ */
 export function operatorsView(): ClusterFamily {
   return {
     name: 'operators-view',
     properties: OPERATORS_VIEW,
-    monitor: (view, report) => new OperatorsView(view, report),
+    monitor: (view, report) => new OperatorsViewMonitor(view, report),
   };
 }
 
-/** A controller's events follow its step: what it has told is compared with what was so when its next one comes. */
-class OperatorsView implements ClusterMonitor {
+/**
+ * Compares each controller's reported events with its state. Events follow the release of their step, so they
+ * are checked at the controller's next step.
+ */
+class OperatorsViewMonitor implements ClusterMonitor {
   readonly stepsOf = ['raft', 'peers', 'rumours', 'view'];
   private readonly view: View;
   private readonly report: Reporter;
-  private readonly fields: TrueFields;
-  /** By node. */
-  private readonly told: (ReportedEvents | undefined)[] = [];
-  /** By node: something may have been told, which has not been looked at. */
-  private readonly fresh: boolean[] = [];
+  private readonly fields: MemberListCheck;
+  /** By node: the events that it has reported since its start. */
+  private readonly reported: (ReportedEvents | undefined)[] = [];
+  /** By node: whether it may have reported something that has not been checked yet. */
+  private readonly needsCheck: boolean[] = [];
 
   constructor(view: View, report: Reporter) {
     this.view = view;
     this.report = report;
-    this.fields = new TrueFields(view);
+    this.fields = new MemberListCheck(view);
   }
 
   onStop(node: number): void {
-    // What a crash has cut off is not owed any more.
-    this.told[node] = undefined;
-    this.fresh[node] = false;
+    // Events that a crash has prevented are no longer expected.
+    this.reported[node] = undefined;
+    this.needsCheck[node] = false;
   }
 
   onStep(node: number, before: State | undefined, after: State): void {
@@ -77,60 +83,60 @@ class OperatorsView implements ClusterMonitor {
     if (now === undefined) return;
     const was = asController(before);
     if (was === undefined) {
-      this.told[node] = new ReportedEvents();
-      this.fields.started(node, now);
+      this.reported[node] = new ReportedEvents();
+      this.fields.onStart(node, now);
     } else {
-      if (this.fresh[node] === true) this.look(node, was);
-      this.fresh[node] = false;
-      this.overdue(node);
-      this.told[node]?.stepped(this.view.localClock(node));
-      if (!mayTell(was, now)) return;
+      if (this.needsCheck[node] === true) this.checkEvents(node, was);
+      this.needsCheck[node] = false;
+      this.checkOverdue(node);
+      this.reported[node]?.onStep(this.view.localClock(node));
+      if (!mayChangeReports(was, now)) return;
     }
-    this.fresh[node] = true;
-    this.told[node]?.moved(now, this.view.nodeCount, this.view.localClock(node));
-    this.lookAtList(node, now);
+    this.needsCheck[node] = true;
+    this.reported[node]?.updateNonMembers(now, this.view.nodeCount, this.view.localClock(node));
+    this.checkList(node, now);
   }
 
   onNote(node: number, note: ClusterTypes['Note']): void {
     if (note.kind !== 'cluster-event') return;
-    const told = this.told[node];
-    if (told !== undefined) this.heard(node, told, note.event);
-    // Whatever is told is looked at, whether there was a reason for it or not.
-    this.fresh[node] = true;
+    const reported = this.reported[node];
+    if (reported !== undefined) this.onEvent(node, reported, note.event);
+    // Check every event, even if the step gave no reason for one.
+    this.needsCheck[node] = true;
   }
 
   onEnd(): void {
     for (let node = 0; node < this.view.nodeCount; node += 1) {
       const state = asController(this.view.state(node));
-      if (state !== undefined && this.fresh[node] === true) this.look(node, state);
-      this.overdue(node);
+      if (state !== undefined && this.needsCheck[node] === true) this.checkEvents(node, state);
+      this.checkOverdue(node);
     }
   }
 
-  private heard(node: number, told: ReportedEvents, event: ClusterEvent): void {
+  private onEvent(node: number, reported: ReportedEvents, event: ClusterEvent): void {
     const { eventType, peers, leader } = event;
     switch (eventType) {
       case 'peer.connected':
       case 'peer.disconnected':
         for (const { id } of peers ?? []) {
-          told.connected[id] = eventType === 'peer.connected' ? event.at : undefined;
-          if (eventType === 'peer.disconnected') this.left(node, id, event);
+          reported.connected[id] = eventType === 'peer.connected' ? event.at : undefined;
+          if (eventType === 'peer.disconnected') this.checkDisconnect(node, id, event);
         }
         return;
       case 'peer.not_member':
-        for (const { id } of peers ?? []) this.strange(node, told, id, event);
+        for (const { id } of peers ?? []) this.checkNonMemberEvent(node, reported, id, event);
         return;
       case 'state.has_leader':
       case 'state.is_leaderless':
-        told.hasLeader = eventType === 'state.has_leader';
-        told.leader = leader ?? -1;
-        this.names(node, told);
+        reported.hasLeader = eventType === 'state.has_leader';
+        reported.leader = leader ?? -1;
+        this.checkNamedLeader(node, reported);
         return;
       case 'state.ro':
       case 'state.rw': {
         const isReadOnly = eventType === 'state.ro';
-        if (told.readOnly === isReadOnly) this.wrong('mode-events', node, 'the other mode', eventType);
-        told.readOnly = isReadOnly;
+        if (reported.readOnly === isReadOnly) this.violate('mode-events', node, 'the other mode', eventType);
+        reported.readOnly = isReadOnly;
         return;
       }
       case 'members.changed':
@@ -140,43 +146,45 @@ class OperatorsView implements ClusterMonitor {
     }
   }
 
-  /** To become a member is no reason for being reported as disconnected. */
-  private left(node: number, id: number, { at }: ClusterEvent): void {
+  /** Checks that a node is not reported as disconnected just because it has become a member. */
+  private checkDisconnect(node: number, id: number, { at }: ClusterEvent): void {
     const state = asController(this.view.state(node));
     if (state === undefined || !isNewMember(state, id, at)) return;
-    this.wrong('peer-events', node, 'no such event', `peer.disconnected ${this.view.name(id)}`);
+    this.violate('peer-events', node, 'no such event', `peer.disconnected ${this.view.name(id)}`);
   }
 
-  private strange(node: number, told: ReportedEvents, id: number, event: ClusterEvent): void {
+  private checkNonMemberEvent(node: number, reported: ReportedEvents, id: number, event: ClusterEvent): void {
     this.report.exercise('peer-events');
-    if (told.isDue(id, event)) return;
-    this.wrong('peer-events', node, 'no such event', `peer.not_member ${this.view.name(id)}`);
+    if (reported.isDue(id, event)) return;
+    this.violate('peer-events', node, 'no such event', `peer.not_member ${this.view.name(id)}`);
   }
 
-  /** The report of a leader names the one that the controller follows. */
-  private names(node: number, { leader }: ReportedEvents): void {
+  /** Checks that a leader event names the leader that the controller knows. */
+  private checkNamedLeader(node: number, { leader }: ReportedEvents): void {
     const follows = asController(this.view.state(node))?.raft.leader ?? -1;
     if (leader !== follows)
-      this.wrong('leader-events', node, this.leaderWord(follows), this.leaderWord(leader));
+      this.violate('leader-events', node, this.formatLeader(follows), this.formatLeader(leader));
   }
 
-  private leaderWord(leader: number): string {
+  private formatLeader(leader: number): string {
     return leader < 0 ? 'no leader' : `${this.view.name(leader)} as leader`;
   }
 
-  /** A minute after it connected, a node that is no member is reported. */
-  private overdue(node: number): void {
-    const told = this.told[node];
-    const stranger = told?.overdue();
-    if (told === undefined || stranger === undefined) return;
-    told.strangers.delete(stranger);
-    this.wrong('peer-events', node, `peer.not_member ${this.view.name(stranger)}`, 'no such event');
+  /** Checks that a non-member has been reported a minute after it connected. */
+  private checkOverdue(node: number): void {
+    const reported = this.reported[node];
+    const nonMember = reported?.findOverdue();
+    if (reported === undefined || nonMember === undefined) return;
+    reported.nonMembers.delete(nonMember);
+    this.violate('peer-events', node, `peer.not_member ${this.view.name(nonMember)}`, 'no such event');
   }
 
-  /** All events of a step are reported. */
-  private look(node: number, state: ControllerState): void {
-    const told = this.told[node];
-    if (told === undefined) return;
+  /**
+   * Compares a controller's reported connections, mode and leader with its state, after all events of a step.
+   */
+  private checkEvents(node: number, state: ControllerState): void {
+    const reported = this.reported[node];
+    if (reported === undefined) return;
     const { view } = this;
     this.report.exercise('peer-events');
     this.report.exercise('leader-events');
@@ -186,85 +194,101 @@ class OperatorsView implements ClusterMonitor {
     for (let id = 0; id < view.nodeCount; id += 1) {
       const is = isConnected(state, id);
       if (is && this.fields.versionOf(id) !== version) isMixed = true;
-      if (is === (told.connected[id] !== undefined)) continue;
-      const word = (connected: boolean): string => `${view.name(id)} ${connected ? '' : 'dis'}connected`;
-      this.wrong('peer-events', node, word(is), word(!is));
+      if (is === (reported.connected[id] !== undefined)) continue;
+      const formatConnection = (connected: boolean): string =>
+        `${view.name(id)} ${connected ? '' : 'dis'}connected`;
+      this.violate('peer-events', node, formatConnection(is), formatConnection(!is));
     }
-    if (told.readOnly !== isMixed) {
-      this.wrong('mode-events', node, isMixed ? 'state.ro' : 'state.rw', isMixed ? 'state.rw' : 'state.ro');
+    if (reported.readOnly !== isMixed) {
+      this.violate('mode-events', node, isMixed ? 'state.ro' : 'state.rw', isMixed ? 'state.rw' : 'state.ro');
     }
     const hasLeader = state.raft.leader >= 0;
-    if (told.hasLeader === hasLeader) return;
-    const seen = told.hasLeader === null ? 'no such event' : this.leaderWord(told.leader);
-    this.wrong('leader-events', node, this.leaderWord(state.raft.leader), seen);
+    if (reported.hasLeader === hasLeader) return;
+    const seen = reported.hasLeader === null ? 'no such event' : this.formatLeader(reported.leader);
+    this.violate('leader-events', node, this.formatLeader(state.raft.leader), seen);
   }
 
-  private lookAtList(node: number, state: ControllerState): void {
-    const wrong = this.fields.wrongIn(state);
+  private checkList(node: number, state: ControllerState): void {
+    const wrong = this.fields.findWrongField(state);
     if (wrong !== null) this.report.exercise('listed-fields');
     if (wrong !== null && wrong !== undefined) {
-      this.wrong('listed-fields', node, wrong.expected, wrong.seen, 'lists');
+      this.violate('listed-fields', node, wrong.expected, wrong.seen, 'lists');
     }
   }
 
-  private wrong(property: string, node: number, expected: string, seen: string, verb = 'has reported'): void {
+  private violate(
+    property: string,
+    node: number,
+    expected: string,
+    seen: string,
+    verb = 'has reported',
+  ): void {
     const message = `${this.view.name(node)} ${verb} something other than the actual state.`;
     this.report.violate(property, { node, message, expected, seen });
   }
 }
 
-/** So long a node may be connected with the leader before it is reported as no member: OpenZiti's minute. */
+/**
+ * The time for which a node may be connected to the leader before it is reported as a non-member. OpenZiti
+ * uses one minute.
+ */
 const GRACE = 60_000_000;
 
-/** What one controller has reported since it started, and what it still has to. */
+/** The events that one controller has reported since its start, and those that it must still report. */
 class ReportedEvents {
-  /** By node, as reported: own clock when it connected; undefined while it is not connected. */
+  /**
+   * By node: the local time at which it was reported as connected, or undefined while it is reported as
+   * disconnected.
+   */
   readonly connected: (number | undefined)[] = [];
   hasLeader: boolean | null = null;
-  /** Whom the last report of a leader named. */
+  /** The leader that the last leader event named, or -1. */
   leader = -1;
   readOnly = false;
-  /** By node: since when it has been connected with this leader without being a member. */
-  readonly strangers = new Map<number, number>();
-  /** By node: the connections of the step before. */
+  /** By node: the local time since which it has been connected to this leader without being a member. */
+  readonly nonMembers = new Map<number, number>();
+  /** By node: whether it was connected in the previous step. */
   private readonly before: boolean[] = [];
-  /** Own clock at the last two steps. */
+  /** The local time of the step before the last one. `latest` is that of the last step. */
   private earlier = -1;
   private latest = -1;
 
-  /** A step, released at that time of the own clock. */
-  stepped(now: number): void {
+  /** Records the local time at which a step is released. */
+  onStep(now: number): void {
     this.earlier = this.latest;
     this.latest = now;
   }
 
-  /** It may have changed what is to be reported. */
-  moved(state: ControllerState, nodeCount: number, now: number): void {
+  /** Updates the connected non-members after a step that may have changed them. */
+  updateNonMembers(state: ControllerState, nodeCount: number, now: number): void {
     const { raft } = state;
     const { members } = settledConfiguration(state);
-    // Without members of its own a node cannot say of another that it is none.
-    const knows = members.length > 0 && !raft.durable.removed;
+    // A controller without a configuration cannot know that another node is not a member.
+    const knowsMembers = members.length > 0 && !raft.durable.removed;
     for (let id = 0; id < nodeCount; id += 1) {
       const is = isConnected(state, id);
-      const isStranger = is && knows && !members.some((member) => member.id === id);
-      if (!isStranger) this.strangers.delete(id);
-      else if (this.before[id] !== true && raft.role.kind === 'leader') this.strangers.set(id, now);
+      const isNonMember = is && knowsMembers && !members.some((member) => member.id === id);
+      if (!isNonMember) this.nonMembers.delete(id);
+      else if (this.before[id] !== true && raft.role.kind === 'leader') this.nonMembers.set(id, now);
       this.before[id] = is;
     }
   }
 
-  /** Whether the event about a node that is no member has a reason, and the minute is over. */
+  /**
+   * Returns whether a `peer.not_member` event is justified and the minute has passed. It also marks the node
+   * as reported.
+   */
   isDue(id: number, { at }: ClusterEvent): boolean {
-    return this.strangers.delete(id) && at - (this.connected[id] ?? at) >= GRACE;
+    return this.nonMembers.delete(id) && at - (this.connected[id] ?? at) >= GRACE;
   }
 
   /**
-   * A node that ought to have been reported: the last step was taken after the one before was released, and the minute was
-   * over then.
+   * Returns a non-member that should have been reported, or undefined. The minute must have passed before the
+   * previous step was released, so that the last step certainly began after it.
    */
-  overdue(): number | undefined {
-    if (this.strangers.size === 0) return undefined;
-    for (const [id, since] of this.strangers) if (since + GRACE <= this.earlier) return id;
+  findOverdue(): number | undefined {
+    if (this.nonMembers.size === 0) return undefined;
+    for (const [id, since] of this.nonMembers) if (since + GRACE <= this.earlier) return id;
     return undefined;
   }
 }

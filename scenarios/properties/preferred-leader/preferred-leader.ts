@@ -11,7 +11,7 @@ import { lastIndexOf, memberOf } from '../log-reading.ts';
 import { Connectivity } from '../connectivity.ts';
 import { wakeUpScheduler } from '../alarms.ts';
 
-/** What {@link PreferredLeader} checks. */
+/** The properties that {@link preferredLeader} checks. */
 const PREFERRED_LEADER: readonly PropertyInfo[] = [
   {
     id: 'hands-over-to-preferred',
@@ -29,32 +29,37 @@ const PREFERRED_LEADER: readonly PropertyInfo[] = [
   },
 ];
 
-/** Until it is seen that a peer is there; between two looks; and for clocks and saves. */
-const SEEN = 3 * SECOND;
-const LOOK = 1 * SECOND;
+/** The time that a leader needs to see a peer as online. */
+const DETECTION_TIME = 3 * SECOND;
+/** The interval between checks, of both the leader and the monitor. */
+const CHECK_INTERVAL = 1 * SECOND;
+/** The margin for clock drift and saves. */
 const SLACK = 1 * SECOND;
 
-/** An attempt that came to nothing doubles the delay, up to so many times. */
+/** The maximum factor by which failed attempts, each of which doubles the delay, can increase it. */
 const MAX_BACKOFF = 64;
 
-/** Whether preferred controllers become leaders, and leaders hand over for preference only to them. */
+/**
+ * Returns the family of properties that ensure that preferred controllers become leaders, and that
+ * unrequested transfers go only to them.
+ */
 export function preferredLeader(context: ClusterContext, controller: AboveRaft): ClusterFamily {
   return {
     name: 'preferred-leader',
     properties: PREFERRED_LEADER,
-    monitor: (view, report) => new PreferredLeader(context, controller, view, report),
+    monitor: (view, report) => new PreferredLeaderMonitor(context, controller, view, report),
   };
 }
 
-/** A node as leader. */
+/** A node's current term as leader. */
 interface Leadership {
   readonly term: number;
-  /** True time, and own clock, when it was elected. */
+  /** The true time of the election. `sinceLocal` is the same moment by the leader's clock. */
   readonly since: number;
   readonly sinceLocal: number;
 }
 
-class PreferredLeader implements ClusterMonitor {
+class PreferredLeaderMonitor implements ClusterMonitor {
   readonly stepsOf = ['raft'];
   private readonly view: View;
   private readonly report: Reporter;
@@ -62,22 +67,26 @@ class PreferredLeader implements ClusterMonitor {
   private readonly connectivity: Connectivity;
   private readonly delay: number;
   private readonly electionTimeout: number;
-  private readonly judged: boolean;
+  private readonly isChecked: boolean;
   private readonly leaderships: (Leadership | null)[] = [];
-  /** By node: true time when it last handed over for a preference. */
+  /** By node: the true time of its last attempt to transfer to a preferred controller. */
   private readonly attemptedAt: number[] = [];
-  /** By node: its own clock then, since it started, and after how many delays it may follow with another. */
+  /** By node: the local time of that attempt, or -Infinity if it has made none since its start. */
   private readonly attemptedLocal: number[] = [];
-  private readonly patience: number[] = [];
+  /** By node: the number of delays that it must wait before its next attempt. */
+  private readonly backoff: number[] = [];
   private readonly preferred: boolean[] = [];
-  /** By node: when the members that it leads by were others for the last time. */
+  /** By node: the true time at which its configuration last changed while it led. */
   private readonly membersSince: number[] = [];
   private changedAt = 0;
-  /** By leader and other node: when the other one was last seen to lack what had been committed a look before. */
+  /**
+   * By `leader/node`: the last true time at which the node lacked entries that were committed at the previous
+   * check.
+   */
   private readonly laggedAt = new Map<string, number>();
-  /** By node: how far it had committed at the last look, and at the one before. */
+  /** By node: its commit index at the last check and at the one before. */
   private readonly commits: (readonly [latest: number, before: number])[] = [];
-  private readonly lookAgain: () => void;
+  private readonly scheduleCheck: () => void;
 
   constructor(context: ClusterContext, controller: AboveRaft, view: View, report: Reporter) {
     this.view = view;
@@ -86,14 +95,14 @@ class PreferredLeader implements ClusterMonitor {
     this.parts = [this.connectivity];
     this.delay = controller.preference.preferredLeaderDelay;
     this.electionTimeout = context.options.electionTimeout;
-    // A leader whose lease has gaps cannot judge whether another node would be a better one.
-    this.judged = isLivenessChecked(context) && leadersAreSteady(context);
-    this.lookAgain = wakeUpScheduler(view, report, LOOK);
+    // A leader whose lease has gaps cannot decide on a transfer, so the bound needs steady leaders.
+    this.isChecked = isLivenessChecked(context) && leadersAreSteady(context);
+    this.scheduleCheck = wakeUpScheduler(view, report, CHECK_INTERVAL);
     for (let node = 0; node < view.nodeCount; node += 1) {
       this.leaderships.push(null);
       this.attemptedAt.push(0);
       this.attemptedLocal.push(-Infinity);
-      this.patience.push(1);
+      this.backoff.push(1);
       this.preferred.push(false);
       this.membersSince.push(0);
     }
@@ -101,13 +110,13 @@ class PreferredLeader implements ClusterMonitor {
 
   onConditions(): void {
     this.changedAt = this.view.now;
-    for (let node = 0; node < this.leaderships.length; node += 1) this.due(node);
+    for (let node = 0; node < this.leaderships.length; node += 1) this.scheduleIfNeeded(node);
   }
 
   onStop(node: number): void {
     this.leaderships[node] = null;
     this.attemptedLocal[node] = -Infinity;
-    this.patience[node] = 1;
+    this.backoff[node] = 1;
   }
 
   onStep(node: number, before: ClusterTypes['State'] | undefined, after: ClusterTypes['State']): void {
@@ -121,54 +130,63 @@ class PreferredLeader implements ClusterMonitor {
       return;
     }
     const { view } = this;
-    // Who has become a voter just now was not passed over, and whose candidate has left waits for another one.
-    const turned = asController(before)?.raft.configuration.members !== now.raft.configuration.members;
-    if (turned) this.membersSince[node] = view.now;
+    // Restart the bound: a new voter has not been passed over yet, and a leader whose candidate has left
+    // waits for another.
+    const hasNewMembers = asController(before)?.raft.configuration.members !== now.raft.configuration.members;
+    if (hasNewMembers) this.membersSince[node] = view.now;
     if (leadership?.term === durable.term) {
-      if (turned) this.due(node);
+      if (hasNewMembers) this.scheduleIfNeeded(node);
       return;
     }
     this.leaderships[node] = { term: durable.term, since: view.now, sinceLocal: view.localClock(node) };
-    this.due(node);
+    this.scheduleIfNeeded(node);
   }
 
   onNote(node: number, note: ClusterTypes['Note']): void {
     if (note.kind !== 'preferred-handover') return;
     const { view } = this;
     this.report.exercise('hands-over-to-preferred');
-    // A preferred controller was in reach, and gets it.
+    // A transfer to a preferred controller also fulfils preferred-leads.
     this.report.exercise('preferred-leads');
     this.attemptedAt[node] = view.now;
     const leadership = this.leaderships[node] ?? null;
     const led = leadership === null ? -1 : view.localClock(node) - leadership.sinceLocal;
     if (this.preferred[node] === true)
-      this.wrong(node, note.to, 'although it is preferred itself', 'a leader that is not');
+      this.violate(
+        node,
+        note.to,
+        'although it is preferred itself',
+        'a transfer only by a leader that is not preferred',
+      );
     else if (this.preferred[note.to] !== true)
-      this.wrong(node, note.to, 'which is not preferred', 'one that is');
+      this.violate(node, note.to, 'which is not preferred', 'a preferred target');
     else if (led < this.delay)
-      this.wrong(node, note.to, `after ${led} µs`, `${this.delay} µs of leading at least`);
-    this.waited(node, note.to);
-    this.due(node);
+      this.violate(node, note.to, `after leading for only ${led} µs`, `at least ${this.delay} µs as leader`);
+    this.checkBackoff(node, note.to);
+    this.scheduleIfNeeded(node);
   }
 
-  /** Each attempt doubles the wait for the next, so that one whose target never takes over costs less and less. */
-  private waited(node: number, to: number): void {
+  /**
+   * Checks the wait since the previous attempt. Each attempt doubles it, so that a target that never takes
+   * over causes less and less disruption.
+   */
+  private checkBackoff(node: number, to: number): void {
     const now = this.view.localClock(node);
     const since = now - (this.attemptedLocal[node] ?? -Infinity);
     const isForgotten = since > 2 * MAX_BACKOFF * this.delay;
-    const patience = isForgotten ? 1 : (this.patience[node] ?? 1);
+    const backoff = isForgotten ? 1 : (this.backoff[node] ?? 1);
     this.attemptedLocal[node] = now;
-    this.patience[node] = Math.min(MAX_BACKOFF, 2 * patience);
-    const least = patience * this.delay;
-    if (since < least)
-      this.wrong(node, to, `${since} µs after its last attempt`, `${least} µs after it at least`);
+    this.backoff[node] = Math.min(MAX_BACKOFF, 2 * backoff);
+    const minWait = backoff * this.delay;
+    if (since < minWait)
+      this.violate(node, to, `${since} µs after its last attempt`, `at least ${minWait} µs after it`);
   }
 
   onWake(): void {
-    for (let node = 0; node < this.leaderships.length; node += 1) this.look(node);
+    for (let node = 0; node < this.leaderships.length; node += 1) this.check(node);
   }
 
-  /** Since when the node has led under what is as it is now. */
+  /** Returns the true time since which the node has led without a relevant change. */
   private since(node: number, leadership: Leadership): number {
     return Math.max(
       leadership.since,
@@ -179,20 +197,26 @@ class PreferredLeader implements ClusterMonitor {
   }
 
   private boundOf(node: number): number {
-    return SEEN + LOOK + SLACK + (this.patience[node] ?? 1) * this.delay + 2 * this.electionTimeout;
+    return (
+      DETECTION_TIME +
+      CHECK_INTERVAL +
+      SLACK +
+      (this.backoff[node] ?? 1) * this.delay +
+      2 * this.electionTimeout
+    );
   }
 
-  private due(node: number): void {
+  private scheduleIfNeeded(node: number): void {
     const leadership = this.leaderships[node] ?? null;
-    if (!this.judged || leadership === null || this.preferred[node] === true) return;
-    if (this.preferred.includes(true)) this.lookAgain();
+    if (!this.isChecked || leadership === null || this.preferred[node] === true) return;
+    if (this.preferred.includes(true)) this.scheduleCheck();
   }
 
-  private look(node: number): void {
+  private check(node: number): void {
     const { view } = this;
     const leadership = this.leaderships[node] ?? null;
     if (leadership === null || this.preferred[node] === true) return;
-    this.due(node);
+    this.scheduleIfNeeded(node);
     const state = asController(view.state(node));
     if (state === undefined) return;
     const unchanged = this.since(node, leadership);
@@ -200,7 +224,7 @@ class PreferredLeader implements ClusterMonitor {
     for (let other = 0; other < this.preferred.length; other += 1) {
       if (this.preferred[other] !== true || other === node || !this.isRunningVoter(state.raft, other))
         continue;
-      // To catch up takes as long as it takes, and only then does the delay begin.
+      // Catching up has no time limit here; the delay starts only afterwards.
       const since = Math.max(unchanged, this.caughtUpSince(node, other));
       if (view.now < since + this.boundOf(node)) continue;
       if (!this.connectivity.heldSince('works', node, other, since)) continue;
@@ -215,7 +239,10 @@ class PreferredLeader implements ClusterMonitor {
     }
   }
 
-  /** Since when the other node has had all that was committed, but for what is on its way. */
+  /**
+   * Returns the true time since which the other node has had all committed entries, except those still in
+   * flight.
+   */
   private caughtUpSince(node: number, other: number): number {
     const key = `${node}/${other}`;
     const [, before] = this.commits[node] ?? [0, 0];
@@ -224,7 +251,7 @@ class PreferredLeader implements ClusterMonitor {
     return this.laggedAt.get(key) ?? 0;
   }
 
-  /** Whether that voter of the leader's configuration runs there, and not another member with a new disk. */
+  /** Returns whether a node is a voter in the leader's configuration and runs as that incarnation. */
   private isRunningVoter(leading: RaftState<Replicated>, node: number): boolean {
     const running = asController(this.view.state(node));
     const member = memberOf(leading.configuration, node);
@@ -235,7 +262,7 @@ class PreferredLeader implements ClusterMonitor {
     );
   }
 
-  private wrong(node: number, to: number, what: string, expected: string): void {
+  private violate(node: number, to: number, what: string, expected: string): void {
     const { view } = this;
     const message = `${view.name(node)} transfers leadership to ${view.name(to)}, ${what}.`;
     this.report.violate('hands-over-to-preferred', { node, others: [to], message, expected, seen: what });

@@ -2,15 +2,15 @@ import { describe, expect, it } from 'vitest';
 import type { ClientOutcome } from '../../raft-cluster/client-state.ts';
 import { context } from '../testing/building.ts';
 import { FakeWorld } from '../testing/fake-world.ts';
-import { ClientDebts } from './client-debts.ts';
+import { UnservedOperations } from './client-debts.ts';
 
 const CLIENT = 3;
 const MEMBERS = 3;
 const ATTEMPT = 1_000_000;
-/** Clients are patient for longer than any recovery here lasts. */
-const PATIENCE = 100 * ATTEMPT;
+/** The clients' timeout is longer than any recovery in these tests. */
+const CLIENT_TIMEOUT = 100 * ATTEMPT;
 const DUE = 20 * ATTEMPT;
-/** Twice the time to ask every member, and one of them twice, by a slow clock. */
+/** Twice the time to try every member plus one, by a slow clock. */
 const LONG = Math.ceil(2 * 1.1 * (MEMBERS + 1) * ATTEMPT);
 
 const overloaded: ClientOutcome = { kind: 'outcome', status: 'failed', reason: 'OVERLOADED' };
@@ -23,45 +23,45 @@ const written: ClientOutcome = {
   result: { kind: 'put', previous: null },
 };
 
-/** One client, and what it is asked for and answers, by the clock. */
+/** Drives one client: gives it operations, and sets their outcomes and times. */
 class Books {
   private readonly world = new FakeWorld(MEMBERS, 1);
-  private readonly debts: ClientDebts;
+  private readonly debts: UnservedOperations;
   private asked = 0;
 
   constructor(more: Partial<typeof context> = {}) {
-    const settings = { ...context, clientPatience: PATIENCE, clientAttempt: ATTEMPT, ...more };
-    this.debts = new ClientDebts(settings, this.world, DUE);
+    const settings = { ...context, clientTimeout: CLIENT_TIMEOUT, clientAttemptTimeout: ATTEMPT, ...more };
+    this.debts = new UnservedOperations(settings, this.world, DUE);
   }
 
-  /** The client takes an operation in; returns its id. */
+  /** Gives the client an operation, and returns its id. */
   ask(at: number, op: 'put' | 'get'): number {
     this.world.now = at;
     this.asked += 1;
-    this.debts.asked(CLIENT, this.asked, op);
+    this.debts.onRequest(CLIENT, this.asked, op);
     return this.asked;
   }
 
   answer(at: number, id: number, outcome: ClientOutcome): this {
     this.world.now = at;
-    this.debts.answered(CLIENT, id, outcome);
+    this.debts.onOutcome(CLIENT, id, outcome);
     return this;
   }
 
-  /** The client's queue is full. */
+  /** Makes the client refuse an operation because its queue is full. */
   refuse(at: number, op: 'put' | 'get'): this {
     return this.answer(at, this.ask(at, op), overloaded);
   }
 
-  /** The network loses a message of the client's. */
+  /** Makes the network lose one of the client's messages. */
   lose(): this {
-    this.debts.lost(CLIENT);
+    this.debts.onMessageLost(CLIENT);
     return this;
   }
 
   stop(at: number): this {
     this.world.now = at;
-    this.debts.stopped(CLIENT);
+    this.debts.onStop(CLIENT);
     return this;
   }
 
@@ -73,19 +73,19 @@ class Books {
 describe('a client whose queue is full', () => {
   const refusal = 'a fresh put of client1 ended failed (OVERLOADED)';
 
-  it('owes nothing while it is busy with what it was asked for during the faults', () => {
+  it('is not a failure while it is busy with operations from the time of the faults', () => {
     const books = new Books();
     books.ask(DUE - ATTEMPT, 'put');
     expect(books.refuse(DUE + LONG - 1, 'put').owed).toEqual([]);
   });
 
-  it('was let down once it has been served nothing for as long as two operations may take', () => {
+  it('is a failure once nothing has been served for as long as two operations may take', () => {
     const books = new Books();
     books.ask(DUE - ATTEMPT, 'put');
     expect(books.refuse(DUE + LONG, 'put').owed).toEqual([refusal]);
   });
 
-  it('counts anew from whatever it is served, be it stale, and not from what fails', () => {
+  it('restarts that time after any served operation, even an old one, but not after a failed one', () => {
     const after = (outcome: ClientOutcome): readonly string[] => {
       const books = new Books();
       const stale = books.ask(DUE - ATTEMPT, 'get');
@@ -96,7 +96,7 @@ describe('a client whose queue is full', () => {
     expect(after(timedOut)).toEqual([refusal]);
   });
 
-  it('counts anew from when it has something to ask again', () => {
+  it('restarts that time when it has an operation again after being idle', () => {
     for (const free of [
       (books: Books, id: number) => books.answer(DUE, id, timedOut),
       (books: Books) => books.stop(DUE),
@@ -109,7 +109,7 @@ describe('a client whose queue is full', () => {
     }
   });
 
-  it('was served all the same if another operation of the kind was carried out', () => {
+  it('counts as served if another operation of the same kind succeeded', () => {
     const books = new Books();
     const first = books.ask(DUE, 'put');
     books
@@ -120,16 +120,16 @@ describe('a client whose queue is full', () => {
   });
 });
 
-describe('a client whose session was driven out by others', () => {
+describe('a client whose session was evicted by others', () => {
   const expired: ClientOutcome = { kind: 'outcome', status: 'unknown', reason: 'SESSION_EXPIRED' };
 
-  it('was not served, unless a swarm has drawn how many there may be', () => {
+  it('counts as not served, unless a swarm has generated the session limit', () => {
     const books = new Books();
     books.answer(DUE + ATTEMPT, books.ask(DUE, 'put'), expired);
     expect(books.owed).toEqual([expect.stringContaining('more clients write than `maxSessions` allows')]);
   });
 
-  it('was served in a swarm: its write was committed and answered, even if the network lost another one', () => {
+  it('counts as served in a swarm, because its write was committed and got a response, even if another one was lost', () => {
     const books = new Books({ drawnTimeouts: true });
     books.answer(DUE + ATTEMPT, books.ask(DUE, 'put'), timedOut);
     expect(books.owed).toEqual(['a fresh put of client1 ended unknown (TIMEOUT)']);
@@ -138,29 +138,29 @@ describe('a client whose session was driven out by others', () => {
   });
 });
 
-describe('a client whose operation ends unanswered', () => {
+describe('a client whose operation times out', () => {
   const refusal = 'a fresh get of client1 ended unknown (TIMEOUT)';
 
-  it('was not served, unless the network lost too many messages of it by chance', () => {
+  it('counts as not served, unless the network lost too many of its messages at random', () => {
     const books = new Books();
     const id = books.ask(DUE, 'get');
-    expect(books.answer(DUE + PATIENCE, id, timedOut).owed).toEqual([refusal]);
+    expect(books.answer(DUE + CLIENT_TIMEOUT, id, timedOut).owed).toEqual([refusal]);
     const once = new Books();
     const late = once.ask(DUE, 'get');
-    expect(once.lose().answer(DUE + PATIENCE, late, timedOut).owed).toEqual([refusal]);
+    expect(once.lose().answer(DUE + CLIENT_TIMEOUT, late, timedOut).owed).toEqual([refusal]);
     const unlucky = new Books();
     const lost = unlucky.ask(DUE, 'get');
     for (let i = 0; i < 70; i += 1) unlucky.lose();
-    expect(unlucky.answer(DUE + PATIENCE, lost, timedOut).owed).toEqual([]);
+    expect(unlucky.answer(DUE + CLIENT_TIMEOUT, lost, timedOut).owed).toEqual([]);
     const brief = new Books();
     const soon = brief.ask(DUE, 'get');
     expect(brief.lose().answer(DUE + 5 * ATTEMPT, soon, timedOut).owed).toEqual([]);
   });
 
-  it('was not served where the message that was lost belonged to an earlier operation', () => {
+  it('counts as not served if the lost message belonged to an earlier operation', () => {
     const books = new Books();
     books.answer(DUE + 2, books.ask(DUE, 'put'), written).lose();
     const id = books.ask(DUE + 3, 'get');
-    expect(books.answer(DUE + PATIENCE, id, timedOut).owed).toEqual([refusal]);
+    expect(books.answer(DUE + CLIENT_TIMEOUT, id, timedOut).owed).toEqual([refusal]);
   });
 });

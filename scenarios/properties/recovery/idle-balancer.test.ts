@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { watchedScenario } from '../../findings/testing/watched-scenario.ts';
 
-it('a balancer whose health checks end too soon is named as the reason why clients are not served', () => {
+it('names a balancer whose health checks time out too soon as the reason why clients are not served', () => {
   const scenario = `
 name: hasty-balancer
 summary: the health checks of the balancer give up before the controllers can answer

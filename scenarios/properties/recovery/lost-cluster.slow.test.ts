@@ -22,22 +22,22 @@ const FIRST_LEADS = '{ at: 15s, transfer: { to: ctrl1 } }';
 const THIRD_LOST = '{ at: 30s, diskWipe: { node: ctrl3, for: 20s } }';
 
 describe('serves (C4)', () => {
-  it('sees that one of two disks is lost, after a member was removed', () => {
+  it('fails if one of two disks is lost after a member was removed', () => {
     const plan = [FIRST_LEADS, '{ at: 20s, remove: ctrl2 }', THIRD_LOST];
     expect(violatedBy('nodes: 3', READS, plan)).toBe('serves');
   });
 
-  it('is content where a healthy member is to be removed instead of the lost one, for no leader does that', () => {
+  it('passes if the operator tries to remove a healthy member instead of the lost one, because the leader refuses', () => {
     const plan = [FIRST_LEADS, THIRD_LOST, '{ at: 60s, remove: ctrl2 }'];
     expect(violatedBy('nodes: 3', ANY, plan)).toBeUndefined();
   });
 
-  it('sees that two of three disks are lost to clients that only read', () => {
+  it('fails if two of three disks are lost, even if clients only read', () => {
     const plan = [THIRD_LOST, '{ at: 70s, diskWipe: { node: ctrl2, for: 10s } }'];
     expect(violatedBy('nodes: 3', READS, plan)).toBe('serves');
   });
 
-  it('is content where the lost member is removed, and the others go on', () => {
+  it('passes if the lost member is removed and the others continue', () => {
     const plan = [FIRST_LEADS, THIRD_LOST, '{ at: 60s, remove: ctrl3 }'];
     expect(violatedBy('nodes: 3', ANY, plan)).toBeUndefined();
   });

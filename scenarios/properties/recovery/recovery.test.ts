@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import type { ClientOperation, ClientOutcome, ClientState } from '../../raft-cluster/client-state.ts';
 import type { MemberState, ClusterContext } from '../cluster.ts';
 import { everywhereWithin, leaderReturnsWithin } from '../bounds.ts';
-import { Bench } from '../testing/bench.ts';
+import { MonitorFixture } from '../testing/bench.ts';
 import {
   configure,
   context,
-  holding,
-  inOffice,
+  machineWith,
+  withLeaderRole,
   inTerm,
   noop,
   peer,
@@ -21,7 +21,7 @@ const CLIENT = 3;
 const FOLLOWER = { kind: 'follower', transfer: null } as const;
 const within = leaderReturnsWithin(context);
 const WRITE = 50_000;
-/** The cluster is looked at so often. */
+/** The interval at which the monitor checks the cluster. */
 const LOOK = 100_000;
 
 const idle: ClientState = {
@@ -53,39 +53,39 @@ const get: ClientOperation = { kind: 'operation', op: 'get', key: 0 };
 const answered: ClientOutcome = { kind: 'outcome', status: 'read', index: 2, value: 1 };
 const unknown: ClientOutcome = { kind: 'outcome', status: 'unknown', reason: 'TIMEOUT' };
 
-/** A member's commit and applied index reach the end of its log, and it has heard its leader. */
-function catchUp(b: Bench, node: number, leader: number): void {
+/** Advances a member's commit and applied index to the end of its log, and lets it hear from its leader. */
+function catchUp(b: MonitorFixture, node: number, leader: number): void {
   const state = stateOf(b, node);
   const { term } = stateOf(b, leader).durable;
   const image = inTerm(state.durable, term, state.durable.vote);
   const last = image.log.baseIndex + image.log.length;
-  const replica = { applied: last, machine: holding(), sessions: [] };
+  const replica = { applied: last, machine: machineWith(), sessions: [] };
   const role = node === leader ? state.role : FOLLOWER;
   b.step(node, { ...withImage(state, image), role, leader, commit: last, replica });
 }
 
-/** Node 0 leads, and all are alike. */
-function settle(b: Bench): void {
+/** Makes node 0 the leader, with all members in the same state. */
+function settle(b: MonitorFixture): void {
   elect(b, 0, [1]);
   for (const node of [1, 2]) write(b, node, ...entriesOf(b, 0));
   for (const node of [0, 1, 2]) catchUp(b, node, 0);
-  b.step(0, inOffice(stateOf(b, 0), { progress: [undefined, peer(2, 2), peer(3, 2)] }));
+  b.step(0, withLeaderRole(stateOf(b, 0), { progress: [undefined, peer(2, 2), peer(3, 2)] }));
 }
 
-function later(b: Bench, lease = true): void {
+function later(b: MonitorFixture, lease = true): void {
   b.pass(4 * within);
-  if (lease) b.step(0, inOffice(stateOf(b, 0), { quorumSentAt: b.world.now }));
+  if (lease) b.step(0, withLeaderRole(stateOf(b, 0), { quorumSentAt: b.world.now }));
 }
 
-/** A cluster whose faults are over from the first moment on. */
-function bench(changes: Partial<ClusterContext> = {}): Bench {
-  const b = new Bench(recovery({ ...context, ...changes }), 3, 1, 0).startAll();
+/** Returns a cluster whose faults are over from the start. */
+function bench(changes: Partial<ClusterContext> = {}): MonitorFixture {
+  const b = new MonitorFixture(recovery({ ...context, ...changes }), 3, 1, 0).startAll();
   b.start(CLIENT).release(CLIENT, idle, null);
   return b;
 }
 
 describe('recovers', () => {
-  it('is silent about a settled cluster', () => {
+  it('passes for a settled cluster', () => {
     const b = bench();
     settle(b);
     later(b);
@@ -93,8 +93,8 @@ describe('recovers', () => {
     expect(b.exercised.get('recovers')).toBe(1);
   });
 
-  it('waits until nothing is held up any more on links that keep order', () => {
-    const heldUp = (): Bench => {
+  it('waits until delayed messages no longer hold up ordered links', () => {
+    const heldUp = (): MonitorFixture => {
       const b = bench();
       b.world.setLink(0, 1, { clogged: true });
       b.world.setLink(0, 2, { cut: true });
@@ -116,21 +116,21 @@ describe('recovers', () => {
     ).toEqual(['recovers']);
   });
 
-  it('is not judged when the run ends before the bound', () => {
+  it('is not checked if the run ends before the bound', () => {
     const b = bench();
     b.pass(within / 2).end();
     expect(b.violated).toEqual([]);
     expect(b.exercised.has('recovers')).toBe(false);
   });
 
-  it('is not judged without a majority that works', () => {
+  it('is not checked without a connected majority', () => {
     const b = bench();
     b.stop(0).stop(1);
     b.pass(4 * within).end();
     expect(b.violated).toEqual([]);
   });
 
-  const says = (change: (b: Bench) => void, lease = true): string => {
+  const says = (change: (b: MonitorFixture) => void, lease = true): string => {
     const b = bench();
     settle(b);
     change(b);
@@ -139,11 +139,11 @@ describe('recovers', () => {
     expect(b.violated).toEqual(['recovers']);
     return b.violations[0]?.detail.seen ?? '';
   };
-  const step = (b: Bench, node: number, change: Partial<MemberState>): void => {
+  const step = (b: MonitorFixture, node: number, change: Partial<MemberState>): void => {
     b.step(node, { ...stateOf(b, node), ...change });
   };
 
-  it('says that there is no leader, or more than one, or none with a lease', () => {
+  it('reports that there is no leader, more than one, or none with a lease', () => {
     expect(
       (() => {
         const b = bench();
@@ -155,17 +155,17 @@ describe('recovers', () => {
     expect(says((b) => elect(b, 1, [2]))).toContain('several lead: ctrl1, ctrl2');
   });
 
-  it('says who lags, and how', () => {
+  it('reports which member lags, and in what', () => {
     expect(says((b) => write(b, 2))).toContain('ctrl3 has a log up to 1 instead of 2');
     expect(says((b) => step(b, 2, { commit: 1 }))).toContain('ctrl3 has committed 1 of 2');
     expect(says((b) => step(b, 1, { leader: -1 }))).toContain('ctrl2 does not know the leader');
-    expect(says((b) => step(b, 1, { replica: { applied: 2, machine: holding(4), sessions: [] } }))).toContain(
-      'ctrl2 has another replicated state',
-    );
+    expect(
+      says((b) => step(b, 1, { replica: { applied: 2, machine: machineWith(4), sessions: [] } })),
+    ).toContain('ctrl2 has another replicated state');
     expect(says((b) => write(b, 2, noop(1)))).toContain('ctrl3 has another entry at 2');
   });
 
-  it('says what is still in flight', () => {
+  it('reports what is still in flight', () => {
     expect(
       says((b) => {
         const state = stateOf(b, 0);
@@ -179,15 +179,22 @@ describe('recovers', () => {
       }),
     ).toContain('ctrl1 has committed 2 of 3');
     const transfer = { target: 1, request: 1, tag: 1, announced: false };
-    expect(says((b) => step(b, 0, inOffice(stateOf(b, 0), { transfer })))).toContain('leadership transfer');
+    expect(says((b) => step(b, 0, withLeaderRole(stateOf(b, 0), { transfer })))).toContain(
+      'leadership transfer',
+    );
     expect(
-      says((b) => step(b, 0, inOffice(stateOf(b, 0), { progress: [undefined, peer(2, 1), peer(3, 2)] }))),
+      says((b) =>
+        step(b, 0, withLeaderRole(stateOf(b, 0), { progress: [undefined, peer(2, 1), peer(3, 2)] })),
+      ),
     ).toContain('does not know that ctrl2 is up to date');
     expect(says((b) => commit(b, 0, 1))).toContain('ctrl1 has committed 1 of 2');
   });
 
-  /** The leader writes an entry every 50 ms, as long as the run lasts; the last member is so many behind. */
-  const writing = (behind: number): Bench => {
+  /**
+   * The leader writes an entry every 50 ms until the run ends. The last member lags by the given number of
+   * entries.
+   */
+  const writing = (behind: number): MonitorFixture => {
     const b = bench();
     settle(b);
     const entries = entriesOf(b, 0);
@@ -199,25 +206,25 @@ describe('recovers', () => {
       }
       const match = (node: number): number => stateOf(b, node).commit;
       const progress = [undefined, peer(2, match(1)), peer(3, match(2))];
-      b.step(0, inOffice(stateOf(b, 0), { progress, quorumSentAt: b.world.now }));
+      b.step(0, withLeaderRole(stateOf(b, 0), { progress, quorumSentAt: b.world.now }));
       b.pass(WRITE);
     }
     return b.end();
   };
 
-  it('allows for entries on their way where the leader writes all the time, and for no others', () => {
+  it('tolerates only recent entries in flight if the leader writes continuously', () => {
     const late = Math.ceil(everywhereWithin(context) / WRITE);
     expect(writing(late - 1).violated).toEqual([]);
     const [violation] = writing(late + LOOK / WRITE + 1).violations;
     expect(violation?.detail.seen).toMatch(/^ctrl3 has a log up to \d+ instead of \d+$/);
   });
 
-  it('sees that it is settled after the last operation, however soon chance unsettles it again', () => {
+  it('passes if the cluster is settled once after the last operation, however briefly', () => {
     const b = bench();
     settle(b);
     const lead = (looks: number): void => {
       for (let look = 0; look < looks; look += 1) {
-        b.step(0, inOffice(stateOf(b, 0), { quorumSentAt: b.world.now })).pass(LOOK);
+        b.step(0, withLeaderRole(stateOf(b, 0), { quorumSentAt: b.world.now })).pass(LOOK);
       }
     };
     lead((3 * within) / LOOK);
@@ -230,7 +237,7 @@ describe('recovers', () => {
     expect(b.pass(within).end().violated).toEqual([]);
   });
 
-  it('says that the term grows', () => {
+  it('reports that the term keeps growing', () => {
     const b = bench();
     settle(b);
     later(b);
@@ -239,8 +246,8 @@ describe('recovers', () => {
     expect(b.violations[0]?.detail.seen).toContain('the term has grown from 2 to 9');
   });
 
-  it('says which client was not served, or never answered', () => {
-    const served = (outcome: ClientOutcome | null): Bench => {
+  it('reports which client was not served or got no response', () => {
+    const served = (outcome: ClientOutcome | null): MonitorFixture => {
       const b = bench();
       settle(b);
       b.pass(2 * within);
@@ -256,8 +263,8 @@ describe('recovers', () => {
     expect(served(null).violations[0]?.detail.seen).toContain('client1 never got a response to its put');
   });
 
-  it('takes a client for served that was served once, with a write and with a read', () => {
-    const asked = (...outcomes: readonly (readonly [ClientOperation, ClientOutcome])[]): Bench => {
+  it('counts a client as served once one write and one read have succeeded', () => {
+    const asked = (...outcomes: readonly (readonly [ClientOperation, ClientOutcome])[]): MonitorFixture => {
       const b = bench();
       settle(b);
       b.pass(2 * within);
@@ -275,7 +282,7 @@ describe('recovers', () => {
     );
   });
 
-  it('does not hold it against the cluster that a client gives up before it has asked everybody', () => {
+  it('exempts a client that gives up before it has tried every member', () => {
     const asked = (clientTimeout: number): readonly string[] => {
       const b = bench({ clientTimeout });
       settle(b);
@@ -292,13 +299,13 @@ describe('recovers', () => {
 
 describe('recoveryMs', () => {
   const SECOND = 1_000_000;
-  /** Node 0 leads on, with a lease. */
-  const lead = (b: Bench, span: number): void => {
+  /** Node 0 keeps leading with a lease. */
+  const lead = (b: MonitorFixture, span: number): void => {
     for (let passed = 0; passed < span; passed += SECOND / 10) {
-      b.step(0, inOffice(stateOf(b, 0), { quorumSentAt: b.world.now })).pass(SECOND / 10);
+      b.step(0, withLeaderRole(stateOf(b, 0), { quorumSentAt: b.world.now })).pass(SECOND / 10);
     }
   };
-  const measured = (act: (b: Bench) => void): number => {
+  const measured = (act: (b: MonitorFixture) => void): number => {
     const b = bench();
     act(b);
     lead(b, 4 * within);
@@ -306,10 +313,10 @@ describe('recoveryMs', () => {
     expect(b.measured.get('recoveryMs')).toHaveLength(1);
     return b.measured.get('recoveryMs')?.[0] ?? -1;
   };
-  /** Looks are so far apart, in milliseconds, while the cluster is not settled. */
+  /** The interval between checks while the cluster is not settled, in milliseconds. */
   const apart = Math.max(100, within / 1_000 / 100);
 
-  it('tells when the cluster was settled first, not when it had to be', () => {
+  it('is the time at which the cluster was first settled, not the bound', () => {
     let settled = 0;
     for (const after of [0, SECOND]) {
       const told = measured((b) => {
@@ -322,7 +329,7 @@ describe('recoveryMs', () => {
     }
   });
 
-  it("is not put off by the clients' work of the moment, but by another term", () => {
+  it("is not delayed by clients' current operations, but is by a new term", () => {
     const work = (term: number): number =>
       measured((b) => {
         settle(b);
@@ -337,24 +344,24 @@ describe('recoveryMs', () => {
   });
 });
 
-describe('the time of recovery', () => {
+describe('the recovery time', () => {
   const looks = (...told: readonly (readonly [number, boolean, number, boolean])[]): number => {
     const time = new RecoveryTime(10);
-    for (const look of told) time.look(...look);
+    for (const look of told) time.record(...look);
     return time.from;
   };
 
-  it('is that of the first settled look', () => {
+  it('is that of the first check that finds the cluster settled', () => {
     expect(looks([1, false, 1, false])).toBe(-1);
     expect(looks([1, false, 1, false], [2, true, 1, false], [3, true, 1, false])).toBe(2);
   });
 
-  it('begins anew after a new term, unless the leader has handed over', () => {
+  it('restarts after a new term, unless the leader has transferred leadership', () => {
     expect(looks([2, true, 1, false], [3, false, 2, false], [4, true, 2, false])).toBe(4);
     expect(looks([2, true, 1, false], [3, true, 2, true])).toBe(2);
   });
 
-  it('begins anew after what lasts, and not after a moment', () => {
+  it('restarts after a lasting disturbance, but not after a brief one', () => {
     expect(looks([2, true, 1, false], [8, false, 1, false], [12, true, 1, false])).toBe(2);
     expect(
       looks([2, true, 1, false], [8, false, 1, false], [13, false, 1, false], [14, true, 1, false]),

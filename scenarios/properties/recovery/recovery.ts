@@ -13,14 +13,14 @@ import {
 import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } from '../cluster.ts';
 import { hasConnectedMajority } from '../single-leader/working-majority.ts';
 import { Connectivity } from '../connectivity.ts';
-import { ClientDebts } from './client-debts.ts';
-import { LogGrowth, missingFrom } from './settled.ts';
+import { UnservedOperations } from './client-debts.ts';
+import { LogGrowth, whyUnsettled } from './settled.ts';
 import { durationOfMicros } from '../../../sim/format/text/number-format.ts';
 import { isUp } from '../../balancer/server-health.ts';
 import { BALANCER } from '../../raft-cluster/system.ts';
 import { balancerOf } from '../balancer-of.ts';
 
-/** What {@link recovery} checks. */
+/** The property that {@link recovery} checks. */
 const RECOVERY: readonly PropertyInfo[] = [
   {
     id: 'recovers',
@@ -31,53 +31,55 @@ const RECOVERY: readonly PropertyInfo[] = [
   },
 ];
 
-/** What must come true once the faults are over. */
+/** Returns the family with the property that the cluster recovers once the faults are over. */
 export function recovery(context: ClusterContext): ClusterFamily {
   return {
     name: 'recovery',
     properties: RECOVERY,
-    monitor: (view, report) => new Recovery(context, view, report),
+    monitor: (view, report) => new RecoveryMonitor(context, view, report),
   };
 }
 
-/** The shortest interval between checks: `recoveryMs` is no more exact than this. */
-const CLOSEST_LOOK = 100 * MILLISECOND;
+/** The shortest interval between checks, which limits the precision of `recoveryMs`. */
+const MIN_CHECK_INTERVAL = 100 * MILLISECOND;
 
-/** Where the bound is long, so many looks fit in it. */
-const LOOKS_IN_BOUND = 100;
-
-/** Once the cluster is settled, looks are so many times rarer, until a client asks for something. */
-const RARER = 10;
+/** The number of checks within the bound, if the bound is long. */
+const CHECKS_PER_BOUND = 100;
 
 /**
- * Looks again and again from the end of the faults on, which tells how long the recovery took. From the bound on it
- * judges: the cluster has recovered if it was found settled once after the last client's operation, and the clients
- * got what they asked for.
+ * The factor by which checks become rarer once the cluster is settled, until a client starts an operation.
  */
-class Recovery implements ClusterMonitor {
+const SETTLED_SLOWDOWN = 10;
+
+/**
+ * Checks the cluster periodically from the end of the faults, which also measures the recovery time. The
+ * cluster has recovered if, after the bound, it was settled at least once after the last client operation
+ * started, and the clients were served.
+ */
+class RecoveryMonitor implements ClusterMonitor {
   readonly sendsOf = ['timeout-now'];
   private readonly view: View;
   private readonly report: Reporter;
   readonly parts: readonly ClusterMonitor[];
   private readonly connectivity: Connectivity;
-  private readonly debts: ClientDebts;
-  private readonly judged: boolean;
-  private readonly steady: boolean;
+  private readonly unserved: UnservedOperations;
+  private readonly isChecked: boolean;
+  private readonly expectsSteadyLeader: boolean;
   private readonly bound: number;
-  private readonly settling: number;
-  private readonly often: number;
+  private readonly settlingTime: number;
+  private readonly checkInterval: number;
   private readonly growth: LogGrowth;
   private readonly time: RecoveryTime;
-  /** When everything works again, and when a leader must be back. */
+  /** The true time from which everything works again. `due` is the time by which a leader must be back. */
   private from: number;
   private due: number;
-  /** The highest term then; -1 before. */
+  /** The highest term at the time when a leader was due, or -1 before that. */
   private term = -1;
   private handedOver = false;
   private settledAt = -1;
   private missing: string | null = 'not checked yet';
-  /** When it looks next. */
-  private lookAt: number;
+  /** The true time of the next check. */
+  private nextCheckAt: number;
 
   constructor(context: ClusterContext, view: View, report: Reporter) {
     const { options, profile } = context;
@@ -85,34 +87,35 @@ class Recovery implements ClusterMonitor {
     this.report = report;
     this.connectivity = Connectivity.of(context, view);
     this.parts = [this.connectivity];
-    this.judged = isLivenessChecked(context);
-    this.steady = leadersAreSteady(context);
+    this.isChecked = isLivenessChecked(context);
+    this.expectsSteadyLeader = leadersAreSteady(context);
     this.bound = leaderReturnsWithin(context);
     const roundTrip = longestRoundTrip(context);
-    this.settling =
+    this.settlingTime =
       2 * options.heartbeatTimeout +
       8 * options.heartbeatInterval +
       10 * (roundTrip + 4 * profile.disk.latency[1]);
-    this.often = Math.max(CLOSEST_LOOK, Math.ceil(this.bound / LOOKS_IN_BOUND));
+    this.checkInterval = Math.max(MIN_CHECK_INTERVAL, Math.ceil(this.bound / CHECKS_PER_BOUND));
     this.growth = new LogGrowth(everywhereWithin(context));
-    this.time = new RecoveryTime(this.settling + RARER * this.often);
+    this.time = new RecoveryTime(this.settlingTime + SETTLED_SLOWDOWN * this.checkInterval);
     this.from = view.recoveryFrom;
     this.due = this.from + this.bound;
-    this.debts = new ClientDebts(context, view, this.due);
-    this.lookAt = this.from;
-    if (this.judged) report.wakeAt(this.from);
+    this.unserved = new UnservedOperations(context, view, this.due);
+    this.nextCheckAt = this.from;
+    if (this.isChecked) report.wakeAt(this.from);
   }
 
   onRequest(node: number, id: number, body: ClusterTypes['Request']): void {
-    if (this.judged && body.kind === 'operation' && asClient(this.view.state(node)) !== undefined) {
-      this.debts.asked(node, id, body.op);
-      // What counts is whether it is settled after that: it may be for a moment only, where messages are lost by chance.
-      if (this.term >= 0) this.lookBefore(this.view.now + this.often);
+    if (this.isChecked && body.kind === 'operation' && asClient(this.view.state(node)) !== undefined) {
+      this.unserved.onRequest(node, id, body.op);
+      // Check soon after the operation, because with random message loss the cluster may be settled only
+      // briefly.
+      if (this.term >= 0) this.checkBy(this.view.now + this.checkInterval);
     }
   }
 
   onRespond(node: number, id: number, body: ClusterTypes['Response']): void {
-    if (body.kind === 'outcome') this.debts.answered(node, id, body);
+    if (body.kind === 'outcome') this.unserved.onOutcome(node, id, body);
   }
 
   onSend(): void {
@@ -120,67 +123,67 @@ class Recovery implements ClusterMonitor {
   }
 
   onLost(from: number, to: number): void {
-    if (!this.judged) return;
-    this.debts.lost(from);
-    this.debts.lost(to);
+    if (!this.isChecked) return;
+    this.unserved.onMessageLost(from);
+    this.unserved.onMessageLost(to);
   }
 
   onStop(node: number): void {
-    this.debts.stopped(node);
+    this.unserved.onStop(node);
   }
 
   onConditions(): void {
     if (this.view.now < this.view.recoveryFrom || this.term >= 0) return;
     const { clearFrom } = this.connectivity;
     if (clearFrom <= this.view.now || clearFrom <= this.from) return;
-    // On links that keep order, what was sent while they were slow is still to arrive.
+    // On ordered links, messages that were sent while they were slow have yet to arrive.
     this.from = clearFrom;
     this.due = this.from + this.bound;
-    this.debts.due = this.due;
+    this.unserved.due = this.due;
   }
 
   onWake(): void {
     const { now } = this.view;
-    // An earlier look has taken the place of this one.
-    if (now < this.lookAt) return;
-    const judging = now >= this.due;
-    if (judging && this.term < 0) {
+    // An earlier check has replaced this wake-up.
+    if (now < this.nextCheckAt) return;
+    const isPastBound = now >= this.due;
+    if (isPastBound && this.term < 0) {
       this.term = this.highestTerm();
       this.handedOver = false;
     }
-    const settled = this.look(judging);
-    const next = now + (settled ? RARER * this.often : this.often);
-    this.lookAt = Infinity;
-    this.lookBefore(judging ? next : Math.min(next, this.due));
+    const settled = this.checkSettled(isPastBound);
+    const next = now + (settled ? SETTLED_SLOWDOWN * this.checkInterval : this.checkInterval);
+    this.nextCheckAt = Infinity;
+    this.checkBy(isPastBound ? next : Math.min(next, this.due));
   }
 
-  private lookBefore(at: number): void {
-    if (at >= this.lookAt) return;
-    this.lookAt = at;
+  private checkBy(at: number): void {
+    if (at >= this.nextCheckAt) return;
+    this.nextCheckAt = at;
     this.report.wakeAt(at);
   }
 
   onEnd(): void {
     const { view } = this;
-    // Where the run ends before its time, or no majority can work, there is nothing to judge.
-    if (!this.judged || this.term < 0 || view.now < this.due + 2 * this.settling) return;
+    // Nothing can be checked if the run ends too early, or if no majority is connected.
+    if (!this.isChecked || this.term < 0 || view.now < this.due + 2 * this.settlingTime) return;
     if (!hasConnectedMajority(view, this.connectivity, this.from)) return;
-    this.look(true);
+    this.checkSettled(true);
     this.report.exercise('recovers');
     const reasons: string[] = [];
     if (this.settledAt < 0 && this.missing !== null) reasons.push(this.missing);
     const grown = this.highestTerm();
-    if (this.steady && !this.handedOver && grown > this.term) {
+    if (this.expectsSteadyLeader && !this.handedOver && grown > this.term) {
       reasons.push(`the term has grown from ${this.term} to ${grown} since a leader was due`);
     }
-    reasons.push(...this.debts.outstanding());
+    reasons.push(...this.unserved.outstanding());
     if (reasons.length === 0) {
       if (this.time.from >= 0) {
         this.report.measure('recoveryMs', Math.round((this.time.from - view.recoveryFrom) / 1000));
       }
       return;
     }
-    const balancer = idleBalancer(view);
+    const balancer = describeIdleBalancer(view);
     if (balancer !== null) reasons.unshift(balancer);
     this.report.violate('recovers', {
       node: null,
@@ -191,12 +194,15 @@ class Recovery implements ClusterMonitor {
     });
   }
 
-  /** Sees whether everything is settled now; where it is to be judged, once settled is enough. */
-  private look(judging: boolean): boolean {
+  /**
+   * Returns whether the cluster is settled now. After the bound, one settled check since the last operation
+   * is enough.
+   */
+  private checkSettled(isPastBound: boolean): boolean {
     const { now } = this.view;
-    const missing = missingFrom(this.view, this.connectivity, this.growth);
-    this.time.look(now, missing === null, this.highestTerm(), this.handedOver);
-    if (judging && (this.settledAt < 0 || this.debts.lastAsked > this.settledAt)) {
+    const missing = whyUnsettled(this.view, this.connectivity, this.growth);
+    this.time.record(now, missing === null, this.highestTerm(), this.handedOver);
+    if (isPastBound && (this.settledAt < 0 || this.unserved.lastStartedAt > this.settledAt)) {
       this.missing = missing;
       this.settledAt = missing === null ? now : -1;
     }
@@ -213,8 +219,11 @@ class Recovery implements ClusterMonitor {
   }
 }
 
-/** Names a load balancer that takes all its servers for down, so that no client can be served through it; null if there is none. */
-function idleBalancer(view: View): string | null {
+/**
+ * Returns a description of a load balancer that has marked all servers down, so that it serves no client, or
+ * null.
+ */
+function describeIdleBalancer(view: View): string | null {
   const balancer = balancerOf(view);
   if (balancer === undefined) return null;
   const { settings } = balancer.fixed;
@@ -224,33 +233,36 @@ function idleBalancer(view: View): string | null {
 }
 
 /**
- * When a cluster was settled again for good, seen from looks at it. What clients ask for unsettles a cluster for a
- * moment, again and again, and is no relapse; a new term is one, and so is whatever lasts.
+ * Determines from periodic checks when a cluster settled for good. Client operations unsettle it briefly all
+ * the time, which is not a relapse; a new term or a lasting disturbance is one.
  */
 export class RecoveryTime {
-  /** What lasts no longer may be work of the moment. */
-  private readonly moment: Micros;
-  /** The first look at which it was settled since the last relapse; -1 before. */
+  /** The longest unsettled time that still counts as ordinary work. */
+  private readonly tolerance: Micros;
+  /** The time of the first settled check since the last relapse, or -1. */
   from: Micros = -1;
-  /** The last look at which it was settled, and the term that it was in then. */
+  /** The time of the last settled check. `term` is the highest term at that time. */
   private seen: Micros = -1;
   private term = -1;
 
-  constructor(moment: Micros) {
-    this.moment = moment;
+  constructor(tolerance: Micros) {
+    this.tolerance = tolerance;
   }
 
-  /** A look at the cluster: whether it was settled, the highest term, and whether that may have grown without fault. */
-  look(now: Micros, settled: boolean, term: number, handedOver: boolean): void {
-    if (this.from >= 0 && (this.lapsed(now) || (term > this.term && !handedOver))) this.from = -1;
+  /**
+   * Records a check: whether the cluster was settled, its highest term, and whether a transfer may have
+   * raised that term.
+   */
+  record(now: Micros, settled: boolean, term: number, handedOver: boolean): void {
+    if (this.from >= 0 && (this.hasRelapsed(now) || (term > this.term && !handedOver))) this.from = -1;
     if (!settled) return;
     if (this.from < 0) this.from = now;
     this.seen = now;
     this.term = term;
   }
 
-  /** Whether there has been work for longer than work of the moment takes. */
-  private lapsed(now: Micros): boolean {
-    return now - this.seen > this.moment;
+  /** Returns whether the cluster has been unsettled for longer than ordinary work takes. */
+  private hasRelapsed(now: Micros): boolean {
+    return now - this.seen > this.tolerance;
   }
 }

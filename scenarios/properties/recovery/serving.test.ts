@@ -6,13 +6,13 @@ import type { Fault } from '../../../sim/index.ts';
 import type { ClientOutcome, ClientState } from '../../raft-cluster/client-state.ts';
 import { isLivenessChecked } from '../bounds.ts';
 import type { ClusterContext } from '../cluster.ts';
-import { Bench } from '../testing/bench.ts';
+import { MonitorFixture } from '../testing/bench.ts';
 import { context, voters } from '../testing/building.ts';
 import { serving } from './serving.ts';
 
 const MEMBERS = 3;
 const CLIENT = MEMBERS;
-/** Longer than clients have to wait with these settings, by far. */
+/** A time far longer than clients must wait with these settings. */
 const LONG = 60 * SECOND;
 
 const idle: ClientState = {
@@ -37,17 +37,17 @@ const timedOut: ClientOutcome = { kind: 'outcome', status: 'unknown', reason: 'T
 const expired: ClientOutcome = { kind: 'outcome', status: 'unknown', reason: 'SESSION_EXPIRED' };
 const read: ClientOutcome = { kind: 'outcome', status: 'read', index: 2, value: 1 };
 
-/** A cluster of three that runs, and a client. */
-function cluster(settings: Partial<ClusterContext> = {}): Bench {
-  return clientOf(new Bench(serving({ ...context, ...settings }), MEMBERS, 1).startAll(MEMBERS));
+/** A running cluster of three, and one client. */
+function cluster(settings: Partial<ClusterContext> = {}): MonitorFixture {
+  return clientOf(new MonitorFixture(serving({ ...context, ...settings }), MEMBERS, 1).startAll(MEMBERS));
 }
 
-function clientOf(b: Bench): Bench {
+function clientOf(b: MonitorFixture): MonitorFixture {
   return b.startWith(CLIENT, idle);
 }
 
-/** The client asks again and again, and is told this each time, after ten seconds. */
-function ask(b: Bench, outcome: ClientOutcome, lasting = LONG): Bench {
+/** Makes the client repeat an operation that ends with this outcome after ten seconds each time. */
+function ask(b: MonitorFixture, outcome: ClientOutcome, lasting = LONG): MonitorFixture {
   for (let passed = 0; passed < lasting; passed += 10 * SECOND) {
     const id = b.request(CLIENT, { kind: 'operation', op: 'get', key: 0 });
     b.pass(10 * SECOND).respond(CLIENT, id, outcome);
@@ -55,7 +55,7 @@ function ask(b: Bench, outcome: ClientOutcome, lasting = LONG): Bench {
   return b;
 }
 
-const verdict = (b: Bench): readonly [violated: number, exercised: number] => {
+const verdict = (b: MonitorFixture): readonly [violated: number, exercised: number] => {
   b.end();
   return [b.violations.length, b.exercised.get('serves') ?? 0];
 };
@@ -63,22 +63,22 @@ const FAILS = [1, 1];
 const HOLDS = [0, 1];
 const SILENT = [0, 0];
 
-describe('a cluster whose clients are served nothing', () => {
-  it('fails, and says what they were told instead', () => {
+describe('a cluster that serves no operation', () => {
+  it("fails, and the report lists the clients' errors", () => {
     const b = ask(cluster(), timedOut);
     b.request(CLIENT, { kind: 'operation', op: 'get', key: 0 });
     expect(verdict(b)).toEqual(FAILS);
     expect(b.violations[0]?.detail.seen).toBe('7 failed operations: 6 × TIMEOUT, 1 × no response yet');
   });
 
-  it('has more time where the network loses messages', () => {
+  it('gets more time if the network loses messages', () => {
     const { network, disk, clocks } = context.profile;
     const lossy = { profile: { network: { ...network, loss: 0.5 }, disk, clocks } };
     expect(verdict(ask(cluster(lossy), timedOut))).toEqual(SILENT);
     expect(verdict(ask(cluster(lossy), timedOut, 2 * LONG))).toEqual(FAILS);
   });
 
-  it('fails with settings for which no other bound is judged', () => {
+  it('fails even with settings for which no other bound is checked', () => {
     const { network, disk, clocks } = context.profile;
     const settings: readonly ClusterContext['profile'][] = [
       { network: { ...network, bandwidth: 1_000 }, disk, clocks },
@@ -97,19 +97,24 @@ describe('a cluster whose clients are served nothing', () => {
     }
   });
 
-  it('fails with more voters than other bounds are made for', () => {
-    const b = new Bench(serving(context), 11, 1).startAll(11).startWith(11, idle);
+  it('fails even with more voters than the other bounds allow for', () => {
+    const b = new MonitorFixture(serving(context), 11, 1).startAll(11).startWith(11, idle);
     for (let i = 0; i < 4; i += 1) b.request(11, { kind: 'operation', op: 'get', key: 0 });
     expect(verdict(b.pass(LONG))).toEqual(FAILS);
   });
 
-  it('fails where it served them before', () => {
+  it('fails even if it served clients earlier', () => {
     expect(verdict(ask(ask(cluster(), read), timedOut))).toEqual(FAILS);
   });
 });
 
-/** So many of each forty operations in a row are served, each after the same number of failures; half a second each. */
-function mixed(b: Bench, served: number, failed: ClientOutcome, op: 'get' | 'put' = 'put'): Bench {
+/** Serves the given number of every forty operations, evenly spread. Each takes half a second. */
+function mixed(
+  b: MonitorFixture,
+  served: number,
+  failed: ClientOutcome,
+  op: 'get' | 'put' = 'put',
+): MonitorFixture {
   for (let i = 0; i < 80; i += 1) {
     const operation = op === 'get' ? { op, key: 0 } : { op, key: 0, value: i };
     const id = b.request(CLIENT, { kind: 'operation', ...operation });
@@ -118,7 +123,7 @@ function mixed(b: Bench, served: number, failed: ClientOutcome, op: 'get' | 'put
   return b;
 }
 
-describe('a cluster that serves less than a quarter of what clients begin', () => {
+describe('a cluster that serves less than a quarter of the operations', () => {
   it.each(['get', 'put'] as const)('fails, even if it serves a %s now and then', (op) => {
     const b = mixed(cluster(), 8, timedOut, op);
     expect(verdict(b)).toEqual(FAILS);
@@ -126,15 +131,15 @@ describe('a cluster that serves less than a quarter of what clients begin', () =
     expect(verdict(mixed(cluster(), 10, timedOut, op))).toEqual(HOLDS);
   });
 
-  it('fails where sessions expire before they serve', () => {
+  it('fails if sessions expire before they are used', () => {
     expect(verdict(mixed(cluster(), 8, expired))).toEqual(FAILS);
   });
 
-  it('fails where it serves all reads, but hardly any writes', () => {
+  it('fails if it serves all reads but hardly any writes', () => {
     expect(verdict(mixed(mixed(cluster(), 40, timedOut, 'get'), 8, timedOut))).toEqual(FAILS);
   });
 
-  it('is not judged for what clients refuse themselves, nor in a short time', () => {
+  it('is not blamed for operations that clients refuse themselves, or after too short a time', () => {
     const b = cluster();
     for (let i = 0; i < 100; i += 1) {
       const id = b.request(CLIENT, { kind: 'operation', op: 'get', key: 0 });
@@ -149,7 +154,7 @@ describe('a cluster that serves less than a quarter of what clients begin', () =
     expect(verdict(short)).toEqual(SILENT);
   });
 
-  it('is not judged while a fault acts, nor with timeouts that a swarm has drawn', () => {
+  it('is not checked while a fault is active, or with timeouts that a swarm has generated', () => {
     const slow: Fault = { kind: 'diskSlow', node: 'ctrl1', latency: [1, 1], for: LONG };
     expect(verdict(mixed(cluster().fault(slow), 8, timedOut).fault(slow, true))).toEqual(SILENT);
     expect(verdict(mixed(cluster({ drawnTimeouts: true }), 8, timedOut))).toEqual(HOLDS);
@@ -157,7 +162,7 @@ describe('a cluster that serves less than a quarter of what clients begin', () =
 });
 
 describe('a cluster fails', () => {
-  it('if two of its three members hang to the end, in saves that a fault has slowed', () => {
+  it('if two of its three members hang until the end in saves that a fault has slowed', () => {
     const slow: Fault = { kind: 'diskSlow', node: 'ctrl1', latency: [LONG, LONG], for: 1 };
     const b = cluster().fault(slow);
     for (const node of [0, 1]) b.world.node(node).savingSince = b.world.now;
@@ -165,15 +170,15 @@ describe('a cluster fails', () => {
   });
 });
 
-describe('a cluster holds', () => {
+describe('a cluster passes', () => {
   it('if it serves an operation now and then', () => {
     expect(verdict(ask(ask(cluster(), timedOut), read, 1))).toEqual(HOLDS);
     expect(verdict(ask(ask(cluster(), timedOut), expired, 1))).toEqual(HOLDS);
   });
 });
 
-describe('nothing is said of a cluster', () => {
-  it('whose clients ask for little, or for a short time', () => {
+describe('a cluster is exempt', () => {
+  it('if its clients start few operations, or only for a short time', () => {
     expect(verdict(ask(cluster(), timedOut, 3 * 10 * SECOND))).toEqual(SILENT);
     const b = cluster().pass(LONG);
     for (let i = 0; i < 10; i += 1) {
@@ -182,9 +187,9 @@ describe('nothing is said of a cluster', () => {
     expect(verdict(b)).toEqual(SILENT);
   });
 
-  it('while a fault acts on any node or link', () => {
+  it('while a fault is active on any node or link', () => {
     const slow: Fault = { kind: 'diskSlow', node: 'ctrl1', latency: [1, 1], for: LONG };
-    const disturbed: readonly ((b: Bench) => Bench)[] = [
+    const disturbed: readonly ((b: MonitorFixture) => MonitorFixture)[] = [
       (b) => b.stop(0),
       (b) => b.fault(slow),
       (b) => {
@@ -206,7 +211,7 @@ describe('nothing is said of a cluster', () => {
     expect(verdict(ask(healed, timedOut))).toEqual(FAILS);
   });
 
-  it('whose timeouts a swarm has drawn too short on purpose', () => {
+  it('if a swarm has generated timeouts that are too short', () => {
     const { network, disk, clocks } = context.profile;
     const far = { network: { ...network, latency: [300_000, 450_000] as const }, disk, clocks };
     const generated = { drawnTimeouts: true } as const;
@@ -214,7 +219,7 @@ describe('nothing is said of a cluster', () => {
     expect(verdict(ask(cluster(generated), timedOut))).toEqual(FAILS);
   });
 
-  it('whose lease, drawn by a swarm, ends with one lost heartbeat on a network that loses many', () => {
+  it('if a swarm has generated a lease that one lost heartbeat ends, on a lossy network', () => {
     const { network, disk, clocks } = context.profile;
     const { heartbeatInterval } = context.options;
     const twoHeartbeats = 2 * heartbeatInterval + 2 * network.latency[1] + 4 * disk.latency[1];
@@ -229,8 +234,8 @@ describe('nothing is said of a cluster', () => {
     expect(verdictOf(twoHeartbeats - 1, 0.06, false)).toEqual(FAILS);
   });
 
-  it('that was not founded, or has lost the disks of its majority', () => {
-    const blank = new Bench(serving(context), MEMBERS, 1);
+  it('if it was not bootstrapped, or has lost the disks of its majority', () => {
+    const blank = new MonitorFixture(serving(context), MEMBERS, 1);
     expect(verdict(ask(clientOf(blank), timedOut))).toEqual(SILENT);
     const b = cluster();
     for (const node of [1, 2]) {

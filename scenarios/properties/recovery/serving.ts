@@ -18,63 +18,76 @@ import type {
 import { hasRunningMajority } from '../single-leader/working-majority.ts';
 import { isActiveAs, votersIn } from '../log-reading.ts';
 import { ServedShare } from './served-share.ts';
-import { Undisturbed } from './undisturbed.ts';
+import { UndisturbedPeriod } from './undisturbed.ts';
 
-/** What {@link serving} checks. */
+/** The property that {@link serving} checks. */
 const SERVING: readonly PropertyInfo[] = [
   {
     id: 'serves',
     sentence:
-      'While no fault is active, a cluster with a majority keeps serving operations with any settings, if clients keep trying for longer than an election and one request to each member may take, and serves at least a quarter of the reads and of the writes that clients start; a cluster that has served clients can still elect a leader when the run is over.',
+      'While no fault is active, a cluster with a majority serves operations under any settings, provided that clients keep trying for longer than an election and one request to each member can take. It serves at least a quarter of the reads and of the writes. A cluster that has served clients can still elect a leader when the run is over.',
     requirements: ['C4', 'S0.7', 'S3.3'],
     kind: 'eventually',
   },
 ];
 
 /**
- * That clients are served at all. Unlike every other bound, this one is judged for all settings that a scenario states. Only
- * a swarm's own timeouts are excused where they are too short: it draws hopeless ones on purpose, to see that they do no harm.
+ * Returns the family with the property that clients are served at all. Unlike the other bounds, it applies to
+ * any settings that a scenario states. Only timeouts that a swarm generates are exempt if they are too short,
+ * because it generates hopeless ones on purpose to test safety.
  */
 export function serving(context: ClusterContext): ClusterFamily {
   return {
     name: 'serving',
     properties: SERVING,
-    monitor: (view, report) => new Serving(context, view, report),
+    monitor: (view, report) => new ServingMonitor(context, view, report),
   };
 }
 
-/** So many operations one client asks for after the chaos: fewer in vain may be bad luck. */
-const ENOUGH = 4;
+/**
+ * The number of failed operations below which the failures may be bad luck. One client starts this many after
+ * the faults.
+ */
+const MIN_FAILURES = 4;
 
-/** An election of {@link leaderReturnsWithin} may wait for so many saves, one after the other. */
-const SAVES = 40;
+/**
+ * The number of consecutive saves for which the elections in {@link leaderReturnsWithin} may have to wait.
+ */
+const SAVES_PER_ELECTION = 40;
 
-/** A client's clock may run slow by a tenth. */
+/** The factor by which a slow clock can lengthen a client's timeouts. */
 const SLOW_CLOCK = 1.1;
 
-class Serving implements ClusterMonitor {
+class ServingMonitor implements ClusterMonitor {
   private readonly view: View;
   private readonly report: Reporter;
-  private readonly undisturbed: Undisturbed;
-  private readonly votersLost: VotersLost;
-  private readonly judged: boolean;
-  /** Clients that have waited for so long in vain are not served. */
+  private readonly undisturbed: UndisturbedPeriod;
+  private readonly diagnosis: MajorityLossDiagnosis;
+  private readonly isChecked: boolean;
+  /** The waiting time without a served operation after which the property is violated. */
   private readonly bound: Micros;
-  /** The clients' operations that have not ended, with the client. */
+  /** The pending client operations: by request id, the client's node. */
   private readonly open = new Map<number, number>();
-  /** How long clients have had something to ask since they were last served, or since the cluster could serve them. */
+  /**
+   * The time for which clients have had pending operations since one was last served, or since the cluster
+   * became able to serve.
+   */
   private waited: Micros = 0;
   private countedUntil: Micros = 0;
-  /** Why operations ended in vain in that time, and how many did so. */
+  /** The number of operations that failed during that time, by reason. */
   private readonly reasons = new Map<string, number>();
   private served = false;
-  /** Whether any client was ever served, and how many operations have ended in vain since the recovery began. */
+  /** Whether any client has ever been served. */
   private everServed = false;
-  /** Null for a swarm's own timeouts: it draws some with which hardly anything is served. */
+  /**
+   * The shares of served operations. Null with generated timeouts or TCP health checks, under which a low
+   * share is expected.
+   */
   private readonly share: ServedShare | null;
-  /** Since when neither a fault nor a missing majority has been in the way. */
+  /** The true time since which there has been neither a fault nor a missing majority, or Infinity. */
   private clearSince: Micros = Infinity;
   private clearFor: Micros = 0;
+  /** The number of operations that have failed since the recovery began. */
   private failedSince = 0;
   private leaders = 0;
   private readonly context: ClusterContext;
@@ -83,38 +96,39 @@ class Serving implements ClusterMonitor {
     this.view = view;
     this.report = report;
     this.context = context;
-    this.undisturbed = new Undisturbed(context, view);
-    this.votersLost = new VotersLost(view);
+    this.undisturbed = new UndisturbedPeriod(context, view);
+    this.diagnosis = new MajorityLossDiagnosis(view);
     const members = memberNodes(view).length;
     const withoutLosses =
       leaderReturnsWithin(context) +
-      SAVES * context.profile.disk.latency[1] +
+      SAVES_PER_ELECTION * context.profile.disk.latency[1] +
       SLOW_CLOCK * (members + 1) * (context.clientAttemptTimeout ?? 0);
     const arrives = 1 - context.profile.network.loss;
-    // A request, an entry, and their answers: each of them may be lost.
+    // An operation needs four messages, each of which may be lost: the request, the append, and their
+    // responses.
     this.bound = Math.ceil(withoutLosses / (arrives * arrives * arrives * arrives));
     const hopeless =
       context.drawnTimeouts === true && !(areTimeoutsSufficient(context) && leaseAllowsForLoss(context));
-    this.judged = context.clientAttemptTimeout !== undefined && !hopeless;
-    // Plain checks may well send all clients to followers, as the remarks on the run say.
+    this.isChecked = context.clientAttemptTimeout !== undefined && !hopeless;
+    // TCP checks can send all clients to followers, which the run's report points out.
     this.share =
       context.drawnTimeouts === true || context.balancer?.check === 'tcp' ? null : new ServedShare();
-    if (this.judged) report.wakeAt(0);
+    if (this.isChecked) report.wakeAt(0);
   }
 
   onRequest(node: number, id: number, body: ClusterTypes['Request']): void {
     if (body.kind !== 'operation' || asClient(this.view.state(node)) === undefined) return;
     if (body.op !== 'put' && body.op !== 'cas' && body.op !== 'get') return;
-    this.count();
+    this.accumulate();
     this.open.set(id, node);
-    this.share?.asked(id, body, this.view.now);
+    this.share?.onRequest(id, body, this.view.now);
   }
 
   onRespond(_node: number, id: number, body: ClusterTypes['Response']): void {
     if (body.kind !== 'outcome' || !this.open.has(id)) return;
-    this.count();
+    this.accumulate();
     this.open.delete(id);
-    this.share?.ended(id, 'reason' in body ? body.reason : null, this.view.now, this.clearSince);
+    this.share?.onOutcome(id, 'reason' in body ? body.reason : null, this.view.now, this.clearSince);
     const reason = reasonOf(body);
     if (reason !== null) {
       this.reasons.set(reason, (this.reasons.get(reason) ?? 0) + 1);
@@ -127,7 +141,7 @@ class Serving implements ClusterMonitor {
   }
 
   onStop(node: number): void {
-    this.count();
+    this.accumulate();
     for (const [id, client] of this.open) if (client === node) this.open.delete(id);
   }
 
@@ -136,11 +150,11 @@ class Serving implements ClusterMonitor {
   }
 
   onFault(fault: Fault, ended: boolean): void {
-    this.undisturbed.fault(fault, ended);
+    this.undisturbed.onFault(fault, ended);
   }
 
   onConditions(): void {
-    this.count();
+    this.accumulate();
     const { from } = this.undisturbed;
     this.undisturbed.refresh();
     if (this.undisturbed.from === from) return;
@@ -148,10 +162,13 @@ class Serving implements ClusterMonitor {
     this.clearSince = this.undisturbed.from;
   }
 
-  /** Founding a cluster, and replacing a lost majority, takes operators whatever time it takes. */
+  /**
+   * Restarts the waiting time while no majority runs, because a bootstrap or the replacement of a majority
+   * has no time limit.
+   */
   onWake(): void {
-    this.count();
-    this.votersLost.look();
+    this.accumulate();
+    this.diagnosis.sample();
     if (!this.canServe()) {
       this.restart();
       this.clearSince = Math.max(this.undisturbed.from, this.view.now);
@@ -160,45 +177,46 @@ class Serving implements ClusterMonitor {
   }
 
   onEnd(): void {
-    if (this.isLost()) return;
-    if (!this.judged) return;
-    this.count();
-    const inVain = [...this.reasons.values()].reduce((sum, times) => sum + times, this.open.size);
-    const failed = this.waited >= this.bound && inVain >= ENOUGH && this.canServe();
+    if (this.checkLostForGood()) return;
+    if (!this.isChecked) return;
+    this.accumulate();
+    const failures = [...this.reasons.values()].reduce((sum, times) => sum + times, this.open.size);
+    const failed = this.waited >= this.bound && failures >= MIN_FAILURES && this.canServe();
     if (this.served || failed) this.report.exercise('serves');
     if (!failed) {
-      this.judgeShare();
+      this.checkShare();
       return;
     }
     const reasons = [...this.reasons].sort((a, b) => b[1] - a[1]).map(([why, times]) => `${times} × ${why}`);
     if (this.open.size > 0) reasons.push(`${this.open.size} × no response yet`);
     this.report.violate('serves', {
       node: null,
-      message: `No client has been served for ${this.waited} µs of waiting, though no fault is active and a majority runs.${this.obstacles()}`,
+      message: `No client has been served for ${this.waited} µs of waiting, although no fault is active and a majority is running.${this.obstacleHints()}`,
       expected: `an operation served within ${this.bound} µs of waiting`,
-      seen: `${inVain} failed operations: ${reasons.join(', ')}`,
+      seen: `${failures} failed operations: ${reasons.join(', ')}`,
     });
   }
 
-  private judgeShare(): void {
-    const poor = this.share?.poor() ?? null;
-    // In a short time, what fails at once has ended, and what is served has not.
+  private checkShare(): void {
+    const poor = this.share?.findPoorService() ?? null;
+    // A short period is biased: operations that fail at once have ended, and served ones have not.
     if (poor === null || this.clearFor < this.bound) return;
-    const { what, asked, served, reasons } = poor;
+    const { what, total, served, reasons } = poor;
     if (!this.served) this.report.exercise('serves');
     this.report.violate('serves', {
       node: null,
-      message: `Only ${served} of ${asked} ${what} were served while no fault was active and a majority ran.${this.obstacles()}`,
+      message: `Only ${served} of ${total} ${what} were served while no fault was active and a majority ran.${this.obstacleHints()}`,
       expected: 'at least one of four served',
       seen: `not served: ${reasons.map(([why, times]) => `${times} × ${why}`).join(', ')}${what === 'writes' ? '; a write whose outcome is unknown may have taken effect' : ''}`,
     });
   }
 
   /**
-   * Whether the cluster can never serve again. By the end of the recovery all nodes run, all links work, and no fault or
-   * operator request follows, so a majority that is missing then, after lost disks or a wrong removal, stays missing.
+   * Reports a violation and returns true if the cluster can never serve again. At the end of the recovery,
+   * all nodes run, all links work, and no fault or operator request follows. A majority that is missing then,
+   * after lost disks or a wrong removal, stays missing.
    */
-  private isLost(): boolean {
+  private checkLostForGood(): boolean {
     const { view } = this;
     const waits = this.failedSince + this.open.size > 0;
     if (!this.everServed || !waits || view.now < view.recoveryFrom + this.bound) return false;
@@ -210,13 +228,15 @@ class Serving implements ClusterMonitor {
         'The cluster can never serve again: the nodes that are left are not a majority of the voters in their configuration, so none of them can become leader.',
       expected: 'a majority of the voters, with their disks',
       seen: `${this.failedSince + this.open.size} failed operations since everything was repaired`,
-      cause: this.votersLost.cause(),
+      cause: this.diagnosis.cause(),
     });
     return true;
   }
 
-  /** Adds up the time since the last call in which clients had something to ask, and nothing was in the way. */
-  private count(): void {
+  /**
+   * Accumulates the time since the last call in which clients were waiting and the cluster was undisturbed.
+   */
+  private accumulate(): void {
     const { now } = this.view;
     if (now > this.clearSince) this.clearFor += now - Math.max(this.countedUntil, this.clearSince);
     const since = Math.max(this.countedUntil, this.undisturbed.from);
@@ -224,14 +244,17 @@ class Serving implements ClusterMonitor {
     this.countedUntil = now;
   }
 
-  /** Whether a client waits that its load balancer does not keep connected to a server marked down, as its settings say. */
+  /**
+   * Returns whether a client is waiting, other than one that its load balancer's settings keep from the
+   * leader.
+   */
   private isWaiting(): boolean {
     for (const client of this.open.values()) if (!isKeptFromLeader(this.view, client)) return true;
     return false;
   }
 
-  private obstacles(): string {
-    return obstacles(this.context.profile, this.leaders, this.view.now);
+  private obstacleHints(): string {
+    return describeObstacles(this.context.profile, this.leaders, this.view.now);
   }
 
   private restart(): void {
@@ -240,25 +263,31 @@ class Serving implements ClusterMonitor {
     this.served = false;
   }
 
-  /** A node that waits for its disk counts: no save outlasts the fault that made it slow, so a save that hangs is no excuse. */
+  /**
+   * Returns whether a majority is running. A node that waits for its disk counts, because no save may outlast
+   * the fault that slowed it.
+   */
   private canServe(): boolean {
     return hasRunningMajority(this.view, () => true);
   }
 }
 
-/** Why an operation was not served; null if it was. */
+/** Returns the reason why an operation was not served, or null if it was. */
 function reasonOf(outcome: ClientOutcome): string | null {
   if (!('reason' in outcome)) return null;
-  // Found when a write is applied: an answer of a cluster that works, to one of too many clients.
-  const driven = outcome.reason === 'SESSION_EXPIRED' || outcome.reason === 'STALE_SEQUENCE';
-  return driven ? null : outcome.reason;
+  // Session errors arise when a write is applied, so they come from a working cluster with too many clients.
+  const isSessionError = outcome.reason === 'SESSION_EXPIRED' || outcome.reason === 'STALE_SEQUENCE';
+  return isSessionError ? null : outcome.reason;
 }
 
-/** More leaders than this in one run are more than its first election and a few handovers. */
+/** The number of leaders in a run that its first election and a few transfers can explain. */
 const MANY_LEADERS = 5;
 
-/** What keeps a cluster without faults from serving, as far as its settings show it: sentences, each after a space. */
-export function obstacles({ disk, network }: WorldProfile, leaders: number, now: Micros): string {
+/**
+ * Returns hints on what keeps a cluster without faults from serving, as far as the profile and the number of
+ * leaders reveal it. Each sentence is preceded by a space.
+ */
+export function describeObstacles({ disk, network }: WorldProfile, leaders: number, now: Micros): string {
   const found: string[] = [];
   if (leaders > MANY_LEADERS) found.push(`There were ${leaders} leaders in ${duration(now / 1000)}.`);
   const save = disk.latency[1];
@@ -274,35 +303,39 @@ export function obstacles({ disk, network }: WorldProfile, leaders: number, now:
 }
 
 /**
- * Tells why a cluster has lost its majority for good. Where half of all voters that it ever had at a time, or more, have lost
- * their disks, no cluster of that size goes on. Else it could have, had its members not been changed.
+ * Explains why a cluster has lost its majority for good. If at least half of its largest number of voters
+ * have lost their disks, no cluster of that size could continue. Otherwise, membership changes have
+ * contributed.
  */
-class VotersLost {
+class MajorityLossDiagnosis {
   private readonly view: View;
-  /** The most voters in any configuration that a member has had, and the latest of them: who has it may lose its disk. */
-  private most = 0;
+  /** The largest number of voters in any member's configuration so far. */
+  private maxVoters = 0;
+  /**
+   * The latest configuration so far. It is remembered because the members that have it may lose their disks.
+   */
   private latest: Configuration = { index: 0, members: [] };
 
   constructor(view: View) {
     this.view = view;
   }
 
-  look(): void {
+  sample(): void {
     for (let node = 0; node < this.view.nodeCount; node += 1) {
       const { configuration } = asMember(this.view.state(node)) ?? {};
       if (configuration === undefined || configuration.members.length === 0) continue;
-      this.most = Math.max(this.most, votersIn(configuration.members));
+      this.maxVoters = Math.max(this.maxVoters, votersIn(configuration.members));
       if (configuration.index >= this.latest.index) this.latest = configuration;
     }
   }
 
   cause(): string {
-    this.look();
+    this.sample();
     const lost = this.latest.members.filter(
       (member) => member.suffrage === 'voter' && !isActiveAs(asMember(this.view.state(member.id)), member),
     );
-    return 2 * lost.length >= this.most
+    return 2 * lost.length >= this.maxVoters
       ? 'Too many voters have lost their disks.'
-      : 'After changes of the members, the voters that have lost their disks are too many.';
+      : 'After membership changes, too many of the remaining voters have lost their disks.';
   }
 }

@@ -8,22 +8,25 @@ import { digestOfMachine, digestOfSessions } from '../raft-safety/replicas/refer
 import type { Connectivity } from '../connectivity.ts';
 
 /**
- * What is missing, in words, until the cluster is settled: one leader, no change in flight, all nodes alike but for entries
- * that may still be on their way. Null when it is.
+ * Returns a description of what keeps the cluster from being settled, or null if it is settled. A settled
+ * cluster has one leader with a lease, no change in flight, and equal members, except for entries that may
+ * still be in flight.
  */
-export function missingFrom(view: View, connectivity: Connectivity, growth: LogGrowth): string | null {
+export function whyUnsettled(view: View, connectivity: Connectivity, growth: LogGrowth): string | null {
   const leaders: number[] = [];
   for (let node = 0; node < view.nodeCount; node += 1) {
-    // A leader that still waits for a save from the time of the faults is as good as down: it learns of its successor later.
+    // A leader that still waits for a save from the time of the faults counts as down; it learns of its
+    // successor later.
     if (connectivity.keepsUp(node) && asMember(view.state(node))?.role.kind === 'leader') leaders.push(node);
   }
   const [leader] = leaders;
   if (leader === undefined) return 'there is no leader';
-  if (leaders.length > 1) return `several lead: ${leaders.map((node) => view.name(node)).join(', ')}`;
+  if (leaders.length > 1)
+    return `there are several leaders:  ${leaders.map((node) => view.name(node)).join(', ')}`;
   const state = asMember(view.state(leader));
   if (state === undefined || state.role.kind !== 'leader') return 'there is no leader';
   if (view.localClock(leader) >= leaseUntil(state)) return `${view.name(leader)} leads without a lease`;
-  const due = growth.look(view.now, state.durable.term, lastIndexOf(state.durable.log));
+  const due = growth.sample(view.now, state.durable.term, lastIndexOf(state.durable.log));
   if (state.configuration.index > state.commit) return 'a change of membership is still in flight';
   if (state.role.transfer !== null) return 'a leadership transfer is still in progress';
   if (state.commit < due) return `${view.name(leader)} has committed ${state.commit} of ${due}`;
@@ -51,7 +54,10 @@ export function missingFrom(view: View, connectivity: Connectivity, growth: LogG
   return null;
 }
 
-/** In what a member that follows still differs from its leader, in words; null if in nothing but entries after `due`. */
+/**
+ * Returns a description of how a follower differs from its leader, or null if it differs only in entries
+ * after `due`.
+ */
 function differenceOf(peer: MemberState, leader: MemberState, due: number): string | null {
   const { log } = peer.durable;
   const last = lastIndexOf(log);
@@ -65,7 +71,7 @@ function differenceOf(peer: MemberState, leader: MemberState, due: number): stri
   if (!sameMembers(peer.configuration.members, leader.configuration.members)) {
     return 'has another configuration';
   }
-  // States are alike only where the same entries are applied.
+  // State machines can be compared only at the same applied index.
   if (peer.replica.applied !== leader.replica.applied) return null;
   const same =
     digestOfMachine(peer.replica.machine) === digestOfMachine(leader.replica.machine) &&
@@ -74,31 +80,31 @@ function differenceOf(peer: MemberState, leader: MemberState, due: number): stri
 }
 
 /**
- * How far a leader's log reached at earlier looks. Controllers may write records all the time, so that there is always an
- * entry on its way: only those that were there for long enough must have arrived everywhere.
+ * Tracks the length of a leader's log at earlier checks. Controllers can write records continuously, so some
+ * entry may always be in flight; only entries that are old enough must have reached every member.
  */
 export class LogGrowth {
-  /** An entry reaches every member within this. */
+  /** The time within which an entry reaches every member. */
   private readonly travel: Micros;
   private term = -1;
-  /** The latest look that is at least so long ago, if there is one, and those after it. */
-  private readonly looks: { readonly at: Micros; readonly last: LogIndex }[] = [];
+  /** The latest sample that is at least `travel` old, if there is one, and all later samples. */
+  private readonly samples: { readonly at: Micros; readonly last: LogIndex }[] = [];
 
   constructor(travel: Micros) {
     this.travel = travel;
   }
 
   /**
-   * The leader of this term has a log up to `last`: up to which index everything must have arrived everywhere. It is
-   * `last` itself until the leader has been seen for long enough.
+   * Records the leader's last index, and returns the index up to which entries must have reached every
+   * member. That is `last` itself until the leader has been observed for long enough.
    */
-  look(now: Micros, term: number, last: LogIndex): LogIndex {
-    if (term !== this.term) this.looks.length = 0;
+  sample(now: Micros, term: number, last: LogIndex): LogIndex {
+    if (term !== this.term) this.samples.length = 0;
     this.term = term;
-    this.looks.push({ at: now, last });
+    this.samples.push({ at: now, last });
     const past = now - this.travel;
-    while ((this.looks[1]?.at ?? Infinity) <= past) this.looks.shift();
-    const [oldest] = this.looks;
+    while ((this.samples[1]?.at ?? Infinity) <= past) this.samples.shift();
+    const [oldest] = this.samples;
     return oldest !== undefined && oldest.at <= past ? oldest.last : last;
   }
 }

@@ -2,37 +2,37 @@ import type { Fault, Micros } from '../../../sim/index.ts';
 import type { View, ClusterContext } from '../cluster.ts';
 
 /**
- * Since when no fault has acted on any node or link, those of clients included: whatever is slow or lost since then is so by
- * the scenario's own settings.
+ * Tracks the time since which no fault has affected any node or link, including those of clients. Any later
+ * delay or loss comes from the scenario's own profile.
  */
-export class Undisturbed {
+export class UndisturbedPeriod {
   private readonly context: ClusterContext;
   private readonly view: View;
-  private readonly slowest: Micros;
-  /** Disks that are slow or full. */
+  private readonly maxLatency: Micros;
+  /** The number of active faults that make a disk slow or full. */
   private disks = 0;
-  /** True time since when; infinite while something is disturbed. */
+  /** The true time since which the cluster has been undisturbed, or Infinity during a fault. */
   from: Micros = Infinity;
 
   constructor(context: ClusterContext, view: View) {
     const { latency, clientLatency } = context.profile.network;
     this.context = context;
     this.view = view;
-    this.slowest = Math.max(latency[1], clientLatency?.[1] ?? 0);
+    this.maxLatency = Math.max(latency[1], clientLatency?.[1] ?? 0);
   }
 
-  /** A fault struck or ended. */
-  fault(fault: Fault, ended: boolean): void {
+  /** Counts the start or end of a disk fault. */
+  onFault(fault: Fault, ended: boolean): void {
     if (fault.kind === 'diskSlow' || fault.kind === 'diskFull') this.disks += ended ? -1 : 1;
   }
 
-  /** Links, clocks, pauses or disks have changed. */
+  /** Updates the start of the undisturbed period after a change of links, clocks, pauses or disks. */
   refresh(): void {
     if (this.disks > 0 || !this.allRun() || !this.allLinked()) this.from = Infinity;
     else if (this.from === Infinity) this.from = Math.max(this.view.now, this.heldUpUntil());
   }
 
-  /** Nodes that were never started are none yet. */
+  /** Returns whether all nodes that were ever started are running with accurate clocks. */
   private allRun(): boolean {
     const { view, context } = this;
     const drift = Math.max(context.options.clockDriftPpm, context.profile.clocks.driftPpm);
@@ -46,11 +46,11 @@ export class Undisturbed {
   private allLinked(): boolean {
     return this.everyLink((from, to) => {
       const { cut, clogged, loss, latency } = this.view.link(from, to);
-      return !cut && !clogged && loss <= this.context.profile.network.loss && latency[1] <= this.slowest;
+      return !cut && !clogged && loss <= this.context.profile.network.loss && latency[1] <= this.maxLatency;
     });
   }
 
-  /** On links that keep order, what was sent while they were slow is still to arrive. */
+  /** Returns the true time until which messages that were sent on slow, ordered links are still in flight. */
   private heldUpUntil(): Micros {
     let latest = 0;
     this.everyLink((from, to) => {

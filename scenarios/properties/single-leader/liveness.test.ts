@@ -4,14 +4,14 @@ import type { Replicated } from '../../../core/controller/index.ts';
 import type { Leader, RaftMessage } from '../../../core/raft/index.ts';
 import { leaderReturnsWithin } from '../bounds.ts';
 import type { ClusterContext } from '../cluster.ts';
-import { Bench } from '../testing/bench.ts';
+import { MonitorFixture } from '../testing/bench.ts';
 import {
   configure,
   context,
-  inOffice,
+  withLeaderRole,
   inTerm,
   noop,
-  prepared,
+  preparedDisk,
   profile,
   voters,
   withImage,
@@ -24,19 +24,22 @@ import {
   entriesOf,
   hear,
   renew,
-  stand,
+  campaign,
   stateOf,
   write,
 } from '../testing/election.ts';
 import { singleLeader } from './single-leader.ts';
 
-const bench = (members = 3, of: ClusterContext = context): Bench =>
-  new Bench(singleLeader(of), 7).ignoring('leader-steps-down').ignoring('leader-forgotten').startAll(members);
+const bench = (members = 3, of: ClusterContext = context): MonitorFixture =>
+  new MonitorFixture(singleLeader(of), 7)
+    .ignoring('leader-steps-down')
+    .ignoring('leader-forgotten')
+    .startAll(members);
 const FOLLOWER = { kind: 'follower', transfer: null } as const;
 
 describe('leader-returns', () => {
   const within = leaderReturnsWithin(context);
-  const served = (b: Bench): void => {
+  const served = (b: MonitorFixture): void => {
     elect(b, 0, [1]);
     for (const node of [1, 2]) {
       write(b, node, ...entriesOf(b, 0));
@@ -83,7 +86,7 @@ describe('leader-returns', () => {
         const state = stateOf(b, 0);
         const { progress } = state.role as Leader<Replicated>;
         const known = progress.map((peer) => (peer === undefined ? undefined : { ...peer, match }));
-        b.step(0, inOffice(state, { firstIndex: 300, progress: known }));
+        b.step(0, withLeaderRole(state, { firstIndex: 300, progress: known }));
         for (let passed = 0; passed < within; passed += 100_000) {
           renew(b, 0);
           b.pass(100_000);
@@ -151,7 +154,7 @@ describe('leader-returns', () => {
 
   describe('with two of four voters down and a change to three voters', () => {
     const smaller = configure(1, voters(3));
-    const half = (): Bench => bench(4).stop(2).stop(3);
+    const half = (): MonitorFixture => bench(4).stop(2).stop(3);
 
     it('starts the bound as soon as the smaller configuration is committed, even if not all members know that', () => {
       expect(half().pass(within + 1).violated).toEqual([]);
@@ -183,7 +186,7 @@ describe('leader-returns', () => {
 });
 
 describe('leader-stays', () => {
-  const settled = (): Bench => {
+  const settled = (): MonitorFixture => {
     const b = bench();
     elect(b, 0, [1]);
     hear(b, 1, 0);
@@ -191,7 +194,7 @@ describe('leader-stays', () => {
     b.pass(2_000_000);
     return b;
   };
-  const fall = (b: Bench, term: number): void => {
+  const fall = (b: MonitorFixture, term: number): void => {
     const state = stateOf(b, 0);
     b.step(0, { ...withImage(state, inTerm(state.durable, term)), role: FOLLOWER, leader: -1 });
   };
@@ -214,7 +217,7 @@ describe('leader-stays', () => {
   it('allows a candidate that won its pre-vote or received TimeoutNow to depose the leader', () => {
     const b = settled();
     adopt(b, 2, 2);
-    stand(b, 2, [1]);
+    campaign(b, 2, [1]);
     fall(b, 3);
     expect(b.end().violated).toEqual([]);
     expect(b.exercised.get('leader-stays')).toBeGreaterThan(0);
@@ -239,7 +242,7 @@ describe('leader-stays', () => {
 
   it('allows a leader to step down only as long as delayed messages hold up an ordered link', () => {
     const longest = profile.network.latency[1];
-    const recovering = (): Bench => {
+    const recovering = (): MonitorFixture => {
       const b = settled();
       b.world.setLink(0, 2, { cut: true });
       b.world.setLink(0, 1, { latency: [1_000, 900_000] });
@@ -276,7 +279,7 @@ describe('leader-stays', () => {
       entries: [],
       commit: 1,
     };
-    const waits = (b: Bench, from: number, to: number, by = patience + 1): Bench =>
+    const waits = (b: MonitorFixture, from: number, to: number, by = patience + 1): MonitorFixture =>
       b.deliver(from, to, heartbeat, transit + by);
 
     it('allows a leader to step down while requests or responses wait longer than the lease allows', () => {
@@ -304,7 +307,7 @@ describe('leader-stays', () => {
 
     it('fails if a leader makes itself depend on a new voter that has a backlog', () => {
       const promoted = (before: number): string[] => {
-        const b = bench().ignoring('lease-covered').start(3, prepared(3));
+        const b = bench().ignoring('lease-covered').start(3, preparedDisk(3));
         elect(b, 0, [1]);
         renew(b, 0, 1);
         b.pass(2_000_000);
@@ -322,7 +325,7 @@ describe('leader-stays', () => {
 
   it('allows a leader to transfer leadership or to be demoted', () => {
     const handed = settled();
-    handed.step(0, inOffice(stateOf(handed, 0), { leaseForfeited: true }));
+    handed.step(0, withLeaderRole(stateOf(handed, 0), { leaseForfeited: true }));
     fall(handed, 2);
     const demoted = settled();
     const members = voters(3).map((m) => (m.id === 0 ? { ...m, suffrage: 'learner' as const } : m));
@@ -336,16 +339,16 @@ describe('leader-stays', () => {
 describe('leader-steps-down', () => {
   const { heartbeatInterval, leaderLeaseTimeout } = context.options;
   const patience = leaderLeaseTimeout + heartbeatInterval;
-  const elected = (): Bench => {
-    const b = new Bench(singleLeader(context)).ignoring('leader-forgotten').startAll();
+  const elected = (): MonitorFixture => {
+    const b = new MonitorFixture(singleLeader(context)).ignoring('leader-forgotten').startAll();
     elect(b, 0, [1]);
     // The leader has no lease, so lease-covered is not checked.
-    return b.step(0, inOffice(stateOf(b, 0), { leaseForfeited: true }));
+    return b.step(0, withLeaderRole(stateOf(b, 0), { leaseForfeited: true }));
   };
 
-  const hears = (b: Bench): Bench =>
-    b.step(0, inOffice(stateOf(b, 0), { quorumSentAt: b.world.localClock(0) }));
-  const late = (b: Bench): boolean => b.violated.includes('leader-steps-down');
+  const hears = (b: MonitorFixture): MonitorFixture =>
+    b.step(0, withLeaderRole(stateOf(b, 0), { quorumSentAt: b.world.localClock(0) }));
+  const late = (b: MonitorFixture): boolean => b.violated.includes('leader-steps-down');
 
   it('fails if a leader still leads after the heartbeat at which it must step down', () => {
     const b = elected();
@@ -395,7 +398,7 @@ describe('leader-steps-down', () => {
     b.pass(patience - 1);
     hears(b);
     b.pass(2);
-    b.step(0, inOffice(stateOf(b, 0), { quorumSentAt: -1 }));
+    b.step(0, withLeaderRole(stateOf(b, 0), { quorumSentAt: -1 }));
     b.pass(heartbeatInterval);
     expect(late(b)).toBe(false);
     b.pass(patience);

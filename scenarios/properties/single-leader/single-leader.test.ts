@@ -1,8 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { leaseDuration } from '../../../core/raft/index.ts';
 import type { Image } from '../cluster.ts';
-import { Bench } from '../testing/bench.ts';
-import { configure, context, inOffice, inTerm, options, voters, withImage } from '../testing/building.ts';
+import { MonitorFixture } from '../testing/bench.ts';
+import {
+  configure,
+  context,
+  withLeaderRole,
+  inTerm,
+  options,
+  voters,
+  withImage,
+} from '../testing/building.ts';
 import {
   adopt,
   append,
@@ -12,7 +20,7 @@ import {
   granted,
   hear,
   renew,
-  stand,
+  campaign,
   stateOf,
   vote,
   win,
@@ -20,8 +28,8 @@ import {
 } from '../testing/election.ts';
 import { singleLeader } from './single-leader.ts';
 
-const bench = (members = 3): Bench =>
-  new Bench(singleLeader(context), 7)
+const bench = (members = 3): MonitorFixture =>
+  new MonitorFixture(singleLeader(context), 7)
     .ignoring('leader-steps-down')
     .ignoring('leader-forgotten')
     .startAll(members);
@@ -33,7 +41,7 @@ describe('one-leader-per-term', () => {
     b.stop(0).stop(1);
     b.pass(1_000_000_000);
     adopt(b, 2, 1);
-    stand(b, 2, [1]);
+    campaign(b, 2, [1]);
     win(b, 2, [1]);
     expect(b.violated).toEqual(['one-leader-per-term']);
   });
@@ -49,7 +57,7 @@ describe('one-leader-per-term', () => {
 });
 
 describe('one-answer-200', () => {
-  const twoLeaders = (): Bench => {
+  const twoLeaders = (): MonitorFixture => {
     const b = bench(5);
     elect(b, 0, [1, 2]);
     hear(b, 1, 0);
@@ -57,9 +65,9 @@ describe('one-answer-200', () => {
     renew(b, 0);
     return b;
   };
-  const other = (b: Bench): void => {
+  const other = (b: MonitorFixture): void => {
     for (const node of [3, 4]) adopt(b, node, 2);
-    stand(b, 3, [4, 2]);
+    campaign(b, 3, [4, 2]);
     for (const node of [4, 2]) vote(b, node, 3, 3);
     win(b, 3, [4, 2]);
   };
@@ -84,14 +92,14 @@ describe('one-answer-200', () => {
     expect(expired.end().violated).toEqual([]);
     expect(expired.exercised.get('one-answer-200')).toBe(1);
     const forfeited = twoLeaders();
-    forfeited.step(0, inOffice(stateOf(forfeited, 0), { leaseForfeited: true }));
+    forfeited.step(0, withLeaderRole(stateOf(forfeited, 0), { leaseForfeited: true }));
     other(forfeited);
     renew(forfeited, 3);
     expect(forfeited.violated).not.toContain('one-answer-200');
   });
 
   it('fails if a node returns 200 while another holds a lease, and allows an old leader to return 429', () => {
-    const answering = (status: 200 | 429, target = '/health-checks/controller/raft'): Bench => {
+    const answering = (status: 200 | 429, target = '/health-checks/controller/raft'): MonitorFixture => {
       const b = twoLeaders().ignoring('lease-covered');
       b.pass(options.heartbeatTimeout);
       other(b);
@@ -116,7 +124,7 @@ describe('one-answer-200', () => {
 });
 
 describe('lease-covered', () => {
-  const led = (): Bench => {
+  const led = (): MonitorFixture => {
     const b = bench();
     elect(b, 0, [1]);
     hear(b, 1, 0);
@@ -169,7 +177,7 @@ describe('lease-covered', () => {
    * Node 0 leads voters 0–3, and nodes 1 and 2 hear it. The log of node 3 has a different configuration. If
    * its disk differs from its state, node 3 is between a save and the release of that step.
    */
-  const withOther = (electable: boolean, known: 4 | 7 = 7, saved = known): Bench => {
+  const withOther = (electable: boolean, known: 4 | 7 = 7, saved = known): MonitorFixture => {
     const b = bench(4);
     elect(b, 0, [1, 2]);
     for (const node of [1, 2, ...(electable ? [3] : [])]) write(b, node, ...entriesOf(b, 0));
@@ -225,7 +233,7 @@ describe('vote-guard', () => {
 
   it('fails if a voter starts its own election too soon', () => {
     const b = bench();
-    stand(b, 0, []);
+    campaign(b, 0, []);
     expect(b.violated).toEqual(['vote-guard']);
   });
 
@@ -269,8 +277,11 @@ describe('vote-guard', () => {
 
 describe('leader-forgotten', () => {
   const { heartbeatTimeout } = options;
-  const watched = (): Bench =>
-    new Bench(singleLeader(context)).ignoring('leader-steps-down').ignoring('leader-returns').startAll();
+  const watched = (): MonitorFixture =>
+    new MonitorFixture(singleLeader(context))
+      .ignoring('leader-steps-down')
+      .ignoring('leader-returns')
+      .startAll();
 
   it('fails if a member still follows a leader that has been silent for too long', () => {
     const b = watched();
@@ -303,11 +314,11 @@ describe('leader-forgotten', () => {
 });
 
 describe('transfer-ends', () => {
-  const transferring = (): Bench => {
+  const transferring = (): MonitorFixture => {
     const b = bench();
     elect(b, 0, [1]);
     const transfer = { target: 1, request: 9, tag: 1, announced: false };
-    b.step(0, inOffice(stateOf(b, 0), { transfer }));
+    b.step(0, withLeaderRole(stateOf(b, 0), { transfer }));
     return b;
   };
 
@@ -321,7 +332,7 @@ describe('transfer-ends', () => {
 
   it('passes if a transfer ends in time, and extends the deadline for a paused node', () => {
     const b = transferring();
-    b.step(0, inOffice(stateOf(b, 0), { transfer: null }));
+    b.step(0, withLeaderRole(stateOf(b, 0), { transfer: null }));
     b.respond(0, 9, { kind: 'refused', tag: 1, reason: 'TRANSFER_FAILED', leader: null });
     b.pass(10 * options.electionTimeout).end();
     expect(b.exercised.get('transfer-ends')).toBe(1);
@@ -338,21 +349,21 @@ describe('transfer-ends', () => {
     for (const change of [{ target: 2 }, { request: 10 }, { announced: false }]) {
       const b = transferring();
       const announced = { target: 1, request: 9, tag: 1, announced: true };
-      b.step(0, inOffice(stateOf(b, 0), { transfer: announced, leaseForfeited: true }));
+      b.step(0, withLeaderRole(stateOf(b, 0), { transfer: announced, leaseForfeited: true }));
       expect(b.violated).toEqual([]);
-      b.step(0, inOffice(stateOf(b, 0), { transfer: { ...announced, ...change } }));
+      b.step(0, withLeaderRole(stateOf(b, 0), { transfer: { ...announced, ...change } }));
       expect(b.violated).toEqual(['transfer-ends']);
     }
   });
 
   it('tracks a new transfer that starts with a response that also renews the lease', () => {
     const b = transferring();
-    b.step(0, inOffice(stateOf(b, 0), { transfer: null }));
+    b.step(0, withLeaderRole(stateOf(b, 0), { transfer: null }));
     b.respond(0, 9, { kind: 'refused', tag: 1, reason: 'TRANSFER_FAILED', leader: null });
     b.pass(options.electionTimeout - 10_000);
     hear(b, 1, 0);
     const transfer = { target: 1, request: 10, tag: 2, announced: false };
-    b.step(0, inOffice(stateOf(b, 0), { transfer, quorumSentAt: b.world.localClock(0) }));
+    b.step(0, withLeaderRole(stateOf(b, 0), { transfer, quorumSentAt: b.world.localClock(0) }));
     b.pass(100_000);
     expect(b.violated).toEqual([]);
     b.pass(2 * options.electionTimeout);
@@ -371,7 +382,7 @@ describe('transfer-ends', () => {
 
   it('fails if a transfer ends without a response to the requester', () => {
     const b = transferring();
-    b.step(0, inOffice(stateOf(b, 0), { transfer: null }));
+    b.step(0, withLeaderRole(stateOf(b, 0), { transfer: null }));
     b.pass(2 * options.electionTimeout);
     expect(b.violated).toEqual(['transfer-ends']);
   });
@@ -379,9 +390,9 @@ describe('transfer-ends', () => {
   it('fails if a leader keeps leading after it has sent TimeoutNow', () => {
     const b = transferring();
     const transfer = { target: 1, request: 9, tag: 1, announced: true };
-    b.step(0, inOffice(stateOf(b, 0), { transfer, leaseForfeited: true }));
+    b.step(0, withLeaderRole(stateOf(b, 0), { transfer, leaseForfeited: true }));
     expect(b.violated).toEqual([]);
-    b.step(0, inOffice(stateOf(b, 0), { transfer: null }));
+    b.step(0, withLeaderRole(stateOf(b, 0), { transfer: null }));
     expect(b.violated).toEqual(['transfer-ends']);
   });
 });

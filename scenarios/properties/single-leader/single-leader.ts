@@ -46,7 +46,7 @@ import type {
   ClusterContext,
 } from '../cluster.ts';
 import { Connectivity } from '../connectivity.ts';
-import { asksForLeader } from '../leader-endpoint/expected-answer.ts';
+import { isLeaderEndpoint } from '../leader-endpoint/expected-answer.ts';
 import { SaveBacklog } from './backlog.ts';
 import { ForgottenLeader } from './forgotten-leader.ts';
 import { TransferDeadline } from './transfer-deadline.ts';
@@ -203,7 +203,7 @@ class SingleLeaderMonitor implements ClusterMonitor {
   }
 
   onRequest(_node: number, id: number, body: ClusterTypes['Request']): void {
-    if (body.kind === 'http' && asksForLeader(body)) this.leaderChecks.add(id);
+    if (body.kind === 'http' && isLeaderEndpoint(body)) this.leaderChecks.add(id);
   }
 
   onRespond(node: number, id: number, body: ClusterTypes['Response']): void {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { StatusAudit } from '../../../core/controller/index.ts';
-import type { ControllerBench } from '../testing/controllers.ts';
+import type { ControllerFixture } from '../testing/controllers.ts';
 import { documented } from '../testing/controllers.ts';
 import { startedControllers, records } from './testing/status-bench.ts';
 
@@ -8,12 +8,12 @@ describe('status-audit', () => {
   const audit = (node: number, before: StatusAudit['before'], after: StatusAudit['after']): StatusAudit => {
     return { number: 1, node, before, after, cause: 'observed', evidenceAge: 0 };
   };
-  const bare = (): ControllerBench => startedControllers(documented, 'active-sync');
+  const bare = (): ControllerFixture => startedControllers(documented, 'active-sync');
 
   it('passes if the audit log has every change, including several in one step, and counts the checks', () => {
-    const bench = bare().applies(0, records(true), [audit(0, 'unknown', 'online')]);
+    const bench = bare().applyRecords(0, records(true), [audit(0, 'unknown', 'online')]);
     const second = [audit(0, 'online', 'offline'), audit(1, 'unknown', 'online')];
-    bench.applies(0, records(false, true), second).end();
+    bench.applyRecords(0, records(false, true), second).end();
     expect(bench.violated).toEqual([]);
     expect(bench.exercised.get('status-audit')).toBe(2);
   });
@@ -25,19 +25,19 @@ describe('status-audit', () => {
     ['a record of another controller', [true], [audit(1, 'unknown', 'online')]],
     ['a record of what was otherwise before', [true], [audit(0, 'offline', 'online')]],
   ] as const)('fails on %s', (_what, online, records_) => {
-    const bench = bare().applies(0, records(...online), records_);
+    const bench = bare().applyRecords(0, records(...online), records_);
     expect(bench.violated).toEqual(['status-audit']);
   });
 
   it('fails if one change has two audit records', () => {
-    const bench = bare().applies(0, records(true), [audit(0, 'unknown', 'online')]);
-    bench.applies(0, records(false), [audit(0, 'online', 'offline'), audit(0, 'online', 'offline')]);
+    const bench = bare().applyRecords(0, records(true), [audit(0, 'unknown', 'online')]);
+    bench.applyRecords(0, records(false), [audit(0, 'online', 'offline'), audit(0, 'online', 'offline')]);
     expect(bench.violated).toEqual(['status-audit']);
   });
 
   it('allows a new member on the same node to start with an unknown status', () => {
-    const bench = bare().applies(0, records(true), [audit(0, 'unknown', 'online')]);
-    bench.applies(0, [{ online: false, incarnation: 77 }], [audit(0, 'unknown', 'offline')]);
+    const bench = bare().applyRecords(0, records(true), [audit(0, 'unknown', 'online')]);
+    bench.applyRecords(0, [{ online: false, incarnation: 77 }], [audit(0, 'unknown', 'offline')]);
     expect(bench.violated).toEqual([]);
   });
 });

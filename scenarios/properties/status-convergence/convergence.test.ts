@@ -19,7 +19,7 @@ describe('converges-in-3s', () => {
     gone.pass(4 * SECOND);
     gone.stop(2).pass(3 * SECOND);
     expect(gone.violated).toEqual(['converges-in-3s']);
-    const unseen = connectedControllers().sees(0, 1, false);
+    const unseen = connectedControllers().setOnline(0, 1, false);
     unseen.pass(3 * SECOND);
     expect(unseen.violated).toEqual(['converges-in-3s']);
   });
@@ -30,21 +30,21 @@ describe('converges-in-3s', () => {
     bench.stop(2).pass(3 * SECOND - 1);
     expect(bench.violated).toEqual([]);
     bench
-      .sees(0, 2, false)
-      .sees(1, 2, false)
+      .setOnline(0, 2, false)
+      .setOnline(1, 2, false)
       .pass(10 * SECOND);
     expect(bench.violated).toEqual([]);
     expect(bench.measured.get('statusConvergenceMs')?.slice(earlier)).toEqual([3000, 3000]);
   });
 
   it('separately measures the convergence time after the loss of the reference leader', () => {
-    const bench = connectedControllers().leads(2).pass(SECOND);
+    const bench = connectedControllers().makeLeader(2).pass(SECOND);
     bench.stop(2).pass(2 * SECOND);
     expect(bench.measured.get('lostLeaderMs')).toBeUndefined();
-    bench.sees(0, 2, false);
+    bench.setOnline(0, 2, false);
     expect(bench.measured.get('lostLeaderMs')).toEqual([2000]);
-    const other = connectedControllers().leads(2).pass(SECOND);
-    other.stop(1).sees(2, 1, false);
+    const other = connectedControllers().makeLeader(2).pass(SECOND);
+    other.stop(1).setOnline(2, 1, false);
     expect(other.measured.get('lostLeaderMs')).toBeUndefined();
   });
 
@@ -52,7 +52,7 @@ describe('converges-in-3s', () => {
     const bench = connectedControllers()
       .ignoring('nobody-offline-when-calm')
       .pass(20 * SECOND)
-      .sees(0, 1, false);
+      .setOnline(0, 1, false);
     expect(bench.violated).toEqual(['converges-in-3s']);
   });
 
@@ -69,14 +69,14 @@ describe('converges-in-3s', () => {
 
   it('uses a reachable leader as the reference, and the observer itself once the lease has expired', () => {
     const view: LeaderView = { term: 2, online: [true, true, true] };
-    const bench = connectedControllers().leads(2).ignoring('record-converges');
+    const bench = connectedControllers().makeLeader(2).ignoring('record-converges');
     bench.world.setLink(0, 1, { cut: true, latency: [50_000, 200_000] });
     bench.conditions();
     for (const node of [0, 1]) bench.status(node, { leaderReport: { from: 2, view } });
     bench
-      .sees(0, 1, false)
-      .sees(1, 0, false)
-      .reign(2, 10 * SECOND);
+      .setOnline(0, 1, false)
+      .setOnline(1, 0, false)
+      .passAsLeader(2, 10 * SECOND);
     expect(bench.violated).toEqual([]);
     // From here on there is no leader, and the last one's status no longer counts.
     bench.pass(10 * SECOND);
@@ -91,10 +91,10 @@ describe('converges-in-3s', () => {
       return { ...member, raft: { ...member.raft, durable } };
     };
     bench.stop(2).startWith(2, as(77));
-    for (const node of [0, 1]) bench.sees(node, 2, false);
+    for (const node of [0, 1]) bench.setOnline(node, 2, false);
     expect(bench.pass(4 * SECOND).violated).toEqual([]);
     bench.release(2, as(member.raft.durable.incarnation), { kind: 'timer', timer: 0 });
-    for (const node of [0, 1]) bench.sees(node, 2, true);
+    for (const node of [0, 1]) bench.setOnline(node, 2, true);
     expect(bench.pass(4 * SECOND).violated).toEqual([]);
   });
 
@@ -104,7 +104,7 @@ describe('converges-in-3s', () => {
       withNetwork({ loss: 0.01 }),
       withNetwork({ bandwidth: 1_000_000 }),
     ]) {
-      const bench = connectedControllers(of).sees(0, 1, false);
+      const bench = connectedControllers(of).setOnline(0, 1, false);
       bench.pass(20 * SECOND).end();
       expect([bench.violated, bench.exercised.get('converges-in-3s')]).toEqual([[], undefined]);
     }
@@ -118,8 +118,8 @@ describe('lists-are-right', () => {
    */
   const lossy = (wrong: number): ReturnType<typeof connectedControllers> => {
     const bench = connectedControllers(withNetwork({ loss: 0.05 })).pass(3 * SECOND);
-    bench.sees(0, 1, false).pass(wrong * 100 * MS);
-    return bench.sees(0, 1, true);
+    bench.setOnline(0, 1, false).pass(wrong * 100 * MS);
+    return bench.setOnline(0, 1, true);
   };
   const ended = (bench: ReturnType<typeof connectedControllers>): ReturnType<typeof connectedControllers> => {
     bench.pass(117 * SECOND).end();
@@ -142,12 +142,12 @@ describe('lists-are-right', () => {
     const bench = connectedControllers(withNetwork({ loss: 0.05 })).pass(3 * SECOND);
     bench
       .peer(0, 1, { delay: 3 * SECOND })
-      .sees(0, 1, false)
+      .setOnline(0, 1, false)
       .pass(5 * SECOND);
-    bench.peer(0, 1, { delay: 100 * MS }).sees(0, 1, true);
+    bench.peer(0, 1, { delay: 100 * MS }).setOnline(0, 1, true);
     ended(bench);
     expect([bench.violated, bench.exercised.get('lists-are-right')]).toEqual([[], 1]);
-    bench.sees(0, 1, false).pass(2 * SECOND);
+    bench.setOnline(0, 1, false).pass(2 * SECOND);
     expect(bench.end().violated).toEqual(['lists-are-right']);
   });
 });
@@ -161,9 +161,9 @@ describe('the measure statusAccuracy', () => {
 
   it('counts a wrong status for its whole duration in a run without a bound', () => {
     const bench = connectedControllers(withNetwork({ loss: 0.05 })).pass(3 * SECOND);
-    bench.sees(0, 1, false).pass(250 * MS);
+    bench.setOnline(0, 1, false).pass(250 * MS);
     bench
-      .sees(0, 1, true)
+      .setOnline(0, 1, true)
       .pass(750 * MS)
       .end();
     expect(bench.shared.get('statusAccuracy')).toEqual({ right: 87, n: 90 });

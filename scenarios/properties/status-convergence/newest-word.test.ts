@@ -2,20 +2,20 @@ import { describe, expect, it } from 'vitest';
 import type { LeaderView } from '../../../core/controller/index.ts';
 import type { Input } from '../../../sim/index.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
-import type { ControllerBench } from '../testing/controllers.ts';
+import type { ControllerFixture } from '../testing/controllers.ts';
 import { documented } from '../testing/controllers.ts';
 import { startedControllers, heartbeat } from './testing/status-bench.ts';
 
 describe('newest-word', () => {
   const word = (term: number): LeaderView => ({ term, online: [true, true, true] });
-  const bare = (): ControllerBench => startedControllers(documented, 'dynamic-threshold', 'active-sync');
+  const bare = (): ControllerFixture => startedControllers(documented, 'dynamic-threshold', 'active-sync');
   /** Controller 0 receives a status update from controller 1, and then uses the given view. */
   const told = (
-    bench: ControllerBench,
+    bench: ControllerFixture,
     sentAt: number,
     view: LeaderView | null,
     by: LeaderView | null,
-  ): ControllerBench => {
+  ): ControllerFixture => {
     const input: Input<ClusterTypes> = {
       kind: 'receive',
       from: 1,

@@ -3,7 +3,7 @@ import { REPAIR } from '../../../core/controller/index.ts';
 import type { StatusAudit, StatusCommand } from '../../../core/controller/index.ts';
 import type { Input } from '../../../sim/index.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
-import type { ControllerBench } from '../testing/controllers.ts';
+import type { ControllerFixture } from '../testing/controllers.ts';
 import { documented } from '../testing/controllers.ts';
 import { append } from '../testing/election.ts';
 import { MS, SECOND, startedControllers, heartbeat, records } from './testing/status-bench.ts';
@@ -13,27 +13,27 @@ const PROOF = SECOND;
 const PROPOSED = SECOND + 300 * MS;
 
 /** Node 2 leads and sends status updates, and has a proof of life only from node 1. */
-function led(): ControllerBench {
+function led(): ControllerFixture {
   const bench = startedControllers(
     documented,
     'active-sync',
     'dynamic-threshold',
     'newest-word',
     'status-audit',
-  ).leads(2);
+  ).makeLeader(2);
   bench.status(2, { view: { term: 1, online: [false, true, true] } });
   return bench.peer(2, 1, { online: true, provenAt: PROOF });
 }
 
 /** Makes the leader append a change of a node's record, in a step that this input triggers. */
 function appends(
-  bench: ControllerBench,
+  bench: ControllerFixture,
   node: number,
   cause: Cause,
   evidenceAge: number,
   input: Input<ClusterTypes>,
-  change: Partial<ReturnType<ControllerBench['controller']>['status']> = {},
-): ControllerBench {
+  change: Partial<ReturnType<ControllerFixture['controller']>['status']> = {},
+): ControllerFixture {
   const state = bench.controller(2);
   const { term } = state.raft.durable;
   const command = { kind: 'status', node, incarnation: node + 1, online: true, cause, evidenceAge } as const;
@@ -91,7 +91,7 @@ describe('audit-reasons: the commands that a leader proposes', () => {
 });
 
 describe('audit-reasons: the audit log', () => {
-  const applies = (change: Partial<StatusAudit>): ControllerBench => {
+  const applies = (change: Partial<StatusAudit>): ControllerFixture => {
     const bench = appends(led(), 1, 'observed', PROPOSED - PROOF, hears);
     const { raft } = bench.controller(2);
     const audit: StatusAudit = {

@@ -3,14 +3,14 @@ import type { LeaderView, StatusAudit } from '../../../core/controller/index.ts'
 import type { Progress } from '../../../core/raft/index.ts';
 import { DEFAULTS } from '../../file/defaults.ts';
 import { documented } from '../testing/controllers.ts';
-import type { ControllerBench } from '../testing/controllers.ts';
+import type { ControllerFixture } from '../testing/controllers.ts';
 import { peer } from '../testing/building.ts';
 import { MS, SECOND, connectedControllers, records } from './testing/status-bench.ts';
 
 describe('record-converges', () => {
   const bound = 3 * SECOND + 4 * 200 * MS + DEFAULTS.raft.heartbeatInterval + 4 * 10 * MS;
-  const led = (bench = connectedControllers()): ControllerBench => {
-    bench.leads(2);
+  const led = (bench = connectedControllers()): ControllerFixture => {
+    bench.makeLeader(2);
     const view: LeaderView = { term: 1, online: [true, true, true] };
     bench.status(2, { view });
     for (const node of [0, 1]) bench.status(node, { leaderReport: { from: 2, view } });
@@ -22,23 +22,23 @@ describe('record-converges', () => {
       return { number: 1, node: about, before: 'unknown', after, cause: 'observed', evidenceAge: 0 };
     });
   const everywhere = (
-    bench: ControllerBench,
+    bench: ControllerFixture,
     ...online: readonly (boolean | undefined)[]
-  ): ControllerBench => {
-    for (const node of [0, 1, 2]) bench.applies(node, records(...online), audits(...online));
+  ): ControllerFixture => {
+    for (const node of [0, 1, 2]) bench.applyRecords(node, records(...online), audits(...online));
     return bench;
   };
 
   it("passes if every record equals the leader's view", () => {
     const bench = everywhere(led(), true, true, true);
-    bench.reign(2, bound + SECOND).end();
+    bench.passAsLeader(2, bound + SECOND).end();
     expect(bench.violated).toEqual([]);
     expect(bench.exercised.get('record-converges')).toBeGreaterThanOrEqual(9);
   });
 
   it('fails on a missing record after the bound, and not before', () => {
     const bench = led();
-    bench.reign(2, bound - 1);
+    bench.passAsLeader(2, bound - 1);
     expect(bench.violated).toEqual([]);
     bench.pass(1);
     expect(bench.violated).toEqual(['record-converges']);
@@ -46,10 +46,10 @@ describe('record-converges', () => {
 
   it("fails if a record differs from the leader's view, at the deadline or later", () => {
     const other = everywhere(led(), true, false, true);
-    other.reign(2, bound);
+    other.passAsLeader(2, bound);
     expect(other.violated).toEqual(['record-converges']);
     const later = everywhere(led(), true, true, true);
-    later.reign(2, bound + SECOND);
+    later.passAsLeader(2, bound + SECOND);
     const audit: StatusAudit = {
       number: 2,
       node: 0,
@@ -58,7 +58,7 @@ describe('record-converges', () => {
       cause: 'repair',
       evidenceAge: 0,
     };
-    later.applies(1, records(false, true, true), [audit]);
+    later.applyRecords(1, records(false, true, true), [audit]);
     expect(later.violated).toEqual(['record-converges']);
   });
 
@@ -69,8 +69,8 @@ describe('record-converges', () => {
     for (const node of [0, 1]) alone.world.setLink(2, node, { cut: true, latency: [50_000, 200_000] });
     alone.conditions();
     for (const node of [0, 1])
-      alone.sees(2, node, false).sees(node, 2, false).status(node, { leaderReport: null });
-    alone.reign(2, 3 * bound);
+      alone.setOnline(2, node, false).setOnline(node, 2, false).status(node, { leaderReport: null });
+    alone.passAsLeader(2, 3 * bound);
     expect([leaderless.violated, alone.violated]).toEqual([[], []]);
   });
 
@@ -80,9 +80,9 @@ describe('record-converges', () => {
     if (role.kind !== 'leader') expect.unreachable();
     const transfer = { target: 0, request: -1, tag: -1, announced: false };
     bench.raft(2, { role: { ...role, transfer } });
-    bench.reign(2, 2 * bound);
+    bench.passAsLeader(2, 2 * bound);
     expect(bench.violated).toEqual([]);
-    bench.raft(2, { role: { ...role, quorumSentAt: bench.world.now } }).reign(2, bound);
+    bench.raft(2, { role: { ...role, quorumSentAt: bench.world.now } }).passAsLeader(2, bound);
     expect(bench.violated).toEqual(['record-converges']);
   });
 
@@ -91,18 +91,18 @@ describe('record-converges', () => {
      * Cuts off controller 0; the leader notices that after the given time. `delay` is the leader's average
      * delay for it.
      */
-    const noticed = (after: number, delay: number): ControllerBench => {
+    const noticed = (after: number, delay: number): ControllerFixture => {
       const bench = everywhere(led(), true, true, true).peer(2, 0, { delay });
       bench.world.setLinks(0, { cut: true });
       bench
         .conditions()
-        .sees(0, 1, false)
-        .sees(0, 2, false)
+        .setOnline(0, 1, false)
+        .setOnline(0, 2, false)
         .status(0, { leaderReport: null })
-        .reign(2, after);
+        .passAsLeader(2, after);
       const view: LeaderView = { term: 1, online: [false, true, true] };
       return bench
-        .sees(2, 0, false)
+        .setOnline(2, 0, false)
         .status(2, { view })
         .status(1, { leaderReport: { from: 2, view } });
     };
@@ -111,13 +111,13 @@ describe('record-converges', () => {
       ['just before', bound - MS],
       ['after', bound + SECOND],
     ])('restarts the bound if a raised timeout expires %s its end', (_, after) => {
-      const bench = noticed(after, 2 * SECOND).reign(2, bound - 1);
+      const bench = noticed(after, 2 * SECOND).passAsLeader(2, bound - 1);
       expect(bench.violated).toEqual([]);
       expect(bench.pass(1).violated).toEqual(['record-converges']);
     });
 
     it('keeps the bound if the average delay is within the profile', () => {
-      const bench = noticed(2400 * MS, 200 * MS).reign(2, bound - 2400 * MS - 1);
+      const bench = noticed(2400 * MS, 200 * MS).passAsLeader(2, bound - 2400 * MS - 1);
       expect(bench.violated).toEqual([]);
       expect(bench.pass(1).violated).toEqual(['record-converges']);
     });
@@ -129,29 +129,30 @@ describe('record-converges', () => {
     const options = { ...documented.options, heartbeatInterval: interval, heartbeatTimeout: timeout };
     const round = 4 * 200 * MS + interval + 4 * 10 * MS;
     /** Makes controller 0 reachable again, the given time after a message was sent to it. */
-    const healed = (sent: number, on: Partial<Progress>): ControllerBench => {
+    const healed = (sent: number, on: Partial<Progress>): ControllerFixture => {
       const bench = led(connectedControllers({ ...documented, options }));
       bench.world.setLinks(0, { cut: true });
-      bench.conditions().reign(2, SECOND);
+      bench.conditions().passAsLeader(2, SECOND);
       const { role } = bench.controller(2).raft;
       if (role.kind !== 'leader') expect.unreachable();
       const sentAt = bench.world.localClock(2) - sent;
       bench.raft(2, { role: { ...role, progress: [peer(1, 0, { ...on, sentAt })] } });
-      for (const node of [1, 2]) bench.applies(node, records(true, true, true), audits(true, true, true));
+      for (const node of [1, 2])
+        bench.applyRecords(node, records(true, true, true), audits(true, true, true));
       bench.world.setLinks(0, {});
       return bench.conditions();
     };
 
     it('waits until a lost snapshot is resent, plus one commit round', () => {
       const due = timeout + interval + round;
-      const bench = healed(SECOND, { mode: 'snapshot' }).reign(2, due - SECOND - 1);
+      const bench = healed(SECOND, { mode: 'snapshot' }).passAsLeader(2, due - SECOND - 1);
       expect(bench.violated).toEqual([]);
       expect(bench.pass(1).violated).toEqual(['record-converges']);
     });
 
     it('waits until lost entries are resent', () => {
       const due = 3 * interval + round;
-      const bench = healed(SECOND, { mode: 'replicate', inflight: [7] }).reign(2, due - SECOND - 1);
+      const bench = healed(SECOND, { mode: 'replicate', inflight: [7] }).passAsLeader(2, due - SECOND - 1);
       expect(bench.violated).toEqual([]);
       expect(bench.pass(1).violated).toEqual(['record-converges']);
     });
@@ -159,7 +160,7 @@ describe('record-converges', () => {
     it('waits until the entries that a majority lacks are committed, and then for the correcting record', () => {
       const bench = led(connectedControllers({ ...documented, options }));
       for (const node of [0, 1]) bench.world.setLink(2, node, { cut: true });
-      bench.conditions().reign(2, SECOND);
+      bench.conditions().passAsLeader(2, SECOND);
       const { role } = bench.controller(2).raft;
       if (role.kind !== 'leader') expect.unreachable();
       const lost = { inflight: [7], sentAt: bench.world.localClock(2) - SECOND };
@@ -168,7 +169,7 @@ describe('record-converges', () => {
       bench.conditions();
       everywhere(bench, true, false, true);
       const due = 3 * interval + 2 * round;
-      expect(bench.reign(2, due - SECOND - 1).violated).toEqual([]);
+      expect(bench.passAsLeader(2, due - SECOND - 1).violated).toEqual([]);
       expect(bench.pass(1).violated).toEqual(['record-converges']);
     });
 
@@ -177,7 +178,7 @@ describe('record-converges', () => {
         [0, { mode: 'replicate' }],
         [9 * SECOND, { mode: 'replicate', inflight: [7] }],
       ] as const) {
-        const bench = healed(sent, on).reign(2, 3 * SECOND + round - 1);
+        const bench = healed(sent, on).passAsLeader(2, 3 * SECOND + round - 1);
         expect(bench.violated).toEqual([]);
         expect(bench.pass(1).violated).toEqual(['record-converges']);
       }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { BEAT } from '../../../core/controller/index.ts';
 import type { LeaderView } from '../../../core/controller/index.ts';
 import type { ClusterContext } from '../cluster.ts';
-import type { ControllerBench } from '../testing/controllers.ts';
+import type { ControllerFixture } from '../testing/controllers.ts';
 import {
   SECOND,
   startedControllers,
@@ -14,10 +14,10 @@ import {
 
 describe('nobody-offline-when-slow', () => {
   const slow = withNetwork({ latency: [500_000, 1_500_000] });
-  const warm = (of: ClusterContext = slow): ControllerBench => {
+  const warm = (of: ClusterContext = slow): ControllerFixture => {
     const bench = startedControllers(of, 'dynamic-threshold', 'active-sync', 'newest-word', 'status-audit');
     for (let node = 0; node < 3; node += 1) bench.world.setLinks(node, { latency: [500_000, 1_500_000] });
-    bench.conditions().allSee();
+    bench.conditions().setAllOnline();
     for (let turn = 0; turn < 32; turn += 1) {
       for (let a = 0; a < 3; a += 1) {
         bench.status(a, {}, { kind: 'timer', timer: BEAT });
@@ -31,19 +31,19 @@ describe('nobody-offline-when-slow', () => {
 
   it('passes if all controllers are online, and counts checks from 10 s after the averages have warmed up', () => {
     const bench = warm().pass(10 * SECOND - 1);
-    bench.sees(0, 1, true).end();
+    bench.setOnline(0, 1, true).end();
     expect(bench.exercised.get('nobody-offline-when-slow')).toBeUndefined();
-    bench.pass(1).sees(0, 1, true).end();
+    bench.pass(1).setOnline(0, 1, true).end();
     expect(bench.violated).toEqual([]);
     expect(bench.exercised.get('nobody-offline-when-slow')).toBe(1);
   });
 
   it('fails if a controller sees, lists or records another as offline', () => {
     const view: LeaderView = { term: 1, online: [true, false, true] };
-    const turns: readonly ((bench: ControllerBench) => ControllerBench)[] = [
-      (bench) => bench.sees(0, 1, false),
+    const turns: readonly ((bench: ControllerFixture) => ControllerFixture)[] = [
+      (bench) => bench.setOnline(0, 1, false),
       (bench) => bench.status(0, { leaderReport: { from: 2, view } }),
-      (bench) => bench.applies(0, records(true, false)),
+      (bench) => bench.applyRecords(0, records(true, false)),
     ];
     for (const turn of turns) {
       expect(turn(warm().pass(10 * SECOND)).violated).toEqual(['nobody-offline-when-slow']);
@@ -51,11 +51,11 @@ describe('nobody-offline-when-slow', () => {
   });
 
   it('requires a correct record under a real leader, but not while a follower only believes in one', () => {
-    const recordsOffline = (bench: ControllerBench): readonly string[] => {
-      for (let second = 0; second < 12; second += 1) bench.pass(SECOND).sees(0, 1, true);
-      return bench.applies(0, records(true, false)).violated;
+    const recordsOffline = (bench: ControllerFixture): readonly string[] => {
+      for (let second = 0; second < 12; second += 1) bench.pass(SECOND).setOnline(0, 1, true);
+      return bench.applyRecords(0, records(true, false)).violated;
     };
-    expect(recordsOffline(warm().leads(2))).toContain('nobody-offline-when-slow');
+    expect(recordsOffline(warm().makeLeader(2))).toContain('nobody-offline-when-slow');
     expect(recordsOffline(warm().raft(0, { leader: 2 }))).not.toContain('nobody-offline-when-slow');
   });
 
@@ -63,16 +63,16 @@ describe('nobody-offline-when-slow', () => {
     const down = warm()
       .pass(10 * SECOND)
       .stop(2)
-      .sees(0, 2, false);
+      .setOnline(0, 2, false);
     const cut = warm().pass(10 * SECOND);
     cut.world.setOneWay(1, 2, { cut: true });
-    cut.conditions().sees(0, 1, false);
+    cut.conditions().setOnline(0, 1, false);
     const cold = warm();
     cold
       .stop(2)
       .startController(2)
       .pass(20 * SECOND)
-      .sees(0, 1, false);
+      .setOnline(0, 1, false);
     expect([down.violated, cut.violated, cold.violated]).toEqual([[], [], []]);
   });
 
@@ -83,7 +83,7 @@ describe('nobody-offline-when-slow', () => {
     ]) {
       const bench = warm(of)
         .pass(20 * SECOND)
-        .sees(0, 1, false)
+        .setOnline(0, 1, false)
         .end();
       expect([bench.violated, bench.exercised.get('nobody-offline-when-slow')]).toEqual([[], undefined]);
     }
@@ -91,20 +91,20 @@ describe('nobody-offline-when-slow', () => {
 });
 
 describe('nobody-offline-when-calm', () => {
-  const calm = (of?: ClusterContext): ControllerBench => connectedControllers(of).pass(10 * SECOND - 1);
+  const calm = (of?: ClusterContext): ControllerFixture => connectedControllers(of).pass(10 * SECOND - 1);
 
   it('passes if all controllers are online, and counts checks from 10 s after all nodes are running', () => {
     const bench = calm().status(0, {}, { kind: 'timer', timer: BEAT });
     bench.end();
     expect(bench.exercised.get('nobody-offline-when-calm')).toBeUndefined();
-    bench.pass(1).sees(0, 1, true).end();
+    bench.pass(1).setOnline(0, 1, true).end();
     expect(bench.violated).toEqual([]);
     expect(bench.exercised.get('nobody-offline-when-calm')).toBe(3);
   });
 
   it('fails if a controller sees or lists another as offline, even briefly', () => {
     const view: LeaderView = { term: 1, online: [true, false, true] };
-    const sees = calm().pass(1).sees(0, 1, false).sees(0, 1, true);
+    const sees = calm().pass(1).setOnline(0, 1, false).setOnline(0, 1, true);
     const lists_ = calm()
       .pass(1)
       .status(0, { leaderReport: { from: 2, view } })
@@ -114,33 +114,33 @@ describe('nobody-offline-when-calm', () => {
   });
 
   it('is not checked while a node is down, or if the network is lossy or slow', () => {
-    const down = calm().pass(1).stop(2).sees(0, 1, false);
+    const down = calm().pass(1).stop(2).setOnline(0, 1, false);
     const lossy = calm(withNetwork({ loss: 0.01 }))
       .pass(1)
-      .sees(0, 1, false);
+      .setOnline(0, 1, false);
     const slow = calm(withNetwork({ latency: [50_000, 300_000] }))
       .pass(1)
-      .sees(0, 1, false);
+      .setOnline(0, 1, false);
     for (const bench of [down, lossy, slow]) expect(bench.violated).not.toContain('nobody-offline-when-calm');
   });
 
   it('waits until delayed messages on an ordered link have arrived, and then for 10 s', () => {
-    const heldUp = (): ControllerBench => {
+    const heldUp = (): ControllerFixture => {
       const bench = connectedControllers();
       bench.world.setOneWay(1, 0, { latency: [0, 20 * SECOND] });
       bench.conditions();
       bench.world.holdUp(1, 0, bench.world.now + 15 * SECOND);
       bench.world.setOneWay(1, 0, { latency: [50_000, 200_000] });
       // With a reachable leader, the true status does not depend on that link.
-      return bench.conditions().leads(2);
+      return bench.conditions().makeLeader(2);
     };
     const before = heldUp()
-      .reign(2, 24 * SECOND)
-      .sees(0, 1, false);
+      .passAsLeader(2, 24 * SECOND)
+      .setOnline(0, 1, false);
     expect(before.violated).not.toContain('nobody-offline-when-calm');
     const after = heldUp()
-      .reign(2, 25 * SECOND)
-      .sees(0, 1, false);
+      .passAsLeader(2, 25 * SECOND)
+      .setOnline(0, 1, false);
     expect(after.violated).toContain('nobody-offline-when-calm');
   });
 });

@@ -1,47 +1,49 @@
 import { describe, expect, it } from 'vitest';
-import type { ControllerBench } from '../testing/controllers.ts';
+import type { ControllerFixture } from '../testing/controllers.ts';
 import { documented } from '../testing/controllers.ts';
 import { startedControllers, records } from './testing/status-bench.ts';
 
 describe('active-sync', () => {
-  const differs = (): ControllerBench => {
-    const bench = startedControllers(documented, 'dynamic-threshold').leads(2);
-    return bench.sees(0, 1, true);
+  const differs = (): ControllerFixture => {
+    const bench = startedControllers(documented, 'dynamic-threshold').makeLeader(2);
+    return bench.setOnline(0, 1, true);
   };
   const request = { kind: 'sync-request', nodes: [1], periodic: false, ages: [0] } as const;
 
   it('passes if the sync request is sent in the same event, and counts the check', () => {
     const bench = differs().send(0, 2, request);
-    bench.sees(1, 2, false).end();
+    bench.setOnline(1, 2, false).end();
     expect(bench.violated).toEqual([]);
     expect(bench.exercised.get('active-sync')).toBe(1);
   });
 
   it('fails if the request is sent later, about another node, or to another node', () => {
-    const asks: readonly ((bench: ControllerBench) => ControllerBench)[] = [
-      (bench) => bench.sees(2, 0, true).send(0, 2, request),
+    const asks: readonly ((bench: ControllerFixture) => ControllerFixture)[] = [
+      (bench) => bench.setOnline(2, 0, true).send(0, 2, request),
       (bench) => bench.send(0, 2, { ...request, nodes: [2] }),
       (bench) => bench.send(0, 1, request),
       (bench) => bench.send(1, 2, request),
     ];
     for (const ask of asks) {
       const bench = ask(differs());
-      bench.sees(2, 1, true);
+      bench.setOnline(2, 1, true);
       expect(bench.violated).toEqual(['active-sync']);
     }
   });
 
   it('expects a new request after a leader change, and none from a leader or a node without one', () => {
     const bench = differs().send(0, 2, request);
-    bench.raft(0, { leader: 1 }).sees(1, 2, false);
+    bench.raft(0, { leader: 1 }).setOnline(1, 2, false);
     expect(bench.violated).toEqual(['active-sync']);
-    const leaderless = startedControllers(documented, 'dynamic-threshold').sees(0, 1, true).sees(1, 2, false);
+    const leaderless = startedControllers(documented, 'dynamic-threshold')
+      .setOnline(0, 1, true)
+      .setOnline(1, 2, false);
     expect(leaderless.violated).toEqual([]);
   });
 
   it("expects no request if the record agrees with the node's view", () => {
-    const bench = startedControllers(documented, 'dynamic-threshold', 'status-audit').leads(2);
-    bench.applies(0, records(undefined, true)).sees(0, 1, true).sees(1, 2, false);
+    const bench = startedControllers(documented, 'dynamic-threshold', 'status-audit').makeLeader(2);
+    bench.applyRecords(0, records(undefined, true)).setOnline(0, 1, true).setOnline(1, 2, false);
     expect(bench.violated).toEqual([]);
   });
 });

@@ -3,7 +3,7 @@ import { BEAT } from '../../../core/controller/index.ts';
 import type { LeaderView, StatusHeartbeat } from '../../../core/controller/index.ts';
 import type { Input } from '../../../sim/index.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
-import type { ControllerBench } from '../testing/controllers.ts';
+import type { ControllerFixture } from '../testing/controllers.ts';
 import { documented } from '../testing/controllers.ts';
 import { MS, SECOND, startedControllers, heartbeat } from './testing/status-bench.ts';
 
@@ -11,19 +11,19 @@ import { MS, SECOND, startedControllers, heartbeat } from './testing/status-benc
 const TIMEOUT = 2 * SECOND + 2 * 125 * MS;
 
 describe('dynamic-threshold', () => {
-  const bare = (): ControllerBench =>
+  const bare = (): ControllerFixture =>
     startedControllers(documented, 'converges-in-3s', 'active-sync', 'newest-word');
   /** Controller 0 receives a heartbeat from controller 1, and updates its state as given. */
-  const hears = (bench: ControllerBench, message: StatusHeartbeat, delay: number): ControllerBench => {
+  const hears = (bench: ControllerFixture, message: StatusHeartbeat, delay: number): ControllerFixture => {
     bench.deliver(1, 0, message);
     const input: Input<ClusterTypes> = { kind: 'receive', from: 1, message };
     return bench.peer(0, 1, { online: true, provenAt: message.echo, delay }, input);
   };
-  const beats = (bench: ControllerBench): ControllerBench =>
+  const beats = (bench: ControllerFixture): ControllerFixture =>
     bench.status(0, {}, { kind: 'timer', timer: BEAT });
 
   /** Controller 0 has a proof of life of controller 1 from the start, and its timers fire on time. */
-  const proven = (): ControllerBench => {
+  const proven = (): ControllerFixture => {
     const bench = bare().pass(200 * MS);
     return hears(beats(bench), heartbeat(1, 0, { echo: 0, latest: 0, held: 0 }), 125 * MS - 3125);
   };
@@ -32,7 +32,7 @@ describe('dynamic-threshold', () => {
     const bench = proven();
     bench
       .pass(TIMEOUT - 2 * 3125 - 200 * MS)
-      .sees(0, 1, false)
+      .setOnline(0, 1, false)
       .end();
     expect(bench.violated).toEqual([]);
     expect(bench.exercised.get('dynamic-threshold')).toBe(1);
@@ -41,7 +41,7 @@ describe('dynamic-threshold', () => {
   it('fails if a peer goes offline one microsecond early, or more than two late', () => {
     for (const late of [-1, 3]) {
       const bench = proven();
-      bench.pass(TIMEOUT - 2 * 3125 - 200 * MS + late).sees(0, 1, false);
+      bench.pass(TIMEOUT - 2 * 3125 - 200 * MS + late).setOnline(0, 1, false);
       expect(bench.violated).toEqual(['dynamic-threshold']);
     }
   });
@@ -69,15 +69,15 @@ describe('dynamic-threshold', () => {
     bench
       .pass(9 * SECOND)
       .conditions()
-      .sees(0, 1, false);
+      .setOnline(0, 1, false);
     expect(bench.violated).toEqual([]);
   });
 
   it('allows a late timeout whose step was taken before a pause and released at its end', () => {
     const released = (pause: boolean): readonly string[] => {
       const bench = proven().pass(9 * SECOND);
-      if (pause) bench.faultEnds({ kind: 'pause', node: 'ctrl1', for: 9 * SECOND });
-      return bench.sees(0, 1, false).violated;
+      if (pause) bench.endFault({ kind: 'pause', node: 'ctrl1', for: 9 * SECOND });
+      return bench.setOnline(0, 1, false).violated;
     };
     expect(released(true)).toEqual([]);
     expect(released(false)).toEqual(['dynamic-threshold']);

@@ -2,7 +2,15 @@ import { describe, expect, it } from 'vitest';
 import type { Fault } from '../../../sim/index.ts';
 import type { MemberState } from '../cluster.ts';
 import { Connectivity } from '../connectivity.ts';
-import { configure, context, follower, leading, prepared, voters, withEntries } from '../testing/building.ts';
+import {
+  configure,
+  context,
+  follower,
+  asLeader,
+  preparedDisk,
+  voters,
+  withEntries,
+} from '../testing/building.ts';
 import { FakeWorld } from '../testing/fake-world.ts';
 import { StatusTruth } from './truth.ts';
 
@@ -25,12 +33,12 @@ class Stand {
   }
 
   member(node: number): MemberState {
-    return follower(node, prepared(node, COUNT));
+    return follower(node, preparedDisk(node, COUNT));
   }
 
   /** Makes the node a leader whose heartbeat of the given time a quorum has acknowledged. */
   lead(node: number, quorumSentAt = this.world.now): this {
-    this.world.node(node).state = leading(this.member(node), [], { quorumSentAt });
+    this.world.node(node).state = asLeader(this.member(node), [], { quorumSentAt });
     this.truth.updateLease(node);
     return this.settle();
   }
@@ -196,7 +204,7 @@ describe('the members whose status is checked', () => {
     const stand = new Stand();
     const [first, ...rest] = voters(COUNT);
     if (first === undefined) throw new Error('no voters');
-    const image = withEntries(prepared(1, COUNT), configure(1, rest));
+    const image = withEntries(preparedDisk(1, COUNT), configure(1, rest));
     stand.world.node(1).state = follower(1, image);
     expect(stand.settle().online(1, 0)).toBe(true);
     stand.world.node(1).state = { ...follower(1, image), commit: 2 };
@@ -206,7 +214,7 @@ describe('the members whose status is checked', () => {
 
   it('are identified by incarnation, so a node with a new disk is not the old member', () => {
     const stand = new Stand();
-    stand.world.node(1).state = follower(1, { ...prepared(1, COUNT), incarnation: 77 });
+    stand.world.node(1).state = follower(1, { ...preparedDisk(1, COUNT), incarnation: 77 });
     stand.settle();
     expect([stand.online(0, 1), stand.online(1, 0)]).toEqual([false, undefined]);
   });
@@ -214,7 +222,7 @@ describe('the members whose status is checked', () => {
   it('exclude, without a leader, a subject that does not know yet that the observer is a member', () => {
     const stand = new Stand();
     const [, ...rest] = voters(COUNT);
-    stand.world.node(1).state = follower(1, withEntries(prepared(1, COUNT), configure(1, rest)));
+    stand.world.node(1).state = follower(1, withEntries(preparedDisk(1, COUNT), configure(1, rest)));
     stand.settle();
     expect([stand.online(0, 1), stand.online(2, 1)]).toEqual([undefined, true]);
     expect(stand.lead(4).online(0, 1)).toBe(true);
@@ -222,7 +230,7 @@ describe('the members whose status is checked', () => {
 
   it('exclude an observer or subject that knows that it was removed', () => {
     const stand = new Stand();
-    stand.world.node(1).state = follower(1, { ...prepared(1, COUNT), removed: true });
+    stand.world.node(1).state = follower(1, { ...preparedDisk(1, COUNT), removed: true });
     stand.settle();
     expect([stand.online(0, 1), stand.online(1, 0)]).toEqual([undefined, undefined]);
   });

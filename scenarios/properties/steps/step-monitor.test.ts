@@ -3,8 +3,8 @@ import { generateRun } from '../../generate/generate-run.ts';
 import { openScenario } from '../../generate/testing/open-scenario.ts';
 import { clusterOf } from '../../system/prepare.ts';
 import type { Payload } from '../cluster.ts';
-import { Bench } from '../testing/bench.ts';
-import { prepared } from '../testing/building.ts';
+import { MonitorFixture } from '../testing/bench.ts';
+import { preparedDisk } from '../testing/building.ts';
 import { stateOf } from '../testing/election.ts';
 import { StepMonitor } from './step-monitor.ts';
 import { raftRule, TIMERS } from './step.ts';
@@ -14,7 +14,7 @@ const word = (term: number): Payload => ({ kind: 'timeout-now', term, to: 2 });
 /**
  * A fixture with one rule, which records every step of the election timer and rejects any message of term 9.
  */
-function watched(): { readonly bench: Bench; readonly steps: unknown[] } {
+function watched(): { readonly bench: MonitorFixture; readonly steps: unknown[] } {
   const steps: unknown[] = [];
   const rule = raftRule({
     id: 'rule',
@@ -27,7 +27,7 @@ function watched(): { readonly bench: Bench; readonly steps: unknown[] } {
     },
     expected: 'another term',
   });
-  const bench = new Bench({
+  const bench = new MonitorFixture({
     name: 'steps',
     properties: [rule.info],
     monitor: (view, report) => new StepMonitor({ raft: [rule], controller: [] }, view, report),
@@ -39,7 +39,7 @@ describe('the step monitor', () => {
   it('combines the messages sent before and after a save into one step, with the time of its start', () => {
     const { bench, steps } = watched();
     const now = bench.pass(5).world.localClock(0);
-    bench.send(0, 1, word(1)).saving(0, prepared(0)).pass(100);
+    bench.send(0, 1, word(1)).saving(0, preparedDisk(0)).pass(100);
     bench.release(0, stateOf(bench, 0)).send(0, 1, word(2)).pass(0);
     expect(steps).toEqual([{ node: 0, now, terms: [1, 2] }]);
   });
@@ -55,7 +55,7 @@ describe('the step monitor', () => {
 
   it('does not check a step that a crash interrupts', () => {
     const { bench, steps } = watched();
-    bench.release(0, stateOf(bench, 0)).send(0, 1, word(9)).stop(0).start(0, prepared(0));
+    bench.release(0, stateOf(bench, 0)).send(0, 1, word(9)).stop(0).start(0, preparedDisk(0));
     bench.release(0, stateOf(bench, 0)).pass(0);
     expect(steps).toMatchObject([{ terms: [] }]);
   });

@@ -2,18 +2,18 @@ import { describe, expect, it } from 'vitest';
 import type { AppendResponse, VoteRequest, VoteResponse } from '../../../core/raft/index.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { MemberState } from '../cluster.ts';
-import { Bench } from '../testing/bench.ts';
+import { MonitorFixture } from '../testing/bench.ts';
 import {
   configure,
   inTerm,
-  leading,
+  asLeader,
   options,
-  prepared,
+  preparedDisk,
   voters,
   withEntries,
   withImage,
 } from '../testing/building.ts';
-import { adopt, commit, elect, hear, stand, stateOf, vote, write } from '../testing/election.ts';
+import { adopt, commit, elect, hear, campaign, stateOf, vote, write } from '../testing/election.ts';
 import { stepRules } from './step-rules.ts';
 
 type Message = ClusterTypes['Message'];
@@ -21,33 +21,39 @@ type Message = ClusterTypes['Message'];
 const FOLLOWER = { kind: 'follower', transfer: null } as const;
 
 /** Checks only one rule, because hand-made steps violate many others. */
-function benchOf(id: string): Bench {
+function benchOf(id: string): MonitorFixture {
   const family = stepRules({});
-  return new Bench({ ...family, properties: family.properties.filter((info) => info.id === id) });
+  return new MonitorFixture({ ...family, properties: family.properties.filter((info) => info.id === id) });
 }
 
-const bench = (id: string): Bench => benchOf(id).startAll();
+const bench = (id: string): MonitorFixture => benchOf(id).startAll();
 
 /** Node 0 leads term 2. */
-function led(): Bench {
+function led(): MonitorFixture {
   const b = bench('follows-later-terms');
   elect(b, 0, [1]);
   return b;
 }
 
 /** Returns whether the node violates the rule by receiving the message and ending in this state. */
-function takes(b: Bench, node: number, from: number, message: Message, after = stateOf(b, node)): boolean {
+function takes(
+  b: MonitorFixture,
+  node: number,
+  from: number,
+  message: Message,
+  after = stateOf(b, node),
+): boolean {
   return b.step(node, after, { kind: 'receive', from, message }).pass(0).violated.length > 0;
 }
 
-const adopting = (b: Bench, node: number, term: number, leader = -1): MemberState => ({
+const adopting = (b: MonitorFixture, node: number, term: number, leader = -1): MemberState => ({
   ...withImage(stateOf(b, node), inTerm(stateOf(b, node).durable, term)),
   role: FOLLOWER,
   leader,
 });
 
 describe('role-transitions', () => {
-  const candidate = (b: Bench, term: number, vote = 0): void => {
+  const candidate = (b: MonitorFixture, term: number, vote = 0): void => {
     const state = stateOf(b, 0);
     const image = inTerm(state.durable, term, vote);
     b.step(0, { ...withImage(state, image), role: { kind: 'candidate', transfer: false, granted: [0] } });
@@ -83,7 +89,7 @@ describe('role-transitions', () => {
       [2, 1],
     ] as const) {
       const b = bench('role-transitions');
-      stand(b, 0, []);
+      campaign(b, 0, []);
       candidate(b, term, own);
       expect(b.pass(0).violated).toContain('role-transitions');
     }
@@ -118,7 +124,7 @@ describe('role-transitions', () => {
       const b = benchOf('role-transitions').startAll(count);
       const state = stateOf(b, 0);
       const image = withEntries(inTerm(state.durable, 2, 0));
-      b.step(0, leading(withImage(state, image), []));
+      b.step(0, asLeader(withImage(state, image), []));
       expect(b.pass(0).violated).toEqual(expected);
     }
   });
@@ -126,7 +132,7 @@ describe('role-transitions', () => {
   it('fails if a node does not start as a follower', () => {
     const b = benchOf('role-transitions');
     const state = stateOf(bench('role-transitions'), 0);
-    b.start(0, prepared(0), { ...state, role: { kind: 'pre-candidate', granted: [0] } });
+    b.start(0, preparedDisk(0), { ...state, role: { kind: 'pre-candidate', granted: [0] } });
     expect(b.pass(0).violated).toEqual(['role-transitions']);
   });
 });
@@ -140,7 +146,7 @@ describe('campaigns-only-as-voter', () => {
     for (const node of [1, 2]) write(b, node, configure(1, members));
     commit(b, 1, 2);
     write(b, 0, configure(1, members));
-    stand(b, 0, []);
+    campaign(b, 0, []);
     expect(b.pass(0).violated).toEqual(['campaigns-only-as-voter']);
   });
 
@@ -149,7 +155,7 @@ describe('campaigns-only-as-voter', () => {
     const state = stateOf(b, 0);
     const other = { ...state, durable: { ...state.durable, incarnation: 99 } };
     b.step(0, other);
-    stand(b, 0, []);
+    campaign(b, 0, []);
     expect(b.pass(0).violated).toEqual(['campaigns-only-as-voter']);
   });
 
@@ -157,7 +163,7 @@ describe('campaigns-only-as-voter', () => {
     const b = bench('campaigns-only-as-voter');
     const state = stateOf(b, 0);
     b.step(0, { ...state, durable: { ...state.durable, removed: true } });
-    stand(b, 0, []);
+    campaign(b, 0, []);
     expect(b.pass(0).violated).toEqual(['campaigns-only-as-voter']);
   });
 });
@@ -292,9 +298,9 @@ describe('follows-later-terms', () => {
   });
 
   it('fails if a candidate ignores a later term in a refusal, but not in a granted pre-vote', () => {
-    const standing = (): Bench => {
+    const standing = (): MonitorFixture => {
       const b = led();
-      stand(b, 1, []);
+      campaign(b, 1, []);
       return b;
     };
     expect(takes(standing(), 1, 2, response(5, true, false))).toBe(true);

@@ -10,10 +10,11 @@ import { follower, voters } from './building.ts';
 type StepInput = Input<ClusterTypes> | null;
 
 /**
- * A family of properties under test: a test plays the world by hand, step by step, and sees what the family says. As in
- * the real world, a disk image is told before the step that saved it is released, and that before what it sends.
+ * A test fixture for one family of properties. A test drives the world by hand, step by step, and inspects
+ * what the monitor reports. As in the simulator, a save comes before the release of its step, and the release
+ * before the step's messages.
  */
-export class Bench {
+export class MonitorFixture {
   readonly world: FakeWorld;
   readonly exercised = new Map<string, number>();
   readonly measured = new Map<string, number[]>();
@@ -62,23 +63,25 @@ export class Bench {
     );
   }
 
-  /** It and what it builds on, which asks for no more than faults, conditions, requests, responses and stops. */
+  /**
+   * The monitor and its shared parts, which observe only faults, conditions, requests, responses and stops.
+   */
   private get monitors(): readonly ClusterMonitor[] {
     return [...(this.monitor.parts ?? []), this.monitor];
   }
 
-  /** Leaves a property alone that a test does not care to keep. */
+  /** Ignores the violations of a property that is irrelevant to a test. */
   ignoring(property: string): this {
     this.ignored.add(property);
     return this;
   }
 
-  /** Ids of the properties violated so far, in order, each once. */
+  /** The ids of the properties violated so far, in order and without duplicates. */
   get violated(): string[] {
     return [...new Set(this.violations.map(({ property }) => property))];
   }
 
-  /** Starts the first nodes with the prepared disks of a cluster of them, as followers. */
+  /** Starts the first `count` nodes as followers, with the prepared disks of a cluster of that size. */
   startAll(count = 3): this {
     for (let node = 0; node < count; node += 1) {
       this.start(node, initialDurable(voters(count), node + 1, replicatedMachine));
@@ -86,7 +89,7 @@ export class Bench {
     return this;
   }
 
-  /** Powers a node on with this disk, or as a blank one. */
+  /** Starts a node with this disk image, or with a blank disk. */
   start(node: number, image?: Image, state?: MemberState): this {
     const at = this.world.node(node);
     at.up = true;
@@ -102,7 +105,7 @@ export class Bench {
     return first === undefined ? this : this.step(node, first, null);
   }
 
-  /** Powers a node on; this is the state that it starts in, whatever its disk. */
+  /** Starts a node in this state, regardless of its disk. */
   startWith(node: number, first: ClusterTypes['State']): this {
     const at = this.world.node(node);
     at.up = true;
@@ -136,13 +139,13 @@ export class Bench {
     return this;
   }
 
-  /** Releases a step, its image being saved first if it is new. */
+  /** Releases a step, after saving its disk image if that is new. */
   step(node: number, after: MemberState, input: StepInput = { kind: 'timer', timer: 0 }): this {
     if (this.world.node(node).durable !== after.durable) this.save(node, after.durable);
     return this.release(node, after, input);
   }
 
-  /** A node begins a save, in the middle of a step that is released later. */
+  /** Starts a save in the middle of a step that is released later. */
   saving(node: number, image: Image): this {
     this.monitor.onSaving?.(node, image);
     return this;
@@ -163,19 +166,19 @@ export class Bench {
     return this;
   }
 
-  /** A node takes a message in that was sent that long ago. */
+  /** Delivers a message that was sent `ago` microseconds earlier. */
   deliver(from: number, to: number, payload: ClusterTypes['Message'], ago: Micros = 0): this {
     this.monitor.onDeliver?.(from, to, payload, this.world.now - ago);
     return this;
   }
 
-  /** A timer of a node fires, just before its step. */
+  /** Fires a node's timer, just before its step. */
   timer(node: number, timer = 0): this {
     this.monitor.onTimer?.(node, timer);
     return this;
   }
 
-  /** Hands a request to a node, and returns its id. */
+  /** Delivers a request to a node, and returns its id. */
   request(node: number, body: ClusterTypes['Request'], origin = -1): number {
     this.requests += 1;
     this.world.events += 1;
@@ -198,20 +201,23 @@ export class Bench {
     return this.conditions();
   }
 
-  /** A fault ends: the steps that it delayed come before the change of conditions. */
-  faultEnds(fault: Fault): this {
+  /**
+   * Ends a fault without announcing the change of conditions, so that the steps that it delayed can come
+   * first.
+   */
+  endFault(fault: Fault): this {
     for (const each of this.monitors) each.onFault?.(fault, true);
     return this;
   }
 
-  /** The conditions have changed. */
+  /** Notifies the monitors that the conditions have changed. */
   conditions(): this {
     this.world.conditionVersion += 1;
     for (const each of this.monitors) each.onConditions?.();
     return this;
   }
 
-  /** Lets time pass, waking the family where it asked to be woken. */
+  /** Advances time, and wakes the monitor at the times that it has requested. */
   pass(micros: number): this {
     const until = this.world.now + micros;
     for (;;) {
@@ -223,7 +229,7 @@ export class Bench {
       this.monitor.onWake?.();
     }
     this.world.now = until;
-    // Whatever happens from now on is another event than what has happened so far.
+    // Whatever happens next belongs to a new event.
     this.world.events += 1;
     return this;
   }

@@ -19,13 +19,13 @@ import type {
   ClusterContext,
 } from '../cluster.ts';
 
-/** Replicated state that holds these values, by key, and nothing else. */
-export function holding(...store: readonly (number | null)[]): StateMachine {
+/** Returns a state machine that contains only these values, by key. */
+export function machineWith(...store: readonly (number | null)[]): StateMachine {
   const { status, audit, audited, bound } = replicatedMachine.initial;
   return { store, status, audit, audited, bound };
 }
 
-/** Settings of the clusters in these tests. */
+/** The Raft settings of the clusters in the monitors' tests. */
 export const options: RaftOptions = {
   heartbeatInterval: 50_000,
   heartbeatTimeout: 200_000,
@@ -43,14 +43,14 @@ export const options: RaftOptions = {
   applyDelay: 0,
 };
 
-/** A calm and fast network. */
+/** A fast network without loss, with fast disks and exact clocks. */
 export const profile: WorldProfile = {
   network: { latency: [1_000, 5_000], loss: 0, duplicate: 0, order: 'any' },
   disk: { latency: [0, 1_000] },
   clocks: { driftPpm: 0 },
 };
 
-/** What the properties are told in these tests. */
+/** The context that monitors are given in their tests. */
 export const context: ClusterContext = {
   options,
   profile,
@@ -58,15 +58,15 @@ export const context: ClusterContext = {
   clientAttemptTimeout: 100_000,
 };
 
-/** Members 0 … count−1, all voters, with incarnations from 1. */
+/** Returns `count` voters, with ids from 0 and incarnations from 1. */
 export function voters(count: number): readonly Member[] {
   return Array.from({ length: count }, (_, id) => ({ id, incarnation: id + 1, suffrage: 'voter' as const }));
 }
 
-/** An entry that a new leader appends. */
+/** Returns the no-op entry that a new leader appends. */
 export const noop = (term: number): ClusterEntry => ({ kind: 'noop', term });
 
-/** A put of a client. */
+/** Returns the log entry of a client's put. */
 export const put = (term: number, key: number, value: number, session = 2, sequence = 1): ClusterEntry => ({
   kind: 'command',
   term,
@@ -75,34 +75,39 @@ export const put = (term: number, key: number, value: number, session = 2, seque
   command: { kind: 'put', key, value },
 });
 
-/** An entry that opens a session. */
+/** Returns a log entry that opens a session. */
 export const openSession = (term: number): ClusterEntry => ({ kind: 'open-session', term });
 
-/** An entry that sets the configuration. */
+/** Returns a configuration entry. */
 export const configure = (
   term: number,
   members: readonly Member[],
   removed: readonly RemovedMember[] = [],
 ): ClusterEntry => ({ kind: 'configuration', term, members, removed });
 
-/** The prepared disk of a member of a cluster of three: a snapshot at index 1, no vote, term 1. */
-export function prepared(node: number, count = 3): Image {
+/**
+ * Returns the prepared disk of a member of a cluster of `count` voters: a snapshot at index 1, term 1, and no
+ * vote.
+ */
+export function preparedDisk(node: number, count = 3): Image {
   return initialDurable(voters(count), node + 1, replicatedMachine);
 }
 
-/** The image with these entries from index 2 on; its term is at least theirs. */
+/** Returns the image with these entries from index 2 onwards, and with a term at least as high as theirs. */
 export function withEntries(image: Image, ...entries: ClusterEntry[]): Image {
   const log: ClusterLog = { baseIndex: 1, baseTerm: 1, entries, length: entries.length };
   const term = Math.max(image.term, ...entries.map((entry) => entry.term));
   return { ...image, log, term, vote: term > image.term ? -1 : image.vote };
 }
 
-/** The image in another term, with a vote in it. */
+/** Returns the image with this term and vote. */
 export function inTerm(image: Image, term: number, vote = -1): Image {
   return { ...image, term, vote };
 }
 
-/** A follower that has just started from its disk, by its own clock. */
+/**
+ * Returns the state of a follower that has just started from this disk image, at the local time `heardAt`.
+ */
 export function follower(node: number, image: Image, heardAt = 0): MemberState {
   const { snapshot } = image;
   return {
@@ -117,7 +122,7 @@ export function follower(node: number, image: Image, heardAt = 0): MemberState {
   };
 }
 
-/** The latest configuration of an image. */
+/** Returns the latest configuration in a disk image. */
 function activeIn(image: Image): Configuration {
   const { log, snapshot } = image;
   for (let i = log.length - 1; i >= 0; i -= 1) {
@@ -128,12 +133,12 @@ function activeIn(image: Image): Configuration {
   return snapshot.configuration;
 }
 
-/** The state with another image, and the configuration that it holds. */
+/** Returns the state with this disk image and its latest configuration. */
 export function withImage(state: MemberState, image: Image): MemberState {
   return { ...state, durable: image, configuration: activeIn(image) };
 }
 
-/** A leader's knowledge of a peer that holds everything up to `match`. */
+/** Returns a leader's progress for a peer whose log matches up to `match`. */
 export function peer(incarnation: number, match: number, change: Partial<Progress> = {}): Progress {
   return {
     incarnation,
@@ -150,8 +155,11 @@ export function peer(incarnation: number, match: number, change: Partial<Progres
   };
 }
 
-/** The state as a leader's. `match`: what it knows of each peer's log, by node; the leader's own is ignored. */
-export function leading(
+/**
+ * Returns the state with the role of leader. `match` holds the match index of each peer, by node; the
+ * leader's own is ignored.
+ */
+export function asLeader(
   state: MemberState,
   match: readonly number[],
   change: Partial<Leader<Replicated>> = {},
@@ -177,8 +185,8 @@ export function leading(
   };
 }
 
-/** The state as a leader's with something of its role changed. */
-export function inOffice(state: MemberState, change: Partial<Leader<Replicated>>): MemberState {
+/** Returns a leader's state with these changes to its role. */
+export function withLeaderRole(state: MemberState, change: Partial<Leader<Replicated>>): MemberState {
   if (state.role.kind !== 'leader') throw new Error('not a leader');
   return { ...state, role: { ...state.role, ...change } };
 }

@@ -5,10 +5,10 @@ import { raftCluster } from '../../raft-cluster/system.ts';
 import { asController } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterContext } from '../cluster.ts';
-import { Bench } from './bench.ts';
-import { leading } from './building.ts';
+import { MonitorFixture } from './bench.ts';
+import { asLeader } from './building.ts';
 
-/** OpenZiti's Raft settings in the documented conditions. */
+/** The context with OpenZiti's Raft settings and the documented network conditions. */
 export const documented: ClusterContext = {
   options: DEFAULTS.raft,
   profile: {
@@ -35,11 +35,11 @@ const silent = {
   halt: nothing,
 };
 
-/** Timer input that means nothing to a property. */
+/** A timer input that has no meaning for any property. */
 const SOME_TIMER: Input<ClusterTypes> = { kind: 'timer', timer: 0 };
 
-/** A bench whose members are controllers: real ones to begin with, then whatever a test makes of them. */
-export class ControllerBench extends Bench {
+/** A monitor fixture whose members are controllers. They start with real states, which a test then alters. */
+export class ControllerFixture extends MonitorFixture {
   private readonly count: number;
 
   constructor(family: ClusterFamily, count = 3) {
@@ -54,7 +54,10 @@ export class ControllerBench extends Bench {
     return this;
   }
 
-  /** Starts one controller with its prepared disk, or as a blank one if it is none of the first: it has no contacts yet. */
+  /**
+   * Starts one controller without contacts. It has a prepared disk if it is among the first `voters` nodes,
+   * and is blank otherwise.
+   */
   startController(node: number, voters: number = this.count): this {
     const cluster = raftCluster({
       voters,
@@ -73,14 +76,14 @@ export class ControllerBench extends Bench {
     );
   }
 
-  /** The present state of a controller. */
+  /** Returns the current state of a running controller. */
   controller(node: number): ControllerState {
     const state = asController(this.world.state(node));
     if (state === undefined) throw new Error(`node ${node} is no controller that is up`);
     return state;
   }
 
-  /** Something of a controller's status keeping is another. */
+  /** Releases a step that makes these changes to a controller's status state. */
   status(
     node: number,
     change: Partial<ControllerState['status']>,
@@ -90,13 +93,13 @@ export class ControllerBench extends Bench {
     return this.release(node, { ...state, status: { ...state.status, ...change } }, input);
   }
 
-  /** Something of a controller's Raft is another. */
+  /** Releases a step that makes these changes to a controller's Raft state. */
   raft(node: number, change: Partial<ControllerState['raft']>): this {
     const state = this.controller(node);
     return this.release(node, { ...state, raft: { ...state.raft, ...change } }, SOME_TIMER);
   }
 
-  /** What a controller sees of another is another. */
+  /** Releases a step that makes these changes to a controller's record of one peer. */
   peer(node: number, about: number, change: Partial<Peer>, input: Input<ClusterTypes> = SOME_TIMER): this {
     const { peers } = this.controller(node).status;
     const peer = peers[about];
@@ -104,47 +107,49 @@ export class ControllerBench extends Bench {
     return this.status(node, { peers: peers.with(about, { ...peer, ...change }) }, input);
   }
 
-  /** A controller sees another come, or go. */
-  sees(node: number, about: number, online: boolean): this {
+  /** Makes a controller see another as online or offline. */
+  setOnline(node: number, about: number, online: boolean): this {
     return this.peer(node, about, { online, ...(online ? { provenAt: this.world.localClock(node) } : {}) });
   }
 
-  /** All nodes see each other. */
-  allSee(online = true): this {
+  /** Makes all controllers see each other as online, or as offline. */
+  setAllOnline(online = true): this {
     for (let a = 0; a < this.count; a += 1) {
-      for (let b = 0; b < this.count; b += 1) if (a !== b) this.sees(a, b, online);
+      for (let b = 0; b < this.count; b += 1) if (a !== b) this.setOnline(a, b, online);
     }
     return this;
   }
 
-  /** A controller leads, with a lease that begins now, and all others know it. */
-  leads(node: number): this {
-    this.raft(node, { ...leading(this.controller(node).raft, []), leader: node });
-    this.renews(node);
+  /**
+   * Makes a controller the leader, with a lease that starts now, and makes all running controllers know it.
+   */
+  makeLeader(node: number): this {
+    this.raft(node, { ...asLeader(this.controller(node).raft, []), leader: node });
+    this.renewLease(node);
     for (let other = 0; other < this.count; other += 1) {
       if (other !== node && this.world.isUp(other)) this.raft(other, { leader: node });
     }
     return this;
   }
 
-  /** A leader's lease begins anew: a quorum has answered what was sent now. */
-  renews(node: number): this {
+  /** Renews a leader's lease, as if a quorum had acknowledged a heartbeat sent now. */
+  renewLease(node: number): this {
     const { role } = this.controller(node).raft;
     if (role.kind !== 'leader') throw new Error(`controller ${node} does not lead`);
     return this.raft(node, { role: { ...role, quorumSentAt: this.world.localClock(node) } });
   }
 
-  /** Lets time pass while a leader keeps its lease. */
-  reign(node: number, micros: Micros): this {
+  /** Advances time while a leader keeps renewing its lease. */
+  passAsLeader(node: number, micros: Micros): this {
     for (let left = micros; left > 0; left -= 1_000_000) {
-      this.renews(node);
+      this.renewLease(node);
       this.pass(Math.min(left, 1_000_000));
     }
     return this;
   }
 
-  /** A controller has applied other records, and tells of these changes of them. */
-  applies(
+  /** Makes a controller apply these status records, with these audit records for the changes. */
+  applyRecords(
     node: number,
     status: readonly (StatusRecord | undefined)[],
     audit: readonly StatusAudit[] = [],

@@ -1,24 +1,24 @@
 import { asMember } from '../../raft-cluster/types.ts';
 import type { ClusterEntry, MemberState } from '../cluster.ts';
 import { hasEntry, lastIndexOf, termOf } from '../log-reading.ts';
-import type { Bench } from './bench.ts';
-import { inOffice, inTerm, leading, noop, options, withImage } from './building.ts';
+import type { MonitorFixture } from './bench.ts';
+import { withLeaderRole, inTerm, asLeader, noop, options, withImage } from './building.ts';
 
-/** The state of a member that is up. */
-export function stateOf(bench: Bench, node: number): MemberState {
+/** Returns the state of a running member. */
+export function stateOf(bench: MonitorFixture, node: number): MemberState {
   const state = asMember(bench.world.state(node));
   if (state === undefined) throw new Error(`node ${node} is no member that is up`);
   return state;
 }
 
-/** The entries in a member's log. */
-export function entriesOf(bench: Bench, node: number): ClusterEntry[] {
+/** Returns the entries in a member's log. */
+export function entriesOf(bench: MonitorFixture, node: number): ClusterEntry[] {
   const { log } = stateOf(bench, node).durable;
   return log.entries.slice(0, log.length);
 }
 
-/** Lets a member take over a higher term, without a vote. */
-export function adopt(bench: Bench, node: number, term: number): void {
+/** Makes a member adopt a higher term without voting. */
+export function adopt(bench: MonitorFixture, node: number, term: number): void {
   const state = stateOf(bench, node);
   bench.step(node, {
     ...withImage(state, inTerm(state.durable, term)),
@@ -26,8 +26,8 @@ export function adopt(bench: Bench, node: number, term: number): void {
   });
 }
 
-/** A voter gives its vote, saves it, and says so. */
-export function vote(bench: Bench, voter: number, candidate: number, term: number): void {
+/** Makes a voter grant its vote, save it, and send the response. */
+export function vote(bench: MonitorFixture, voter: number, candidate: number, term: number): void {
   const state = stateOf(bench, voter);
   const image = inTerm(state.durable, term, candidate);
   const after: MemberState = {
@@ -51,7 +51,7 @@ export function vote(bench: Bench, voter: number, candidate: number, term: numbe
   bench.send(voter, candidate, granted(state.durable.incarnation, term));
 }
 
-/** A granted vote. */
+/** Returns a response that grants a vote or a pre-vote. */
 export function granted(
   incarnation: number,
   term: number,
@@ -68,8 +68,8 @@ export function granted(
   return { kind: 'vote-response', term, to: 0, incarnation, preVote, granted: true, removedAt: 0 };
 }
 
-/** A member stands for pre-election, and is promised the votes of these. */
-export function stand(bench: Bench, node: number, promised: readonly number[]): void {
+/** Makes a member request pre-votes, and become a candidate with those of the given nodes. */
+export function campaign(bench: MonitorFixture, node: number, promised: readonly number[]): void {
   const state = stateOf(bench, node);
   bench.step(node, { ...state, leader: -1, role: { kind: 'pre-candidate', granted: [node] } });
   const term = state.durable.term + 1;
@@ -90,9 +90,12 @@ export function stand(bench: Bench, node: number, promised: readonly number[]): 
   bench.step(node, candidate, { kind: 'receive', from: last, message: granted(last + 1, term, true) });
 }
 
-/** The candidate counts these votes and leads, with an entry of its term; its peers' logs are known up to `match`. */
+/**
+ * Makes a candidate win with these votes and append an entry of its term. `match` holds its peers' match
+ * indices.
+ */
 export function win(
-  bench: Bench,
+  bench: MonitorFixture,
   node: number,
   electors: readonly number[],
   match: readonly number[] = [],
@@ -103,7 +106,7 @@ export function win(
   const image = { ...state.durable, log: append(state, noop(term)) };
   const members = state.configuration.members.map((member) => match[member.id] ?? 0);
   const now = bench.world.localClock(node);
-  const leader = leading(withImage(state, image), members, { electedAt: now });
+  const leader = asLeader(withImage(state, image), members, { electedAt: now });
   bench.step(node, leader, {
     kind: 'receive',
     from: last ?? node,
@@ -111,9 +114,9 @@ export function win(
   });
 }
 
-/** A whole election in the next term: pre-vote, vote, leader. Enough time passes for guards to end. */
+/** Performs a complete election in the next term, after enough time for the vote guards to expire. */
 export function elect(
-  bench: Bench,
+  bench: MonitorFixture,
   node: number,
   electors: readonly number[],
   match: readonly number[] = [],
@@ -122,20 +125,22 @@ export function elect(
   const latest = Math.max(...[node, ...electors].map((each) => stateOf(bench, each).durable.term));
   if (stateOf(bench, node).durable.term < latest) adopt(bench, node, latest);
   const term = latest + 1;
-  stand(bench, node, electors);
+  campaign(bench, node, electors);
   for (const elector of electors) vote(bench, elector, node, term);
   win(bench, node, electors, match);
 }
 
-/** A log with one more entry. */
+/** Returns a member's log with one more entry. */
 export function append(state: MemberState, entry: ClusterEntry): MemberState['durable']['log'] {
   const { log } = state.durable;
   const entries = [...log.entries.slice(0, log.length), entry];
   return { baseIndex: log.baseIndex, baseTerm: log.baseTerm, entries, length: entries.length };
 }
 
-/** A member's log becomes these entries, from index 2 on; other things stay as they are. */
-export function write(bench: Bench, node: number, ...entries: ClusterEntry[]): void {
+/**
+ * Replaces a member's log from index 2 onwards with these entries, and raises its term if they require it.
+ */
+export function write(bench: MonitorFixture, node: number, ...entries: ClusterEntry[]): void {
   const state = stateOf(bench, node);
   const log = { baseIndex: 1, baseTerm: 1, entries, length: entries.length };
   const term = Math.max(state.durable.term, ...entries.map((entry) => entry.term));
@@ -143,8 +148,11 @@ export function write(bench: Bench, node: number, ...entries: ClusterEntry[]): v
   bench.step(node, withImage(state, { ...state.durable, log, term, vote }));
 }
 
-/** A member's commit index moves, with nothing applied; a leader has had answers from all whose disks hold as much. */
-export function commit(bench: Bench, node: number, index: number): void {
+/**
+ * Sets a member's commit index without applying entries. A leader also gets acknowledgements from all peers
+ * whose disks have that entry.
+ */
+export function commit(bench: MonitorFixture, node: number, index: number): void {
   const state = stateOf(bench, node);
   if (state.role.kind !== 'leader') {
     bench.step(node, { ...state, commit: index });
@@ -157,11 +165,11 @@ export function commit(bench: Bench, node: number, index: number): void {
     const match = Math.max(known.match, index);
     return { ...known, match, next: Math.max(known.next, match + 1) };
   });
-  bench.step(node, { ...inOffice(state, { progress }), commit: index });
+  bench.step(node, { ...withLeaderRole(state, { progress }), commit: index });
 }
 
-/** A follower hears its leader now. */
-export function hear(bench: Bench, node: number, leader: number): void {
+/** Makes a follower hear from its leader now. */
+export function hear(bench: MonitorFixture, node: number, leader: number): void {
   const state = stateOf(bench, node);
   const image = inTerm(state.durable, stateOf(bench, leader).durable.term, state.durable.vote);
   const heardAt = bench.world.localClock(node);
@@ -173,13 +181,13 @@ export function hear(bench: Bench, node: number, leader: number): void {
   });
 }
 
-/** A leader has had answers of all to what it sent that long ago. */
-export function renew(bench: Bench, node: number, ago = 0): void {
+/** Makes all peers acknowledge a heartbeat that the leader sent `ago` microseconds earlier. */
+export function renew(bench: MonitorFixture, node: number, ago = 0): void {
   const state = stateOf(bench, node);
   const quorumSentAt = bench.world.localClock(node) - ago;
   if (state.role.kind !== 'leader') throw new Error('not a leader');
   const progress = state.role.progress.map((known) =>
     known === undefined ? undefined : { ...known, ackedSentAt: quorumSentAt },
   );
-  bench.step(node, inOffice(state, { quorumSentAt, progress }));
+  bench.step(node, withLeaderRole(state, { quorumSentAt, progress }));
 }

@@ -3,24 +3,27 @@ import type { Fault, LinkView, Micros } from '../../../sim/index.ts';
 import type { Image, MemberState, View } from '../cluster.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 
-/** What a fake world knows of one node. */
+/** The condition and the state of one node in a fake world. */
 interface FakeNode {
   up: boolean;
   paused: boolean;
   savingSince: Micros;
   state: ClusterTypes['State'] | undefined;
   durable: Image | undefined;
-  /** A controller's whole disk, where a test is about more of it than Raft's image. */
+  /** A controller's whole disk, for tests that need more than its Raft image. */
   disk: ControllerDurable | undefined;
-  /** What its clock shows more than true time does. */
+  /** The offset of the node's clock from true time. */
   offset: Micros;
   ppm: number;
   starts: number;
 }
 
-const FINE: LinkView = { cut: false, clogged: false, loss: 0, latency: [1_000, 5_000] };
+const HEALTHY_LINK: LinkView = { cut: false, clogged: false, loss: 0, latency: [1_000, 5_000] };
 
-/** A world that stands still until a test moves it: everything in it is set by hand. Members first, then clients. */
+/**
+ * A view of a world in which a test sets everything by hand, including time. Members have the lowest indices,
+ * followed by the other nodes.
+ */
 export class FakeWorld implements View {
   now: Micros = 0;
   events = 0;
@@ -28,12 +31,15 @@ export class FakeWorld implements View {
   recoveryFrom: Micros = Infinity;
   readonly nodes: FakeNode[] = [];
   private readonly members: number;
-  /** The names of the nodes that are no members. */
+  /** The names of the nodes that are not members. */
   private readonly others: readonly string[];
   private readonly links = new Map<string, LinkView>();
   private readonly heldUp = new Map<string, Micros>();
 
-  /** `others`: the names of the nodes that are no members, or how many clients there are. */
+  /**
+   * Creates the world. `others` lists the names of the nodes that are not members, or gives the number of
+   * clients.
+   */
   constructor(members: number, others: number | readonly string[] = 0) {
     this.members = members;
     this.others =
@@ -109,30 +115,30 @@ export class FakeWorld implements View {
   }
 
   link(from: number, to: number): LinkView {
-    return this.links.get(`${from}→${to}`) ?? FINE;
+    return this.links.get(`${from}→${to}`) ?? HEALTHY_LINK;
   }
 
   heldUpUntil(from: number, to: number): Micros {
     return this.heldUp.get(`${from}→${to}`) ?? 0;
   }
 
-  /** Lets nothing arrive on a link before that time. */
+  /** Holds up all messages on a link until the given time. */
   holdUp(from: number, to: number, until: Micros): void {
     this.heldUp.set(`${from}→${to}`, until);
   }
 
-  /** Gives a link, in both directions, another condition. */
+  /** Sets the condition of a link in both directions. */
   setLink(a: number, b: number, change: Partial<LinkView>): void {
     this.setOneWay(a, b, change);
     this.setOneWay(b, a, change);
   }
 
-  /** Gives a link, in this direction alone, another condition. */
+  /** Sets the condition of a link in one direction. */
   setOneWay(from: number, to: number, change: Partial<LinkView>): void {
-    this.links.set(`${from}→${to}`, { ...FINE, ...change });
+    this.links.set(`${from}→${to}`, { ...HEALTHY_LINK, ...change });
   }
 
-  /** Gives all links of a node another condition. */
+  /** Sets the condition of all links between a node and the other members. */
   setLinks(node: number, change: Partial<LinkView>): void {
     for (let other = 0; other < this.members; other += 1)
       if (other !== node) this.setLink(node, other, change);

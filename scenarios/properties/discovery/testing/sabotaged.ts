@@ -8,20 +8,20 @@ import type { DiscoveryKeys } from '../../../file/section-shapes.ts';
 
 const HOUR = 60 * MINUTE;
 
-/** Where the effects of a controller go. */
+/** The outbox that receives a controller's effects. */
 export type Out = Outbox<ClusterTypes>;
 
-/** What is done to the effects of a controller before the world carries them out. */
+/** A function that overrides some of a controller's effects before the simulator carries them out. */
 type Sabotage = (node: number, out: Out) => Partial<Out>;
 
-/** The number of a controller's timer. */
+/** Returns the number of a controller's timer. */
 export function timerNamed(name: string): number {
   const [first] = prepare(generateRun(openScenario('lying-discovery'), 1)).system.nodes;
   return first?.process.timers.indexOf(name) ?? -1;
 }
 
-/** A run of blank controllers, undisturbed but for what is done to their effects; it checks these properties alone. */
-export function sabotaged(
+/** Runs blank controllers without faults but with altered effects, and checks only the given properties. */
+export function runSabotaged(
   properties: readonly string[],
   sabotage: Sabotage,
   discovery: DiscoveryKeys = { seeds: 'all' },
@@ -31,13 +31,17 @@ export function sabotaged(
   const scenario = { ...calm, chaos, discovery, cluster: { ...calm.cluster, nodes: [3, 3] as const } };
   const spec = prepare(generateRun(scenario, 1, { duration: 4 * MINUTE }), properties);
   const nodes = spec.system.nodes.map((node, index) => {
-    return node.group === 'member' ? { ...node, process: tampered(node.process, index, sabotage) } : node;
+    return node.group === 'member' ? { ...node, process: withSabotage(node.process, index, sabotage) } : node;
   });
   return run({ ...spec, system: { ...spec.system, nodes } });
 }
 
-function tampered(process: Process<ClusterTypes>, node: number, sabotage: Sabotage): Process<ClusterTypes> {
-  const wrapped = (out: Out): Out => ({ ...through(out), ...sabotage(node, out) });
+function withSabotage(
+  process: Process<ClusterTypes>,
+  node: number,
+  sabotage: Sabotage,
+): Process<ClusterTypes> {
+  const wrapped = (out: Out): Out => ({ ...forwardingOutbox(out), ...sabotage(node, out) });
   return {
     timers: process.timers,
     start: (self, disk, incarnation, now, out) => process.start(self, disk, incarnation, now, wrapped(out)),
@@ -45,7 +49,7 @@ function tampered(process: Process<ClusterTypes>, node: number, sabotage: Sabota
   };
 }
 
-function through(out: Out): Out {
+function forwardingOutbox(out: Out): Out {
   return {
     send: (to, message) => {
       out.send(to, message);

@@ -10,7 +10,7 @@ import { DEFAULTS } from '../../../file/defaults.ts';
 import { diskOf } from '../../../raft-cluster/types.ts';
 import type { Member } from '../../cluster.ts';
 import { leaderReturnsWithin } from '../../bounds.ts';
-import { ControllerBench, documented } from '../../testing/controllers.ts';
+import { ControllerFixture, documented } from '../../testing/controllers.ts';
 import { joinValidation } from '../join-validation.ts';
 import type { JoinStep } from '../join-progress.ts';
 
@@ -39,13 +39,13 @@ export const TIMES = DEFAULTS.controller.join;
  * A test fixture with a fixed cluster of three controllers and one blank node, on which a test performs a
  * join step by step.
  */
-export class JoinFixture extends ControllerBench {
+export class JoinFixture extends ControllerFixture {
   /** Creates the fixture. `learners` lists the nodes that are configured to join as learners. */
   constructor(learners: readonly number[] = []) {
     super(joinValidation({ ...documented, learners }, DEFAULTS.controller), 4);
     for (const node of [0, 1, 2]) this.startController(node, 3);
     this.startBlank();
-    this.leads(LEADER);
+    this.makeLeader(LEADER);
   }
 
   private startBlank(): void {

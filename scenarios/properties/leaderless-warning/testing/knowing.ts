@@ -4,7 +4,7 @@ import type { Micros } from '../../../../sim/index.ts';
 import { DEFAULTS } from '../../../file/defaults.ts';
 import type { AboveRaft } from '../../../raft-cluster/system.ts';
 import { asController } from '../../../raft-cluster/types.ts';
-import type { ControllerBench } from '../../testing/controllers.ts';
+import type { ControllerFixture } from '../../testing/controllers.ts';
 
 const SECOND = 1_000_000;
 
@@ -20,9 +20,9 @@ export const controllerSettings: AboveRaft = { ...DEFAULTS.controller, leaderles
 
 /** Drives the first controller of a fixture: sets the leader that it knows, and makes it emit reports. */
 export class WarningDriver {
-  readonly bench: ControllerBench;
+  readonly bench: ControllerFixture;
 
-  constructor(bench: ControllerBench) {
+  constructor(bench: ControllerFixture) {
     this.bench = bench;
   }
 

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterEntry, Image } from '../../cluster.ts';
-import { Bench } from '../../testing/bench.ts';
+import { MonitorFixture } from '../../testing/bench.ts';
 import {
   configure,
   context,
-  holding,
-  inOffice,
+  machineWith,
+  withLeaderRole,
   noop,
   peer,
-  prepared,
+  preparedDisk,
   put,
   voters,
   withImage,
@@ -16,10 +16,10 @@ import {
 import { append, commit, elect, entriesOf, renew, stateOf, write } from '../../testing/election.ts';
 import { raftSafety } from '../raft-safety.ts';
 
-const bench = (members = 3): Bench => new Bench(raftSafety(context), 5).startAll(members);
+const bench = (members = 3): MonitorFixture => new MonitorFixture(raftSafety(context), 5).startAll(members);
 
 /** Node 0 leads term 2. Its no-op entry is on the disks of nodes 0 and 1, and is committed. */
-function committed(): Bench {
+function committed(): MonitorFixture {
   const b = bench();
   elect(b, 0, [1]);
   write(b, 1, ...entriesOf(b, 0));
@@ -45,7 +45,7 @@ describe('state-machine-safety', () => {
   it('fails if a node applies an index that no node has committed', () => {
     const b = committed();
     write(b, 2, noop(2), noop(2));
-    b.step(2, { ...stateOf(b, 2), replica: { applied: 3, machine: holding(), sessions: [] } });
+    b.step(2, { ...stateOf(b, 2), replica: { applied: 3, machine: machineWith(), sessions: [] } });
     expect(b.violated).toContain('state-machine-safety');
   });
 });
@@ -111,7 +111,7 @@ describe('durable-quorum', () => {
       if (held) write(b, 1, ...entriesOf(b, 0));
       b.stop(1).start(1);
       const progress = [undefined, peer(2, 2), peer(3, 0)];
-      b.step(0, { ...inOffice(stateOf(b, 0), { progress }), commit: 2 });
+      b.step(0, { ...withLeaderRole(stateOf(b, 0), { progress }), commit: 2 });
       expect(b.violated).toEqual(expected);
     }
   });
@@ -150,7 +150,7 @@ describe('commit-own-term', () => {
 describe('commit-applied-monotonic', () => {
   it('fails if the commit or applied index decreases, except at a restart', () => {
     const b = committed();
-    b.step(0, { ...stateOf(b, 0), replica: { applied: 2, machine: holding(), sessions: [] } });
+    b.step(0, { ...stateOf(b, 0), replica: { applied: 2, machine: machineWith(), sessions: [] } });
     b.stop(0).start(0, b.world.node(0).durable);
     expect(b.violated).toEqual([]);
     const back = committed();
@@ -159,11 +159,11 @@ describe('commit-applied-monotonic', () => {
     const unapplied = committed();
     unapplied.step(0, {
       ...stateOf(unapplied, 0),
-      replica: { applied: 2, machine: holding(), sessions: [] },
+      replica: { applied: 2, machine: machineWith(), sessions: [] },
     });
     unapplied.step(0, {
       ...stateOf(unapplied, 0),
-      replica: { applied: 1, machine: holding(), sessions: [] },
+      replica: { applied: 1, machine: machineWith(), sessions: [] },
     });
     expect(unapplied.violated).toEqual(['commit-applied-monotonic']);
   });
@@ -171,7 +171,7 @@ describe('commit-applied-monotonic', () => {
 
 describe('configuration-discipline', () => {
   const added = (id: number) => [...voters(3), { id, incarnation: id + 1, suffrage: 'voter' as const }];
-  const appendTo = (b: Bench, node: number, members: ReturnType<typeof added>): void => {
+  const appendTo = (b: MonitorFixture, node: number, members: ReturnType<typeof added>): void => {
     const state = stateOf(b, node);
     const entry = configure(state.durable.term, members);
     b.step(node, withImage(state, { ...state.durable, log: append(state, entry) }));
@@ -223,7 +223,7 @@ describe('configuration-discipline', () => {
       const b = committed();
       const { durable } = stateOf(b, 1);
       const log = { ...durable.log, entries: [noop(2), ...entries], length: 1 + entries.length };
-      const replica = { applied: 2, machine: holding(), sessions: [] };
+      const replica = { applied: 2, machine: machineWith(), sessions: [] };
       b.step(1, {
         ...withImage(stateOf(b, 1), compacted({ ...durable, log }, 2)),
         commit: 2,
@@ -270,7 +270,7 @@ describe('configuration-discipline', () => {
     write(kept, 1, configure(1, added(3)));
     expect(kept.violated).toEqual([]);
     const before = stateOf(kept, 1);
-    kept.step(1, { ...before, durable: prepared(1) });
+    kept.step(1, { ...before, durable: preparedDisk(1) });
     expect(kept.violated).toEqual(['configuration-discipline']);
   });
 });

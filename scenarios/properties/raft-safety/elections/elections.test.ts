@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { Bench } from '../../testing/bench.ts';
-import { context, inTerm, noop, prepared, withImage } from '../../testing/building.ts';
-import { adopt, elect, granted, hear, stand, stateOf, vote, win, write } from '../../testing/election.ts';
+import { MonitorFixture } from '../../testing/bench.ts';
+import { context, inTerm, noop, preparedDisk, withImage } from '../../testing/building.ts';
+import { adopt, elect, granted, hear, campaign, stateOf, vote, win, write } from '../../testing/election.ts';
 import { raftSafety } from '../raft-safety.ts';
 
-const bench = (): Bench => new Bench(raftSafety(context)).startAll();
+const bench = (): MonitorFixture => new MonitorFixture(raftSafety(context)).startAll();
 
 describe('an election', () => {
   it('violates no property if it is correct, nor does a second one', () => {
@@ -18,7 +18,7 @@ describe('an election', () => {
 
   it('fails elected-by-majority if the leader lacks the votes of a majority', () => {
     const b = bench();
-    stand(b, 0, [1]);
+    campaign(b, 0, [1]);
     win(b, 0, []);
     expect(b.violated).toEqual(['elected-by-majority']);
   });
@@ -64,8 +64,8 @@ describe('vote-sound', () => {
   it('fails if a candidate counts a vote of an earlier term', () => {
     const b = bench();
     vote(b, 1, 0, 2);
-    stand(b, 0, [1]);
-    stand(b, 0, [1]);
+    campaign(b, 0, [1]);
+    campaign(b, 0, [1]);
     const state = stateOf(b, 0);
     b.step(0, { ...state, role: { kind: 'candidate', transfer: false, granted: [0, 1] } });
     expect(b.violated).toEqual(['vote-sound']);
@@ -74,7 +74,7 @@ describe('vote-sound', () => {
   it('fails if a candidate counts a vote that was cast for another', () => {
     const b = bench();
     vote(b, 1, 2, 2);
-    stand(b, 0, [1]);
+    campaign(b, 0, [1]);
     b.step(0, { ...stateOf(b, 0), role: { kind: 'candidate', transfer: false, granted: [0, 1] } });
     expect(b.violated).toEqual(['vote-sound']);
   });
@@ -83,10 +83,10 @@ describe('vote-sound', () => {
     const b = bench();
     vote(b, 1, 2, 2);
     b.stop(1).start(1);
-    b.step(1, { ...stateOf(bench(), 1), durable: { ...prepared(1), incarnation: 77 } }, null);
+    b.step(1, { ...stateOf(bench(), 1), durable: { ...preparedDisk(1), incarnation: 77 } }, null);
     vote(b, 1, 0, 2);
     expect(b.violated).toEqual([]);
-    stand(b, 0, [2]);
+    campaign(b, 0, [2]);
     b.step(0, { ...stateOf(b, 0), role: { kind: 'candidate', transfer: false, granted: [0, 1] } });
     expect(b.violated).toEqual(['vote-sound']);
   });
@@ -96,14 +96,14 @@ describe('term-vote-monotonic', () => {
   it('fails if the term decreases', () => {
     const b = bench();
     adopt(b, 0, 5);
-    b.save(0, inTerm(prepared(0), 4));
+    b.save(0, inTerm(preparedDisk(0), 4));
     expect(b.violated).toEqual(['term-vote-monotonic']);
   });
 
   it('fails if a vote is forgotten within its term, even across a restart', () => {
     const b = bench();
     vote(b, 0, 1, 2);
-    b.stop(0).start(0, inTerm(prepared(0), 2));
+    b.stop(0).start(0, inTerm(preparedDisk(0), 2));
     expect(b.violated).toEqual(['term-vote-monotonic']);
   });
 
@@ -176,7 +176,7 @@ describe('waits-after-vote', () => {
       const b = bench();
       vote(b, 1, 0, 2);
       b.pass(passed);
-      stand(b, 1, []);
+      campaign(b, 1, []);
       expect(b.end().violated).toEqual(expected);
       expect(b.exercised.get('waits-after-vote')).toBe(1);
     }
@@ -197,11 +197,11 @@ describe('waits-after-vote', () => {
     const restarted = bench();
     vote(restarted, 1, 0, 2);
     restarted.stop(1).start(1, restarted.world.node(1).durable);
-    stand(restarted, 1, []);
+    campaign(restarted, 1, []);
     const itself = bench();
-    stand(itself, 1, [2]);
+    campaign(itself, 1, [2]);
     adopt(itself, 1, 3);
-    stand(itself, 1, []);
+    campaign(itself, 1, []);
     for (const b of [told, restarted, itself]) {
       expect(b.end().violated).toEqual([]);
       expect(b.exercised.has('waits-after-vote')).toBe(false);
@@ -238,7 +238,7 @@ describe('leader-belief', () => {
   it('fails if a leader is elected in a term in which others have followed a different node', () => {
     const b = bench();
     b.step(2, { ...withImage(stateOf(b, 2), inTerm(stateOf(b, 2).durable, 2)), leader: 1 });
-    stand(b, 0, [1]);
+    campaign(b, 0, [1]);
     vote(b, 1, 0, 2);
     win(b, 0, [1]);
     expect(b.violated).toEqual(['leader-belief']);

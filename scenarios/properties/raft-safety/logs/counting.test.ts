@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { replicatedMachine } from '../../../../core/controller/index.ts';
 import { initialDurable } from '../../../../core/raft/index.ts';
 import type { Member } from '../../cluster.ts';
-import { Bench } from '../../testing/bench.ts';
-import { configure, context, inOffice, peer, put, voters, withImage } from '../../testing/building.ts';
+import { MonitorFixture } from '../../testing/bench.ts';
+import { configure, context, withLeaderRole, peer, put, voters, withImage } from '../../testing/building.ts';
 import { append, commit, elect, entriesOf, stateOf, write } from '../../testing/election.ts';
 import { raftSafety } from '../raft-safety.ts';
 
@@ -13,8 +13,8 @@ const learning = (members: readonly Member[], ...ids: number[]): readonly Member
   members.map((member) => (ids.includes(member.id) ? { ...member, suffrage: 'learner' as const } : member));
 
 /** Node 0 leads these five members. The no-op entry at index 2 is on every disk. */
-function led(members = voters(5)): Bench {
-  const b = new Bench(raftSafety(context), 5);
+function led(members = voters(5)): MonitorFixture {
+  const b = new MonitorFixture(raftSafety(context), 5);
   for (const node of [0, 1, 2, 3, 4]) b.start(node, initialDurable(members, node + 1, replicatedMachine));
   elect(b, 0, [1, 2]);
   for (const node of [1, 2, 3, 4]) write(b, node, ...entriesOf(b, 0));
@@ -22,10 +22,15 @@ function led(members = voters(5)): Bench {
 }
 
 /** Sets the leader's progress for its peers, with any further changes of its state. */
-function learns(b: Bench, known: Known, change: Parameters<typeof inOffice>[1] = {}, commit?: number): void {
+function learns(
+  b: MonitorFixture,
+  known: Known,
+  change: Parameters<typeof withLeaderRole>[1] = {},
+  commit?: number,
+): void {
   const state = stateOf(b, 0);
   const progress = [undefined, ...[1, 2, 3, 4].map((node) => known[node] ?? peer(node + 1, 0))];
-  b.step(0, { ...inOffice(state, { progress, ...change }), commit: commit ?? state.commit });
+  b.step(0, { ...withLeaderRole(state, { progress, ...change }), commit: commit ?? state.commit });
 }
 
 describe('counts-only-members, for commits', () => {
@@ -57,7 +62,7 @@ describe('counts-only-members, for commits', () => {
 
   it('applies a configuration that a step appends only if the same step commits it', () => {
     const commits = (upTo: number): readonly string[] => {
-      const b = new Bench(raftSafety(context), 4).startAll();
+      const b = new MonitorFixture(raftSafety(context), 4).startAll();
       elect(b, 0, [1]);
       const first = entriesOf(b, 0);
       for (const node of [0, 1, 2]) write(b, node, ...first, put(2, 1, 7));
@@ -67,7 +72,7 @@ describe('counts-only-members, for commits', () => {
       const next = withImage(state, { ...state.durable, log });
       for (const node of [1, 2]) b.save(node, { ...stateOf(b, node).durable, log });
       const progress = [undefined, peer(2, upTo), peer(3, 2), peer(4, 0)];
-      b.step(0, { ...inOffice(next, { progress }), commit: upTo });
+      b.step(0, { ...withLeaderRole(next, { progress }), commit: upTo });
       return b.violated;
     };
     // The leader and one of two others are a majority of three voters, but not of four.

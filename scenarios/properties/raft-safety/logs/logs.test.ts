@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterLog } from '../../cluster.ts';
-import { Bench } from '../../testing/bench.ts';
+import { MonitorFixture } from '../../testing/bench.ts';
 import {
   context,
-  holding,
-  inOffice,
+  machineWith,
+  withLeaderRole,
   inTerm,
   noop,
   options,
   peer,
-  prepared,
+  preparedDisk,
   put,
   withEntries,
   withImage,
@@ -17,7 +17,7 @@ import {
 import { adopt, append, commit, elect, entriesOf, stateOf, write } from '../../testing/election.ts';
 import { raftSafety } from '../raft-safety.ts';
 
-const bench = (): Bench => new Bench(raftSafety(context)).startAll();
+const bench = (): MonitorFixture => new MonitorFixture(raftSafety(context)).startAll();
 
 describe('log-matching', () => {
   it('fails on two different entries with the same index and term', () => {
@@ -71,7 +71,7 @@ describe('terms-monotone-along-log', () => {
 
   it("fails if an entry's term exceeds the disk's current term", () => {
     const b = bench();
-    b.save(0, { ...withEntries(prepared(0), noop(3)), term: 2 });
+    b.save(0, { ...withEntries(preparedDisk(0), noop(3)), term: 2 });
     expect(b.violated).toEqual(['terms-monotone-along-log']);
   });
 });
@@ -93,7 +93,7 @@ describe('leader-append-only', () => {
     elect(b, 0, [1]);
     const leader = stateOf(b, 0);
     b.step(0, withImage(leader, { ...leader.durable, log: append(leader, put(2, 0, 1)) }));
-    const image = inTerm(withEntries(prepared(0), noop(3)), 3);
+    const image = inTerm(withEntries(preparedDisk(0), noop(3)), 3);
     b.step(0, { ...withImage(stateOf(b, 0), image), role: { kind: 'follower', transfer: null }, leader: 1 });
     expect(b.violated).toEqual([]);
   });
@@ -138,14 +138,14 @@ describe('truncation-discipline', () => {
 
 describe('match-index-sound', () => {
   /** Node 0 leads term 2 with its no-op entry at index 2, which node 1 has too. */
-  const led = (): Bench => {
+  const led = (): MonitorFixture => {
     const b = bench();
     elect(b, 0, [1]);
     write(b, 1, ...entriesOf(b, 0));
     return b;
   };
-  const know = (b: Bench, match: number): void => {
-    b.step(0, inOffice(stateOf(b, 0), { progress: [undefined, peer(2, match), peer(3, 0)] }));
+  const know = (b: MonitorFixture, match: number): void => {
+    b.step(0, withLeaderRole(stateOf(b, 0), { progress: [undefined, peer(2, match), peer(3, 0)] }));
   };
 
   it("passes if the peer's log agrees up to the match index", () => {
@@ -183,7 +183,7 @@ describe('match-index-sound', () => {
     adopt(b, 1, 5);
     write(b, 1, noop(5));
     const other = led();
-    other.step(0, inOffice(stateOf(other, 0), { progress: [undefined, peer(88, 2), peer(3, 0)] }));
+    other.step(0, withLeaderRole(stateOf(other, 0), { progress: [undefined, peer(88, 2), peer(3, 0)] }));
     expect([...b.violated, ...other.violated]).toEqual([]);
   });
 
@@ -194,7 +194,7 @@ describe('match-index-sound', () => {
     expect(b.violated).toEqual(['match-monotonic']);
     const anew = led();
     know(anew, 2);
-    anew.step(0, inOffice(stateOf(anew, 0), { progress: [undefined, peer(99, 0), peer(3, 0)] }));
+    anew.step(0, withLeaderRole(stateOf(anew, 0), { progress: [undefined, peer(99, 0), peer(3, 0)] }));
     expect(anew.violated).toEqual([]);
   });
 });
@@ -203,8 +203,8 @@ describe('index-order', () => {
   it('fails if commit exceeds the last index, applied exceeds commit, or the snapshot exceeds applied', () => {
     for (const change of [
       { commit: 2 },
-      { replica: { applied: 2, machine: holding(), sessions: [] } },
-      { commit: 0, replica: { applied: 0, machine: holding(), sessions: [] } },
+      { replica: { applied: 2, machine: machineWith(), sessions: [] } },
+      { commit: 0, replica: { applied: 0, machine: machineWith(), sessions: [] } },
     ]) {
       const b = bench();
       b.step(0, { ...stateOf(b, 0), ...change });
@@ -215,7 +215,7 @@ describe('index-order', () => {
   it('fails if the next index equals the match index', () => {
     const b = bench();
     elect(b, 0, [1]);
-    b.step(0, inOffice(stateOf(b, 0), { progress: [undefined, peer(2, 0, { next: 0 }), peer(3, 0)] }));
+    b.step(0, withLeaderRole(stateOf(b, 0), { progress: [undefined, peer(2, 0, { next: 0 }), peer(3, 0)] }));
     expect(b.violated).toEqual(['index-order']);
   });
 });
@@ -231,7 +231,7 @@ describe('bounded-windows', () => {
     ]) {
       const b = bench();
       elect(b, 0, [1]);
-      b.step(0, inOffice(stateOf(b, 0), change));
+      b.step(0, withLeaderRole(stateOf(b, 0), change));
       expect(b.violated).toEqual(['bounded-windows']);
     }
   });
@@ -246,7 +246,7 @@ describe('bounded-windows, for appends in flight', () => {
       const b = bench();
       elect(b, 0, [1]);
       const known = peer(2, 1, { next: 3, inflight });
-      b.step(0, inOffice(stateOf(b, 0), { progress: [undefined, known, peer(3, 0)] }));
+      b.step(0, withLeaderRole(stateOf(b, 0), { progress: [undefined, known, peer(3, 0)] }));
       expect(b.violated).toEqual(expected);
     }
   });
@@ -258,7 +258,7 @@ describe('departed-are-left', () => {
     elect(b, 0, [1]);
     const gone = peer(3, 0, { membershipChange: { kind: 'leaving', index: 3, since: 0 } });
     const beat = (round: number, known: typeof gone): void => {
-      b.step(0, inOffice(stateOf(b, 0), { round, progress: [undefined, peer(2, 0), known] }));
+      b.step(0, withLeaderRole(stateOf(b, 0), { round, progress: [undefined, peer(2, 0), known] }));
     };
     beat(2, gone);
     b.pass(2 * options.electionTimeout);

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { Bench } from '../../testing/bench.ts';
-import { context, noop, options, prepared } from '../../testing/building.ts';
+import { MonitorFixture } from '../../testing/bench.ts';
+import { context, noop, options, preparedDisk } from '../../testing/building.ts';
 import { adopt } from '../../testing/election.ts';
 import { raftSafety } from '../raft-safety.ts';
 
-const bench = (): Bench => new Bench(raftSafety(context)).startAll();
+const bench = (): MonitorFixture => new MonitorFixture(raftSafety(context)).startAll();
 
 describe('bounded-resends', () => {
   const entries = (prevIndex: number) => ({
@@ -24,7 +24,7 @@ describe('bounded-resends', () => {
     to: 2,
     round: 1,
     sentAt: 0,
-    snapshot: prepared(1).snapshot,
+    snapshot: preparedDisk(1).snapshot,
   };
 
   it('fails if the same entries are sent too often', () => {

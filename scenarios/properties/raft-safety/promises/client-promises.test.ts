@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterTypes } from '../../../raft-cluster/types.ts';
 import type { ClusterEntry } from '../../cluster.ts';
-import { Bench } from '../../testing/bench.ts';
+import { MonitorFixture } from '../../testing/bench.ts';
 import {
   configure,
   context,
-  inOffice,
+  withLeaderRole,
   noop,
   openSession,
   options,
@@ -17,8 +17,8 @@ import {
 import { append, commit, elect, renew, stateOf, write } from '../../testing/election.ts';
 import { raftSafety } from '../raft-safety.ts';
 
-function committed(...entries: ClusterEntry[]): Bench {
-  const b = new Bench(raftSafety(context)).startAll();
+function committed(...entries: ClusterEntry[]): MonitorFixture {
+  const b = new MonitorFixture(raftSafety(context)).startAll();
   for (const node of [0, 1, 2]) write(b, node, ...entries);
   b.step(0, { ...stateOf(b, 0), commit: 1 + entries.length });
   return b;
@@ -43,7 +43,7 @@ const answer = (index: number): ClusterTypes['Response'] => {
 };
 
 describe('acknowledged-is-durable', () => {
-  const written = (): Bench => committed(openSession(1), put(1, 1, 7));
+  const written = (): MonitorFixture => committed(openSession(1), put(1, 1, 7));
 
   it('passes if a write is committed at the reported index with the reported result', () => {
     const b = written();
@@ -71,7 +71,7 @@ describe('acknowledged-is-durable', () => {
   });
 
   it('defers the check of a response until its step is released if a majority has the entry', () => {
-    const b = new Bench(raftSafety(context)).startAll();
+    const b = new MonitorFixture(raftSafety(context)).startAll();
     for (const node of [0, 1]) write(b, node, openSession(1), put(1, 1, 7));
     b.respond(0, b.request(0, command(1, 7)), result(3, null));
     expect(b.violated).toEqual([]);
@@ -81,7 +81,7 @@ describe('acknowledged-is-durable', () => {
   });
 
   it('fails if a response is sent before a majority has the entry', () => {
-    const b = new Bench(raftSafety(context)).startAll();
+    const b = new MonitorFixture(raftSafety(context)).startAll();
     write(b, 0, openSession(1), put(1, 1, 7));
     b.respond(0, b.request(0, command(1, 7)), result(3, null));
     expect(b.violated).toEqual(['acknowledged-is-durable']);
@@ -122,7 +122,7 @@ describe('refused-has-no-effect', () => {
    * Node 0 receives a put, appends it at index 3, and refuses it. With `early`, it refuses before its step is
    * released.
    */
-  function refused(reason: Reason, early = false): Bench {
+  function refused(reason: Reason, early = false): MonitorFixture {
     const b = committed(openSession(1));
     const body = command(1, 7);
     const id = b.request(0, body);
@@ -272,16 +272,16 @@ describe('reads-by-lease', () => {
    * Node 0 leads and has committed in its term. It sent the last heartbeat that a quorum acknowledged the
    * given time ago.
    */
-  const led = (ago: number): Bench => {
-    const b = new Bench(raftSafety(context)).startAll();
+  const led = (ago: number): MonitorFixture => {
+    const b = new MonitorFixture(raftSafety(context)).startAll();
     elect(b, 0, [1]);
     for (const node of [1, 2]) write(b, node, noop(2));
     b.pass(electionTimeout + heartbeatTimeout);
     renew(b, 0, ago);
     return b;
   };
-  const serves = (b: Bench): readonly string[] => {
-    b.step(0, inOffice(stateOf(b, 0), { reads: [] }), { kind: 'request', id: 9, body: read });
+  const serves = (b: MonitorFixture): readonly string[] => {
+    b.step(0, withLeaderRole(stateOf(b, 0), { reads: [] }), { kind: 'request', id: 9, body: read });
     return b.violated;
   };
 
@@ -296,7 +296,11 @@ describe('reads-by-lease', () => {
     const asked = led(heartbeatTimeout);
     commit(asked, 0, 2);
     const reads = [{ ...waiting, index: 2, round: 2 }];
-    asked.step(0, inOffice(stateOf(asked, 0), { reads, round: 2 }), { kind: 'request', id: 9, body: read });
+    asked.step(0, withLeaderRole(stateOf(asked, 0), { reads, round: 2 }), {
+      kind: 'request',
+      id: 9,
+      body: read,
+    });
     expect(asked.violated).toEqual([]);
   });
 
@@ -318,12 +322,12 @@ describe('reads-by-lease', () => {
       [heartbeatTimeout, ['reads-by-lease']],
     ] as const) {
       const b = led(ago);
-      b.step(0, inOffice(stateOf(b, 0), { reads: [waiting] }));
+      b.step(0, withLeaderRole(stateOf(b, 0), { reads: [waiting] }));
       const role = {
         reads: [{ ...waiting, index: 2, round: 0 }],
         progress: [undefined, peer(2, 2), peer(3, 2)],
       };
-      b.step(0, { ...inOffice(stateOf(b, 0), role), commit: 2 });
+      b.step(0, { ...withLeaderRole(stateOf(b, 0), role), commit: 2 });
       expect(b.violated.filter((id) => id !== 'counts-only-members')).toEqual(expected);
     }
   });
@@ -331,9 +335,9 @@ describe('reads-by-lease', () => {
   it('uses the configuration under which the reads were served if the same step appends a new one', () => {
     const answered = (ago: number): readonly string[] => {
       const b = led(heartbeatTimeout);
-      b.step(0, inOffice(stateOf(b, 0), { reads: [waiting] }));
+      b.step(0, withLeaderRole(stateOf(b, 0), { reads: [waiting] }));
       const before = stateOf(b, 0);
-      const served = inOffice(before, { reads: [], quorumSentAt: -1 });
+      const served = withLeaderRole(before, { reads: [], quorumSentAt: -1 });
       const { configuration } = before;
       const members = configuration.members.filter(({ id }) => id !== 1);
       const message = {

@@ -4,7 +4,7 @@ import { replicatedMachine } from '../../../../core/controller/index.ts';
 import type { ReplicatedState, StatusCommand } from '../../../../core/controller/index.ts';
 import { NO_SESSION } from '../../../../core/raft/index.ts';
 import type { ClusterEntry } from '../../cluster.ts';
-import { prepared } from '../../testing/building.ts';
+import { preparedDisk } from '../../testing/building.ts';
 import { digestOfMachine, ReferenceStateMachine } from './reference-fold.ts';
 import { ReferenceRecords } from './reference-records.ts';
 
@@ -33,7 +33,7 @@ describe('the reference implementation of status records (S1.1, S1.4)', () => {
     fc.assert(
       fc.property(fc.array(statusCommand, { maxLength: 100 }), (commands) => {
         const fold = new ReferenceStateMachine(2);
-        fold.begin(prepared(0).snapshot);
+        fold.begin(preparedDisk(0).snapshot);
         let state = replicatedMachine.initial;
         commands.forEach((command, i) => {
           const applied = replicatedMachine.apply(state, command);

@@ -3,14 +3,14 @@ import { describe, expect, it } from 'vitest';
 import type { Sessions } from '../../../../core/raft/index.ts';
 import type { Replicated } from '../../../../core/controller/index.ts';
 import type { ClusterEntry, ClusterSnapshot } from '../../cluster.ts';
-import { Bench } from '../../testing/bench.ts';
+import { MonitorFixture } from '../../testing/bench.ts';
 import {
   configure,
   context,
-  holding,
+  machineWith,
   noop,
   openSession,
-  prepared,
+  preparedDisk,
   put,
   voters,
 } from '../../testing/building.ts';
@@ -18,7 +18,7 @@ import { stateOf, write } from '../../testing/election.ts';
 import { raftSafety } from '../raft-safety.ts';
 import { digestOfMachine, digestOfSessions, ReferenceStateMachine } from './reference-fold.ts';
 
-const bench = (): Bench => new Bench(raftSafety(context)).startAll();
+const bench = (): MonitorFixture => new MonitorFixture(raftSafety(context)).startAll();
 
 const session = (id: number, sequence: number, usedAt: number, previous: number | null = null) => ({
   id,
@@ -28,7 +28,7 @@ const session = (id: number, sequence: number, usedAt: number, previous: number 
 });
 
 /** All nodes have these entries from index 2 onwards, and node 0 has committed them. */
-function committed(...entries: ClusterEntry[]): Bench {
+function committed(...entries: ClusterEntry[]): MonitorFixture {
   const b = bench();
   for (const node of [0, 1, 2]) write(b, node, ...entries);
   b.step(0, { ...stateOf(b, 0), commit: 1 + entries.length });
@@ -36,7 +36,7 @@ function committed(...entries: ClusterEntry[]): Bench {
 }
 
 function apply(
-  b: Bench,
+  b: MonitorFixture,
   node: number,
   applied: number,
   values: readonly (number | null)[],
@@ -46,7 +46,7 @@ function apply(
   b.step(node, {
     ...state,
     commit: Math.max(state.commit, applied),
-    replica: { applied, machine: holding(...values), sessions },
+    replica: { applied, machine: machineWith(...values), sessions },
   });
 }
 
@@ -70,14 +70,15 @@ describe('state-digest', () => {
     b.stop(1).start(1, state.durable, {
       ...state,
       commit: 2,
-      replica: { applied: 2, machine: holding(null, 7), sessions: [session(2, 0, 2)] },
+      replica: { applied: 2, machine: machineWith(null, 7), sessions: [session(2, 0, 2)] },
     });
     expect(b.violated).toEqual(['state-digest']);
   });
 });
 
 describe('exactly-once', () => {
-  const retried = (): Bench => committed(openSession(1), put(1, 1, 7), put(1, 1, 9, 2, 2), put(1, 1, 7));
+  const retried = (): MonitorFixture =>
+    committed(openSession(1), put(1, 1, 7), put(1, 1, 9, 2, 2), put(1, 1, 7));
 
   it('passes if a retry has no effect', () => {
     const b = retried();
@@ -115,13 +116,13 @@ describe('snapshots', () => {
     index: 3,
     term: 1,
     configuration: { index: 1, members: voters(3), removed: [] },
-    machine: holding(null, 7),
+    machine: machineWith(null, 7),
     sessions: [session(2, 1, 3)],
   };
   const taken = (snapshot: ClusterSnapshot): string[] => {
     const b = committed(...entries);
     const state = stateOf(b, 0);
-    const replica = { applied: 3, machine: holding(null, 7), sessions: [session(2, 1, 3)] };
+    const replica = { applied: 3, machine: machineWith(null, 7), sessions: [session(2, 1, 3)] };
     b.step(0, { ...state, replica });
     b.save(0, { ...state.durable, snapshot });
     return b.violated;
@@ -132,7 +133,7 @@ describe('snapshots', () => {
   });
 
   it('fail snapshot-fold if they have different values or a different term', () => {
-    expect(taken({ ...good, machine: holding(null, 8) })).toEqual(['snapshot-fold']);
+    expect(taken({ ...good, machine: machineWith(null, 8) })).toEqual(['snapshot-fold']);
     expect(taken({ ...good, term: 2 })).toEqual(['snapshot-fold']);
   });
 
@@ -165,7 +166,7 @@ describe('snapshots', () => {
   it('fail snapshot-fold if they are replaced by an older one', () => {
     const b = committed(...entries);
     b.save(1, { ...stateOf(b, 1).durable, snapshot: good });
-    b.save(1, { ...stateOf(b, 1).durable, snapshot: prepared(1).snapshot });
+    b.save(1, { ...stateOf(b, 1).durable, snapshot: preparedDisk(1).snapshot });
     expect(b.violated).toEqual(['snapshot-fold']);
   });
 
@@ -182,19 +183,19 @@ describe('snapshots', () => {
     write(b, 0, ...entries);
     write(b, 1, ...entries);
     const state = stateOf(b, 0);
-    const replica = { applied: 3, machine: holding(null, 7), sessions: [session(2, 1, 3)] };
+    const replica = { applied: 3, machine: machineWith(null, 7), sessions: [session(2, 1, 3)] };
     b.save(0, { ...state.durable, snapshot: good });
     b.step(0, { ...state, durable: { ...state.durable, snapshot: good }, commit: 3, replica });
     expect(b.violated).toEqual([]);
   });
 
   /** Node 0 commits, applies and compacts its log in one step, with this resulting state. */
-  const committedAndCompacted = (value: number): Bench => {
+  const committedAndCompacted = (value: number): MonitorFixture => {
     const b = bench();
     write(b, 0, ...entries);
     write(b, 1, ...entries);
     const state = stateOf(b, 0);
-    const replica = { applied: 3, machine: holding(null, value), sessions: [session(2, 1, 3)] };
+    const replica = { applied: 3, machine: machineWith(null, value), sessions: [session(2, 1, 3)] };
     const log = { baseIndex: 3, baseTerm: 1, entries: [], length: 0 };
     const durable = { ...state.durable, log, snapshot: { ...good, machine: replica.machine } };
     b.save(0, durable);
@@ -241,7 +242,7 @@ describe('the reference state machine', () => {
     fc.assert(
       fc.property(fc.array(step), (steps) => {
         const fold = new ReferenceStateMachine(4);
-        fold.begin(prepared(0).snapshot);
+        fold.begin(preparedDisk(0).snapshot);
         fold.apply(2, openSession(1));
         fold.apply(3, openSession(1));
         steps.forEach((each, i) => {
@@ -249,7 +250,7 @@ describe('the reference state machine', () => {
         });
         const values = model(steps);
         for (let key = 0; key < 4; key += 1) expect(fold.store[key] ?? null).toBe(values.get(key) ?? null);
-        expect(fold.at(3 + steps.length)?.machine).toBe(digestOfMachine(holding(...fold.store)));
+        expect(fold.at(3 + steps.length)?.machine).toBe(digestOfMachine(machineWith(...fold.store)));
       }),
       { seed: 1 },
     );
@@ -257,7 +258,7 @@ describe('the reference state machine', () => {
 
   it('drops the session that was used least recently, and no longer knows it', () => {
     const fold = new ReferenceStateMachine(2);
-    fold.begin(prepared(0).snapshot);
+    fold.begin(preparedDisk(0).snapshot);
     fold.apply(2, openSession(1));
     fold.apply(3, openSession(1));
     fold.apply(4, put(1, 0, 1, 2, 1));
@@ -270,7 +271,7 @@ describe('the reference state machine', () => {
 
   it('returns the stored result for a retry of the last command, and nothing for an older one', () => {
     const fold = new ReferenceStateMachine(2);
-    fold.begin(prepared(0).snapshot);
+    fold.begin(preparedDisk(0).snapshot);
     fold.apply(2, openSession(1));
     fold.apply(3, put(1, 0, 1, 2, 1));
     fold.apply(4, put(1, 0, 2, 2, 2));
@@ -285,7 +286,7 @@ describe('the reference state machine', () => {
     const written = (state: readonly (number | null)[]): string => state.join().replace(/,+$/, '');
     fc.assert(
       fc.property(values, values, (a, b) => {
-        expect(digestOfMachine(holding(...a)) === digestOfMachine(holding(...b))).toBe(
+        expect(digestOfMachine(machineWith(...a)) === digestOfMachine(machineWith(...b))).toBe(
           written(a) === written(b),
         );
       }),

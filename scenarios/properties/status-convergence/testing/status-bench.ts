@@ -1,7 +1,7 @@
 import type { StatusHeartbeat, StatusRecord } from '../../../../core/controller/index.ts';
 import { DEFAULTS } from '../../../file/defaults.ts';
 import type { ClusterContext } from '../../cluster.ts';
-import { ControllerBench, documented } from '../../testing/controllers.ts';
+import { ControllerFixture, documented } from '../../testing/controllers.ts';
 import { statusConvergence } from '../status-convergence.ts';
 
 /** One millisecond, in microseconds. */
@@ -16,15 +16,15 @@ export const SECOND = 1000 * MS;
 export function startedControllers(
   of: ClusterContext = documented,
   ...ignored: readonly string[]
-): ControllerBench {
-  const bench = new ControllerBench(statusConvergence(of, DEFAULTS.controller));
+): ControllerFixture {
+  const bench = new ControllerFixture(statusConvergence(of, DEFAULTS.controller));
   for (const property of ignored) bench.ignoring(property);
   return bench.startControllers();
 }
 
 /** Returns a fixture of controllers that see each other and have no leader, for tests of their lists only. */
-export function connectedControllers(of: ClusterContext = documented): ControllerBench {
-  return startedControllers(of, 'dynamic-threshold', 'active-sync').allSee();
+export function connectedControllers(of: ClusterContext = documented): ControllerFixture {
+  return startedControllers(of, 'dynamic-threshold', 'active-sync').setAllOnline();
 }
 
 /** Returns the documented context with these changes to its network profile. */
