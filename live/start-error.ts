@@ -1,4 +1,4 @@
-/** Why a controller cannot start, in a sentence for its operator. */
+/** The error thrown when a controller or member cannot start. Its message is written for the operator. */
 export class StartError extends Error {
   constructor(message: string, options?: ErrorOptions) {
     super(message, options);

@@ -1,4 +1,4 @@
-/** Tags of ASN.1, as its Distinguished Encoding Rules write them (ITU-T X.690). */
+/** The ASN.1 tags of the types used in certificates, in the Distinguished Encoding Rules (ITU-T X.690). */
 const TAG = {
   boolean: 0x01,
   integer: 0x02,
@@ -12,7 +12,7 @@ const TAG = {
   set: 0x31,
 } as const;
 
-/** A value with its tag and its length. */
+/** Encodes a DER value: its tag, its length, and the concatenated parts as its content. */
 export function tagged(tag: number, ...parts: readonly Buffer[]): Buffer {
   const content = Buffer.concat(parts);
   const { length } = content;
@@ -21,29 +21,29 @@ export function tagged(tag: number, ...parts: readonly Buffer[]): Buffer {
   return Buffer.concat([Buffer.from([tag, 0x80 + digits.length]), digits, content]);
 }
 
-/** Parts in their order. */
+/** Encodes a DER SEQUENCE of these parts. */
 export const sequence = (...parts: readonly Buffer[]): Buffer => tagged(TAG.sequence, ...parts);
-/** Parts without an order. */
+/** Encodes a DER SET of these parts. */
 export const set = (...parts: readonly Buffer[]): Buffer => tagged(TAG.set, ...parts);
-/** An octet string. */
+/** Encodes a DER OCTET STRING. */
 export const bytes = (content: Buffer): Buffer => tagged(TAG.bytes, content);
-/** A text in UTF-8. */
+/** Encodes a DER UTF8String. */
 export const text = (content: string): Buffer => tagged(TAG.text, Buffer.from(content));
-/** True; false is left out. */
+/** The DER BOOLEAN value TRUE. FALSE is never encoded, because DER omits default values. */
 export const yes = tagged(TAG.boolean, Buffer.from([0xff]));
 
-/** A number that is not negative, its highest byte first. */
+/** Encodes a non-negative DER INTEGER from its big-endian bytes. */
 export function integer(digits: Buffer): Buffer {
-  // There is one way to write it: without zeros before it, unless it would be negative.
+  // DER requires the shortest form: no leading zero byte, unless the value would otherwise be negative.
   const first = digits.findIndex((digit) => digit !== 0);
   const shortest = first < 0 ? Buffer.from([0]) : digits.subarray(first);
   return tagged(TAG.integer, Buffer.from((shortest[0] ?? 0) >= 0x80 ? [0] : []), shortest);
 }
 
-/** A bit string of whole bytes. */
+/** Encodes a DER BIT STRING of whole bytes. */
 export const bits = (content: Buffer): Buffer => tagged(TAG.bits, Buffer.from([0]), content);
 
-/** An object identifier, such as `2.5.4.3`. */
+/** Encodes a DER OBJECT IDENTIFIER from its dotted form, such as `2.5.4.3`. */
 export function object(path: string): Buffer {
   const [first = 0, second = 0, ...others] = path.split('.').map(Number);
   const parts = [40 * first + second, ...others].flatMap((part) => {
@@ -55,7 +55,10 @@ export function object(path: string): Buffer {
   return tagged(TAG.object, Buffer.from(parts));
 }
 
-/** A time, to the second. Certificates have two digits for the year up to 2049. */
+/**
+ * Encodes a certificate time, to the second: as UTCTime up to 2049, and as GeneralizedTime afterwards (RFC
+ * 5280).
+ */
 export function time(date: Date): Buffer {
   const digits = `${date.toISOString().replace(/\D/g, '').slice(0, 14)}Z`;
   const isShort = date.getUTCFullYear() < 2050;

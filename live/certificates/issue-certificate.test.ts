@@ -12,14 +12,14 @@ it.each([
   ['007f', '02017f'],
   ['0080', '02020080'],
   ['ff01', '020300ff01'],
-])('the number %s is written in the shortest way', (digits, written) => {
+])('encodes the integer %s in the shortest DER form', (digits, written) => {
   expect(integer(Buffer.from(digits, 'hex')).toString('hex')).toBe(written);
 });
 
 describe('an issued certificate', () => {
   const authority = { name: 'An authority', ...issueCertificate({ name: 'An authority', from, to }) };
 
-  it('says what was asked for, and is signed by its authority', () => {
+  it('has the requested fields, and is signed by its certificate authority', () => {
     const subjects = ['spiffe://example.org/controller/ctrl1', 'localhost', '127.0.0.1'];
     const { cert } = issueCertificate({ name: 'ctrl1', subjects, from, to }, authority);
     const certificate = new X509Certificate(cert);
@@ -34,7 +34,7 @@ describe('an issued certificate', () => {
     expect(certificate.checkIssued(issuer)).toBe(true);
   });
 
-  it('may end after 2049, when years have four digits', () => {
+  it('can expire after 2049, when years need four digits', () => {
     const late = new Date('2060-01-01T00:00:00Z');
     const { cert } = issueCertificate({ name: 'late', subjects: ['localhost'], from, to: late }, authority);
     expect(new Date(new X509Certificate(cert).validTo)).toEqual(late);

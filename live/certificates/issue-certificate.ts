@@ -3,23 +3,26 @@ import type { KeyObject } from 'node:crypto';
 import { isIPv4 } from 'node:net';
 import { bits, bytes, integer, object, sequence, set, tagged, text, time, yes } from './der.ts';
 
-/** A certificate and its key, in PEM. */
+/** A certificate and its private key, both in PEM. */
 export interface Issued {
   readonly cert: string;
   readonly key: string;
 }
 
-/** What a certificate says. */
+/** The fields of a certificate to be issued. */
 export interface CertificateRequest {
-  /** Its common name. */
+  /** The certificate's common name. */
   readonly name: string;
-  /** What it stands for: host names, IPv4 addresses and URIs. Absent: it is an authority's, which issues others. */
+  /**
+   * The subject alternative names: host names, IPv4 addresses and URIs. If omitted, the certificate is a CA
+   * certificate.
+   */
   readonly subjects?: readonly string[];
   readonly from: Date;
   readonly to: Date;
 }
 
-/** An authority that issues certificates. */
+/** A certificate authority (CA), with its name, certificate and key. */
 export interface Authority extends Issued {
   readonly name: string;
 }
@@ -29,7 +32,10 @@ const COMMON_NAME = object('2.5.4.3');
 const BASIC_CONSTRAINTS = object('2.5.29.19');
 const ALTERNATIVE_NAMES = object('2.5.29.17');
 
-/** Issues a certificate (RFC 5280) with a new key: by this authority, or by itself. */
+/**
+ * Issues a certificate (RFC 5280) with a new key. It is signed by `authority`, or self-signed if that is
+ * omitted.
+ */
 export function issueCertificate(request: CertificateRequest, authority?: Authority): Issued {
   const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
   const content = sequence(

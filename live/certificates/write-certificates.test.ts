@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { writeCertificates } from './write-certificates.ts';
 
-it('makes authorities that TLS can tell apart in one file', async () => {
+it('gives each CA a distinct name, so that TLS can distinguish two of them in one file', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'lockstep-certificates-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   const read = async (path: string): Promise<X509Certificate> =>

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import type { AddressInfo, Server } from 'node:net';
 
-/** These ports of loopback; for each that is taken, another one. */
+/** Returns the wanted loopback ports, with each port that is in use replaced by a free one. */
 export async function availablePorts(wanted: readonly number[]): Promise<readonly number[]> {
   const servers = await Promise.all(wanted.map((port) => listening(port).catch(() => listening(0))));
   const ports = servers.map((server) => (server.address() as AddressInfo).port);

@@ -5,26 +5,29 @@ import { writeCertificates } from '../certificates/write-certificates.ts';
 /** A controller of a cluster on this machine. */
 export interface LocalController {
   readonly id: string;
-  /** Where the others reach it, and where clients do. */
+  /** The port for connections from other controllers. `webPort` is the port for clients. */
   readonly peerPort: number;
   readonly webPort: number;
-  /** The IP address at which the others reach it. Absent: loopback. */
+  /** The IP address at which the other controllers reach this one. Default: loopback. */
   readonly peerAddress?: string;
 }
 
-/** A cluster on this machine. */
+/** The description of a cluster of controllers that all run on this machine. */
 export interface LocalCluster {
   readonly controllers: readonly LocalController[];
-  /** Lines of YAML for the section of the cluster, such as `electionTimeout: 1s`. Absent: none. */
+  /** Extra YAML lines for the configuration's `cluster` section, such as `electionTimeout: 1s`. */
   readonly settings?: readonly string[];
 }
 
-/** Have a certificate as well, such as `client.pem` and `client.key`. */
+/**
+ * The identities besides the controllers that get a certificate, such as `client.pem`, each with its SPIFFE
+ * path.
+ */
 const OTHERS = { client: 'client', operator: 'operator/local' };
 
 /**
- * Writes what the controllers of a cluster on loopback need into a folder: certificates of an authority of their own, whose
- * key is not kept, and for each controller its configuration, `ctrl1.yml`.
+ * Writes the files for a local cluster into a folder: certificates from a new CA, whose key is discarded, and
+ * one configuration file per controller, such as `ctrl1.yml`.
  */
 export async function writeClusterFiles(folder: string, cluster: LocalCluster): Promise<void> {
   const uris = new Map(Object.entries(OTHERS).map(([name, path]) => [name, `spiffe://localhost/${path}`]));

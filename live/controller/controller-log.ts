@@ -2,14 +2,17 @@ import { clusterEventJson, leaderlessLine, logLineText } from '../../core/contro
 import type { ControllerNote, LogLine } from '../../core/controller/index.ts';
 import type { Micros, NodeIndex } from '../../sim/index.ts';
 
-/** How nodes and times are written. */
+/** The functions that convert node ids and local times for the log. */
 interface LogWords {
   readonly nameOf: (node: NodeIndex) => string;
   /** See {@link OwnClock.epoch}. */
   readonly epoch: () => Micros;
 }
 
-/** Writes what a controller observes, as OpenZiti does: cluster events as JSON, and the leaderless warning as a line. */
+/**
+ * Writes a controller's log in OpenZiti's format: cluster events as JSON, and the leaderless warning as a
+ * text line.
+ */
 export class ControllerLog {
   private readonly words: LogWords;
   private readonly write: (line: string) => void;
@@ -19,7 +22,7 @@ export class ControllerLog {
     this.write = write;
   }
 
-  /** A line of the log, about something besides the process. */
+  /** Logs a message from a component outside the controller's state machine, such as the network. */
   line(level: LogLine['level'], component: string, message: string): void {
     this.print({ level, component, fields: {}, message });
   }
@@ -28,7 +31,8 @@ export class ControllerLog {
     if (observation.kind === 'cluster-event') {
       const { nameOf, epoch } = this.words;
       const { event } = observation;
-      // In the simulation, clients are served at the same address. Here a controller does not know where others serve them.
+      // API addresses are omitted: unlike a simulated controller, a real one does not know where its peers
+      // serve clients.
       const peers = event.peers?.map((peer) => ({ ...peer, apiAddresses: null }));
       this.write(clusterEventJson(peers === undefined ? event : { ...event, peers }, epoch(), nameOf));
     } else if (observation.kind === 'leaderless') {
@@ -37,7 +41,10 @@ export class ControllerLog {
     }
   }
 
-  /** With the time of day where OpenZiti has the time since the start: so the logs of several machines can be compared. */
+  /**
+   * Writes a log line with the wall-clock time, so that logs of several machines can be compared. OpenZiti
+   * prints the time since the start instead.
+   */
   private print(line: LogLine): void {
     this.write(`[${new Date().toISOString()}] ${logLineText(line)}`);
   }

@@ -2,7 +2,7 @@ import type { ControllerDurable } from '../../core/controller/index.ts';
 import type { StateKind } from '../storage/state-folder.ts';
 import { durableChanges } from './durable-changes.ts';
 
-/** How a controller keeps its state. */
+/** Describes how a controller's persistent state is stored in its data directory. */
 export const CONTROLLER_STATE: StateKind<ControllerDurable> = {
   file: 'controller.state',
   changes: durableChanges,

@@ -7,7 +7,7 @@ import type {
   ControllerState,
 } from '../../core/controller/index.ts';
 
-/** A controller as a process. */
+/** The state, message, request, response and note types of a controller process. */
 export interface ControllerTypes {
   readonly State: ControllerState;
   readonly Durable: ControllerDurable;

@@ -11,31 +11,31 @@ import { fromExactJson, toExactJson } from '../encoding/exact-json.ts';
 import { durableChanges } from './durable-changes.ts';
 import { lastIndexOf } from './testing/member-images.ts';
 
-/** Runs a scenario with this monitor. */
+/** Runs a scenario with this monitor attached. */
 function watch(scenario: string, seed: number, monitor: Monitor<ClusterTypes>): void {
   const generated = generateRun(openScenario(scenario), seed, { duration: 60 * SECOND });
   run({ ...prepare(generated, []), watch: () => monitor });
 }
 
-/** The image as a controller's: a plain member saves Raft's part alone. */
+/** Converts a saved state to a controller's format. A plain Raft member saves only the Raft part. */
 function asController(image: ClusterTypes['Durable']): ControllerDurable {
   return 'membership' in image ? image : { raft: image, membership: MEMBERSHIP, settled: 0 };
 }
 
 const MEMBERSHIP = { founding: null, joining: blankJoinDurable(1) };
 
-/** The image with the entries of its log alone: the array that holds them may be longer. */
+/** Trims the log's entry array to the log's length, because a shared array may be longer. */
 function withoutRest(image: ControllerDurable): ControllerDurable {
   const { log } = image.raft;
   return { ...image, raft: { ...image.raft, log: { ...log, entries: log.entries.slice(0, log.length) } } };
 }
 
-describe('the changes between durable images', () => {
+describe('the stored differences between persistent states', () => {
   it.each([
     ['dynamic-membership', 'compacted'],
     ['lost-disks', 'wiped'],
     ['contested-logs', 'truncated'],
-  ] as const)('lead to the same images as in a run of %s', (scenario, least) => {
+  ] as const)('reproduce every persistent state of a run of %s', (scenario, least) => {
     const read = new Map<number, ControllerDurable>();
     const seen = { wiped: 0, truncated: 0, compacted: 0, images: 0 };
     watch(scenario, 1, {
@@ -60,7 +60,7 @@ describe('the changes between durable images', () => {
 });
 
 describe('exact JSON', () => {
-  it('carries every message of a run as it is', () => {
+  it('round-trips every message of a run unchanged', () => {
     const kinds = new Map<string, number>();
     watch('dynamic-membership', 2, {
       onSend(_from, _to, payload) {

@@ -3,13 +3,13 @@ import { changedParts, changedRaft, raftChange } from '../storage/raft-change.ts
 import type { RaftChange } from '../storage/raft-change.ts';
 import type { ImageChanges } from '../storage/state-format.ts';
 
-/** What has changed in a controller's durable image; what is absent is as before. */
+/** The difference between two persistent states of a controller. Omitted fields are unchanged. */
 interface DurableChange extends RaftChange {
   readonly membership?: Partial<ControllerDurable['membership']>;
   readonly settled?: number;
 }
 
-/** The changes from one durable image of a controller to the next. */
+/** Computes and applies the differences between consecutive persistent states of a controller. */
 export const durableChanges: ImageChanges<ControllerDurable> = {
   between(before, after): DurableChange {
     const membership = changedParts(before?.membership, after.membership);

@@ -14,18 +14,18 @@ import { lastIndexOf } from './testing/member-images.ts';
 const CUTS = 10_000;
 const FORMAT = { path: 'controller.state', owner: 'ctrl1', changes: durableChanges };
 
-/** A program that saves images, after one of the events. */
+/** A snapshot, taken after one simulation event, of a program that repeatedly saves its state. */
 interface Moment {
   readonly disk: DiskImage;
-  /** How often it has been started. */
+  /** The number of times the program has been started. */
   readonly starts: number;
-  /** The last index that it found when it was started; 0 for none. */
+  /** The last log index that the program found on disk at its start, or 0 if there was none. */
   readonly found: number;
-  /** The last one that it has acknowledged since. */
+  /** The last log index that the program has acknowledged since its start. */
   readonly acknowledged: number;
 }
 
-/** All moments of such a program. */
+/** Runs the program, and returns a snapshot of it after each event. */
 async function momentsOf(
   seed: number,
   writes: number,
@@ -56,7 +56,7 @@ async function momentsOf(
   return moments;
 }
 
-/** The content of the state file on a disk; null if there is none. */
+/** Returns the content of the state file on a disk, or null if there is none. */
 function stateOn(volume: Volume): Buffer | null {
   let node = volume.nodes.get(volume.root.id);
   for (const name of ['data', 'of', 'ctrl1', 'controller.state'])
@@ -65,7 +65,7 @@ function stateOn(volume: Volume): Buffer | null {
 }
 
 describe('the state file of a controller', () => {
-  it('has all that was acknowledged after a loss of power at any moment', async () => {
+  it('contains every acknowledged save after a power loss at any moment', async () => {
     const moments = await momentsOf(1, 300);
     const random = streams('power').stream('loss');
     const lost: string[] = [];
@@ -83,7 +83,7 @@ describe('the state file of a controller', () => {
     expect(torn).toBeGreaterThan(100);
   });
 
-  it('can be gone on with after each of many losses of power', async () => {
+  it('can be reopened and extended after each of many power losses', async () => {
     const faults = Array.from({ length: 40 }, (_, crash): TimedFault => {
       return {
         at: Math.floor(((crash + 1) * SECOND) / 10),
@@ -91,13 +91,13 @@ describe('the state file of a controller', () => {
       };
     });
     for (let seed = 1; seed <= 5; seed += 1) {
-      /** What each start has found and acknowledged in the end. */
+      /** For each start, the indexes that the program found and finally acknowledged. */
       const starts = new Map<number, Moment>();
       for (const moment of await momentsOf(seed, 1000, faults)) starts.set(moment.starts, moment);
       expect(starts.size).toBeGreaterThan(20);
       let told = 0;
       for (const { found, acknowledged } of starts.values()) {
-        // A start that was too short has acknowledged nothing.
+        // A process that crashed soon after its start has acknowledged nothing.
         if (acknowledged === 0) continue;
         expect(found).toBeGreaterThanOrEqual(told);
         told = acknowledged;

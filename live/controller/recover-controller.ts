@@ -14,10 +14,10 @@ import { CONTROLLER_STATE } from './controller-state.ts';
 import type { ControllerPlace } from './running-controller.ts';
 
 /**
- * Makes a stopped controller the only member of a new cluster, with the data of a backup, or with its own if `backup` is null.
- * Returns null if that is not confirmed.
+ * Makes a stopped controller the only member of a new cluster, with the data of a backup, or with its own
+ * data if `backup` is null. Returns null if `confirm` declines.
  *
- * @throws {StartError | StateFileError} with what its operator has to do
+ * @throws {StartError | StateFileError} with instructions for the operator
  */
 export async function recoverController(
   { identity: files, dataDir, settings }: ControllerPlace,
@@ -37,7 +37,8 @@ export async function recoverController(
         const { incarnation, term } = alone;
         const founder = { node, incarnation, address: settings.address };
         const { applied, machine, sessions } = replicaOf(alone, node, settings.raft);
-        // A session's id is an index, and clients may still use the ids of lost entries: the log goes on far above those.
+        // Session ids are log indexes, and clients may still use the ids of lost entries, so the new log
+        // starts far above them.
         const index = Math.max(applied, at);
         const snapshot = {
           index,
@@ -61,7 +62,10 @@ export async function recoverController(
   );
 }
 
-/** The state after the whole log: the only voter applies that when its election timer fires. */
+/**
+ * Returns the replicated state after the whole log. It runs the node as the only voter, which applies its log
+ * when its election timer fires.
+ */
 function replicaOf(durable: Durable<Replicated>, self: NodeIndex, options: RaftOptions): Replica<Replicated> {
   const process = raft({ ...options, applyDelay: 0 }, replicatedMachine);
   const ignore = (): void => {};

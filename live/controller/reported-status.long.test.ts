@@ -20,7 +20,7 @@ interface Printed {
 const NAMES = ['ctrl1', 'ctrl2', 'ctrl3'];
 const TWO_YEARS = 730;
 
-/** The ids of those in a controller's list of which a field is true. */
+/** Returns the ids of the listed controllers for which a field is true. */
 async function listed(world: World, at: string, path: string, field: keyof Listed): Promise<string[]> {
   const { data } = (await world.call(at, 'get', path)) as { data: readonly Listed[] };
   return data.flatMap((each) => (each[field] === true ? each.id : [])).sort();
@@ -30,7 +30,7 @@ const online = (world: World, at: string): Promise<string[]> => listed(world, at
 const events = async (world: World, at: string): Promise<Printed[]> =>
   (await world.call(at, 'events')) as Printed[];
 
-/** Three controllers found a cluster. */
+/** Bootstraps a cluster of three controllers. */
 async function found(world: World): Promise<{ leader: string; follower: string; other: string }> {
   for (const name of NAMES) {
     const { cert = '', key = '' } = CERTIFICATES[name] ?? {};
@@ -46,7 +46,7 @@ async function found(world: World): Promise<{ leader: string; follower: string; 
   return { leader, follower, other };
 }
 
-it('the events of a founding report each peer once, as connected', () =>
+it('the cluster events during a bootstrap report each peer as connected exactly once', () =>
   simulate(1, async (world) => {
     await found(world);
     for (const name of NAMES) {
@@ -58,7 +58,7 @@ it('the events of a founding report each peer once, as connected', () =>
     }
   }));
 
-it('a dead leader is neither named nor counted after three seconds', () =>
+it('a dead leader is no longer listed as leader or counted as a peer after three seconds', () =>
   simulate(1, async (world) => {
     const { leader, follower, other } = await found(world);
     expect(await world.call(follower, 'metrics')).toMatchObject({ peers: 2, hasLeader: true });
@@ -80,28 +80,31 @@ it.each([
   [TWO_YEARS, 'across a restart'],
   [-TWO_YEARS, 'across a restart'],
   [-TWO_YEARS, 'across a restart without the file of its clock'],
-] as const)('a controller whose time of day jumps by %i days %s misses dead members', async (days, when) => {
-  await simulate(1, async (world) => {
-    const { leader, follower, other } = await found(world);
-    const restarts = when !== 'while it runs';
-    if (restarts) {
-      await world.crash(follower);
-      await world.restart(follower);
-    }
-    if (when.endsWith('its clock')) await world.call(follower, 'loseClock');
-    await world.call(follower, 'shiftTimeOfDay', days);
-    if (restarts) await world.call(follower, 'start');
-    await world.sleep('5s');
-    expect(await online(world, follower)).toEqual(NAMES);
+] as const)(
+  'a controller whose wall clock jumps by %i days %s still detects dead members',
+  async (days, when) => {
+    await simulate(1, async (world) => {
+      const { leader, follower, other } = await found(world);
+      const restarts = when !== 'while it runs';
+      if (restarts) {
+        await world.crash(follower);
+        await world.restart(follower);
+      }
+      if (when.endsWith('its clock')) await world.call(follower, 'loseClock');
+      await world.call(follower, 'shiftTimeOfDay', days);
+      if (restarts) await world.call(follower, 'start');
+      await world.sleep('5s');
+      expect(await online(world, follower)).toEqual(NAMES);
 
-    for (const name of [leader, other]) await world.crash(name);
-    await world.sleep('2700ms');
-    expect(await online(world, follower)).toEqual([follower]);
-    expect(await listed(world, follower, '/members', 'isConnected')).toEqual([follower]);
-    const last = (await events(world, follower)).findLast(
-      ({ eventType }) => eventType === 'peer.disconnected',
-    );
-    // Runs begin on the first day of 2026.
-    expect(last?.timestamp.slice(0, 4)).toBe(days > 0 ? '2028' : '2024');
-  });
-});
+      for (const name of [leader, other]) await world.crash(name);
+      await world.sleep('2700ms');
+      expect(await online(world, follower)).toEqual([follower]);
+      expect(await listed(world, follower, '/members', 'isConnected')).toEqual([follower]);
+      const last = (await events(world, follower)).findLast(
+        ({ eventType }) => eventType === 'peer.disconnected',
+      );
+      // Simulated runs begin on 1 January 2026.
+      expect(last?.timestamp.slice(0, 4)).toBe(days > 0 ? '2028' : '2024');
+    });
+  },
+);

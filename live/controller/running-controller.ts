@@ -34,52 +34,61 @@ import type { ControllerTypes } from './controller-types.ts';
 import { withCurrentEchoes } from './current-echoes.ts';
 import { durableChanges } from './durable-changes.ts';
 
-/** A listener for clients. */
+/** The address of an HTTPS listener for clients, and which API it serves. */
 export interface WebListener extends HostAndPort {
-  /** Whether it serves more than health checks. */
+  /** Whether the listener serves the whole API rather than only health checks. */
   readonly isComplete: boolean;
 }
 
-/** Everything that a controller needs to run. */
+/**
+ * The complete configuration of a controller on a real machine: settings, certificates, data directory and
+ * listeners.
+ */
 export interface ControllerPlace {
   readonly settings: Omit<ControllerSettings, 'discovery'>;
   readonly discovery: Pick<DiscoverySettings, 'bootstrapExpect' | 'retry'>;
-  /** Addresses of other controllers, which it always tries to reach. */
+  /** The addresses of other controllers, which this one never stops trying to reach. */
   readonly seeds: readonly string[];
   readonly identity: IdentityFiles;
-  /** The folder of its state. */
+  /** The directory that holds the controller's persistent state. */
   readonly dataDir: string;
-  /** Where it listens for the others. */
+  /** The address at which the controller listens for other controllers. */
   readonly listener: HostAndPort;
-  /** Where it answers clients. */
+  /** The listeners at which the controller serves clients. */
   readonly web: readonly WebListener[];
-  /** What is doubtful in its configuration, which it logs at its start. */
+  /** Warnings about the configuration, which the controller logs at startup. */
   readonly warnings?: readonly string[];
-  /** The file in which its steps are recorded. Absent: they are not. */
+  /** The file to which the controller's steps are recorded. Default: no recording. */
   readonly record?: string;
-  /** A digest of the code that runs, which recordings name. */
+  /** A digest of the running code, which is stored in recordings. */
   readonly code?: string;
 }
 
-/** A transfer of leadership takes a moment, or fails. */
+/** How long a stopping leader waits for its leadership transfer, in milliseconds. */
 const HANDOVER_MS = 3_000;
 
-/** How long a controller that is to join is tried, and how often it is looked whether it has answered. */
+/**
+ * How long to wait for a connection to a controller that is to be added, in milliseconds. `SEARCH_EVERY_MS`
+ * is the polling interval.
+ */
 const SEARCH_MS = 5_000;
 const SEARCH_EVERY_MS = 100;
 
-/** How long a backup waits for the leader, and then for the entries that are missing here. */
+/** How long a backup waits for the leader, and then again for missing entries, in milliseconds. */
 const BACKUP_MS = 10_000;
 
 /**
- * The number of the service that tells the process which other controllers there are: those that are connected with this
- * machine. No controller has this number.
+ * The node id of a virtual lookup service, which gives discovery the controllers that are connected to this
+ * machine. No real controller has this id.
  */
 const DIRECTORY: NodeIndex = 0;
 
-/** One controller on this machine: the process that is simulated, with real clocks, disks and sockets. */
+/**
+ * One controller on this machine. It runs the same process as the simulator, with a real clock, disk and
+ * sockets.
+ */
 export class RunningController {
-  /** Resolves with the reason when the controller has stopped because going on would be unsafe. */
+  /** Resolves with the reason when the controller halts because continuing would be unsafe. */
   readonly halted: Promise<string>;
   private readonly place: ControllerPlace;
   private readonly identity: LoadedIdentity;
@@ -90,9 +99,11 @@ export class RunningController {
   private readonly log: ControllerLog;
   private readonly monitor: ControllerMonitor | undefined;
   private readonly recording: RecordingFile | null;
-  /** Null until the start. */
+  /** The open data directory, or null until the controller has started. */
   private folder: StateFolder<ControllerTypes['Durable']> | null = null;
-  /** The last append that has arrived: it has the commit index of the leader of its term. */
+  /**
+   * The most recently received AppendEntries request, which carries the commit index of its term's leader.
+   */
   private lastAppend: { readonly term: number; readonly commit: number } | null = null;
   private web: readonly WebServer[] = [];
 
@@ -191,9 +202,9 @@ export class RunningController {
   }
 
   /**
-   * Starts a controller, which goes on from its state.
+   * Starts a controller, which resumes from its persistent state.
    *
-   * @throws {StartError | StateFileError} with what its operator has to do
+   * @throws {StartError | StateFileError} with instructions for the operator
    */
   static async start(
     place: ControllerPlace,
@@ -213,7 +224,10 @@ export class RunningController {
     return started;
   }
 
-  /** Before a planned stop: a leader makes another one lead, so that no client has to wait for an election. */
+  /**
+   * Transfers leadership before a planned stop, so that no client has to wait for an election. Does nothing
+   * on a follower.
+   */
   async handOver(): Promise<void> {
     const { state } = this.runtime;
     if (state === undefined || !isLeader(state.raft)) return;
@@ -222,7 +236,7 @@ export class RunningController {
     await Promise.race([this.ask(transfer, late), new Promise((over) => (late.onabort = over))]);
   }
 
-  /** Answers SIGHUP, which asks a server to read its files again. */
+  /** Handles SIGHUP by reloading the certificates. */
   async hangUp(): Promise<void> {
     this.log.line('INFO', 'identity', 'SIGHUP: reading the certificates; other settings need a restart');
     await this.certificates.read();
@@ -236,7 +250,10 @@ export class RunningController {
     this.recording?.close();
   }
 
-  /** Comes first: a second controller with the same settings gets no further, and leaves the state alone. */
+  /**
+   * Opens the peer and web listeners. This comes first at startup, so that a second controller with the same
+   * settings fails before it touches the state.
+   */
   private async listen(): Promise<void> {
     const { listener, web } = this.place;
     await this.network.listen(listener);
@@ -269,7 +286,10 @@ export class RunningController {
     this.certificates.start();
   }
 
-  /** The content of a backup; null if no leader confirms in time that this controller is up to date. */
+  /**
+   * Returns the content of a backup, or null if no leader confirms in time that this controller is up to
+   * date.
+   */
   private async backup(closed: AbortSignal): Promise<Buffer | null> {
     const index = await this.leaderCommit(closed);
     if (index === null) return null;
@@ -277,7 +297,10 @@ export class RunningController {
     return state === null ? null : backupOf(state.raft, this.identity, this.folder?.generation ?? null);
   }
 
-  /** The commit index of the leader: from its next append, or from a read if this controller leads. */
+  /**
+   * Returns the leader's commit index, taken from its next AppendEntries request, or from a read if this
+   * controller is the leader. Returns null on a timeout.
+   */
   private async leaderCommit(closed: AbortSignal): Promise<number | null> {
     const before = this.lastAppend;
     const heard = (term: number): number | null =>
@@ -292,7 +315,9 @@ export class RunningController {
     return answer.kind === 'answer' ? answer.index : null;
   }
 
-  /** The number of the controller at an address; null if it does not answer in time. */
+  /**
+   * Connects to the controller at an address and returns its node id, or null if it does not respond in time.
+   */
   private async find(address: string, closed: AbortSignal): Promise<NodeIndex | null> {
     if (address === this.place.settings.address) return nodeNumber(this.identity.id);
     if (parseAddress(address).kind === 'malformed') return null;
@@ -305,13 +330,13 @@ export class RunningController {
     return null;
   }
 
-  /** Whether a controller is a member, or was seen before. */
+  /** Returns whether the controller with this name is a member, or has connected before. */
   private knows(id: string): boolean {
     const members = this.runtime.state?.raft.configuration.members ?? [];
     return this.known.has(id) || members.some((member) => member.id === nodeNumber(id));
   }
 
-  /** Tells the process which controllers there are. */
+  /** Passes connected peers to the controller's discovery, as the result of a lookup. */
   private tellOf(peers: readonly ConnectedPeer[]): void {
     const { trustDomain: deployment } = this.identity;
     const contacts = peers.map(({ node, address }): Hint => ({ node, address, deployment }));
@@ -328,7 +353,11 @@ export class RunningController {
   }
 }
 
-/** @throws {StartError} if there can be no such file */
+/**
+ * Opens the recording file, or returns null if no path is given.
+ *
+ * @throws {StartError} if the file cannot be opened
+ */
 function recordingAt(path: string | undefined, log: (message: string) => void): RecordingFile | null {
   if (path === undefined) return null;
   try {

@@ -3,10 +3,10 @@ import type { RunResult } from 'lockstep';
 import { expect, it } from 'vitest';
 import { simulatedCluster } from '../simulated/testing/system.ts';
 
-/** Each run takes some seconds of processor time. */
+/** Each run takes several seconds of CPU time. */
 const PATIENT = { timeout: 600_000 };
 
-/** Runs of the program for real machines, with clients and faults, one after the other. */
+/** Runs the production controller code in the simulator, with clients and faults, one seed after another. */
 async function runs(syncs: boolean, seeds: readonly number[]): Promise<readonly RunResult[]> {
   const system = simulatedCluster({ syncs });
   const results: RunResult[] = [];
@@ -14,21 +14,17 @@ async function runs(syncs: boolean, seeds: readonly number[]): Promise<readonly 
   return results;
 }
 
-it(
-  'running controllers keep what they have acknowledged, and answer as one store, whatever happens',
-  PATIENT,
-  async () => {
-    const results = await runs(true, [1, 2, 3, 4, 5, 6, 7, 8]);
-    expect(results.flatMap(({ violation }) => violation ?? [])).toEqual([]);
-    const checked = results.flatMap(({ properties }) => properties.filter(({ exercised }) => exercised > 0));
-    const ids = new Set(checked.map(({ id }) => id));
-    expect([...ids]).toEqual(
-      expect.arrayContaining(['linearizable', 'assertions-hold', 'clients-are-served-again']),
-    );
-  },
-);
+it('live controllers keep acknowledged writes and stay linearizable under faults', PATIENT, async () => {
+  const results = await runs(true, [1, 2, 3, 4, 5, 6, 7, 8]);
+  expect(results.flatMap(({ violation }) => violation ?? [])).toEqual([]);
+  const checked = results.flatMap(({ properties }) => properties.filter(({ exercised }) => exercised > 0));
+  const ids = new Set(checked.map(({ id }) => id));
+  expect([...ids]).toEqual(
+    expect.arrayContaining(['linearizable', 'assertions-hold', 'clients-are-served-again']),
+  );
+});
 
-it('a controller that does not wait for its disk loses what it has acknowledged', PATIENT, async () => {
+it('a controller that does not sync its disk is caught losing acknowledged writes', PATIENT, async () => {
   const found = new Set<string | undefined>();
   const isLost = (): boolean => found.has('assertions-hold') || found.has('linearizable');
   for (let seed = 1; seed <= 50 && !isLost(); seed += 1) {

@@ -1,35 +1,42 @@
-/** What stands for an array with positions that have no value: its length, and the others with their positions. */
+/**
+ * The JSON representation of an array with undefined elements: its length, and the defined elements with
+ * their positions.
+ */
 interface Sparse {
   readonly $length: number;
   readonly $items: readonly (readonly [position: number, item: unknown])[];
 }
 
-/** More positions than an array by node can have. */
+/** The maximum length of a sparse array. It exceeds that of any array indexed by node id. */
 const MAX_LENGTH = 2 ** 16;
 
 /**
- * A value as JSON that {@link fromExactJson} reads as the same value. In arrays by node, positions without a value stay so:
- * plain JSON would write null for each of them, which is another value.
+ * Serializes a value as JSON that {@link fromExactJson} reads back unchanged. Undefined array elements, as in
+ * arrays indexed by node id, are preserved, whereas plain JSON would turn them into null.
  */
 export function toExactJson(value: unknown): string {
-  // A replacer takes many times as long.
+  // The common case avoids a replacer function, which is many times slower.
   if (!hasGap(value)) return JSON.stringify(value);
   return JSON.stringify(value, (_key, item: unknown) =>
     Array.isArray(item) && item.includes(undefined) ? sparse(item) : item,
   );
 }
 
-/** @throws {SyntaxError} if the text is no JSON, or has such an array that cannot be */
+/**
+ * Parses JSON written by {@link toExactJson}.
+ *
+ * @throws {SyntaxError} if the text is not JSON, or contains an invalid sparse array
+ */
 export function fromExactJson(text: string): unknown {
   if (!text.includes('"$length":')) return JSON.parse(text) as unknown;
   return JSON.parse(text, (_key, item: unknown) => (isSparse(item) ? expanded(item) : item)) as unknown;
 }
 
-/** Whether some array within the value has a position without a value. */
+/** Returns whether any array within the value has an undefined element. */
 function hasGap(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return false;
   if (Array.isArray(value)) return value.includes(undefined) || value.some(hasGap);
-  // Without an array for each object: a whole log is looked through.
+  // `for…in` avoids allocating an array per object, which matters when a whole log is scanned.
   for (const key in value) if (hasGap((value as Record<string, unknown>)[key])) return true;
   return false;
 }

@@ -1,8 +1,8 @@
 /**
- * A copy of plain data, which later changes of the value leave as it is. It shares strings with the value, so its cost goes by the
- * number of objects.
+ * Returns a deep copy of plain data, which later mutations of the original do not affect. Strings are shared,
+ * so the cost depends on the number of objects.
  *
- * @throws {TypeError} if JSON would give back something else for a part of the value
+ * @throws {TypeError} if part of the value would not survive a JSON round trip
  */
 export function plainCopy<Value>(value: Value): Value {
   if (typeof value !== 'object') {

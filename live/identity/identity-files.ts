@@ -6,23 +6,25 @@ import { identityIn } from './peer-identity.ts';
 import type { PeerIdentity, Role } from './peer-identity.ts';
 import { certificatesIn, isCutShort } from './pem.ts';
 
-/** The files of an identity, in PEM. */
+/** The paths of the PEM files with a node's certificates and private key. */
 export interface IdentityFiles {
   readonly cert: string;
-  /** Absent: it has one certificate for both. */
+  /**
+   * The path of a separate server certificate. Default: `cert` is used as both client and server certificate.
+   */
   readonly serverCert?: string;
   readonly key: string;
-  /** The authorities that it trusts. */
+  /** The path of the file with the trusted CA certificates. */
   readonly ca: string;
 }
 
-/** What a listener shows, in PEM. */
+/** A certificate and its private key, in PEM, as presented in a TLS handshake. */
 export interface ServerCertificate {
   readonly cert: string;
   readonly key: string;
 }
 
-/** The certificates and the key of a controller or member, in PEM, and what they say. */
+/** The certificates and key of a controller or member, in PEM, with the identity that they assert. */
 export interface LoadedIdentity extends PeerIdentity {
   readonly client: ServerCertificate;
   readonly server: ServerCertificate;
@@ -30,7 +32,7 @@ export interface LoadedIdentity extends PeerIdentity {
 }
 
 /**
- * Returns `known` itself if the files still have that.
+ * Reads and validates a node's certificates and key. Returns `known` itself if the files have not changed.
  *
  * @throws {StartError} if a file cannot be read or is incomplete, or the certificate is not for this role
  */
@@ -74,7 +76,11 @@ async function textOf(path: string): Promise<string> {
   }
 }
 
-/** @throws {StartError} if the text is no list of certificates */
+/**
+ * Checks that a file's text consists of one or more complete certificates.
+ *
+ * @throws {StartError} if it does not
+ */
 function expectCertificates(file: string, text: string): void {
   try {
     if (certificatesIn(text).length > 0 && !isCutShort(text)) return;
@@ -84,11 +90,15 @@ function expectCertificates(file: string, text: string): void {
   throw new StartError(`${file} has no certificate, or is truncated`);
 }
 
-/** @throws {StartError} if they are no certificate and its key */
+/**
+ * Checks that a private key belongs to a certificate.
+ *
+ * @throws {StartError} if it does not
+ */
 function expectPair(certFile: string, cert: string, keyFile: string, key: string): void {
   try {
     createSecureContext({ cert, key });
-    // That takes an empty key, and one of another kind.
+    // `createSecureContext` alone accepts an empty key, and a key of another type.
     if (!new X509Certificate(cert).checkPrivateKey(createPrivateKey(key)))
       throw new Error('the key does not match');
   } catch (error) {

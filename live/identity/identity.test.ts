@@ -19,7 +19,7 @@ describe('the identity in a certificate', () => {
     ['the URI of a router', 'URI:spiffe://example.org/router/r1'],
     ['more behind the id', `URI:${uri}/session/1`],
     ['a name that holds a URI', `DNS:"a, URI:${uri}, b"`],
-  ])('is none with %s', (_, subjectAltName) => {
+  ])('is missing if the certificate has %s', (_, subjectAltName) => {
     expect(identityIn({ subjectAltName })).toBeNull();
   });
 });
@@ -29,13 +29,13 @@ it.each([
   ['controller/ctrl2', true],
   ['client', false],
   ['operator/eva/1', false],
-])('the certificate of %s is an operator’s: %s', (name, is) => {
+])('the certificate of %s counts as an operator’s: %s', (name, is) => {
   const certificate = { subjectAltName: `DNS:localhost, URI:spiffe://example.org/${name}` };
   expect(isOperator(certificate, 'example.org')).toBe(is);
   expect(isOperator(certificate, 'example.com')).toBe(false);
 });
 
-describe('the number of a controller', () => {
+describe("the node id derived from a controller's name", () => {
   it.each(['ctrl', 'controller-', 'eu-west-1-ctrl'])('is different for %s1 to %s99', (name) => {
     const numbers = new Set(Array.from({ length: 99 }, (_, id) => nodeNumber(`${name}${id + 1}`)));
     expect(numbers.size).toBe(99);

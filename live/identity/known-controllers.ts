@@ -3,10 +3,16 @@ import { join } from 'node:path';
 import type { NodeIndex } from '../../sim/index.ts';
 import { nodeNumber } from './node-number.ts';
 
-/** The file in the folder of a controller's state. Nothing depends on it but what operators read. */
+/**
+ * The file in a controller's data directory that lists the known controller names. It affects only what
+ * operators see.
+ */
 const FILE = 'controllers.json';
 
-/** The ids of controllers by their numbers: the log has numbers alone, and a peer that is away says no id. */
+/**
+ * Maps node ids to controller names, and persists the names. The Raft log has only node ids, and a
+ * disconnected peer cannot report its name.
+ */
 export class KnownControllers {
   private readonly path: string;
   private readonly ids: Map<NodeIndex, string>;
@@ -38,7 +44,7 @@ export class KnownControllers {
     if (this.ids.get(node) === id) return;
     this.ids.set(node, id);
     const text = JSON.stringify([...this.ids.values()].sort());
-    // It can be learnt again, so that it cannot be written is no reason to stop.
+    // A failed write is ignored, because the names can be learned again.
     this.writing = this.writing.then(() => this.write(text)).catch(() => undefined);
   }
 

@@ -1,25 +1,34 @@
 import type { X509Certificate } from 'node:crypto';
 
-/** What a certificate is for: a controller, or a member of a Raft cluster of the user's own. */
+/** The kind of node that a certificate identifies: a controller, or a member of a user's own Raft cluster. */
 export type Role = 'controller' | 'member';
 
-/** Who a controller or a member is, by its certificate. */
+/** The identity of a controller or member, as stated in its certificate. */
 export interface PeerIdentity {
   readonly role: Role;
-  /** Such as `spiffe://example.org/controller/ctrl1`. */
+  /** The node's SPIFFE id, such as `spiffe://example.org/controller/ctrl1`. */
   readonly uri: string;
-  /** All controllers of one trust domain are of one deployment, and so are all members. */
+  /**
+   * The trust domain of the SPIFFE id. All controllers of one trust domain form one deployment, and so do all
+   * members.
+   */
   readonly trustDomain: string;
   readonly id: string;
 }
 
-/** OpenZiti's form of a controller's SPIFFE id, and the same for members. */
+/** Matches the SPIFFE id of a controller, in OpenZiti's form, or that of a member. */
 const PEER = /^URI:(spiffe:\/\/([a-z0-9._-]{1,255})\/(controller|member)\/([A-Za-z0-9._-]{1,255}))$/;
 
-/** Controllers and operators change who is a member and who leads; others with a certificate only read and write. */
+/**
+ * Matches the SPIFFE ids that may change membership and leadership: those of controllers and operators. Other
+ * certificate holders may only read and write.
+ */
 const OPERATOR = /^URI:spiffe:\/\/([a-z0-9._-]{1,255})\/(?:controller|operator)\/[A-Za-z0-9._-]{1,255}$/;
 
-/** The identity in a certificate: its only URI, as SPIFFE has it; null if it is no peer's. */
+/**
+ * Returns the peer identity in a certificate's only URI, as SPIFFE specifies, or null if the certificate is
+ * not a controller's or member's.
+ */
 export function identityIn(certificate: Pick<X509Certificate, 'subjectAltName'>): PeerIdentity | null {
   const [, whole, trustDomain, role, id] = PEER.exec(uriIn(certificate) ?? '') ?? [];
   return whole === undefined || trustDomain === undefined || id === undefined
@@ -27,7 +36,7 @@ export function identityIn(certificate: Pick<X509Certificate, 'subjectAltName'>)
     : { role: role as Role, uri: whole, trustDomain, id };
 }
 
-/** Whether a certificate is one of an operator, or a controller, of this trust domain. */
+/** Returns whether a certificate belongs to an operator or a controller of this trust domain. */
 export function isOperator(
   certificate: Pick<X509Certificate, 'subjectAltName'>,
   trustDomain: string,
@@ -35,9 +44,10 @@ export function isOperator(
   return OPERATOR.exec(uriIn(certificate) ?? '')?.[1] === trustDomain;
 }
 
-/** The only URI of a certificate, as Node writes it; null if there is none, or more than one. */
+/** Returns a certificate's only URI name, with Node's `URI:` prefix, or null if it has none or several. */
 function uriIn({ subjectAltName }: Pick<X509Certificate, 'subjectAltName'>): string | null {
-  // Node quotes a name that could be taken for several.
+  // Node quotes a name that contains separators. Such a name could be misread as several names, so it is
+  // rejected.
   if (subjectAltName === undefined || subjectAltName.includes('"')) return null;
   const [uri, ...others] = subjectAltName.split(', ').filter((name) => name.startsWith('URI:'));
   return uri === undefined || others.length > 0 ? null : uri;

@@ -4,12 +4,12 @@ const BEGIN = '-----BEGIN';
 
 const CERTIFICATE = /-----BEGIN ((?:TRUSTED |X509 )?CERTIFICATE)-----[^-]+-----END \1-----/g;
 
-/** The complete certificates in a text in PEM. */
+/** Parses the complete certificates in a PEM text. */
 export function certificatesIn(pem: string): readonly X509Certificate[] {
   return [...pem.matchAll(CERTIFICATE)].map(([block]) => new X509Certificate(block));
 }
 
-/** Whether a text in PEM ends within a block, as a file does that is being written. */
+/** Returns whether a PEM text ends in the middle of a block, as a partly written file does. */
 export function isCutShort(pem: string): boolean {
   const outside = pem.replace(/-----BEGIN ([^-]+)-----[^]*?-----END \1-----/g, '');
   const lastLine = outside.slice(outside.lastIndexOf('\n') + 1);

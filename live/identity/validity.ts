@@ -2,21 +2,23 @@ import type { X509Certificate } from 'node:crypto';
 import type { LoadedIdentity } from './identity-files.ts';
 import { certificatesIn } from './pem.ts';
 
-/** When the certificates of an identity can be used, in milliseconds since 1970. */
+/** The period in which an identity's certificates are valid, in milliseconds since 1970. */
 export interface Validity {
   readonly from: number;
-  /** The first expiry among them and their authorities. */
+  /** The earliest expiry among the certificates and their CAs. */
   readonly to: number;
-  /** Whether they are of authorities that the identity itself trusts. */
+  /** Whether the certificates were issued by CAs that the identity itself trusts. */
   readonly isTrusted: boolean;
 }
 
-/** See {@link Validity}. */
+/**
+ * Returns the period in which an identity's certificates are valid, and whether its own CA file trusts them.
+ */
 export function validityOf({ client, server, ca }: LoadedIdentity): Validity {
   const authorities = certificatesIn(ca);
   const chains = [client.cert, server.cert].map(certificatesIn);
   const endOf = ({ validTo }: X509Certificate): number => Date.parse(validTo);
-  // An authority that was renewed with its key may be there twice.
+  // A CA that was renewed with the same key may be listed twice, so its latest expiry counts.
   const issuerEnds = chains.map((chain) =>
     authorities
       .filter((authority) =>

@@ -61,7 +61,7 @@ it.each<[string, Parameters<typeof write>[0], RegExp]>([
   ['a certificate of tomorrow', issued(first, days(1, 90)), /is only valid from/],
   ['a certificate of an unknown authority', issued(second), /no authority in/],
   ['another authority of the same name', { ca: authorityOf('first').cert }, /no authority in/],
-])('keeps the old identity and says so once, with %s', async (_, texts, reason) => {
+])('keeps the old identity and logs one warning when the files have %s', async (_, texts, reason) => {
   await write(texts);
   await watched.read();
   expect(renewals).toEqual([]);
@@ -69,7 +69,7 @@ it.each<[string, Parameters<typeof write>[0], RegExp]>([
   expect(lines[0]).toMatch(reason);
 });
 
-it('follows the three steps that renew an authority', async () => {
+it('follows the three steps of a CA rotation', async () => {
   const next = issued(second);
   await watched.read();
   await write({ ca: `${first.cert}--- from next year on ---\n${second.cert}` });
@@ -83,7 +83,7 @@ it('follows the three steps that renew an authority', async () => {
   ]);
 });
 
-it('warns once of a certificate or an authority that expires within thirty days', async () => {
+it('warns once about a certificate or CA that expires within thirty days', async () => {
   const warnings = (): number => lines.filter((line) => /^WARNING .* expires at/.test(line)).length;
   await write(issued(first, days(-1, 31)));
   expect(warnings()).toBe(0);

@@ -5,35 +5,44 @@ import { validityOf } from './validity.ts';
 import { certificatesIn } from './pem.ts';
 import type { Validity } from './validity.ts';
 
-/** Files are read, not watched: that also sees a replaced link, and a disk of the network. */
+/**
+ * The interval at which the certificate files are polled, in milliseconds. Unlike file watching, polling also
+ * detects a replaced symbolic link and works on network file systems.
+ */
 const READ_EVERY_MS = 1_000;
 
 const DAY_MS = 24 * 60 * 60 * 1000;
 
-/** An expiry within this time is logged, once a day. */
+/** How long before a certificate's expiry a daily warning is logged, in milliseconds. */
 const WARNING_MS = 30 * DAY_MS;
 
-/** What a {@link WatchedIdentity} reports. */
+/** The callbacks of an {@link IdentityWatcher}. */
 export interface IdentityEvents {
-  /** `isTrustReduced`: an authority is trusted no longer, so connections have to prove themselves again. */
+  /**
+   * Called with the reloaded identity. `isTrustReduced` means that a CA is no longer trusted, so existing
+   * connections must authenticate again.
+   */
   renewed(identity: LoadedIdentity, isTrustReduced: boolean): void;
   log(level: 'INFO' | 'WARNING', line: string): void;
 }
 
-/** The identity of a running controller or member, which follows its files as long as they are usable. */
+/**
+ * Reloads the certificates of a running controller or member when their files change. It keeps the previous
+ * ones while the files are unusable.
+ */
 export class WatchedIdentity {
   private readonly files: IdentityFiles;
   private readonly events: IdentityEvents;
   private current: LoadedIdentity;
   private validity: Validity;
-  /** Why the files were refused last; null if they were not. */
+  /** The reason why the files were last rejected, or null if they were accepted. */
   private refusal: string | null = null;
   private warnedAt = -Infinity;
   private timer: NodeJS.Timeout | undefined;
   private reading: Promise<void> = Promise.resolve();
   private isStopped = false;
 
-  /** `loaded`: what the files had at the start. */
+  /** Creates a watcher. `loaded` is the identity that was read from the files at startup. */
   constructor(files: IdentityFiles, loaded: LoadedIdentity, events: IdentityEvents) {
     this.files = files;
     this.events = events;
@@ -41,7 +50,9 @@ export class WatchedIdentity {
     this.validity = validityOf(loaded);
   }
 
-  /** Seconds until the certificate in use, or its authority, expires; negative after that. */
+  /**
+   * The number of seconds until the current certificate or its CA expires. It is negative after the expiry.
+   */
   get secondsLeft(): number {
     return Math.floor((this.validity.to - Date.now()) / 1000);
   }
@@ -51,7 +62,7 @@ export class WatchedIdentity {
     this.readLater();
   }
 
-  /** Reads the files at once. */
+  /** Reloads the certificate files immediately. */
   read(): Promise<void> {
     this.reading = this.reading.then(() => this.readFiles());
     return this.reading;
@@ -87,7 +98,11 @@ export class WatchedIdentity {
     this.warnOfExpiry();
   }
 
-  /** @throws {StartError} if peers would refuse the new identity, or take it for another node */
+  /**
+   * Validates a changed identity and switches to it.
+   *
+   * @throws {StartError} if peers would reject the new identity, or take it for another node
+   */
   private renew(found: LoadedIdentity): void {
     const { cert, ca } = this.files;
     const validity = validityOf(found);

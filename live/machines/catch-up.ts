@@ -4,8 +4,9 @@ import type { NodeIndex } from '../../sim/index.ts';
 import type { HostPort, Offer } from './machine-host.ts';
 
 /**
- * Fetches some of what an offer names. Once all is there, it returns a function that hands over the state for Raft; before that,
- * null. It gives up early when `isOver`.
+ * Fetches part of the state that a snapshot offer refers to. Resolves with null while the state is
+ * incomplete, and then with a function that returns the state for Raft. It stops early when `isOver` returns
+ * true.
  */
 export type CatchUpStep<M extends MachineTypes> = (
   from: NodeIndex,
@@ -16,15 +17,18 @@ export type CatchUpStep<M extends MachineTypes> = (
 const BUSY_MS = 5;
 
 /**
- * Holds the latest snapshot that a leader has offered until its state is here, and then gives it to Raft. To Raft, that is a
- * message which the network has delayed. The leader repeats its offer, and is heard through its heartbeats meanwhile.
+ * Holds back a leader's latest snapshot offer until the state that it refers to has been fetched, and then
+ * delivers it to Raft. To Raft, this looks like a message delayed by the network. Meanwhile the leader
+ * repeats its offer, and its heartbeats still arrive.
  */
 export class CatchUp<M extends MachineTypes> {
   private readonly port: HostPort<M>;
   private readonly step: CatchUpStep<M>;
   private latest: { readonly from: NodeIndex; readonly offer: Offer<M> } | null = null;
   private running: Promise<void> | null = null;
-  /** How often it has been stopped. */
+  /**
+   * The number of calls to `stop`. A fetch in progress detects its cancellation by a change of this counter.
+   */
   private stops = 0;
 
   constructor(port: HostPort<M>, step: CatchUpStep<M>) {
@@ -42,7 +46,7 @@ export class CatchUp<M extends MachineTypes> {
     this.running ??= this.run();
   }
 
-  /** Forgets the offer. Resolves when nothing is under way any more. */
+  /** Discards the current offer. Resolves when no fetch is in progress any more. */
   async stop(): Promise<void> {
     this.stops += 1;
     this.latest = null;
@@ -67,14 +71,18 @@ export class CatchUp<M extends MachineTypes> {
     const handOver = this.isNeeded(offer) ? await this.step(from, offer, isOver) : null;
     if (isOver()) return;
     if (handOver !== null && this.isNeeded(offer)) {
-      // Only a member that is idle is sure to install it: nothing can come in between.
+      // The snapshot is delivered only to an idle member, so that no other input can come first and prevent
+      // its installation.
       if (!this.port.isIdle()) return pause(BUSY_MS);
       this.port.receive(from, { ...offer, snapshot: { ...offer.snapshot, machine: handOver() } });
     }
     if (this.latest === latest && (handOver !== null || !this.isNeeded(offer))) this.latest = null;
   }
 
-  /** Whether Raft would install it. For all others, the answers to its heartbeats tell the leader enough. */
+  /**
+   * Returns whether Raft would install the offered snapshot. Other offers need no response, because the
+   * leader learns enough from heartbeat responses.
+   */
   private isNeeded({ term, to, snapshot }: Offer<M>): boolean {
     const { durable, commit } = this.port.raft();
     return !durable.removed && to === durable.incarnation && term >= durable.term && snapshot.index > commit;

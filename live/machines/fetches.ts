@@ -1,23 +1,35 @@
 import type { NodeIndex } from '../../sim/index.ts';
 
-/** What members send each other to move a state. */
+/** The request and response messages with which one member fetches state from another. */
 export type FetchMessage =
   | { readonly kind: 'fetch'; readonly id: number; readonly question: unknown }
   | { readonly kind: 'fetched'; readonly id: number; readonly answer: unknown };
 
-/** Asks another member for something. Null: it does not have that. Undefined: it has not answered. */
+/**
+ * Requests data from another member. Resolves with null if that member does not have the data, and with
+ * undefined if it did not respond in time.
+ */
 export type Fetch = (from: NodeIndex, question: unknown) => Promise<unknown>;
 
-/** An answer that takes longer may have been lost. On a slow network, the patience grows until answers arrive in time. */
+/**
+ * The initial and minimum timeout of a fetch, in milliseconds. On a slow network, the timeout grows until
+ * responses arrive in time.
+ */
 const INITIAL_TIMEOUT_MS = 1_000;
 const MAX_TIMEOUT_MS = 16_000;
 
-/** Both ends of fetches. */
+/**
+ * The client and server side of state fetches between members. It matches responses to requests, and adapts
+ * its timeout to the network.
+ */
 export class Fetches {
   private readonly send: (to: NodeIndex, message: FetchMessage) => void;
   private readonly serve: (from: NodeIndex, question: unknown) => Promise<unknown>;
   private readonly waiting = new Map<number, { readonly from: NodeIndex; end(answer: unknown): void }>();
-  /** An answer to the process from before a restart must not be taken for one to this process. */
+  /**
+   * The last request id. It starts at random, so that a response to the previous process is not mistaken for
+   * a response to this one.
+   */
   private count = Math.floor(Math.random() * 2 ** 48);
   private patience = INITIAL_TIMEOUT_MS;
 
@@ -53,7 +65,10 @@ export class Fetches {
     });
   }
 
-  /** Waits no longer for a peer whose connection is a new one; without a peer, for any. */
+  /**
+   * Abandons the pending fetches from a peer, for example after it has reconnected. Without a peer, abandons
+   * all of them.
+   */
   giveUp(peer?: NodeIndex): void {
     for (const each of this.waiting.values()) if (each.from === (peer ?? each.from)) each.end(undefined);
   }

@@ -10,7 +10,7 @@ import type { List } from './testing/list-machine.ts';
 
 const MEGABYTE = 'x'.repeat(1_000_000);
 
-/** Adds the numbers from `first` up to `end`, each with a padding. */
+/** Proposes the numbers from `first` up to `end`, each with padding. */
 async function fill(
   member: Pick<RaftMember<List>, 'propose'>,
   first: number,
@@ -20,7 +20,7 @@ async function fill(
   for (const number of numbersBelow(end).slice(first)) await member.propose(`${number} ${padding}`);
 }
 
-/** Waits until a member has these numbers in its own state. */
+/** Waits until a member's local state has these numbers. */
 async function hasNumbers(member: RaftMember<List>, count: number): Promise<void> {
   let own: readonly string[] = [];
   const end = member.watch(null, (answer) => (own = answer));
@@ -30,7 +30,7 @@ async function hasNumbers(member: RaftMember<List>, count: number): Promise<void
   end();
 }
 
-/** Shows what members ask each other for, and loses the questions for which `isLost` holds. */
+/** Records the fetch requests between members, and drops those for which `isLost` returns true. */
 function watchFetches(isLost: (question: { offset?: number }) => boolean): void {
   const receive = Object.getOwnPropertyDescriptor(Fetches.prototype, 'receive')?.value as Fetches['receive'];
   const spy = vi.spyOn(Fetches.prototype, 'receive').mockImplementation(function (
@@ -45,10 +45,10 @@ function watchFetches(isLost: (question: { offset?: number }) => boolean): void 
   });
 }
 
-/** `a` is the only voter, and leads whatever the machine's load is. */
+/** `a` is the only voter, so it stays leader however loaded the machine is. */
 const withLearner = { learners: ['b'], raft: {} };
 
-it('a member that stops while it fetches a snapshot goes on where it was, and gets what was written since', async () => {
+it('a member that stops while fetching a snapshot resumes the download, and then gets the later writes', async () => {
   const local = await LocalMembers.named('a', 'b');
   const a = await local.startStreaming('a', listMachine(), withLearner);
   await fill(a, 0, 30);
@@ -72,7 +72,7 @@ it('a member that stops while it fetches a snapshot goes on where it was, and ge
   expect(await readdir(local.path('b/machine'))).toHaveLength(1);
 });
 
-it('a follower that is behind the log gets only the commands that it lacks', async () => {
+it('a follower that needs compacted entries fetches only the commands that it lacks', async () => {
   const local = await LocalMembers.named('a', 'b');
   const settings = { ...withLearner, raft: { snapshotThreshold: 5, trailingLogs: 1 } };
   const a = await local.startStreaming('a', listMachine(), settings);
@@ -89,7 +89,7 @@ it('a follower that is behind the log gets only the commands that it lacks', asy
   expect(await again.propose('60')).toBe(61);
 });
 
-it('a snapshot that a loss of power has damaged on its way is fetched again', async () => {
+it('a partly downloaded snapshot that was damaged by a power loss is fetched again', async () => {
   const local = await LocalMembers.named('a', 'b');
   await fill(await local.startStreaming('a', listMachine(), withLearner), 0, 20);
   let lost = 0;
@@ -110,7 +110,7 @@ it('a snapshot that a loss of power has damaged on its way is fetched again', as
   expect(local.lines.join()).toContain('and is fetched again');
 });
 
-it('a streaming machine is backed up, restored and recovered, and the state from before is kept', async () => {
+it('a streaming machine can be backed up, restored and recovered, and its previous state is kept', async () => {
   const local = await LocalMembers.named('a', 'b');
   const settings = { raft: { snapshotThreshold: 5, trailingLogs: 1 } };
   const start = (name: string): Promise<RaftMember<List>> =>
@@ -143,7 +143,7 @@ it('a streaming machine is backed up, restored and recovered, and the state from
   expect((await readdir(local.path('b'))).join()).toContain('machine.before-');
 });
 
-it('a folder and a cluster refuse a machine of the other kind', async () => {
+it('a data directory and a cluster both reject a switch between a plain and a streaming machine', async () => {
   const local = await LocalMembers.named('a', 'b');
   const a = await local.startStreaming('a', listMachine(), withLearner);
   const b = await local.start('b', withLearner);
@@ -156,7 +156,7 @@ it('a folder and a cluster refuse a machine of the other kind', async () => {
   expect(await readFile(local.path('a/member.state'), 'utf8')).toContain('"version":3');
 });
 
-it('the leader names a follower that runs on an older copy of its folder', async () => {
+it('the leader logs the name of a follower that runs on an outdated copy of its data directory', async () => {
   const local = await LocalMembers.named('a', 'b');
   const start = (name: string): Promise<RaftMember<List>> =>
     local.startStreaming(name, listMachine(), withLearner);
@@ -190,7 +190,7 @@ it('a member whose snapshot() throws halts with the reason', async () => {
   await expect(a.stopped).rejects.toThrow('no snapshot today');
 });
 
-it('a plain state of more than a connection may leave unread reaches a new member', async () => {
+it("a plain state larger than a connection's send buffer limit reaches a new member", async () => {
   const local = await LocalMembers.named('a', 'b');
   const settings = { ...withLearner, raft: { snapshotThreshold: 70, trailingLogs: 1 } };
   const a = await local.start('a', settings);

@@ -3,59 +3,74 @@ import type { NodeIndex } from '../../sim/index.ts';
 import type { Fetch } from './fetches.ts';
 import type { Packed } from './packed-machine.ts';
 
-/** Raft's message with a snapshot. Instead of the state, it may name what the follower has to fetch. */
+/**
+ * Raft's InstallSnapshot request. In place of the state, it may carry a reference to data that the follower
+ * must fetch.
+ */
 export type Offer<M extends MachineTypes> = SnapshotRequest<Packed<M>>;
 
-/** Runs a user's machine in a member: keeps its state on the disk, and brings it to other members. */
+/**
+ * Runs a user's state machine in a member. It stores the machine's state on disk and transfers it to other
+ * members.
+ */
 export interface MachineHost<M extends MachineTypes> {
-  /** What Raft runs. */
+  /** The state machine that Raft runs, which wraps the user's machine. */
   readonly machine: Machine<Packed<M>>;
-  /** The log is compacted when its applied entries have more bytes. */
+  /** The size of the applied log entries, in bytes, above which the log is compacted. */
   readonly logBytes: number;
   /**
-   * Comes first. `saved` is the state in the snapshot that the member has saved last, or null if it has saved none.
+   * Opens the machine's state, and must be called first. `saved` holds the state in the member's last saved
+   * snapshot, or is null if it has saved none.
    *
-   * @throws {StateFileError} if that is of the other kind of machine, or damaged
+   * @throws {StateFileError} if the saved state is damaged, or belongs to the other kind of machine
    */
   open(folder: string, saved: { readonly state: unknown } | null): Promise<void>;
-  /** Makes the state of a snapshot durable. `write` saves Raft's image, which has that snapshot. */
+  /**
+   * Makes the state of a snapshot durable. `write` saves Raft's persistent state, which contains that
+   * snapshot.
+   */
   save(state: unknown, write: () => Promise<void>): Promise<void>;
-  /** Answers a query from the member's own state. */
+  /** Evaluates a query against the member's local state. */
   answer(state: unknown, query: M['Query']): M['Answer'];
-  /** Raft wants a follower to get a snapshot. */
+  /** Sends a snapshot offer to a follower on behalf of Raft. */
   offer(to: NodeIndex, offer: Offer<M>): void;
-  /** A leader has sent one. */
+  /** Handles a snapshot offer from a leader. */
   offered(from: NodeIndex, offer: Offer<M>): void;
-  /** Answers a fetch of another member. */
+  /** Responds to another member's fetch request. */
   serve(from: NodeIndex, question: unknown): Promise<unknown>;
-  /** The content of a backup. `head` has Raft's image, whose snapshot has this state. */
+  /**
+   * Returns the content of a backup. `head` holds Raft's persistent state, whose snapshot contains `state`.
+   */
   backup(head: Buffer, state: unknown): Buffer | AsyncIterable<Buffer>;
-  /** Forgets what it has fetched so far, which may be of a cluster that was replaced. */
+  /** Discards any partly fetched state, which may belong to a cluster that has been replaced. */
   abandon(): void;
   close(): Promise<void>;
 }
 
-/** What a host needs of its member. */
+/** The services that a member provides to its {@link MachineHost}. */
 export interface HostPort<M extends MachineTypes> {
   raft(): RaftState<Packed<M>>;
   readonly fetch: Fetch;
   send(to: NodeIndex, offer: Offer<M>): void;
-  /** Whether a peer is connected, and is of a version that fetches snapshots. */
+  /** Returns whether a peer is connected and runs a version that can fetch snapshots in parts. */
   fetches(peer: NodeIndex): boolean;
-  /** Gives Raft the message when it takes its next input. */
+  /** Queues a snapshot offer as an input for Raft. */
   receive(from: NodeIndex, offer: Offer<M>): void;
-  /** Whether Raft would take a message at once. */
+  /** Returns whether Raft would handle a message immediately. */
   isIdle(): boolean;
   log(line: string): void;
   halt(reason: string): void;
 }
 
-/** A snapshot is fetched in parts of this size, one at a time, so that heartbeats pass between them. */
+/**
+ * The size of the parts in which a snapshot is fetched, in bytes. Parts are fetched one at a time, so that
+ * heartbeats can pass between them.
+ */
 export const PART_BYTES = 512 * 1024;
 
-/** What another member has begun to fetch is kept for so long after its last question. */
+/** How long data that another member is fetching is retained after its last request, in milliseconds. */
 export const HOLD_MS = 60_000;
 
-/** Why a member halts that is offered the snapshot of the other kind of machine. */
+/** The reason with which a member halts when it is offered a snapshot of the other kind of machine. */
 export const MIXED_MACHINES =
   'one member has a plain machine and another a streaming one: all members of a cluster need the same kind';

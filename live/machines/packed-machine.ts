@@ -1,20 +1,28 @@
 import type { Machine, MachineTypes } from '../../core/raft/index.ts';
 
-/** What came of a command or a query. */
+/** The result of a command or query: its value, or the message of the error that it threw. */
 export type Outcome<Value> = { readonly value: Value } | { readonly error: string };
 
-/** The types of a machine that takes many commands in one entry of the log, and many queries in one read. */
+/**
+ * The types of a state machine that handles a batch of commands per log entry, and a batch of queries per
+ * read.
+ */
 export interface Packed<M extends MachineTypes> {
-  /** The state of a plain machine, or where that of a streaming one is. */
+  /** The state of a plain machine, or a reference to the stored state of a streaming machine. */
   readonly State: unknown;
   readonly Command: readonly M['Command'][];
-  /** Null if the commands were applied while the member caught up, which keeps no results. */
+  /**
+   * One outcome per command, or null if the commands were applied during a catch-up, which keeps no results.
+   */
   readonly Result: readonly Outcome<M['Result']>[] | null;
   readonly Query: readonly M['Query'][];
   readonly Answer: readonly Outcome<M['Answer']>[];
 }
 
-/** A machine that takes many commands at once. One that throws changes nothing, on any member. */
+/**
+ * Wraps a state machine so that it handles batches of commands and queries. A command that throws changes
+ * nothing, on any member.
+ */
 export function packed<M extends MachineTypes>(machine: Machine<M>): Machine<Packed<M>> {
   return {
     initial: machine.initial,
@@ -33,7 +41,7 @@ export function packed<M extends MachineTypes>(machine: Machine<M>): Machine<Pac
   };
 }
 
-/** The value, or the message of what was thrown. */
+/** Calls `calculate`, and returns its value or the message of the error that it throws. */
 export function outcomeOf<Value>(calculate: () => Value): Outcome<Value> {
   try {
     return { value: calculate() };

@@ -10,7 +10,10 @@ import { packed } from './packed-machine.ts';
 import type { Packed } from './packed-machine.ts';
 import { isStored } from './streaming/stored.ts';
 
-/** Stands for a large state in an offer. */
+/**
+ * The placeholder for a large state in a snapshot offer. It names the transfer from which the follower
+ * fetches the parts.
+ */
 interface InParts {
   readonly $lockstepParts: string;
   readonly bytes: number;
@@ -21,11 +24,11 @@ interface PartQuestion {
   readonly offset: number;
 }
 
-/** A state as JSON, on its way from the leader to one follower. */
+/** A state, serialized as JSON, that is being transferred from the leader to one follower. */
 interface Transfer {
   readonly name: string;
   readonly content: Buffer;
-  /** The bytes that the follower has got. */
+  /** The number of bytes that the follower has received. */
   done: number;
 }
 
@@ -34,10 +37,13 @@ interface Outgoing<M extends MachineTypes> extends Transfer {
   readonly expiry: NodeJS.Timeout;
 }
 
-/** Hosts a machine whose state is plain data. Raft's snapshots hold that state itself. */
+/** Hosts a state machine whose state is plain data. Raft's snapshots contain the state itself. */
 export class PlainHost<M extends MachineTypes> implements MachineHost<M> {
   readonly machine: Machine<Packed<M>>;
-  /** Each compaction writes the whole state, so it is rare. */
+  /**
+   * The log size in bytes that triggers a compaction. It is large because each compaction writes the whole
+   * state.
+   */
   readonly logBytes = 96 * 1024 * 1024;
   private readonly own: Machine<M>;
   private readonly port: HostPort<M>;
@@ -110,7 +116,10 @@ export class PlainHost<M extends MachineTypes> implements MachineHost<M> {
     await this.catchUp.stop();
   }
 
-  /** A follower that is fetching a snapshot finishes that, even if there is a newer one. */
+  /**
+   * Returns the snapshot transfer for a follower. A transfer in progress is continued, even if a newer
+   * snapshot exists.
+   */
   private transferTo(to: NodeIndex, snapshot: Offer<M>['snapshot']): Outgoing<M> {
     const before = this.outgoing.get(to);
     const isUnderWay = before !== undefined && before.done > 0 && before.done < before.content.length;
@@ -131,7 +140,7 @@ export class PlainHost<M extends MachineTypes> implements MachineHost<M> {
       const question: PartQuestion = { name, offset: transfer.done };
       const part = await this.port.fetch(from, question);
       if (typeof part === 'string') transfer.done += transfer.content.write(part, transfer.done, 'base64');
-      // The leader has dropped it, and offers another one.
+      // The leader has dropped this transfer, and will offer another snapshot.
       else if (part === null) void this.catchUp.stop();
       if (transfer.done < bytes) return null;
     }

@@ -3,13 +3,17 @@ import { outcomeOf } from '../machines/packed-machine.ts';
 import { CommandTooLargeError, MAX_COMMAND_BYTES } from './command-size.ts';
 import { RaftError } from './raft-error.ts';
 
-/** What the others get of a command or a query, and its size: the own process must not apply anything else. */
+/**
+ * Returns a command or query after a JSON round trip, with its size in bytes. The local member must apply
+ * exactly the value that the other members receive.
+ */
 export function asSent<Value>(
   value: Value,
   what: string,
   { machine }: { readonly machine: object },
 ): readonly [sent: Value, bytes: number] {
-  // Programs with a plain machine may rely on what JSON makes of other values, such as of a date.
+  // Values for a plain machine are not checked strictly, because programs may rely on JSON's conversions,
+  // such as that of a Date.
   const json = outcomeOf(
     () => JSON.stringify('initial' in machine ? value : plainCopy(value)) as string | undefined,
   );

@@ -2,7 +2,7 @@ import { MAX_COMMAND_BYTES } from './command-size.ts';
 import type { Outcome } from '../machines/packed-machine.ts';
 import { RaftError } from './raft-error.ts';
 
-/** Something that is asked for, and waits for what comes of it. */
+/** A submitted item that is waiting for its result. */
 interface Waiting<Item, Value> {
   readonly item: Item;
   readonly bytes: number;
@@ -13,24 +13,30 @@ interface Waiting<Item, Value> {
   isOver: boolean;
 }
 
-/** Larger batches would be long in the making, and in one message. */
+/**
+ * The maximum number of items in a batch. Larger batches would take too long to encode and send as one
+ * message.
+ */
 const LARGEST = 1_000;
 
-/** What becomes of a batch. */
+/** The handle through which the executor of a batch checks for cancellation and reports that it was sent. */
 export interface Progress {
-  /** Whether it can be given up, as nothing waits for it any more. */
+  /** Returns whether the batch can be abandoned, because no caller is waiting for it any more. */
   isOver(): boolean;
-  /** From now on, it may be done whatever happens. */
+  /** Marks the batch as sent. From then on, it may take effect even if no response arrives. */
   sent(): void;
 }
 
-/** Carries out a batch. */
+/** Executes a batch, and resolves with one outcome per item or with an error for the whole batch. */
 export type Execute<Item, Value> = (
   items: readonly Item[],
   progress: Progress,
 ) => Promise<readonly Outcome<Value>[] | RaftError>;
 
-/** Carries out what is asked for in batches: all that comes while one is under way is the next one. */
+/**
+ * Groups submitted items into batches, and executes one batch at a time. Items that arrive while a batch is
+ * running form the next one.
+ */
 export class Batches<Item, Value> {
   private readonly execute: Execute<Item, Value>;
   private readonly timeout: number;
@@ -38,14 +44,20 @@ export class Batches<Item, Value> {
   private readonly waiting = new Set<Waiting<Item, Value>>();
   private running: Promise<void> | null = null;
 
-  /** `lateError`: what is wrong when something has waited for `timeout` milliseconds, depending on whether it was sent. */
+  /**
+   * Creates a batcher. `timeoutError` builds the error for an item that has waited for `timeout`
+   * milliseconds, depending on whether it was sent.
+   */
   constructor(execute: Execute<Item, Value>, timeout: number, lateError: (isSent: boolean) => RaftError) {
     this.execute = execute;
     this.timeout = timeout;
     this.lateError = lateError;
   }
 
-  /** `bytes`: the size of the item. A batch is no larger than one command may be. */
+  /**
+   * Submits an item of `bytes` bytes, and resolves with its result. A batch never exceeds the size limit of a
+   * single command.
+   */
   add(item: Item, bytes = 0): Promise<Value> {
     return new Promise((resolve, reject) => {
       const late = setTimeout(() => {
@@ -57,18 +69,18 @@ export class Batches<Item, Value> {
     });
   }
 
-  /** Resolves when nothing is under way any more. */
+  /** Resolves when no batch is running any more. */
   async idle(): Promise<void> {
     await this.running;
   }
 
-  /** Nothing is waited for any longer. */
+  /** Rejects all waiting items with the error from `errorOf`. */
   close(errorOf: (isSent: boolean) => RaftError): void {
     for (const each of this.waiting) this.end(each, errorOf(each.isSent));
   }
 
   private async run(): Promise<void> {
-    // What arrives in the same turn of the event loop goes together.
+    // Waiting one turn of the event loop lets items that arrive together share a batch.
     await new Promise((turn) => setImmediate(turn));
     while (this.waiting.size > 0) {
       const batch = this.nextBatch();

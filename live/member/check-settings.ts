@@ -11,15 +11,19 @@ import { MEMBER_DEFAULTS } from './member-defaults.ts';
 import { RaftError } from './raft-error.ts';
 import type { AnyMemberSettings } from './raft-member.ts';
 
-/** The settings of a member as they are used. */
+/** A member's settings after validation, with defaults applied. */
 export interface CheckedSettings {
   readonly options: RaftOptions;
-  /** The addresses of all members by their names, as members tell them each other. */
+  /** The address of each member by name, in the form that members exchange. */
   readonly addresses: ReadonlyMap<string, string>;
   readonly listen: HostAndPort;
 }
 
-/** @throws {RaftError} with what has to be changed */
+/**
+ * Validates a member's settings, and applies the defaults.
+ *
+ * @throws {RaftError} with a message that says what to change
+ */
 export function checkedSettings<M extends MachineTypes>(
   { machine, members, learners = [], listen, raft }: AnyMemberSettings<M>,
   name: string,
@@ -62,20 +66,26 @@ export function checkedSettings<M extends MachineTypes>(
   return { options, addresses: new Map(addresses), listen: placeOf(listen ?? own, 'listen') };
 }
 
-/** Why a member does not start. */
+/** Creates the `CANNOT_START` error for a member that cannot start. */
 export function cannotStart(message: string): RaftError {
   return new RaftError('CANNOT_START', message);
 }
 
-/** An error as a {@link RaftError}, if the user can remove its cause. */
+/**
+ * Converts a startup error to a {@link RaftError} if the user can fix its cause. Other errors are returned
+ * unchanged.
+ */
 export function startFailure(error: unknown): unknown {
   if (error instanceof StartError) return cannotStart(error.message);
   if (error instanceof StateFileError) return cannotStart(`${error.message}: ${error.advice}`);
-  // Such as a port that is taken, or a folder that may not be written to.
+  // System errors include a port that is in use and a folder that is not writable.
   return error instanceof Error && 'syscall' in error ? cannotStart(error.message) : error;
 }
 
-/** What the others and the disk give back for a value; it has to be as good as the value itself. */
+/**
+ * Returns whether a value is unchanged by the JSON round trip through which it reaches the disk and other
+ * members.
+ */
 export function isPlain(value: unknown): boolean {
   try {
     return isDeepStrictEqual(fromExactJson(toExactJson(value)), value);

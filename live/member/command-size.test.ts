@@ -8,7 +8,7 @@ import { LocalMembers } from './testing/local-members.ts';
 
 it('a command or a query above the limit is refused at once, even without a leader', async () => {
   const lonely = await (await LocalMembers.named('a', 'b')).start('a', { timeout: 1 });
-  // With its quotes, it has the largest size in bytes, and half as many characters.
+  // As JSON, this string has exactly the maximum size in bytes, but only half as many characters.
   const largest = 'é'.repeat(MAX_COMMAND_BYTES / 2 - 1);
   const refusal = { code: 'COMMAND_TOO_LARGE', bytes: MAX_COMMAND_BYTES + 1 };
   await expect(lonely.propose(`${largest}.`)).rejects.toMatchObject(refusal);
@@ -30,7 +30,7 @@ it('commands that arrive together share an entry only up to the limit', async ()
   expect(entries).toEqual([[0.5, 0.25], [0.5], [1], [0.25]]);
 });
 
-it('a large append goes in parts, each after the answer to the last, and heartbeats pass it', () => {
+it('a large append is sent in parts, each after the previous one is acknowledged, and does not delay heartbeats', () => {
   let unsent = 0;
   const sent: (readonly [prevIndex: number, prevTerm: number, entries: number])[] = [];
   const appends = new PacedAppends<MachineTypes>({
@@ -66,7 +66,7 @@ it('a large append goes in parts, each after the answer to the last, and heartbe
   expect(send(10, 0.25, 0.5, 1, 0.5)).toEqual([[10, 1, 2]]);
   expect([send(14, 0.25), send(10), answer(10)]).toEqual([[], [[10, 1, 0]], []]);
   expect(answer(12)).toEqual([[12, 2, 1]]);
-  // That part is lost, and the leader begins anew.
+  // That part is lost, so the leader starts again.
   expect(send(12, 1, 0.5, 0.25)).toEqual([[12, 1, 1]]);
   expect([answer(13), answer(15)]).toEqual([[[13, 2, 2]], []]);
   unsent = 3 * MAX_COMMAND_BYTES;

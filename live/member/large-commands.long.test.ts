@@ -4,7 +4,7 @@ import { MAX_COMMAND_BYTES } from './command-size.ts';
 import { LocalMembers, soon } from './testing/local-members.ts';
 import type { Words } from './testing/local-members.ts';
 
-/** The log is large, and the state is not. */
+/** This machine produces a large log but a small state. */
 const machine: Machine<Words> = {
   initial: [],
   apply: (state, word) => ({ state: [...state, word.slice(0, 1)], result: null }),
@@ -18,14 +18,14 @@ it('a follower that has missed many of the largest commands catches up', async (
   const [a, b, c] = await Promise.all([start('a'), start('b'), start('c')]);
   await c.propose('first');
   await c.stop();
-  // More than a connection may leave unread.
+  // The total exceeds the limit of a connection's send buffer.
   await Promise.all(Array.from({ length: 68 }, () => a.propose('x'.repeat(MAX_COMMAND_BYTES - 2))));
   const again = await start('c');
   await soon(() => {
     expect(again.leader).not.toBeNull();
   });
   await b.stop();
-  // This needs all of the log on both.
+  // This requires both members to have the whole log.
   await a.propose('last');
   expect(await again.read('count')).toBe(70);
   expect(local.lines.join()).not.toContain('has stopped reading');

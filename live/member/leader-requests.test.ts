@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { KeyValue } from '../../core/key-value/index.ts';
 import { LeaderRequests } from './leader-requests.ts';
 
-it('takes no answer that the leader has meant for the process from before a restart', async () => {
+it("ignores a response that the leader sent to the member's previous process, before a restart", async () => {
   const ids: number[] = [];
   const [before, after] = [1, 2].map(
     () =>

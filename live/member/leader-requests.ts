@@ -3,23 +3,26 @@ import type { NodeIndex } from '../../sim/index.ts';
 
 import type { Progress } from './batches.ts';
 
-/** What members ask each other for their clients, beside the messages of their processes. */
+/** The messages with which a member forwards a client request to the leader, and receives the response. */
 export type ClientMessage<M extends MachineTypes> =
   | { readonly kind: 'ask'; readonly id: number; readonly body: RaftRequest<M> }
   | { readonly kind: 'answer'; readonly id: number; readonly response: RaftResponse<M> };
 
-/** What the requests go through. */
+/** The services of a member that {@link LeaderRequests} uses to reach the leader. */
 export interface RequestPort<M extends MachineTypes> {
   readonly self: NodeIndex;
-  /** -1 when none is known. */
+  /** Returns the current leader, or -1 if none is known. */
   leader(): NodeIndex;
-  /** Asks the own process. Returns the number of the request. */
+  /** Submits a request to the local process, and returns the request's id. */
   request(body: RaftRequest<M>, answered: (response: RaftResponse<M>) => void): number;
   forget(request: number): void;
   send(to: NodeIndex, message: ClientMessage<M>): void;
 }
 
-/** After these, another leader, or the same one later, may do what was refused. */
+/**
+ * The refusals after which a request is retried, because another leader, or the same one later, may accept
+ * it.
+ */
 const TRY_AGAIN: readonly Refusal[] = [
   'NOT_LEADER',
   'BUSY',
@@ -28,26 +31,35 @@ const TRY_AGAIN: readonly Refusal[] = [
   'NOT_CAUGHT_UP',
 ];
 
-/** The pause before that, unless there is news of the leader. */
+/** The delay before a refused request is retried, in milliseconds. A change of leader ends it early. */
 const PAUSE_MS = 20;
 
-/** An answer that takes longer may have been lost. */
+/** The initial timeout of one attempt, in milliseconds. It doubles after each attempt without a response. */
 const INITIAL_TIMEOUT_MS = 1_000;
 const MAX_TIMEOUT_MS = 8_000;
 
-/** Asks the leader of the cluster, whichever member that is, until it answers. So what is asked for must do no harm twice. */
+/**
+ * Sends requests to the cluster's current leader, and retries until it responds. Requests must therefore be
+ * idempotent.
+ */
 export class LeaderRequests<M extends MachineTypes> {
   private readonly port: RequestPort<M>;
   private readonly asked = new Map<number, (response: RaftResponse<M>) => void>();
   private readonly listeners = new Set<() => void>();
-  /** An answer to the process from before a restart must not be taken for one to this process. */
+  /**
+   * The last request id. It starts at random, so that a response to the previous process is not mistaken for
+   * a response to this one.
+   */
   private count = Math.floor(Math.random() * 2 ** 48);
 
   constructor(port: RequestPort<M>) {
     this.port = port;
   }
 
-  /** Resolves with null when it is over without an answer, unless too few voters have answered the leader until then. */
+  /**
+   * Sends a request to the leader, and retries until there is a final response. If `progress` ends first,
+   * resolves with null, or with the last refusal if that was `NOT_CAUGHT_UP`.
+   */
   async ask(body: RaftRequest<M>, progress: Progress): Promise<RaftResponse<M> | null> {
     let timeout = INITIAL_TIMEOUT_MS;
     let last: RaftResponse<M> | null = null;
@@ -69,7 +81,7 @@ export class LeaderRequests<M extends MachineTypes> {
     return last;
   }
 
-  /** A message for clients has come from another member. */
+  /** Handles a forwarded client request, or the response to one, from another member. */
   receive(from: NodeIndex, message: ClientMessage<M>): void {
     if (message.kind === 'answer') {
       this.asked.get(message.id)?.(message.response);
@@ -81,12 +93,12 @@ export class LeaderRequests<M extends MachineTypes> {
     });
   }
 
-  /** Another member leads now, or none. */
+  /** Wakes all waiting requests, because the leader has changed or was lost. */
   leaderChanged(): void {
     for (const listener of [...this.listeners]) listener();
   }
 
-  /** Resolves with null if there is no answer in time, or before the leader is another one. */
+  /** Sends a request once. Resolves with null on a timeout, or if the leader changes first. */
   private askOnce(leader: NodeIndex, body: RaftRequest<M>, timeout: number): Promise<RaftResponse<M> | null> {
     return new Promise((resolve) => {
       this.count += 1;
@@ -99,7 +111,7 @@ export class LeaderRequests<M extends MachineTypes> {
         resolve(response);
       };
       const changed = (): void => {
-        // The own process answers when it leads no longer.
+        // A local request needs no cancellation, because the local process responds when it loses leadership.
         if (leader !== this.port.self) end(null);
       };
       const late = setTimeout(end, timeout, null);
@@ -114,7 +126,7 @@ export class LeaderRequests<M extends MachineTypes> {
     });
   }
 
-  /** Resolves when the leader is another one, and after this time at the latest. */
+  /** Resolves when the leader changes, or after `pause` milliseconds at the latest. */
   private news(pause: number): Promise<void> {
     return new Promise((resolve) => {
       const end = (): void => {

@@ -1,13 +1,18 @@
 import { entryAt } from '../../core/raft/index.ts';
 import type { MachineTypes, RaftState } from '../../core/raft/index.ts';
 
-/** So much of the limit stays in the log after a compaction, for followers that lag a little. */
+/**
+ * The fraction of the size limit that stays in the log after a compaction, for followers that lag slightly.
+ */
 const TRAILING = 1 / 3;
 
-/** Limits the bytes of the applied entries in the log. Raft counts only entries, and one may have a megabyte. */
+/**
+ * Limits the total size in bytes of the applied entries in the log. Raft itself counts only entries, and one
+ * entry can be as large as 1 MiB.
+ */
 export class LogLimit {
   private readonly most: number;
-  /** Of the applied entries after `base`. */
+  /** The size in bytes of each applied entry after index `base`. */
   private readonly sizes: number[] = [];
   private bytes = 0;
   private base = 0;
@@ -17,7 +22,10 @@ export class LogLimit {
     this.most = most;
   }
 
-  /** Takes note of a member's state. Returns the index up to which its log has to be compacted, once; else null. */
+  /**
+   * Updates the size from a member's state. When the limit is exceeded, returns the index up to which the log
+   * must be compacted, once per compaction. Otherwise returns null.
+   */
   exceeded<M extends MachineTypes>({ durable: { log }, replica }: RaftState<M>): number | null {
     if (log.baseIndex > this.base) {
       for (const size of this.sizes.splice(0, log.baseIndex - this.base)) this.bytes -= size;

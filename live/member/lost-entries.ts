@@ -1,25 +1,32 @@
 import type { AppendResponse, MachineTypes, RaftState } from '../../core/raft/index.ts';
 import type { NodeIndex } from '../../sim/index.ts';
 
-/** A single refusal may be an old one that the network has delayed. */
+/**
+ * The number of consecutive rejections that prove a follower has lost entries. A single one may have been
+ * delayed by the network.
+ */
 const CERTAIN = 10;
 
 /**
- * Notices followers that lack entries which they have acknowledged. Raft rules that out, so its leader never sends those entries
- * again. It happens when an operator puts an older copy of a folder back.
+ * Detects followers that lack entries which they have acknowledged. Raft assumes that this cannot happen, so
+ * the leader never resends those entries. It does happen when an operator restores an older copy of a data
+ * directory.
  */
 export class LostEntries {
-  /** By follower: how many of its answers in a row have shown it. */
+  /** For each follower, the number of consecutive responses that indicated lost entries. */
   private readonly refusals = new Map<NodeIndex, number>();
 
-  /** Takes note of an answer. Returns true once, when it is certain. */
+  /**
+   * Records a follower's response. Returns true exactly once, when it becomes certain that the follower has
+   * lost entries.
+   */
   isShownBy<M extends MachineTypes>(
     from: NodeIndex,
     answer: AppendResponse,
     { role, durable }: RaftState<M>,
   ): boolean {
     const peer = role.kind === 'leader' && answer.term === durable.term ? role.progress[from] : undefined;
-    // Without a conflicting term, it names the index behind the end of its log.
+    // A rejection without a conflicting term carries the index after the end of the follower's log.
     const isShort = !answer.success && answer.conflictTerm === 0 && answer.conflictIndex > 0;
     if (!isShort || peer?.incarnation !== answer.incarnation || answer.conflictIndex > peer.match) {
       this.refusals.delete(from);

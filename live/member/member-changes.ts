@@ -5,12 +5,15 @@ import type { RaftChange } from '../storage/raft-change.ts';
 import type { ImageChanges } from '../storage/state-format.ts';
 import type { MemberDurable } from './member-types.ts';
 
-/** What has changed in the durable image of a member; what is absent is as before. */
+/** The difference between two persistent states of a member. Omitted fields are unchanged. */
 interface MemberChange extends RaftChange {
   readonly founding?: MemberDurable<MachineTypes>['founding'];
 }
 
-/** The changes from one durable image of a member to the next, whatever its machine is. */
+/**
+ * Returns the functions that compute and apply the differences between consecutive persistent states of a
+ * member.
+ */
 export function memberChanges<M extends MachineTypes>(): ImageChanges<MemberDurable<M>> {
   return {
     between(before, { raft, founding }): MemberChange {

@@ -16,7 +16,7 @@ export const MEMBER_DEFAULTS: RaftOptions = {
   snapshotThreshold: 10_000,
   trailingLogs: 5_000,
   maxSessions: 1_000,
-  // A member that applies a long log after its start hears the others and is heard meanwhile.
+  // Applying in batches lets a member keep exchanging messages while it replays a long log after its start.
   maxApplyBatch: 64,
   applyDelay: 1,
 };

@@ -18,11 +18,14 @@ import type {
 import type { Micros, NodeIndex, Outbox } from '../../sim/index.ts';
 import type { BlankMember, MemberDurable, MemberTypes } from './member-types.ts';
 
-/** The outboxes of Raft and of the founding, which save in one image. */
+/**
+ * The outbox shared by a member's Raft and bootstrap components. It combines their saves into one persistent
+ * state.
+ */
 export class MemberPort<M extends MachineTypes> implements RaftOutbox<M>, BootstrapOutbox {
   private readonly out: Outbox<MemberTypes<M>>;
   private readonly foundingTimer: number;
-  /** Null until a blank member has saved for the first time. */
+  /** The last saved state, or null until a blank member has saved for the first time. */
   private image: MemberDurable<M> | null;
   private charter: InitialConfiguration | null = null;
 
@@ -59,10 +62,13 @@ export class MemberPort<M extends MachineTypes> implements RaftOutbox<M>, Bootst
     this.charter = charter;
   }
 
-  /** It says that it is blank, which is enough. */
+  /** Does nothing. A blank member announces itself periodically, and the leader then adds it. */
   joinBootstrappedCluster(): void {}
 
-  /** Whose founder this member is, since it was last asked; null for none. */
+  /**
+   * Returns and clears the initial configuration that bootstrap has chosen with this member in it, or returns
+   * null if there is none.
+   */
   takeCharter(): InitialConfiguration | null {
     const { charter } = this;
     this.charter = null;
@@ -78,7 +84,8 @@ export class MemberPort<M extends MachineTypes> implements RaftOutbox<M>, Bootst
   }
 
   respond(request: number, body: RaftResponse<M> | BootstrapResponse): void {
-    // The founding is asked for nothing, and the member asks Raft for changes under a number below 0.
+    // Bootstrap gets no requests here, and the member's own membership changes have negative ids. Neither
+    // needs a response.
     if ('tag' in body && request >= 0) this.out.respond(request, body);
   }
 

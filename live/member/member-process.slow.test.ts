@@ -32,7 +32,10 @@ const system = defineSystem({
   recovery: 15 * SECOND,
 });
 
-/** Runs the members with these faults besides those of a seed, and returns who votes in the end, according to all. */
+/**
+ * Runs the members with these faults in addition to the seed's, and returns the final voters as each member
+ * sees them.
+ */
 function votersAfter(
   seed: number,
   added: readonly TimedFault[],
@@ -52,7 +55,7 @@ function votersAfter(
   });
 }
 
-it('found one cluster, whatever happens meanwhile', () => {
+it('bootstrap exactly one cluster under random faults', () => {
   for (let seed = 1; seed <= 30; seed += 1) {
     const voters = votersAfter(seed, [], true);
     const expected = voters[3]?.length === 0 ? ['a', 'b', 'c'] : ['a', 'b', 'c', 'd'];
@@ -60,7 +63,7 @@ it('found one cluster, whatever happens meanwhile', () => {
   }
 });
 
-it('are joined by one that comes later, and by one whose disk was lost', () => {
+it('are joined by a member that starts later, and by one whose disk was lost', () => {
   const all = ['a', 'b', 'c', 'd'];
   const faults: readonly TimedFault[] = [
     { at: 8 * SECOND, fault: { kind: 'start', node: 'd' } },

@@ -22,27 +22,28 @@ import type { Disk, Input, Micros, NodeIndex, Outbox, Process } from '../../sim/
 import { MemberPort } from './member-port.ts';
 import type { BlankMember, MemberState, MemberTypes } from './member-types.ts';
 
-/** Waits between two attempts to found a cluster. */
+/** The minimum and maximum delay between two bootstrap attempts. */
 const RETRY = { min: 100 * MILLISECOND, max: 2 * SECOND };
 
-/** A blank member says so at intervals from this range. */
+/** The range of intervals at which a blank member announces itself. */
 const PRESENCE = [200 * MILLISECOND, 400 * MILLISECOND] as const;
 
-/** What all members have to agree on before there is a cluster. */
+/** The settings on which all members must agree before a cluster exists. */
 export interface Deployment {
   readonly name: string;
-  /** The nodes that found it together. */
+  /** The nodes that bootstrap the cluster together. */
   readonly founders: readonly NodeIndex[];
-  /** The nodes that join it without a vote. Absent: none. */
+  /** The nodes that join the cluster without a vote. Default: none. */
   readonly learners?: readonly NodeIndex[];
 }
 
 type Out<M extends MachineTypes> = Outbox<MemberTypes<M>>;
 
 /**
- * A member of a Raft cluster that comes about by itself. Blank members found a cluster when all founders are there, by
- * the founding of controllers. Later the leader adds each blank member that it hears of. One whose disk was lost is blank as
- * well: its former self is removed before, as it will never come back.
+ * A Raft member whose cluster forms automatically. Once all initial members are present, they bootstrap the
+ * cluster with the controllers' bootstrap protocol. After that, the leader adds each blank member that
+ * announces itself. A member whose disk was lost is blank too. Its earlier incarnation is removed first,
+ * because it can never return.
  */
 export class MemberProcess<M extends MachineTypes> implements Process<MemberTypes<M>> {
   readonly timers: readonly string[];
@@ -111,7 +112,10 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
     return withRaft(state, this.raft.step(state.raft, { kind: 'receive', from, message }, now, port));
   }
 
-  /** Another member belongs to no cluster: it founds one with this one, or is to join that of this one. */
+  /**
+   * Handles the announcement of a blank member, which either bootstraps a cluster with this member or is to
+   * be added to this member's cluster.
+   */
   private onBlank(
     state: MemberState<M>,
     message: BlankMember,
@@ -129,24 +133,27 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
     const next = this.founded({ ...heard, founding }, port, now);
     if (!isLeader(next.raft)) {
       const { leader } = next.raft;
-      // It may know none but the first members, which do not have to lead any more.
+      // The announcement is forwarded because its sender may know only the initial members, none of which
+      // need be the leader.
       if (leader >= 0 && from === node) port.tell(leader, message);
       return next;
     }
     const change = changeFor(next, message);
     if (change === null) return next;
-    // Nothing waits for the answer: a member that is still blank is heard of again.
+    // The response is ignored, because a member that is still blank announces itself again.
     const request = { kind: 'request', id: -1, body: { kind: 'change', tag: -1, change } } as const;
     return withRaft(next, this.raft.step(next.raft, request, now, port));
   }
 
-  /** The founding may have decided that this member is one of the first of a cluster: then its disk is made for that. */
+  /**
+   * Initializes the Raft state if bootstrap has just chosen this member as an initial member of a cluster.
+   */
   private founded(state: MemberState<M>, port: MemberPort<M>, now: Micros): MemberState<M> {
     const charter = port.takeCharter();
     const { durable } = state.raft;
     if (charter === null || !isBlank(state)) return state;
     const first = initialDurable(votersOf(charter), durable.incarnation, this.machine);
-    // As another founder may have got its vote already, it must not vote a second time.
+    // The term and vote are kept, because this member may already have voted for another initial member.
     const voted = durable.term >= first.term ? { ...first, term: durable.term, vote: durable.vote } : first;
     port.save(voted);
     const { self } = state.raft.fixed;
@@ -180,7 +187,7 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
   }
 }
 
-/** Whether a member belongs to no cluster yet. */
+/** Returns whether a member belongs to no cluster yet. */
 function isBlank<M extends MachineTypes>({ raft: { configuration, durable } }: MemberState<M>): boolean {
   return configuration.members.length === 0 && !durable.removed;
 }
@@ -200,13 +207,15 @@ function votersOf({ founders }: InitialConfiguration): Parameters<typeof initial
   return founders.map(({ node, incarnation }) => ({ id: node, incarnation, suffrage: 'voter' }));
 }
 
-/** What has to be changed so that a blank member becomes one of the cluster; null if nothing. */
+/**
+ * Returns the next membership change needed to add a blank member to the cluster, or null if none is needed.
+ */
 function changeFor<M extends MachineTypes>(
   { raft: { configuration } }: MemberState<M>,
   { node: id, incarnation, isLearner }: BlankMember,
 ): MembershipChange | null {
   const known = configuration.members.find((member) => member.id === id);
-  // What it had said before it was removed may arrive late.
+  // An announcement from before the member's removal may arrive late.
   if (known?.incarnation === incarnation || wasRemoved(configuration, id, incarnation)) return null;
   return known === undefined
     ? { kind: 'add', id, incarnation, as: isLearner === true ? 'learner' : 'staging' }

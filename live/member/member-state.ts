@@ -3,7 +3,7 @@ import type { StateKind } from '../storage/state-folder.ts';
 import { memberChanges } from './member-changes.ts';
 import type { MemberDurable } from './member-types.ts';
 
-/** How a member keeps its state, whatever its machine is. */
+/** Describes how a member's persistent state is stored in its data directory, for any state machine. */
 export function memberState<M extends MachineTypes>(): StateKind<MemberDurable<M>> {
   return {
     file: 'member.state',

@@ -17,7 +17,10 @@ import type {
 
 import type { NodeIndex } from '../../sim/index.ts';
 
-/** A member as a process: Raft, and how a cluster comes about and gets new members. */
+/**
+ * The state, message, request, response and note types of a member process, which combines Raft with cluster
+ * bootstrap and automatic joining.
+ */
 export interface MemberTypes<M extends MachineTypes> {
   readonly State: MemberState<M>;
   readonly Durable: MemberDurable<M>;
@@ -27,31 +30,34 @@ export interface MemberTypes<M extends MachineTypes> {
   readonly Note: RaftNote | BootstrapNote;
 }
 
-/** Has the log dropped up to an index, for a snapshot. It gets no answer. */
+/** A request to take a snapshot and discard the log up to index `base`. It gets no response. */
 export interface Compaction {
   readonly kind: 'compact';
   readonly base: number;
 }
 
-/** A member belongs to no cluster yet. It says so again and again, and what it tells a follower, the leader learns as well. */
+/**
+ * The periodic announcement of a member that belongs to no cluster yet. A follower that receives it forwards
+ * it to the leader.
+ */
 export interface BlankMember {
   readonly kind: 'blank';
   readonly node: NodeIndex;
   readonly incarnation: number;
-  /** It founds no cluster, and joins without a vote. */
+  /** Whether the member joins without a vote, and takes no part in the bootstrap. */
   readonly isLearner?: boolean;
 }
 
-/** What a member keeps across crashes. */
+/** A member's persistent state: that of Raft and that of the bootstrap protocol. */
 export interface MemberDurable<M extends MachineTypes> {
   readonly raft: Durable<M>;
   readonly founding: BootstrapDurable;
 }
 
-/** The state of a member. */
+/** The in-memory state of a member process. */
 export interface MemberState<M extends MachineTypes> {
   readonly raft: RaftState<M>;
   readonly founding: BootstrapState;
-  /** The others that belong to no cluster, as far as this member has heard. */
+  /** The other nodes that have announced themselves as blank, except learners. */
   readonly blank: readonly InitialMember[];
 }

@@ -8,7 +8,7 @@ type World = Parameters<Parameters<typeof simulate>[1]>[0];
 
 const NAMES = ['a', 'b', 'c'];
 
-/** Runs begin in 2026. */
+/** Simulated runs begin in 2026. */
 const dates = { from: new Date('2000-01-01'), to: new Date('2190-01-01') };
 const authorityOf = (name: string): Authority => ({ name, ...issueCertificate({ name, ...dates }) });
 const authority = authorityOf('first');
@@ -19,7 +19,7 @@ function certificateOf(name: string, by: Authority): Issued {
 
 const seenAt = (world: World, name: string): Seen => world.state(name) as Seen;
 
-/** Three members, which have applied `first`. */
+/** Starts three members, and waits until they have applied the command `first`. */
 async function found(world: World): Promise<void> {
   for (const name of NAMES) {
     const { cert, key } = certificateOf(name, authority);
@@ -38,13 +38,13 @@ async function losePower(world: World, name: string): Promise<void> {
 }
 
 it.each([1, 2, 3, 4, 5, 6])(
-  'a recovery survives losses of power, and an old majority that was cut off: %i',
+  'a recovery survives power losses and the return of an old majority that was cut off: %i',
   async (seed) => {
     await simulate(seed, async (world) => {
       await found(world);
       await world.partition('a', ['b', 'c']);
       await losePower(world, 'a');
-      // The power fails at another point of each attempt but the last.
+      // The power fails at a different point in each attempt except the last.
       for (const time of ['1ms', '3ms', '10ms', '30ms', '100ms', '10s'] as const) {
         await world.call('a', 'recover');
         await world.sleep(time);
@@ -76,7 +76,7 @@ it.each([1, 2, 3, 4, 5, 6])(
   },
 );
 
-it.each([1, 2])('an authority is renewed while the members run, without an election: %i', async (seed) => {
+it.each([1, 2])('the CA is rotated while the members run, without an election: %i', async (seed) => {
   await simulate(seed, async (world) => {
     await found(world);
     const leaders = NAMES.map((name) => seenAt(world, name).leaders);
@@ -98,14 +98,14 @@ it.each([1, 2])('an authority is renewed while the members run, without an elect
       /stay in use: own.pem and own.key are not a matching certificate and key/,
     );
 
-    // It knows the new authority alone, and the others have not been started again.
+    // This member trusts only the new CA, and the others have not been restarted.
     await losePower(world, 'c');
     await world.call('c', 'start');
     expect(await world.call('c', 'read')).toHaveLength(13);
   });
 });
 
-it('a member of an authority that is trusted no longer loses its connections', async () => {
+it('a member whose CA is no longer trusted loses its connections', async () => {
   await simulate(1, async (world) => {
     await found(world);
     const next = authorityOf('second');
@@ -122,7 +122,7 @@ it('a member of an authority that is trusted no longer loses its connections', a
   });
 });
 
-it('the metrics miss a peer that is cut off within three seconds', async () => {
+it('the metrics stop counting a partitioned peer within three seconds', async () => {
   await simulate(1, async (world) => {
     await found(world);
     expect(await world.call('a', 'metrics')).toMatchObject({ peers: 2, hasLeader: true });

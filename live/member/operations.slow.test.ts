@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { LocalMembers, soon } from './testing/local-members.ts';
 
-it('a learner watches without a vote, and is promoted, made the leader and demoted', async () => {
+it('a learner can watch the state without a vote, and can be promoted, made leader and demoted', async () => {
   const local = await LocalMembers.named('a', 'b');
   const settings = { learners: ['b'] };
   await expect(local.start('a', { learners: ['z'] })).rejects.toThrow(/learners has z, and members does not/);
   await expect(local.start('a', { learners: ['a', 'b'] })).rejects.toThrow(/at least one member has to vote/);
-  // It founds the cluster without the learner.
+  // The voter bootstraps the cluster without the learner.
   const a = await local.start('a', settings);
   await a.propose('one');
   await a.propose('two');

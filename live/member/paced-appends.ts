@@ -2,24 +2,27 @@ import type { AppendRequest, AppendResponse, MachineTypes } from '../../core/raf
 import type { NodeIndex } from '../../sim/index.ts';
 import { MAX_COMMAND_BYTES } from './command-size.ts';
 
-/** While a connection has more than this to send, entries for it are dropped, as a network may drop them. */
+/**
+ * The size of a connection's send buffer, in bytes, above which appends with entries are dropped, as the
+ * network might drop them.
+ */
 const MAX_UNSENT = 2 * MAX_COMMAND_BYTES;
 
-/** The connections that appends go through. */
+/** The peer connections through which appends are sent. */
 interface Connections<M extends MachineTypes> {
   send(to: NodeIndex, append: AppendRequest<M>): void;
-  /** The bytes that wait to be sent. */
+  /** Returns the number of bytes waiting to be sent to a peer. */
   unsent(to: NodeIndex): number;
 }
 
 /**
- * Sends a large append in parts, each when the one before is acknowledged. Raft counts entries, not bytes: a follower that has
- * missed many large ones would get them all at once, and heartbeats would wait behind them. To Raft, the parts are appends that
- * the network has delayed.
+ * Sends a large append in parts, each once the previous one is acknowledged. Raft limits appends by entries,
+ * not bytes, so a follower that has missed many large entries would get them all at once, and heartbeats
+ * would queue behind them. To Raft, the parts look like appends delayed by the network.
  */
 export class PacedAppends<M extends MachineTypes> {
   private readonly connections: Connections<M>;
-  /** By follower: what waits for the part that is on its way, in the order of the log. */
+  /** For each follower, the appends that wait for the part in flight to be acknowledged, in log order. */
   private readonly waiting = new Map<NodeIndex, AppendRequest<M>[]>();
 
   constructor(connections: Connections<M>) {
@@ -35,11 +38,12 @@ export class PacedAppends<M extends MachineTypes> {
     const last = waiting.at(-1);
     if (last?.term === append.term && last.prevIndex + last.entries.length === append.prevIndex)
       waiting.push(append);
-    // If any wait, the leader has begun anew.
+    // An append that does not continue the queue means that the leader has restarted replication, so it
+    // replaces the queue.
     else this.sendPart(to, [append]);
   }
 
-  /** A follower has answered. */
+  /** Handles a follower's response by sending the next part, if the previous one is acknowledged. */
   answered(from: NodeIndex, { success, index, term }: AppendResponse): void {
     const waiting = this.waiting.get(from) ?? [];
     const [next] = waiting;
@@ -62,7 +66,10 @@ export class PacedAppends<M extends MachineTypes> {
   }
 }
 
-/** How many of the entries one part has. A single entry is limited already. */
+/**
+ * Returns how many of the entries fit into one part. A single entry always fits, because its size is already
+ * limited.
+ */
 function fittingCount(entries: readonly unknown[]): number {
   if (entries.length === 1) return 1;
   let bytes = 0;

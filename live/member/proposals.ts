@@ -8,7 +8,10 @@ type Ask<M extends MachineTypes> = (
   progress: Progress,
 ) => Promise<RaftResponse<Packed<M>> | null>;
 
-/** Has commands applied once, however often the leader has to be asked: they belong to a session of this member. */
+/**
+ * Returns an executor for batches of commands. It uses a Raft client session, so each batch is applied once
+ * however often it is retried.
+ */
 export function proposals<M extends MachineTypes>(ask: Ask<M>): Execute<M['Command'], M['Result']> {
   let session = 0;
   let sequence = 0;
@@ -24,14 +27,15 @@ export function proposals<M extends MachineTypes>(ask: Ask<M>): Execute<M['Comma
       const answer = await ask({ kind: 'command', tag: 0, session, sequence, command }, progress);
       if (answer === null) return unknownOutcome();
       if (answer.kind === 'result') return answer.result ?? unknownOutcome();
-      // When there are very many sessions, the cluster drops the one that was used least recently.
+      // An expired session is reopened. The cluster evicts the least recently used session when there are too
+      // many.
       if (answer.kind !== 'refused' || answer.reason !== 'SESSION_EXPIRED') return unknownOutcome();
       session = 0;
     }
   };
 }
 
-/** Asks the state, all queries at once. */
+/** Returns an executor that evaluates a batch of queries in one linearizable read. */
 export function reads<M extends MachineTypes>(ask: Ask<M>): Execute<M['Query'], M['Answer']> {
   return async (query, progress) => {
     const answer = await ask({ kind: 'read', tag: 0, query }, progress);
@@ -39,7 +43,7 @@ export function reads<M extends MachineTypes>(ask: Ask<M>): Execute<M['Query'], 
   };
 }
 
-/** Asks for an index of the log up to which it has every acknowledged write. */
+/** Returns an executor that obtains a read index: a log index that covers every acknowledged write. */
 export function readIndexes<M extends MachineTypes>(ask: Ask<M>): Execute<null, number> {
   return async (askers, progress) => {
     const answer = await ask({ kind: 'read', tag: 0, query: [] }, progress);
@@ -47,7 +51,7 @@ export function readIndexes<M extends MachineTypes>(ask: Ask<M>): Execute<null, 
   };
 }
 
-/** Nothing has been done. */
+/** Creates the `NO_LEADER` error, for a request that certainly had no effect. */
 export function outOfReach(): RaftError {
   return new RaftError(
     'NO_LEADER',
@@ -55,7 +59,7 @@ export function outOfReach(): RaftError {
   );
 }
 
-/** What was asked for may have been done, or may still be. */
+/** Creates the `UNKNOWN_OUTCOME` error, for a request that may have taken effect, or still may. */
 export function unknownOutcome(): RaftError {
   return new RaftError(
     'UNKNOWN_OUTCOME',

@@ -57,7 +57,7 @@ export interface MemberMetrics extends NodeStatus {
   readonly saveSeconds: number;
 }
 
-/** A running member of a Raft cluster. */
+/** A running member of a Raft cluster, as returned by {@link startMember}. */
 export interface RaftMember<M extends MachineTypes> {
   readonly name: string;
   /** Name of the leader that this member knows of, or null. */

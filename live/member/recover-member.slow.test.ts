@@ -6,7 +6,7 @@ import { LocalMembers, soon } from './testing/local-members.ts';
 const yes = (): boolean => true;
 const saying = (text: RegExp): object => ({ message: expect.stringMatching(text) as string });
 
-it('one of three members is recovered, and the two others neither harm it nor go on by themselves', async () => {
+it('one of three members is recovered, and the other two neither disturb it nor continue the old cluster', async () => {
   const local = await LocalMembers.named('a', 'b', 'c');
   const old = await Promise.all([local.start('a'), local.start('b'), local.start('c')]);
   await old[1].propose('before');
@@ -27,7 +27,7 @@ it('one of three members is recovered, and the two others neither harm it nor go
   });
   expect(await readFile(recovered?.kept ?? '')).toEqual(before);
 
-  // They have a majority of the old cluster, a later term and a longer log.
+  // The other two have a majority of the old cluster, a later term and a longer log.
   const [b, c] = await Promise.all([local.start('b'), local.start('c')]);
   const a = await local.start('a');
   for (const { stopped } of [b, c])
@@ -40,7 +40,7 @@ it('one of three members is recovered, and the two others neither harm it nor go
   await a.stop();
   await expect(local.start('b')).rejects.toMatchObject({ code: 'CANNOT_START', ...saying(/has replaced/) });
 
-  // Empty, they join; and they remember which cluster that was.
+  // With empty data directories they join, and remember the new cluster's generation.
   for (const name of ['b', 'c']) await rename(local.path(name), local.path(`${name}.old`));
   const joined = await Promise.all([local.start('a'), local.start('b'), local.start('c')]);
   await soon(() => {
@@ -59,7 +59,7 @@ it('one of three members is recovered, and the two others neither harm it nor go
   expect(await restored.read('all')).toEqual(['before']);
 });
 
-it('a backup replaces no file, and a restore takes only a complete one, also over a damaged state', async () => {
+it('a backup never overwrites a file, and a restore accepts only a complete backup, even over a damaged state', async () => {
   const local = await LocalMembers.named('a');
   const settings = local.settings('a');
   await expect(recoverMember(settings, yes)).rejects.toMatchObject(saying(/holds no data of a cluster/));

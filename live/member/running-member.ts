@@ -40,16 +40,16 @@ const TIMEOUT_MS = 10_000;
 
 const DONE = { remove: 'removed', promote: 'promoted', demote: 'demoted' } as const;
 
-/** A transfer of leadership takes a moment, or fails. */
+/** How long a stopping member waits for its leadership transfer and pending requests, in milliseconds. */
 const HANDOVER_MS = 3_000;
 
-/** What members send each other. */
+/** Any message that members send each other. */
 type Message<M extends MachineTypes> =
   | MemberTypes<Packed<M>>['Message']
   | ClientMessage<Packed<M>>
   | FetchMessage;
 
-/** A member on this machine: its process, with real clocks, disks and sockets. */
+/** A Raft member on this machine. It runs the member process with a real clock, disk and sockets. */
 export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   readonly name: string;
   readonly stopped: Promise<void>;
@@ -59,7 +59,10 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   private readonly identity: LoadedIdentity;
   private readonly names = new Map<NodeIndex, string>();
   private readonly founders: readonly NodeIndex[];
-  /** Members that are to found the cluster with others than this one. */
+  /**
+   * The names of the members whose bootstrap settings differ from this member's, and that have been logged as
+   * such.
+   */
   private readonly mismatched = new Set<string>();
   private readonly lost = new LostEntries();
   private readonly network: PeerNetwork;
@@ -74,12 +77,15 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   private readonly readIndexes: Batches<null, number>;
   private readonly timeout: number;
   private readonly saved = { saves: 0, saveSeconds: 0 };
-  /** Null until the start. */
+  /** The open data directory, or null until the member has started. */
   private folder: StateFolder<MemberDurable<Packed<M>>> | null = null;
   private saving: Promise<void> = Promise.resolve();
   private closing: Promise<void> | null = null;
   private stopping: Promise<void> | null = null;
-  /** Why it takes nothing on any more. */
+  /**
+   * The error with which new requests are rejected once the member has stopped or halted. It is null while
+   * the member runs.
+   */
   private end: RaftError | null = null;
   private settle: { resolve(): void; reject(error: RaftError): void } = { resolve() {}, reject() {} };
 
@@ -191,7 +197,8 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
 
   async start(): Promise<void> {
     try {
-      // Comes first: a second member with the same settings gets no further, and leaves the state alone.
+      // Listening comes first, so that a second member with the same settings fails before it touches the
+      // state.
       await this.network.listen(this.checked.listen);
       this.folder = await this.openFolder();
     } catch (error) {
@@ -301,7 +308,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     const target = name === undefined ? null : nodeNumber(name);
     const isDone = ({ leader }: RaftState<Packed<M>>): boolean =>
       target === null ? leader >= 0 && leader !== first : leader === target;
-    // The new leader must not be asked, too.
+    // Retries stop once leadership has moved, so that the new leader does not transfer it again.
     const isOver = (): boolean => isDone(this.raft) || isLate();
     const answer = await this.requests.ask({ kind: 'transfer', tag: 0, target }, { isOver, sent() {} });
     if (answer?.kind === 'transferred') await this.runtime.when(({ raft }) => isDone(raft), this.timeout);
@@ -331,7 +338,9 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     throw new RaftError('COMMAND_FAILED', `${name} cannot be ${DONE[kind]}: ${why}`);
   }
 
-  /** Returns what says whether a request that begins now is given up. */
+  /**
+   * Returns a function that reports whether a request starting now has timed out, or the member has stopped.
+   */
   private deadline(): () => boolean {
     const late = performance.now() + this.timeout;
     return () => this.end !== null || performance.now() > late;
@@ -368,7 +377,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     this.settle.resolve();
   }
 
-  /** A leader makes another member lead, so that no client has to wait for an election. */
+  /** Transfers leadership if this member is the leader, so that no client has to wait for an election. */
   private async handOver(): Promise<void> {
     const raft = this.runtime.state?.raft;
     if (raft === undefined || !isLeader(raft)) return;
@@ -439,7 +448,10 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     this.settings.onLeader?.(leader);
   }
 
-  /** Said once of each: it is tried again and again. */
+  /**
+   * Logs that another member has a different number of initial members. It is logged once per member,
+   * although bootstrap keeps retrying.
+   */
   private tellMismatch(other: string, expected: number): void {
     if (this.mismatched.has(other)) return;
     this.mismatched.add(other);
@@ -456,7 +468,8 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     if (this.end !== null) return;
     const error = new RaftError('HALTED', reason);
     this.end = error;
-    // The program may end with the rejection, or use the folder again.
+    // `stopped` rejects only after the files are closed, because the program may then exit or reuse the
+    // folder.
     const reject = (): void => {
       this.settle.reject(error);
     };

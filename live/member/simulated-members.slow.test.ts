@@ -4,7 +4,7 @@ import { runSystem } from '../../programs/runtime/run-system.ts';
 import { SECOND, always, defineSystem } from '../../sim/index.ts';
 import { issueCertificate } from '../certificates/issue-certificate.ts';
 
-/** Runs begin in 2026. */
+/** Simulated runs begin in 2026. */
 const dates = { from: new Date('2000-01-01'), to: new Date('2190-01-01') };
 const authority = { name: 'ca', ...issueCertificate({ name: 'ca', ...dates }) };
 
@@ -17,7 +17,7 @@ function memberAt(name: string): ReturnType<typeof program> {
   });
 }
 
-it('members that crash, lose power and connections apply each command once, and lose none', async () => {
+it('members apply each command exactly once despite crashes, power losses and lost connections', async () => {
   let most = 0;
   let counted = 0;
   const system = defineSystem({
@@ -32,7 +32,7 @@ it('members that crash, lose power and connections apply each command once, and 
         return wrong === undefined || { seen: `${wrong} follows ${first}` };
       }),
     ],
-    // A member whose disk is full ends with its process.
+    // A member whose disk is full exits with its process.
     faults: ['crash', 'partition', 'isolate', 'pause', 'suspend', 'flap', 'slow', 'drift', 'diskSlow'],
     chaos: 30 * SECOND,
     recovery: 10 * SECOND,

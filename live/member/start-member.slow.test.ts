@@ -8,7 +8,7 @@ import { createIdentities } from './create-identities.ts';
 import type { MemberSettings, RaftMember } from './raft-member.ts';
 import { startMember } from './start-member.ts';
 
-/** Adds numbers up, and refuses those that are not. */
+/** A state machine that sums numbers, and rejects commands that are not numbers. */
 interface Sum {
   readonly State: number;
   readonly Command: number;
@@ -62,7 +62,7 @@ async function stop(name: string): Promise<void> {
 }
 
 describe('the members of a cluster', () => {
-  it('apply each command once, whichever of them is asked, and a leader hands over before it stops', async () => {
+  it('apply each command once, whichever member receives it, and a leader transfers leadership before it stops', async () => {
     const [a, b, c] = await Promise.all(NAMES.map((name) => start(name)));
     if (a === undefined || b === undefined || c === undefined) throw new Error('there are three');
     const results = await Promise.all([a, b, c].flatMap((member) => [member.propose(1), member.propose(1)]));
@@ -82,12 +82,12 @@ describe('the members of a cluster', () => {
     await stop(first);
     await Promise.all(writing);
     expect(await others[0]?.propose(1)).toBe(9);
-    // Without that, the others would miss it for a second at least.
+    // Without the transfer, the others would need at least a second to notice that the leader is gone.
     expect(performance.now() - stopped).toBeLessThan(900);
     expect(others[0]?.leader).not.toBe(first);
   });
 
-  it('get everything from the others when the folder of one is lost, and go on when all were stopped', async () => {
+  it('restore a member whose data directory was lost, and resume after all were stopped', async () => {
     const [a] = await Promise.all(NAMES.map((name) => start(name)));
     for (let count = 1; count <= 20; count += 1) await a?.propose(1);
     await stop('b');
@@ -98,14 +98,14 @@ describe('the members of a cluster', () => {
     };
     await vi.waitFor(hasCaughtUp, { timeout: 60_000 });
     await stop('c');
-    // Without the new one, there would be no majority.
+    // There would be no majority without the restored member.
     expect(await a?.propose(0)).toBe(20);
     await Promise.all(['a', 'b'].map(stop));
     const [again] = await Promise.all(NAMES.map((name) => start(name)));
     expect(await again?.read('sum')).toBe(20);
   });
 
-  it('can be removed, and then neither count nor start', async () => {
+  it('can be removed, after which they no longer count for the quorum and cannot restart', async () => {
     const [a, b, c] = await Promise.all(NAMES.map((name) => start(name)));
     if (a === undefined || b === undefined || c === undefined) throw new Error('there are three');
     await b.propose(1);
@@ -122,7 +122,7 @@ describe('the members of a cluster', () => {
     await expect(last.remove(last.name)).rejects.toMatchObject({ code: 'COMMAND_FAILED' });
   });
 
-  it('say what is certain when there is no majority', async () => {
+  it('report whether a request certainly had no effect when there is no majority', async () => {
     const lonely = await start('a', { timeout: 300 });
     await expect(lonely.read('sum')).rejects.toMatchObject({ code: 'NO_LEADER' });
     await expect(lonely.propose(1)).rejects.toMatchObject({ code: 'NO_LEADER' });
@@ -150,7 +150,7 @@ it.each<[string, (settings: MemberSettings<Sum>) => object, RegExp]>([
   });
 });
 
-it('a member tells when another one has other members in its settings', async () => {
+it("a member logs that another member's settings list different members", async () => {
   const lines: string[] = [];
   const log = (line: string): void => void lines.push(line);
   const { a = '', b = '' } = members;
@@ -166,7 +166,7 @@ it('a member tells when another one has other members in its settings', async ()
   );
 });
 
-it('a member does not start twice', async () => {
+it('a member cannot be started twice', async () => {
   await start('a');
   await expect(startMember(settingsOf('a'))).rejects.toMatchObject({ code: 'CANNOT_START' });
 });

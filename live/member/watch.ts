@@ -1,17 +1,26 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { MachineTypes, Replica } from '../../core/raft/index.ts';
 
-/** What a watch needs of its member. */
+/** The services of a member that a watch uses. */
 export interface WatchPort<M extends MachineTypes> {
-  /** An index up to which the log has every acknowledged write; null if `isOver` comes first. */
+  /**
+   * Resolves with a log index that covers every acknowledged write, or with null if `isOver` returns true
+   * first.
+   */
   readIndex(isOver: () => boolean): Promise<number | null>;
-  /** Shows each durable state, and null when the member stops, until the function returned is called. */
+  /**
+   * Calls `observer` with each durable state, and with null when the member stops. Returns a function that
+   * unsubscribes.
+   */
   observe(observer: (replica: Pick<Replica<MachineTypes>, 'applied' | 'machine'> | null) => void): () => void;
   answer(state: unknown): M['Answer'];
   log(line: string): void;
 }
 
-/** Reports the answer to a query, and then each other one, from the member's own state. Returns what ends that. */
+/**
+ * Calls `onChange` with a query's result, and again whenever the result changes in the member's local state.
+ * Returns a function that ends the watch.
+ */
 export function watch<M extends MachineTypes>(
   port: WatchPort<M>,
   onChange: (answer: M['Answer']) => void,
@@ -21,7 +30,7 @@ export function watch<M extends MachineTypes>(
   let seen: { readonly state: unknown } | null = null;
   let last: { readonly answer: M['Answer'] } | { readonly error: string } | null = null;
 
-  // The query runs at once, for a state may change in place.
+  // The query runs immediately, because a streaming machine's state changes in place.
   const report = (state: unknown): void => {
     const before = last;
     try {
@@ -31,16 +40,17 @@ export function watch<M extends MachineTypes>(
     }
     if (isDeepStrictEqual(before, last)) return;
     const news = last;
-    // Not within a step of the member: the program may throw, or use the member.
+    // The callback is deferred until after the member's step, because it may throw or call the member.
     setImmediate(() => {
       if (isOver) return;
       if ('error' in news) port.log(`the query of a watch has thrown: ${news.error}`);
-      // The answer may be a part of the state, which the program must not change.
+      // The result is cloned because it may be part of the state, which the program must not change.
       else onChange(structuredClone(news.answer));
     });
   };
 
-  // A member that has just started applies old entries again: their answers are no news.
+  // The watch starts at a read index, because a restarted member reapplies old entries, whose results are
+  // stale.
   void port
     .readIndex(() => isOver)
     .then((index) => {

@@ -21,17 +21,21 @@ export interface NodeStatus {
   readonly certificateSecondsLeft: number;
 }
 
-/** Is told how a controller fares, and says it when asked over HTTP. Times are in seconds. */
+/**
+ * Collects a controller's metrics, and formats them for the HTTP metrics endpoint. Durations are in seconds.
+ */
 export interface ControllerMonitor {
-  /** `status`: null before the start. */
+  /** Registers the function that returns the controller's current status, or null before it has started. */
   watch(status: () => NodeStatus | null): void;
-  /** The state was written and synced. */
+  /** Records how long it took to write and sync the state. */
   saved(seconds: number): void;
   answered(method: string, status: number, seconds: number): void;
   report(): Promise<{ readonly type: string; readonly text: string }>;
 }
 
-/** `heard`: the peers from which something has arrived lately. */
+/**
+ * Computes a node's status from its Raft state. `heard` lists the peers from which data has arrived recently.
+ */
 export function statusOf(
   raft: RaftState<MachineTypes>,
   heard: readonly NodeIndex[],

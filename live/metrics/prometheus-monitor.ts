@@ -1,7 +1,7 @@
 import { Gauge, Histogram, Registry, collectDefaultMetrics } from 'prom-client';
 import type { ControllerMonitor, NodeStatus } from './controller-monitor.ts';
 
-/** What is shown of a controller's status. */
+/** The Prometheus gauges for a controller's status, each with its name, help text and value. */
 const GAUGES: readonly (readonly [name: string, help: string, value: (status: NodeStatus) => number])[] = [
   ['lockstep_raft_term', 'Current term', ({ term }) => term],
   ['lockstep_raft_is_leader', '1 if this controller leads', ({ isLeader }) => Number(isLeader)],
@@ -19,10 +19,10 @@ const GAUGES: readonly (readonly [name: string, help: string, value: (status: No
   ],
 ];
 
-/** From a tenth of a millisecond to about 13 s. */
+/** The histogram buckets for durations, in seconds: from 0.1 ms to about 13 s. */
 const SECONDS = Array.from({ length: 18 }, (_, power) => 0.0001 * 2 ** power);
 
-/** Keeps the figures of a controller, and of its process, in the format of Prometheus. */
+/** Collects the metrics of a controller and of its process, and reports them in the Prometheus format. */
 export class PrometheusMonitor implements ControllerMonitor {
   private readonly registry = new Registry();
   private readonly saves: Histogram;

@@ -1,23 +1,26 @@
 import { parseAddress } from '../../core/controller/index.ts';
 import type { HostAndPort } from '../web/web-server.ts';
 
-/** The waits between two attempts at one address. */
+/**
+ * The minimum delay between two connection attempts to one address, in milliseconds. The delay doubles up to
+ * `MAX_MS`.
+ */
 const MIN_MS = 250;
 const MAX_MS = 5_000;
 
-/** An address that was only heard of is forgotten after so many attempts in vain. */
+/** The number of consecutive failed attempts after which an address that is not a seed is forgotten. */
 const MAX_ATTEMPTS = 100;
 
-/** An address that is dialled whenever there is no connection with it. */
+/** The retry state of an address that is dialed whenever there is no connection to it. */
 interface Dialled {
-  /** It is in the configuration. */
+  /** Whether the address is in the configuration, and is therefore never forgotten. */
   readonly isSeed: boolean;
   wait: number;
   attempts: number;
   timer: NodeJS.Timeout | undefined;
 }
 
-/** Keeps up connections with addresses. */
+/** Keeps a connection open to each of a set of addresses, and reconnects with exponential backoff. */
 export class Dialer {
   private readonly own: string;
   private readonly isConnected: (address: string) => boolean;
@@ -25,7 +28,9 @@ export class Dialer {
   private readonly dialled = new Map<string, Dialled>();
   private stopped = false;
 
-  /** `connect` resolves when the connection has ended, with whether there was one. */
+  /**
+   * Creates a dialer. `connect` resolves when its connection has ended, with whether it was ever established.
+   */
   constructor(
     own: string,
     isConnected: (address: string) => boolean,
@@ -58,7 +63,7 @@ export class Dialer {
       this.dialled.delete(address);
       return;
     }
-    // Two controllers that start together do not dial each other at the same moment again and again.
+    // Jitter keeps two controllers that start together from always dialing each other at the same moment.
     const wait = dialled.wait * (0.5 + Math.random());
     dialled.timer = setTimeout(() => void this.dial(address, place, dialled), wait);
   }

@@ -1,12 +1,15 @@
 import { fromExactJson, toExactJson } from '../encoding/exact-json.ts';
 
-/** The length of a frame's text comes first, in this many bytes. */
+/** The size of a frame's header in bytes. The header holds the length of the frame's text. */
 const HEAD = 4;
 
-/** An older version of a member sends its whole state in one message. */
+/**
+ * The maximum size of a frame. It is large because members of an older version send their whole state in one
+ * message.
+ */
 const MAX_FRAME_BYTES = 256 * 1024 * 1024;
 
-/** A value as it is sent over a connection. */
+/** Encodes a value as a frame: a length prefix followed by JSON. */
 export function frameOf(value: unknown): Buffer {
   const text = toExactJson(value);
   const length = Buffer.byteLength(text);
@@ -16,15 +19,15 @@ export function frameOf(value: unknown): Buffer {
   return frame;
 }
 
-/** Puts the pieces together in which frames arrive. */
+/** Reassembles frames from the chunks in which they arrive on a connection. */
 export class FrameReader {
   private pieces: Buffer[] = [];
   private size = 0;
 
   /**
-   * The values that are complete with this piece.
+   * Adds a chunk, and returns the values of the frames that it completes.
    *
-   * @throws {SyntaxError} if what arrives is no frame
+   * @throws {SyntaxError} if the data is not a valid frame
    */
   read(piece: Buffer): readonly unknown[] {
     this.pieces.push(piece);
@@ -39,7 +42,9 @@ export class FrameReader {
     return values;
   }
 
-  /** Where the first frame ends; infinite while its length is not known. */
+  /**
+   * Returns the offset at which the first buffered frame ends, or Infinity while its header is incomplete.
+   */
   private endOfFrame(): number {
     if (this.size < HEAD) return Infinity;
     const length = this.lengthOfFirst();

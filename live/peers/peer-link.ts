@@ -5,56 +5,71 @@ import type { PeerIdentity } from '../identity/peer-identity.ts';
 import type { Generation } from '../recovery/generation.ts';
 import { FrameReader, frameOf } from './frames.ts';
 
-/** Both ends have to speak the same version. */
+/** The version of the peer protocol. Both ends of a connection must have the same one. */
 const PROTOCOL = 1;
 
-/** How one end introduces itself. */
+/** The introduction that each end of a peer connection sends first. */
 export interface Hello {
-  /** Where it listens. */
+  /** The address at which the sender listens. */
   readonly address: string;
-  /** Null or absent: its cluster is as it was founded. */
+  /**
+   * The generation of the sender's cluster. It is null or omitted if the cluster has never been recovered or
+   * restored.
+   */
   readonly generation?: Generation | null;
-  /** It belongs to no cluster. */
+  /** Whether the sender belongs to no cluster. */
   readonly isBlank?: boolean;
 }
 
-/** What one end says to the other. A frame without content only shows that the other end is there. */
+/** The content of one frame on a peer connection. An empty frame is a keep-alive. */
 interface Frame {
-  /** Comes first. */
+  /** The sender's introduction, which is in the first frame. */
   readonly hello?: Hello & { readonly protocol: number; readonly fetches?: true };
-  /** Addresses of others that the sender is connected with. */
+  /** The addresses of other nodes to which the sender is connected. */
   readonly peers?: readonly string[];
   readonly message?: unknown;
 }
 
-/** Something is sent at least this often. */
+/** The interval between keep-alive frames, in milliseconds. */
 const BEAT_MS = 1_000;
 
-/** An end that has sent nothing for so long does not count as connected, although its connection stays. */
+/**
+ * The silence, in milliseconds, after which a peer no longer counts as connected, although its connection
+ * stays open.
+ */
 const QUIET_MS = 2_500;
 
-/** An end that has sent nothing for so long is gone, or cut off. */
+/**
+ * The silence, in milliseconds, after which a peer counts as dead or unreachable, and its connection is
+ * closed.
+ */
 const SILENCE_MS = 5_000;
 
-/** An end that leaves so much unread is given up. */
+/**
+ * The size of the send buffer, in bytes, above which the connection is closed because the peer has stopped
+ * reading.
+ */
 const MAX_UNREAD = 64 * 1024 * 1024;
 
-/** What a link reports. */
+/** The callbacks of a {@link PeerLink}. */
 export interface LinkEvents {
-  /** The other end has said hello. Returns whether it is listened to. */
+  /** Called when the peer's hello arrives. Returns whether the peer's messages should be accepted. */
   opened(link: PeerLink, hello: Hello): boolean;
   peers(addresses: readonly string[]): void;
   message(link: PeerLink, message: unknown): void;
-  /** Called once; `reason` is a sentence for the log, or null if there is nothing to tell. */
+  /**
+   * Called once when the connection has closed. `reason` is a message for the log, or null if there is
+   * nothing to log.
+   */
   closed(link: PeerLink, reason: string | null): void;
 }
 
 /** A connection to another controller or member, whose certificate has been checked. */
 export class PeerLink {
   readonly peer: PeerIdentity;
-  /** Where the other end listens, as soon as it has said hello. */
+  /** The address at which the peer listens. It is empty until the peer's hello has arrived. */
   address = '';
-  /** Whether the other end is of a version that fetches large snapshots in parts. */
+  /** Whether the peer runs a version that fetches large snapshots in parts. */
   fetches = false;
   private readonly socket: TLSSocket;
   private readonly events: LinkEvents;
@@ -92,12 +107,12 @@ export class PeerLink {
     this.write({ hello: { protocol: PROTOCOL, fetches: true, ...own } });
   }
 
-  /** Whether something has arrived lately. */
+  /** Whether data has arrived from the peer recently. */
   get isHeard(): boolean {
     return performance.now() - this.heardAt <= QUIET_MS;
   }
 
-  /** The bytes that wait to be sent. */
+  /** The number of bytes waiting to be sent. */
   get unsent(): number {
     return this.socket.writableLength;
   }
@@ -138,9 +153,13 @@ export class PeerLink {
   }
 }
 
-/** Who is at the other end; or why that is refused, as a text. */
+/**
+ * Authenticates the other end of a TLS connection. Returns its identity, or the reason for rejecting it as a
+ * string.
+ */
 export function peerAt(socket: TLSSocket, own: LoadedIdentity): PeerIdentity | string {
-  // Its certificate is valid now, of an authority that is trusted here, and the key is its own.
+  // `authorized` means that the certificate is currently valid, was issued by a trusted CA, and matches the
+  // peer's key.
   if (!socket.authorized) return `its certificate is not valid here: ${String(socket.authorizationError)}`;
   const certificate = socket.getPeerX509Certificate();
   const peer = certificate === undefined ? null : identityIn(certificate);

@@ -13,7 +13,7 @@ const dates = { from: new Date(Date.now() - DAY_MS), to: new Date(Date.now() + D
 const authorityOf = (name: string): Authority => ({ name, ...issueCertificate({ name, ...dates }) });
 const ours = authorityOf('ours');
 
-/** What is special about a controller. */
+/** The ways in which a test controller differs from the default. */
 interface Special {
   readonly id?: string;
   readonly trustDomain?: string;
@@ -21,7 +21,7 @@ interface Special {
   readonly to?: Date;
 }
 
-/** What a controller has seen of the others. */
+/** The connections, messages and log lines that a test controller has observed. */
 interface Seen {
   readonly network: PeerNetwork;
   readonly address: string;
@@ -35,7 +35,7 @@ afterEach(async () => {
   await Promise.all(running.splice(0).map((network) => network.close()));
 });
 
-/** A controller's network that listens on loopback. */
+/** Starts a controller's peer network on loopback. */
 async function listening(
   id: string,
   { trustDomain = 'ours', authority = ours, to = dates.to }: Special = {},
@@ -65,7 +65,7 @@ async function listening(
 
 const soon = (check: () => void): Promise<void> => vi.waitFor(check, { timeout: 20_000, interval: 10 });
 
-it('connects all that can be reached through one, and carries their messages both ways', async () => {
+it('connects all nodes that are reachable through one seed, and carries their messages in both directions', async () => {
   const [first, second, third] = [
     await listening('ctrl1'),
     await listening('ctrl2'),
@@ -78,7 +78,7 @@ it('connects all that can be reached through one, and carries their messages bot
     expect(second.connected.toSorted()).toEqual(['ctrl1', 'ctrl3']);
     expect(third.connected.toSorted()).toEqual(['ctrl1', 'ctrl2']);
   });
-  // Longer than one piece of the connection.
+  // This message is larger than one chunk of the connection.
   const long = { words: 'word '.repeat(100_000), byNode: [undefined, 1] };
   second.network.send(nodeNumber('ctrl3'), long);
   first.network.send(nodeNumber('ctrl3'), 'short');
@@ -89,7 +89,7 @@ it('connects all that can be reached through one, and carries their messages bot
   expect(third.messages).toContainEqual([nodeNumber('ctrl1'), 'short']);
 });
 
-it('is connected again after one of them was away', async () => {
+it('reconnects after a peer was down', async () => {
   const [first, second] = [await listening('ctrl1'), await listening('ctrl2')];
   second.network.reach(first.address, true);
   await soon(() => {
@@ -124,7 +124,7 @@ it.each<[string, Special, RegExp]>([
   }
 });
 
-it('stops at once, also while another end has not proven yet who it is', async () => {
+it("closes at once, even while a connection's TLS handshake is incomplete", async () => {
   const { network, address } = await listening('ctrl1');
   const port = Number(address.split(':').at(-1));
   const socket = connect({ host: 'localhost', port });

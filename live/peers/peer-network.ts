@@ -14,36 +14,46 @@ import { Dialer } from './dialer.ts';
 import { PeerLink, peerAt } from './peer-link.ts';
 import type { Hello, LinkEvents } from './peer-link.ts';
 
-/** Another controller that this one is connected with. */
+/** Another controller or member to which this node is connected. */
 export interface ConnectedPeer {
   readonly node: NodeIndex;
   readonly id: string;
   readonly address: string;
 }
 
-/** What the network of a controller reports. */
+/** The callbacks of a {@link PeerNetwork}. */
 export interface PeerEvents {
-  /** Which cluster this node belongs to. Null while that is unknown: then every connection is closed. */
+  /**
+   * Returns the generation of this node's cluster and whether the node is blank. While that is unknown, it
+   * returns null and every new connection is closed.
+   */
   standing(): Required<Omit<Hello, 'address'>> | null;
-  /** A peer is of a later generation. This node adopts that at once, halts, or is told again later. */
+  /**
+   * Called when a peer belongs to a later generation. This node then adopts that generation, halts, or waits
+   * to be notified again.
+   */
   overtaken(generation: Generation): void;
   connected(peer: ConnectedPeer): void;
   message(from: NodeIndex, message: unknown): void;
   log(line: string): void;
 }
 
-/** So many reasons for refusing connections are remembered. */
+/**
+ * The maximum number of remembered reasons for rejected connections. They are remembered to avoid repeated
+ * log lines.
+ */
 const MAX_REFUSALS = 1_000;
 
-/** An end that has not proven who it is after this time is given up. */
+/** The timeout of the TLS handshake, in milliseconds. */
 const HANDSHAKE_MS = 10_000;
 
-/** A connection that has to be replaced stays for so long. */
+/** How long an old connection stays open while its replacement is being established, in milliseconds. */
 const REPLACEMENT_MS = 5_000;
 
 /**
- * The connections of a controller with all others, over mutual TLS. Both ends dial, so there may be two connections with one
- * peer: each receives, and the newest one sends. Whom one controller is connected with, it tells the others.
+ * A node's connections to all its peers, over mutual TLS. Both ends dial, so there may be two connections to
+ * one peer: both receive, and the newer one sends. Each node passes the addresses of its peers on to the
+ * others.
  */
 export class PeerNetwork {
   private identity: LoadedIdentity;
@@ -51,13 +61,13 @@ export class PeerNetwork {
   private readonly events: PeerEvents;
   private readonly server: Server;
   private readonly dialer: Dialer;
-  /** By node, the newest last. */
+  /** The admitted links to each node, with the newest last. */
   private readonly links = new Map<NodeIndex, readonly PeerLink[]>();
-  /** All links, those included that are not listened to. */
+  /** All open links, including those that have not been admitted. */
   private readonly open = new Set<PeerLink>();
-  /** All connections, those included whose ends have not proven yet who they are. */
+  /** All sockets, including those whose TLS handshake is incomplete. */
   private readonly sockets = new Set<Socket>();
-  /** By the place where the other end was. */
+  /** The last logged reason for rejecting a connection, keyed by the remote address or name. */
   private readonly refusals = new Map<string, string>();
 
   constructor(identity: LoadedIdentity, address: string, events: PeerEvents) {
@@ -73,7 +83,7 @@ export class PeerNetwork {
       socket.on('close', () => this.sockets.delete(socket));
     });
     this.server.on('tlsClientError', (error: NodeJS.ErrnoException, socket) => {
-      // The other end has hung up, and has its reason in its own log.
+      // A reset means that the other end closed the connection, and has logged its own reason.
       if (error.code !== 'ECONNRESET') this.refused(socket.remoteAddress ?? 'somewhere', error.message);
     });
     this.dialer = new Dialer(
@@ -83,19 +93,23 @@ export class PeerNetwork {
     );
   }
 
-  /** Listens for the others; rejects if the address is taken. */
+  /** Starts to listen for peers. Rejects if the address is in use. */
   async listen({ host, port }: HostAndPort): Promise<void> {
     this.server.listen(port, host);
     await once(this.server, 'listening');
   }
 
-  /** New connections use this identity. `isTrustReduced`: those that are there are replaced. */
+  /**
+   * Switches to a new identity for future connections. If `isTrustReduced`, the existing connections are
+   * replaced too.
+   */
   renew(identity: LoadedIdentity, isTrustReduced: boolean): void {
     this.server.setSecureContext({ ...identity.server, ...secure(identity.ca) });
     this.identity = identity;
     if (!isTrustReduced) return;
     const before = [...this.sockets];
-    // The new ones come first: a leader without any would lose its quorum.
+    // New connections are opened before the old ones close, because a leader without connections would lose
+    // its quorum.
     for (const { address } of this.peers()) {
       const parsed = parseAddress(address);
       if (parsed.kind === 'address') void this.dial(parsed.address);
@@ -105,17 +119,17 @@ export class PeerNetwork {
     }, REPLACEMENT_MS).unref();
   }
 
-  /** Keeps up a connection with whom listens at an address. `isSeed`: never gives up. */
+  /** Keeps a connection open to the node at an address. If `isSeed`, it retries forever. */
   reach(address: string, isSeed = false): void {
     this.dialer.add(address, isSeed);
   }
 
-  /** Sends a message, which may be lost. */
+  /** Sends a message to a peer. The message may be lost. */
   send(to: NodeIndex, message: unknown): void {
     this.links.get(to)?.at(-1)?.send(message);
   }
 
-  /** The bytes that wait to be sent to a peer. */
+  /** Returns the number of bytes waiting to be sent to a peer. */
   unsent(to: NodeIndex): number {
     return this.links.get(to)?.at(-1)?.unsent ?? 0;
   }
@@ -125,7 +139,7 @@ export class PeerNetwork {
     return this.links.get(peer)?.at(-1)?.fetches ?? false;
   }
 
-  /** All that it is connected with. */
+  /** Returns all peers to which this node is connected. */
   peers(): readonly ConnectedPeer[] {
     return [...this.links].flatMap(([node, links]) => {
       const link = links.at(-1);
@@ -133,7 +147,10 @@ export class PeerNetwork {
     });
   }
 
-  /** The peers from which something has arrived lately. A connection with a machine that is gone stays open for longer. */
+  /**
+   * Returns the peers from which data has arrived recently. This excludes dead machines whose connections are
+   * still open.
+   */
   heard(): readonly NodeIndex[] {
     return [...this.links].filter(([, links]) => links.some(({ isHeard }) => isHeard)).map(([node]) => node);
   }
@@ -147,7 +164,7 @@ export class PeerNetwork {
     await closed;
   }
 
-  /** Resolves when the connection has ended, with whether there was one. */
+  /** Connects to an address. Resolves when the connection has ended, with whether the peer was accepted. */
   private dial({ host, port }: HostAndPort): Promise<boolean> {
     const { client, ca } = this.identity;
     const name = isIP(host) === 0 ? { servername: host } : {};
@@ -161,7 +178,7 @@ export class PeerNetwork {
         isAccepted = this.accept(socket, `${host}:${port}`);
       });
       socket.on('error', (error: NodeJS.ErrnoException) => {
-        // That nothing can be reached there is no news.
+        // System errors, such as an unreachable address, are expected and are not logged.
         if (!isAccepted && error.syscall === undefined) this.refused(`${host}:${port}`, error.message);
       });
       socket.on('close', () => {
@@ -172,7 +189,10 @@ export class PeerNetwork {
     });
   }
 
-  /** The keys of a connection are agreed on. Returns whether it may stay: nothing has been read from it yet. */
+  /**
+   * Authenticates a connection after its TLS handshake, before anything is read from it. Returns whether the
+   * peer is accepted.
+   */
   private accept(socket: TLSSocket, at: string): boolean {
     const peer = peerAt(socket, this.identity);
     if (typeof peer === 'string') {
@@ -195,7 +215,10 @@ export class PeerNetwork {
     return true;
   }
 
-  /** Whether a peer is of the same generation. Of two that differ, the earlier one hangs up: so it gets the other's hello. */
+  /**
+   * Returns whether a peer belongs to the same cluster generation. If they differ, the node of the earlier
+   * generation closes the connection, which ensures that it has received the other's hello.
+   */
   private isOfGeneration(link: PeerLink, { generation = null, isBlank }: Hello): boolean {
     const own = this.events.standing()?.generation ?? null;
     const order = compareGenerations(generation, own);
@@ -203,13 +226,13 @@ export class PeerNetwork {
       this.refused(link.peer.id, `it belongs to a cluster that ${generationText(own)} has replaced`);
     if (order > 0 && generation !== null) {
       this.events.overtaken(generation);
-      // All others were told the generation from before.
+      // All links are closed, because their peers were sent this node's previous generation.
       for (const each of this.open) each.close(null);
     }
     return order === 0;
   }
 
-  /** Logs why a connection was refused, unless that is the reason each time. */
+  /** Logs why a connection was rejected, unless the same reason was last logged for that address. */
   private refused(at: string, reason: string): void {
     if (this.refusals.get(at) === reason) return;
     if (this.refusals.size >= MAX_REFUSALS) this.refusals.clear();
@@ -252,7 +275,7 @@ export class PeerNetwork {
     },
   };
 
-  /** A new peer learns of all others, and they of it. */
+  /** Sends a new peer the addresses of all other peers, and sends them the new peer's address. */
   private tellOthers(link: PeerLink): void {
     const others = [...this.links.values()]
       .flatMap((links) => links.at(-1) ?? [])
@@ -263,8 +286,9 @@ export class PeerNetwork {
 }
 
 /**
- * What both ends require. Node is to report what is wrong with a certificate instead of hanging up: {@link peerAt} refuses it.
- * Who a controller is, its certificate says, not the address.
+ * Returns the TLS options for both ends of a peer connection. Node is told to report certificate errors
+ * instead of closing the connection, so that {@link authenticatePeer} can reject it with a reason. The host
+ * name is not checked, because a peer is identified by its certificate.
  */
 function secure(ca: string): object {
   return {

@@ -13,14 +13,14 @@ beforeEach(async () => {
 });
 afterEach(() => rm(folder, { recursive: true }));
 
-it('shows the time of day, and never goes back when that is set back between two starts', async () => {
+it('follows the wall clock, and never goes back when the wall clock is set back between two starts', async () => {
   const path = join(folder, 'clock');
   let last = 0;
   for (const timeOfDay of [noon, noon + HOUR, noon - HOUR, noon - 2 * HOUR]) {
     const clock = await OwnClock.open(path, () => timeOfDay);
     const now = clock.now();
     expect(now).toBeGreaterThan(last);
-    // What is shown to people is the time of day all the same.
+    // Timestamps shown to people still follow the wall clock.
     expect(Math.abs(clock.epoch + now - timeOfDay)).toBeLessThan(HOUR / 60);
     last = clock.now();
     await clock.close();
@@ -29,7 +29,7 @@ it('shows the time of day, and never goes back when that is set back between two
   expect(last).toBeLessThan(noon + HOUR + HOUR / 60);
 });
 
-it('begins with the time of day where its file makes no sense', async () => {
+it('starts from the wall clock when its file is invalid', async () => {
   const path = join(folder, 'clock');
   await writeFile(path, 'nonsense');
   const clock = await OwnClock.open(path, () => noon);

@@ -3,25 +3,32 @@ import { open } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
 import type { Micros } from '../../sim/index.ts';
 
-/** The clock is never further ahead of what its file says. */
+/** The maximum amount, in microseconds, by which the clock can be ahead of the value in its file. */
 const LEAD: Micros = 10_000_000;
 
-/** So the file is written twice in that time. */
+/** The interval at which the clock's file is rewritten, in milliseconds. It is half of `LEAD`. */
 const RENEWAL_MS = 5_000;
 
-/** A smaller difference between this clock and the time of day is no reason to move the epoch, and timestamps with it. */
+/**
+ * The smallest change of the wall clock, in microseconds, that moves the epoch and thereby the printed
+ * timestamps.
+ */
 const JUMP: Micros = 1_000_000;
 
-/** Microseconds, as so many digits: they are written over one another, in one sector of the disk. */
+/**
+ * The fixed number of digits in the clock's file, so that each value overwrites the last within one disk
+ * sector.
+ */
 const DIGITS = 16;
 
 /**
- * The own clock of a process. It is monotonic, and goes on over restarts even if the time of day was set back meanwhile: others
- * return to a process the times that it has sent them, and it compares them with its clock. A restart may put it ahead by
- * some seconds, or by as much as the time of day has jumped: only readings of the same start measure a duration.
+ * The local clock of a process. It is monotonic, even across restarts during which the wall clock was set
+ * back. This is needed because peers echo the process's timestamps, which it then compares with its clock. A
+ * restart may advance it by some seconds, or by as much as the wall clock has jumped, so only readings from
+ * the same start measure a duration.
  */
 export class OwnClock {
-  /** Its first reading since the process has started. */
+  /** The clock's first reading after the process started. */
   readonly startedAt: Micros;
   private readonly timeOfDay: () => Micros;
   private lastEpoch: Micros;
@@ -42,7 +49,10 @@ export class OwnClock {
     }, RENEWAL_MS);
   }
 
-  /** `timeOfDay`: in microseconds since 1970. */
+  /**
+   * Opens the clock that is persisted at `path`. `timeOfDay` returns the wall-clock time in microseconds
+   * since 1970.
+   */
   static async open(path: string, timeOfDay = (): Micros => Date.now() * 1000): Promise<OwnClock> {
     const file = await open(path, constants.O_RDWR | constants.O_CREAT);
     const last = Number((await file.readFile()).toString('latin1'));
@@ -54,7 +64,10 @@ export class OwnClock {
 
   readonly now = (): Micros => this.base + sinceStart();
 
-  /** The time of day, in microseconds since 1970, when the clock showed 0. It follows a time of day that is set. */
+  /**
+   * The wall-clock time, in microseconds since 1970, at which this clock read 0. It is adjusted when the wall
+   * clock is set.
+   */
   get epoch(): Micros {
     const epoch = this.timeOfDay() - this.now();
     if (Math.abs(epoch - this.lastEpoch) > JUMP) this.lastEpoch = epoch;
@@ -69,7 +82,7 @@ export class OwnClock {
 
   private renew(): void {
     const digits = String(this.now()).padStart(DIGITS, '0');
-    // Where this fails, saving the state fails, too, and that stops the process.
+    // Errors are ignored here: if this write fails, saving the state fails too, which halts the process.
     this.writing = this.writing
       .then(() => this.file.write(digits, 0))
       .then(() => this.file.datasync())

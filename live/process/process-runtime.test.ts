@@ -13,7 +13,7 @@ interface Types {
   readonly Note: string;
 }
 
-/** Does what it is asked for, and counts its steps. */
+/** A test process that performs the effects named in each request, and counts its steps. */
 const obedient: Process<Types> = {
   timers: ['first', 'second'],
   start: () => 0,
@@ -24,7 +24,7 @@ const obedient: Process<Types> = {
   },
 };
 
-/** Such a process, and what it has done. A save lasts until it is ended. */
+/** Runs the test process and records its effects. Each save stays pending until the test completes it. */
 function started(): {
   runtime: ProcessRuntime<Types>;
   done: string[];
@@ -51,7 +51,7 @@ const after = (ms: number): Promise<void> => new Promise((over) => setTimeout(ov
 const nothing = (): void => {};
 
 describe('a process on a real machine', () => {
-  it('sends nothing that follows a save before that is durable, and takes no input until then', async () => {
+  it('holds back messages and inputs until the preceding save is durable', async () => {
     const { runtime, done, saves } = started();
     runtime.request(
       (out) => {
@@ -71,7 +71,7 @@ describe('a process on a real machine', () => {
     expect(done).toEqual(['sends between to 1', 'answers after', 'received more']);
   });
 
-  it('takes all that has arrived during a save together, with one save for all', async () => {
+  it('handles all inputs that arrived during a save together, with a single save', async () => {
     const { runtime, done, saves } = started();
     for (const image of [1, 2, 3, 4]) {
       runtime.request((out) => {
@@ -89,7 +89,7 @@ describe('a process on a real machine', () => {
     expect(done).toEqual(['2', 'sends before to 3', '3', 'sends before to 4', '4']);
   });
 
-  it('never lets out what follows a save that is not durable, whatever happens at once', async () => {
+  it('never releases an effect that follows a save before that save is durable, in any interleaving', async () => {
     const random = streams('runtime').stream('steps');
     for (let round = 0; round < 50; round += 1) {
       let saved = 0;
@@ -147,7 +147,7 @@ describe('a process on a real machine', () => {
     expect(done).toEqual(['timer 1']);
   });
 
-  it('ignores a timer that has fired when a step before it, in the same save, clears it', async () => {
+  it('ignores a fired timer that an earlier step in the same batch clears', async () => {
     const { runtime, done, saves } = started();
     runtime.request((out) => {
       out.setTimer(0, 0, 0);
@@ -163,7 +163,7 @@ describe('a process on a real machine', () => {
     expect(done).toEqual(['saves 1', 'timer 1']);
   });
 
-  it('loses messages, and no requests, when too many wait for a save', async () => {
+  it('drops messages, but never requests, when too many inputs wait for a save', async () => {
     const { runtime, done, saves } = started();
     runtime.request((out) => {
       out.save(1);
@@ -198,7 +198,7 @@ describe('a process on a real machine', () => {
     expect(other.done).toEqual(['halts: RangeError: broken']);
   });
 
-  it('does what was wanted before a step that throws, and nothing of that or what follows', async () => {
+  it('performs the effects from before a step that throws, but none of that step or later ones', async () => {
     const { runtime, done, saves } = started();
     const steps: ((out: Outbox<Types>) => void)[] = [
       (out) => {

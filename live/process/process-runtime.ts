@@ -1,54 +1,67 @@
 import type { Disk, Input, Micros, NodeIndex, Outbox, Process, ProcessTypes } from '../../sim/index.ts';
 import { Timers } from './timers.ts';
 
-/** What a process runs on. */
+/** The clock, disk and network on which a {@link ProcessRuntime} runs its process. */
 export interface ProcessHost<T extends ProcessTypes> {
   readonly clock: () => Micros;
-  /** Resolves when the image is durable. */
+  /** Saves the process's persistent state, and resolves when it is durable. */
   save(image: T['Durable']): Promise<void>;
-  /** Messages may be lost. */
+  /** Sends a message to another node. The message may be lost. */
   send(to: NodeIndex, message: T['Message']): void;
   note(observation: T['Note']): void;
-  /** The process has stopped for good, because going on would be unsafe. */
+  /** Called when the process has halted permanently, because continuing would be unsafe. */
   halted(reason: string): void;
 }
 
-/** While a save takes long, messages beyond these are lost, as a network may lose them. */
+/**
+ * The maximum number of inputs queued during a slow save. Further messages are dropped, as the network might
+ * drop them.
+ */
 const MAX_WAITING = 10_000;
 
-/** What a step wants done: an image to be saved, or anything that takes no time. */
+/** An effect of a step: a persistent state to save, or an action that completes immediately. */
 type Effect<T extends ProcessTypes> = { readonly image: T['Durable'] } | (() => void);
 
-/** An input that waits for the process. */
+/** An input that is queued for the process. */
 interface Waiting<T extends ProcessTypes> {
   readonly input: Input<T>;
-  /** Of a timer: how often it had been armed or cleared by the step that armed it. */
+  /**
+   * For a timer input, the timer's generation when it was set. It identifies timers that were set again or
+   * cleared since.
+   */
   readonly generation: number;
 }
 
 /**
- * Runs the process that the simulator runs on a real clock, network and disk. It performs the effects of a step in their
- * order: what follows a save leaves once that save is durable, and the process takes no input until then.
+ * Runs the same process as the simulator on a real clock, network and disk. It performs a step's effects in
+ * order. Effects that follow a save are released once that save is durable, and the process takes no input
+ * until then.
  *
- * All inputs that have arrived meanwhile are taken together, with one save for all: the last image. Nothing that follows
- * the first save of their steps leaves before that is durable. So to others it looks as if those steps had had a disk
- * that takes no time, and a slow network.
+ * The inputs that arrive in the meantime are handled as one batch, with a single save of the last state
+ * (group commit). No effect after the batch's first save is released before that state is durable. To other
+ * nodes, this looks like an instant disk and a slow network.
  */
 export class ProcessRuntime<T extends ProcessTypes> {
   private readonly process: Process<T>;
   private readonly host: ProcessHost<T>;
   private readonly timers: Timers;
-  /** By timer: how often steps have armed or cleared it. One that has fired and waits is out of date if that has changed. */
+  /**
+   * For each timer, the number of times that steps have set or cleared it. A queued timer input is stale if
+   * this number has changed.
+   */
   private readonly generations: number[];
-  /** By timer: the same when it was armed. */
+  /** For each timer, its generation when the real timer was last set. */
   private readonly armed: number[];
   private waiting: Waiting<T>[] = [];
   private readonly answers = new Map<number, (response: T['Response']) => void>();
   private effects: Effect<T>[] = [];
   private current: T['State'] | undefined;
-  /** It has not been started, or steps are under way, or their save. */
+  /**
+   * Whether inputs must be queued, because the process has not started, or steps or their save are in
+   * progress.
+   */
   private busy = true;
-  /** The last step wants to halt, or has thrown: there is no other one. */
+  /** Whether the last step halted or threw, so that no further step may run. */
   private halting = false;
   private stopped = false;
   private requests = 0;
@@ -64,19 +77,19 @@ export class ProcessRuntime<T extends ProcessTypes> {
     });
   }
 
-  /** The state after the last step; undefined before the start. */
+  /** The process's state after its last step, or undefined before it has started. */
   get state(): T['State'] | undefined {
     return this.current;
   }
 
-  /** Whether it has taken every input, and saved all that followed. */
+  /** Whether the process has handled every input, and completed all resulting saves. */
   get isIdle(): boolean {
     return !this.busy;
   }
 
   /**
-   * Shows `observer` the state whenever all of it is durable, and null when the process has stopped, until the function returned
-   * is called. The first call comes after this one has returned.
+   * Calls `observer` with the state whenever all of it is durable, and with null when the process has
+   * stopped. The first call is asynchronous. Returns a function that unsubscribes.
    */
   observe(observer: (state: T['State'] | null) => void): () => void {
     this.observers.add(observer);
@@ -88,7 +101,10 @@ export class ProcessRuntime<T extends ProcessTypes> {
     return () => this.observers.delete(observer);
   }
 
-  /** The first durable state that fulfils a condition; null if there is none within `timeout` milliseconds. */
+  /**
+   * Resolves with the first durable state that satisfies a condition, or with null if there is none within
+   * `timeout` milliseconds.
+   */
   when(holds: (state: T['State']) => boolean, timeout: number): Promise<T['State'] | null> {
     return new Promise((resolve) => {
       const end = (state: T['State'] | null): void => {
@@ -103,7 +119,7 @@ export class ProcessRuntime<T extends ProcessTypes> {
     });
   }
 
-  /** Powers the process on. `incarnation`: a positive number that no other start has. */
+  /** Starts the process. `incarnation` must be a positive number that no other start uses. */
   start(self: NodeIndex, disk: Disk<T>, incarnation: number): void {
     this.step((now, out) => this.process.start(self, disk, incarnation, now, out));
     this.goOn();
@@ -114,7 +130,7 @@ export class ProcessRuntime<T extends ProcessTypes> {
     this.take({ kind: 'receive', from, message });
   }
 
-  /** Asks the process for something, which it may never answer. Returns the number of the request. */
+  /** Submits a request to the process, which may never respond. Returns the request's id. */
   request(body: T['Request'], answered: (response: T['Response']) => void): number {
     this.requests += 1;
     this.answers.set(this.requests, answered);
@@ -122,12 +138,15 @@ export class ProcessRuntime<T extends ProcessTypes> {
     return this.requests;
   }
 
-  /** The answer to a request is not waited for any longer. */
+  /** Stops waiting for the response to a request. */
   forget(request: number): void {
     this.answers.delete(request);
   }
 
-  /** Takes no further input, and performs no further effect. A save that is under way ends. */
+  /**
+   * Stops the process, so that it takes no further input and performs no further effect. A save in progress
+   * still completes.
+   */
   stop(): void {
     this.stopped = true;
     this.timers.clearAll();
@@ -138,7 +157,7 @@ export class ProcessRuntime<T extends ProcessTypes> {
     this.observers.clear();
   }
 
-  /** Stops, because going on would be unsafe. */
+  /** Stops the process because continuing would be unsafe, and reports the reason to the host. */
   halt(reason: string): void {
     if (this.stopped) return;
     this.stop();
@@ -152,7 +171,10 @@ export class ProcessRuntime<T extends ProcessTypes> {
     if (!this.busy) this.goOn();
   }
 
-  /** Performs effects and takes what waits in turns, until nothing is left to do or a save is under way. */
+  /**
+   * Alternates between performing effects and handling queued inputs, until nothing is left or a save is in
+   * progress.
+   */
   private goOn(): void {
     this.busy = true;
     while (this.perform()) {
@@ -175,7 +197,10 @@ export class ProcessRuntime<T extends ProcessTypes> {
     }
   }
 
-  /** Performs the effects up to the first save, and the others once the last image is durable. Returns whether all are done. */
+  /**
+   * Performs the pending effects up to the first save, and the rest once the last state is durable. Returns
+   * whether all of them are done.
+   */
   private perform(): boolean {
     const effects = this.effects;
     this.effects = [];
@@ -190,7 +215,7 @@ export class ProcessRuntime<T extends ProcessTypes> {
     return true;
   }
 
-  /** Saves the last image of some effects, and then goes on with the others. */
+  /** Saves the last persistent state among these effects, and then continues with the other effects. */
   private save(effects: readonly Effect<T>[]): void {
     const others: Effect<T>[] = [];
     let last: { readonly image: T['Durable'] } | undefined;
@@ -205,7 +230,8 @@ export class ProcessRuntime<T extends ProcessTypes> {
         this.goOn();
       },
       (error: unknown) => {
-        // Whether the image is durable is unknown, and stays so: a second attempt could not tell.
+        // There is no retry: after a failed sync it is unknown what is durable, and a second attempt could
+        // not reveal it.
         this.halt(`the state could not be saved: ${textOf(error)}`);
       },
     );
@@ -216,7 +242,7 @@ export class ProcessRuntime<T extends ProcessTypes> {
     try {
       this.current = handle(this.host.clock(), this.outbox);
     } catch (error) {
-      // Nothing that the step wanted done is done.
+      // The effects of a step that throws are discarded.
       this.effects.length = before;
       this.outbox.halt(error instanceof Error && error.stack !== undefined ? error.stack : textOf(error));
     }
@@ -264,7 +290,10 @@ export class ProcessRuntime<T extends ProcessTypes> {
     },
   };
 
-  /** A step arms or clears a timer: if it has fired before, that does not count any more. */
+  /**
+   * Increments and returns a timer's generation when a step sets or clears it, which invalidates any earlier
+   * firing.
+   */
   private rearmed(timer: number): number {
     const generation = (this.generations[timer] ?? 0) + 1;
     this.generations[timer] = generation;

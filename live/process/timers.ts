@@ -11,7 +11,7 @@ export class Timers {
     this.fired = fired;
   }
 
-  /** Arms a timer, or arms it anew, to fire once after a time from `[min, max]`. */
+  /** Sets or resets a timer to fire once, after a random delay in `[min, max]`. */
   set(timer: number, min: Micros, max: Micros): void {
     this.clear(timer);
     this.wait(timer, this.clock() + min + Math.floor(Math.random() * (max - min + 1)));

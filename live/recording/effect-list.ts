@@ -2,21 +2,21 @@ import type { Outbox, ProcessTypes } from '../../sim/index.ts';
 import type { ImageChanges } from '../storage/state-format.ts';
 import type { RecordedEffect } from './recorded-step.ts';
 
-/** An outbox that lists what a process wants done, and may pass it on. */
+/** An outbox that records a process's effects, and optionally forwards them to another outbox. */
 export class EffectList<T extends ProcessTypes> implements Outbox<T> {
-  /** What it passes all on to. */
+  /** The outbox to which all effects are forwarded, or null to only record them. */
   next: Outbox<T> | null = null;
   private readonly changes: ImageChanges<T['Durable']>;
   private image: T['Durable'] | null;
   private effects: RecordedEffect[] = [];
 
-  /** `image`: what was saved last; null for nothing. */
+  /** Creates a recorder. `image` is the last saved persistent state, or null if there is none. */
   constructor(changes: ImageChanges<T['Durable']>, image: T['Durable'] | null) {
     this.changes = changes;
     this.image = image;
   }
 
-  /** All since the last call. */
+  /** Returns and clears the effects recorded since the last call. */
   take(): readonly RecordedEffect[] {
     const { effects } = this;
     this.effects = [];

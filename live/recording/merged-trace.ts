@@ -6,38 +6,39 @@ import { toExactJson } from '../encoding/exact-json.ts';
 import type { RecordedEffect, RecordedStep } from './recorded-step.ts';
 import type { FoundStep } from './read-recording.ts';
 
-/** How far the clocks of machines may be apart for what one has sent to be found before the other receives it. */
+/** The largest clock skew between machines for which a message's send is still ordered before its receipt. */
 const LARGEST_SKEW = SECOND;
 
-/** So many messages between two controllers are remembered as under way. */
+/** The maximum number of messages from one controller to another that are tracked as in flight. */
 const MAX_IN_FLIGHT = 1_000;
 
-/** An event without its number and its time. */
+/** A trace event without its sequence number and time. */
 interface EventContent {
   readonly e: string;
   readonly [field: string]: unknown;
 }
 
-/** A message that has been sent, as JSON. */
+/** A sent message, as JSON, with its send time. */
 interface Sent {
   readonly text: string;
   readonly at: Micros;
 }
 
-/** A recording, as far as it has been read. */
+/** The read position in one controller's recording. */
 interface Reader {
   readonly steps: AsyncIterator<FoundStep>;
   name: string;
   self: NodeIndex;
   timers: readonly string[];
   epoch: Micros;
-  /** Undefined: it is over. */
+  /** The next step with its wall-clock time, or undefined at the end of the recording. */
   next: { readonly step: RecordedStep; readonly at: Micros } | undefined;
 }
 
 /**
- * The steps of several controllers as the events of one trace, in the order of time: `reports/trace-format.md` describes them. What
- * the controllers' clocks are apart, no recording knows, so a message is never received before it was sent.
+ * Merges the recordings of several controllers into one trace, in time order, in the format of
+ * `reports/trace-format.md`. The skew between the controllers' clocks is unknown, so steps are reordered
+ * where needed to keep a message from being received before it was sent.
  */
 export class MergedTrace {
   private readonly readers: readonly Reader[];
@@ -68,7 +69,10 @@ export class MergedTrace {
     }
   }
 
-  /** The recording that goes on: one that waits for what another has sent lets that go first. */
+  /**
+   * Returns the recording whose step comes next. If that step receives a message that has not been sent yet,
+   * the sender's recording goes first.
+   */
   private earliest(): Reader | undefined {
     const left = this.readers.filter(({ next }) => next !== undefined);
     let first = left.toSorted((a, b) => timeOf(a) - timeOf(b))[0];
@@ -102,7 +106,10 @@ export class MergedTrace {
     return { e: 'timer', node: name, timer: timers[timer ?? 0] ?? '' };
   }
 
-  /** Null: a trace has no place for it, as for timers whose time was drawn later. */
+  /**
+   * Converts a recorded effect to a trace effect. Returns null for effects that a trace omits, such as
+   * setting a timer.
+   */
   private effectOf(effect: RecordedEffect, { name, self }: Reader, t: Micros): object | null {
     if ('send' in effect) {
       const { send: to, message } = effect;

@@ -3,14 +3,14 @@ import { fromExactJson } from '../encoding/exact-json.ts';
 import { RECORDING_VERSION } from './recorded-step.ts';
 import type { RecordedStep } from './recorded-step.ts';
 
-/** A step as a recording has it. */
+/** A step that was read from a recording, with its line number. */
 export interface FoundStep {
-  /** From 1. */
+  /** The step's line number in the recording, starting at 1. */
   readonly line: number;
   readonly step: RecordedStep;
 }
 
-/** Why a file cannot be read as a recording. */
+/** The error thrown when a file cannot be read as a recording. */
 export class RecordingError extends Error {
   readonly line: number;
 
@@ -22,14 +22,14 @@ export class RecordingError extends Error {
 }
 
 /**
- * Reads the steps of a recording. What a crash has cut off at its end is dropped, also where the controller was started again
- * afterwards.
+ * Reads the steps of a recording. A line that was truncated by a crash is dropped, even if the controller was
+ * restarted and appended more steps.
  *
- * @throws {RecordingError} if something else is wrong
+ * @throws {RecordingError} if the file is damaged in any other way, or has a newer format
  */
 export async function* readRecording(path: string): AsyncGenerator<FoundStep> {
   let line = 0;
-  /** A line that is no step: only a start may follow. */
+  /** The number of an unparsable line, which is acceptable only if a process start follows it. */
   let broken: number | null = null;
   for await (const text of linesOf(path)) {
     line += 1;
@@ -50,7 +50,7 @@ export async function* readRecording(path: string): AsyncGenerator<FoundStep> {
   }
 }
 
-/** Null: it is none, or not all of it. */
+/** Parses one line of a recording, or returns null if it is not a complete step. */
 function stepIn(text: string): RecordedStep | null {
   try {
     const value = fromExactJson(text);
@@ -60,7 +60,7 @@ function stepIn(text: string): RecordedStep | null {
   }
 }
 
-/** The lines of a file, which may be longer than the memory. */
+/** Yields the lines of a file, which may be too large to fit in memory. */
 async function* linesOf(path: string): AsyncGenerator<string> {
   let pieces: string[] = [];
   for await (const piece of createReadStream(path, 'utf8')) {

@@ -4,7 +4,7 @@ import { EffectList } from './effect-list.ts';
 import { RECORDING_VERSION } from './recorded-step.ts';
 import type { RecordedStart, RecordedStep } from './recorded-step.ts';
 
-/** What a recording says of a process besides its steps. */
+/** The metadata that a recording stores about a process, and the function that writes its steps. */
 export interface Recording<T extends ProcessTypes> {
   readonly name: string;
   readonly settings: unknown;
@@ -12,11 +12,11 @@ export interface Recording<T extends ProcessTypes> {
   readonly changes: ImageChanges<T['Durable']>;
   /** See {@link RecordedStart.epoch}. */
   readonly epoch: () => Micros;
-  /** Called after each step, before anything that it wanted is done. */
+  /** Writes a step. It is called after each step, before any of the step's effects is performed. */
   write(step: RecordedStep): void;
 }
 
-/** The process, with each of its steps written down. */
+/** Wraps a process so that each of its steps is recorded. */
 export function recordedProcess<T extends ProcessTypes>(
   process: Process<T>,
   recording: Recording<T>,

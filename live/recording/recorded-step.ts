@@ -1,44 +1,47 @@
 import type { Micros, NodeIndex } from '../../sim/index.ts';
 
 /**
- * A line of a recording: one step of a process, with what it was given and what it wanted done. Of what it was given, there is one
- * of the first four.
+ * One line of a recording: a step of a process, with its input and its effects. Exactly one of `start`,
+ * `receive`, `timer` and `request` is present.
  */
 export interface RecordedStep {
   readonly start?: RecordedStart;
   readonly receive?: { readonly from: NodeIndex; readonly message: unknown };
-  /** Its position in the list of timers. */
+  /** The id of the timer that fired, which is its position in the process's list of timers. */
   readonly timer?: number;
   readonly request?: { readonly id: number; readonly body: unknown };
-  /** The process's own clock. */
+  /** The time of the step on the process's local clock. */
   readonly now: Micros;
   readonly did: readonly RecordedEffect[];
-  /** The error that the step ended with: then nothing of what it wanted was done. */
+  /** The error that the step threw, if any. None of its effects was then performed. */
   readonly threw?: string;
 }
 
-/** The process was powered on. */
+/** The input of a recorded process start. */
 export interface RecordedStart {
-  /** The version of this format. */
+  /** The version of the recording format. */
   readonly recording: number;
-  /** What operators call it. */
+  /** The node's name, as operators know it. */
   readonly name: string;
-  /** What the process was made with. */
+  /** The settings with which the process was created. */
   readonly settings: unknown;
   /** A digest of the code that ran. */
   readonly code: string;
   readonly self: NodeIndex;
-  /** The durable image that it found, as the change that makes it of nothing; null if there was none. */
+  /**
+   * The persistent state that the process found, encoded as a difference from the empty state, or null if
+   * there was none.
+   */
   readonly disk: { readonly image: unknown } | null;
   readonly incarnation: number;
-  /** The time of day when its clock showed 0, in microseconds since 1970. */
+  /** The wall-clock time at which the process's clock read 0, in microseconds since 1970. */
   readonly epoch: Micros;
 }
 
-/** What a step wanted done. */
+/** An effect of a recorded step. */
 export type RecordedEffect =
   | { readonly send: NodeIndex; readonly message: unknown }
-  /** As the change since the last save. */
+  /** A save, encoded as the difference from the previous save. */
   | { readonly save: unknown }
   | { readonly setTimer: number; readonly min: Micros; readonly max: Micros }
   | { readonly clearTimer: number }
@@ -46,5 +49,5 @@ export type RecordedEffect =
   | { readonly note: unknown }
   | { readonly halt: string };
 
-/** The version of the format that is written, and the latest that is read. */
+/** The version of the recording format that is written, which is also the latest that can be read. */
 export const RECORDING_VERSION = 1;

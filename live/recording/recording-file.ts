@@ -5,8 +5,9 @@ import type { RecordedStep } from './recorded-step.ts';
 const NEWLINE = 0x0a;
 
 /**
- * The file of a recording, one line a step. Each line is handed to the system before anything that the step wanted is done, so a
- * crash of the program loses none. It is never synced: a loss of power can take its end.
+ * Writes a recording, with one line per step. Each line is passed to the operating system before the step's
+ * effects are performed, so a crash of the program loses none. The file is never synced, so a power loss can
+ * truncate it.
  */
 export class RecordingFile {
   private readonly file: number;
@@ -14,10 +15,10 @@ export class RecordingFile {
   private isOpen = true;
 
   /**
-   * Goes on at the end of a file, where there may be one. `failed`: called once if it cannot be written any more, as on a full disk;
-   * the controller goes on without it.
+   * Opens a recording file for appending, and creates it if necessary. `failed` is called once if a later
+   * write fails, for example on a full disk. The controller then continues without recording.
    *
-   * @throws {Error} of the system, if it cannot be opened
+   * @throws {Error} a system error if the file cannot be opened
    */
   constructor(path: string, failed: (error: Error) => void) {
     this.failed = failed;
@@ -25,7 +26,7 @@ export class RecordingFile {
     const { size } = fstatSync(this.file);
     const last = Buffer.alloc(1);
     if (size > 0) readSync(this.file, last, 0, 1, size - 1);
-    // A line that a crash has cut off stays alone.
+    // A line that was truncated by a crash is terminated, so that it does not merge with the next one.
     if (size > 0 && last[0] !== NEWLINE) writeSync(this.file, '\n');
   }
 

@@ -29,7 +29,7 @@ const start = {
 const first: RecordedStep = { start, now: 1, did: [] };
 const step = (now: number): RecordedStep => ({ timer: 0, now, did: [{ note: 'ö\n' }] });
 
-/** Records these steps as one start of a program does. */
+/** Records these steps as a single run of the program would. */
 function recorded(...steps: readonly RecordedStep[]): void {
   const file = new RecordingFile(path, (error) => {
     throw error;
@@ -45,7 +45,7 @@ async function found(): Promise<readonly number[]> {
 }
 
 describe('a recording', () => {
-  it('loses the line that a crash has cut off, and goes on with the next start', async () => {
+  it('drops a line truncated by a crash, and continues with the next process start', async () => {
     recorded(first, step(2), step(3));
     const cut = JSON.stringify(step(4)).slice(0, -5);
     appendFileSync(path, cut);
@@ -54,7 +54,7 @@ describe('a recording', () => {
     expect(await found()).toEqual([1, 2, 3, 1, 6]);
   });
 
-  it('is refused where something else is missing, or it is of a later version', async () => {
+  it('is rejected if any other line is damaged, or if it has a later format version', async () => {
     recorded(first, step(2));
     appendFileSync(path, 'nonsense\n');
     recorded(step(3));

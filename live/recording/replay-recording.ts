@@ -8,23 +8,29 @@ import { EffectList } from './effect-list.ts';
 import type { FoundStep } from './read-recording.ts';
 import type { RecordedStart, RecordedStep } from './recorded-step.ts';
 
-/** Where a replay comes out differently. */
+/** The first effect in which a replayed step differs from its recording. */
 export interface StepDifference {
   readonly line: number;
-  /** What the controller did there, and what it does now, as JSON; null: nothing more. */
+  /**
+   * The recorded effect as JSON, or null if the recorded step had no further effect. `replayed` is the same
+   * for the replay.
+   */
   readonly recorded: string | null;
   readonly replayed: string | null;
 }
 
-/** Gives a controller what a recording says that it was given, step by step, and compares what it does. */
+/**
+ * Replays a recording's inputs on a new controller, step by step, and compares its effects with the recorded
+ * ones.
+ */
 export class RecordingReplay {
-  /** The digest of the code that was recorded last. */
+  /** The digest of the code that made the most recent start in the recording. */
   code = '';
   private process: Process<ControllerTypes> | null = null;
   private state: ControllerTypes['State'] | undefined;
   private effects = new EffectList<ControllerTypes>(durableChanges, null);
 
-  /** Repeats the next step. Null: it did the same. */
+  /** Replays the next step. Returns the first difference, or null if the effects are the same. */
   step({ line, step }: FoundStep): StepDifference | null {
     let threw: string | undefined;
     try {
@@ -68,7 +74,7 @@ function inputOf({ receive, timer, request }: RecordedStep): Input<ControllerTyp
   return { kind: 'timer', timer: timer ?? 0 };
 }
 
-/** What a step did, each effect as JSON. */
+/** Returns a step's effects, and the error that it threw if any, each as JSON. */
 function outcomeOf(did: readonly unknown[], threw: string | undefined): readonly string[] {
   const effects = did.map((effect) => toExactJson(fromExactJson(toExactJson(effect))));
   return threw === undefined ? effects : [...effects, toExactJson({ threw })];

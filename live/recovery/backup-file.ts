@@ -9,29 +9,34 @@ import { recordOf, recordsIn, textOf } from '../storage/records.ts';
 import { StateFileError } from '../storage/state-file-error.ts';
 import type { Generation } from './generation.ts';
 
-/** The latest version of the format. Only the backup of a streaming machine needs it. */
+/** The latest version of the backup format. Only backups of streaming machines need it. */
 const VERSION = 2;
 
-/** The first record says what the file is. The second one has the snapshot and the committed log. Those of a streaming machine follow. */
+/**
+ * The first record of a backup file, which identifies it. The second record holds the snapshot and the
+ * committed log, and any records of a streaming machine follow.
+ */
 interface Title {
   readonly format: 'lockstep-backup';
   readonly version: number;
   readonly role: Role;
-  /** The URI of the node that made it. */
+  /** The URI of the node that made the backup. */
   readonly owner: string;
-  /** When it was made, in milliseconds since 1970. */
+  /** The time of the backup, in milliseconds since 1970. */
   readonly at: number;
   readonly generation: Generation | null;
 }
 
-/** What a backup holds. */
+/** The contents of a backup file. */
 export interface Backup<M extends MachineTypes> extends Title {
   readonly raft: Durable<M>;
-  /** Writes the files that `raft` refers to, if any, into the folder of a node. */
+  /** Writes the streaming machine's files that `raft` refers to, if any, into a node's data directory. */
   readonly restoreFiles: (folder: string) => Promise<void>;
 }
 
-/** The first two records of a backup: all that a running node knows to be committed. */
+/**
+ * Returns the first two records of a backup, which hold everything that a running node knows to be committed.
+ */
 export function backupOf<M extends MachineTypes>(
   { durable, commit }: RaftState<M>,
   { role, uri: owner }: PeerIdentity,
@@ -49,7 +54,11 @@ export function backupOf<M extends MachineTypes>(
   return Buffer.concat([title, raftChange(undefined, committed)].map((part) => recordOf(toExactJson(part))));
 }
 
-/** @throws {StateFileError} if the file is no complete backup of a node with this role */
+/**
+ * Reads and validates a backup file.
+ *
+ * @throws {StateFileError} if the file is not a complete backup of a node with this role
+ */
 export async function readBackup<M extends MachineTypes>(path: string, role: Role): Promise<Backup<M>> {
   const texts: string[] = [];
   for await (const record of recordsIn(path)) if (texts.push(textOf(record)) === 2) break;
@@ -69,7 +78,8 @@ export async function readBackup<M extends MachineTypes>(path: string, role: Rol
   const { machine } = raft.snapshot;
   if (!isStored(machine)) return { ...title, raft, restoreFiles: () => Promise.resolve() };
   if (!(await isCompleteBackup(recordsIn(path)))) throw incomplete(path);
-  // The folder may still have the copy that the backup was made of.
+  // The restored copy gets a new id, because the folder may still hold the copy from which the backup was
+  // made.
   const copy = newId();
   return {
     ...title,

@@ -23,31 +23,31 @@ import type { ConfirmRecovery, Recovered, RecoveryPlan } from './recovery-plan.t
 /** A stopped node that is to be the first member of a new cluster. */
 export interface RecoveredNode<M extends MachineTypes, Image extends { readonly raft: Durable<M> }> {
   readonly identity: PeerIdentity;
-  /** An absolute path. */
+  /** The absolute path of the node's data directory. */
   readonly folder: string;
   readonly kind: StateKind<Image>;
   nameOf(node: NodeIndex): string;
-  /** Its whole image, around Raft's. */
+  /** Builds the node's whole persistent state around the recovered Raft state. */
   imageOf(raft: Durable<M>, generation: Generation): Image;
 }
 
-/** Where the data of the new cluster comes from. */
+/** The source of a recovered cluster's data: the node's own state, or a backup. */
 interface Source<M extends MachineTypes> {
   readonly raft: Durable<M>;
   /** The generations that the new one replaces. */
   readonly known: readonly (Generation | null)[];
   readonly name: string;
-  /** What may be lost, in sentences. */
+  /** Sentences for the operator that describe which data may be lost. */
   readonly losses: readonly string[];
-  /** Absent: the folder has all that `raft` refers to. */
+  /** Restores the files that `raft` refers to. It is omitted if the data directory already has them. */
   readonly restoreFiles?: (folder: string) => Promise<void>;
 }
 
 /**
- * Makes a stopped node the only member of a new cluster, with the data of a backup, or with its own if `backup` is null. Returns
- * null if that is not confirmed: then nothing has changed.
+ * Makes a stopped node the only member of a new cluster, with the data of a backup, or with its own data if
+ * `backup` is null. If `confirm` declines, it changes nothing and returns null.
  *
- * @throws {StartError | StateFileError} if the node runs, or there is no such data
+ * @throws {StartError | StateFileError} if the node is running, or the data is missing
  */
 export async function recoverNode<M extends MachineTypes, Image extends { readonly raft: Durable<M> }>(
   node: RecoveredNode<M, Image>,
@@ -117,7 +117,10 @@ async function backupSource<M extends MachineTypes>(
   return { raft, known: [generation, found?.generation ?? null], name, losses, restoreFiles };
 }
 
-/** A restore is what helps when the state is damaged. The state of another node is still refused. */
+/**
+ * Calls `read`, and returns null if the state file is damaged, because a restore must work in that case.
+ * Other errors, such as another node's state file, are still thrown.
+ */
 function unlessDamaged<Found>(read: () => Found): Found | null {
   try {
     return read();
@@ -151,8 +154,8 @@ function lastIndexOf({ log }: Durable<MachineTypes>): number {
 }
 
 /**
- * The same data with one member, which commits its whole log when it starts. That member is another incarnation, and no
- * entry names the old members any more.
+ * Returns the same Raft data with a single voter, which commits its whole log when it starts. That voter is a
+ * new incarnation, and all configuration entries are replaced with no-ops.
  */
 function withOnlyVoter<M extends MachineTypes>(
   { term, log, snapshot }: Durable<M>,

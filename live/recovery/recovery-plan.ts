@@ -1,4 +1,4 @@
-// Users' code sees these types, so they name none of Node's.
+// These types are public, so they must not refer to any of Node's types.
 
 /** The plan of a recovery or restore, for confirmation. */
 export interface RecoveryPlan {

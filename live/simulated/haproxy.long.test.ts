@@ -10,7 +10,10 @@ const controllers = ['ctrl1', 'ctrl2', 'ctrl3'].map((name) => {
 const balancer = haproxy({ config: './testing/haproxy.cfg' });
 const client = program('./testing/balanced-client.ts');
 
-/** An election, and HAProxy's three failed and two passed checks at intervals of 2 s, with room for a second election. */
+/**
+ * This allows for an election, HAProxy's three failed and two passed checks at intervals of 2 s, and a second
+ * election.
+ */
 const MAX_SECONDS = 30;
 
 it.each(Array.from({ length: 50 }, (_, at) => at + 1))(
@@ -20,7 +23,7 @@ it.each(Array.from({ length: 50 }, (_, at) => at + 1))(
       for (const [name, controller] of controllers) await world.start(name, controller);
       await world.start('balancer', balancer);
       await world.start('client', client);
-      /** The leader that three requests in a row reach. */
+      /** Returns the leader once three consecutive requests have reached it. */
       const settled = async (): Promise<unknown> => {
         const seen: unknown[] = [];
         for (

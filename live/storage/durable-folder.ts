@@ -1,10 +1,16 @@
 import { mkdir, open, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 
-/** A long file is synced after this many bytes: the sync of the log would have to wait for one large sync at its end. */
+/**
+ * The number of bytes after which a large file is synced while it is written. One large sync at its end would
+ * delay the syncs of the Raft log.
+ */
 export const SYNC_BYTES = 4 * 1024 * 1024;
 
-/** Makes a folder with all that lead to it, so that it is still there after a loss of power. `path` is absolute. */
+/**
+ * Creates a folder and its missing parents, and syncs them so that they survive a power loss. `path` must be
+ * absolute.
+ */
 export async function makeDurableFolder(path: string): Promise<void> {
   const first = await mkdir(path, { recursive: true });
   if (first === undefined) return;
@@ -15,7 +21,7 @@ export async function makeDurableFolder(path: string): Promise<void> {
   }
 }
 
-/** Makes the names in a folder durable. */
+/** Syncs a folder, so that its directory entries are durable. */
 export async function syncFolder(path: string): Promise<void> {
   const folder = await open(path, 'r');
   try {
@@ -25,7 +31,10 @@ export async function syncFolder(path: string): Promise<void> {
   }
 }
 
-/** Writes a durable file that only its owner can read. It replaces none: if the name is taken, it rejects with `EEXIST`. */
+/**
+ * Writes and syncs a new file that only its owner can read. It never overwrites a file, and rejects with
+ * `EEXIST` if the name is taken.
+ */
 export async function writeNewFile(path: string, content: Buffer | AsyncIterable<Buffer>): Promise<void> {
   const file = await open(path, 'wx', 0o600);
   try {
@@ -47,7 +56,9 @@ export async function writeNewFile(path: string, content: Buffer | AsyncIterable
   await syncFolder(dirname(path));
 }
 
-/** Some bytes of a file; fewer at its end. */
+/**
+ * Reads up to `length` bytes of a file, starting at `offset`. The result is shorter at the end of the file.
+ */
 export async function readRange(path: string, offset: number, length: number): Promise<Buffer> {
   const file = await open(path, 'r');
   try {
@@ -58,7 +69,10 @@ export async function readRange(path: string, offset: number, length: number): P
   }
 }
 
-/** The name under which a file or folder is kept as it was before a time, in milliseconds since 1970. */
+/**
+ * Returns the path under which the previous version of a file or folder is preserved. `at` is the time of its
+ * replacement, in milliseconds since 1970.
+ */
 export function keptName(path: string, at: number): string {
   return `${path}.before-${new Date(at).toISOString().replace(/[-:]/g, '')}`;
 }

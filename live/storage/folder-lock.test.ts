@@ -32,7 +32,7 @@ it('a folder that another process uses is refused until that process has ended',
 });
 
 it.each(['', 'nonsense', `${process.pid} 1`, '4000000 7'])(
-  'a lock that names no process is void: %j',
+  'a lock file that names no valid process is ignored: %j',
   async (text) => {
     writeFileSync(join(folder, 'process'), text);
     await (

@@ -3,17 +3,21 @@ import { join } from 'node:path';
 import { StartError } from '../start-error.ts';
 import { makeDurableFolder } from './durable-folder.ts';
 
-/** Names the process that uses a folder. */
+/** The name of the lock file, which identifies the process that uses a folder. */
 const FILE = 'process';
 
-/** The folders that this process uses. Its own name in a file proves nothing: in a container, each start may have the same. */
+/**
+ * The folders that this process has locked. Finding its own pid in a lock file proves nothing, because in a
+ * container every start may get the same pid.
+ */
 const held = new Set<string>();
 
 /**
- * Keeps a second process on this machine, or a second member in this process, from using the same folder. The lock is void once its process has ended, whatever has
- * ended that. Returns what releases it. `folder` is an absolute path.
+ * Locks a folder against other processes on this machine, and against other members in this process. The lock
+ * expires when its process ends, for whatever reason. `folder` must be an absolute path. Returns a function
+ * that releases the lock.
  *
- * @throws {StartError} if another process uses the folder
+ * @throws {StartError} if the folder is in use
  */
 export async function lockFolder(folder: string): Promise<() => Promise<void>> {
   await makeDurableFolder(folder);
@@ -60,7 +64,10 @@ async function isAlive(named: string): Promise<boolean> {
   return beginning === (await beginningOf(Number(pid)));
 }
 
-/** When a process has begun, as Linux counts: a later one can have the same number. Empty on other systems. */
+/**
+ * Returns a process's start time as Linux reports it, which distinguishes it from a later process with the
+ * same pid. Returns an empty string on other systems.
+ */
 async function beginningOf(pid: number): Promise<string> {
   const text = await readFile(`/proc/${pid}/stat`, 'utf8').catch(() => '');
   return text.slice(text.lastIndexOf(')') + 2).split(' ')[19] ?? '';

@@ -2,25 +2,25 @@ import type { Durable, MachineTypes } from '../../core/raft/index.ts';
 
 type Log = Durable<MachineTypes>['log'];
 
-/** What has changed in the durable image of a Raft member; what is absent is as before. */
+/** The difference between two persistent states of a Raft member. Omitted fields are unchanged. */
 export interface RaftChange {
   readonly raft?: Partial<Omit<Durable<MachineTypes>, 'log'>>;
   readonly log?: LogChange;
 }
 
-/** What has changed in a log. */
+/** The difference between two versions of a Raft log. */
 interface LogChange {
   readonly baseIndex: number;
   readonly baseTerm: number;
-  /** Entries up to this index are as before, apart from those that are compacted now. */
+  /** The index up to which the entries are unchanged, apart from those that have been compacted. */
   readonly kept: number;
-  /** Those that follow. */
+  /** The entries that follow index `kept`. */
   readonly entries: Log['entries'];
 }
 
 /**
- * What leads from one image to the next. Images are immutable, so a part that has not changed is the same object, and only
- * what is new is written: of a log, its new entries.
+ * Returns the difference between two persistent Raft states. States are immutable, so unchanged parts are
+ * detected by identity. For the log, only the new entries are included.
  */
 export function raftChange<M extends MachineTypes>(
   before: Durable<M> | undefined,
@@ -35,9 +35,9 @@ export function raftChange<M extends MachineTypes>(
 }
 
 /**
- * The image after a change.
+ * Applies a difference to a persistent Raft state, and returns the resulting state.
  *
- * @throws {TypeError} if there is no such change of that image
+ * @throws {TypeError} if the difference does not fit that state
  */
 export function changedRaft<M extends MachineTypes>(
   before: Durable<M> | undefined,
@@ -48,7 +48,9 @@ export function changedRaft<M extends MachineTypes>(
   return image as Durable<M>;
 }
 
-/** The parts that are others now; undefined if there are none. */
+/**
+ * Returns the fields of `after` that are not identical to those of `before`, or undefined if there are none.
+ */
 export function changedParts<Part extends object>(
   before: Part | undefined,
   after: Part,
@@ -69,10 +71,13 @@ function logChange(before: Log | undefined, after: Log): LogChange {
   return { baseIndex, baseTerm, kept, entries: entries.slice(kept - baseIndex, length) };
 }
 
-/** Up to here both logs have the same entries; `after.baseIndex` if they have none in common. */
+/**
+ * Returns the last index up to which both logs have the same entries, or `after.baseIndex` if they have none
+ * in common.
+ */
 function lastCommonIndex(before: Log, after: Log): number {
   const last = Math.min(before.baseIndex + before.length, after.baseIndex + after.length);
-  // One view of an array is the beginning of another.
+  // Two views of the same array agree up to the end of the shorter one.
   if (before.entries === after.entries && before.baseIndex === after.baseIndex) return last;
   let index = after.baseIndex;
   while (
@@ -89,7 +94,8 @@ function changedLog(before: Log | undefined, change: LogChange | undefined): Log
   if (change === undefined) return before;
   const { baseIndex, baseTerm, kept, entries: added } = change;
   if (before?.baseIndex === baseIndex && kept === baseIndex + before.length) {
-    // The last image is not read any more: a long log is not copied for each entry.
+    // The array is extended in place, because the previous state is no longer used. This avoids copying a
+    // long log for each entry.
     const all = before.entries as Log['entries'][number][];
     all.length = before.length;
     for (const entry of added) all.push(entry);

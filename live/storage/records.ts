@@ -2,14 +2,20 @@ import { open } from 'node:fs/promises';
 import { crc32 } from 'node:zlib';
 
 /**
- * Begins each record. The first byte occurs in no UTF-8 text, so that a record can be found again behind a damaged one.
+ * The marker at the start of each record. Its first byte never occurs in UTF-8, so a record can be found
+ * again after a damaged one.
  */
 const MARK = Buffer.from([0xff, 0x4c, 0x53, 0x0a]);
 
-/** The mark, the length of the text in bytes, and the checksum of length and text. */
+/**
+ * The size of a record's header in bytes: the marker, the text's length, and a checksum of length and text.
+ */
 const HEAD = 12;
 
-/** The text as a record: what {@link readRecords} finds again if every byte of it is there. */
+/**
+ * Encodes a text as a record with a checksum, which {@link readRecords} returns only if all its bytes are
+ * intact.
+ */
 export function recordOf(text: string): Buffer {
   const length = Buffer.byteLength(text);
   const record = Buffer.allocUnsafe(HEAD + length);
@@ -20,16 +26,19 @@ export function recordOf(text: string): Buffer {
   return record;
 }
 
-/** What a file of records holds. */
+/** The complete records that were read from a file. */
 export interface FoundRecords {
   readonly texts: readonly string[];
-  /** Where each of them ends, in bytes. */
+  /** The byte offset at which each record ends. */
   readonly ends: readonly number[];
-  /** Behind something that is no complete record there is one: the file was not torn, but damaged. */
+  /**
+   * Whether a complete record follows an incomplete one, which means that the file is damaged rather than
+   * torn by a crash.
+   */
   readonly isDamaged: boolean;
 }
 
-/** Reads records up to the first one that is not complete. */
+/** Reads a file's records, up to the first incomplete one. */
 export function readRecords(file: Buffer): FoundRecords {
   const texts: string[] = [];
   const ends: number[] = [];
@@ -42,7 +51,7 @@ export function readRecords(file: Buffer): FoundRecords {
   return { texts, ends, isDamaged: hasRecordAfter(file, start) };
 }
 
-/** The records of a file of any size, one at a time, up to the first one that is not complete. */
+/** Yields the records of a file of any size, up to the first incomplete one. */
 export async function* recordsIn(path: string): AsyncGenerator<Buffer, void> {
   const file = await open(path, 'r');
   try {
@@ -63,12 +72,14 @@ export async function* recordsIn(path: string): AsyncGenerator<Buffer, void> {
   }
 }
 
-/** The text of a record. */
+/** Returns the text of a record, without its header. */
 export function textOf(record: Buffer): string {
   return record.toString('utf8', HEAD);
 }
 
-/** Where the record ends that begins at a position; null if there is no complete one. */
+/**
+ * Returns the end offset of the record that begins at `start`, or null if no complete record begins there.
+ */
 function endOfRecord(file: Buffer, start: number): number | null {
   if (file.length < start + HEAD || !MARK.equals(file.subarray(start, start + MARK.length))) return null;
   const length = file.readUInt32LE(start + 4);

@@ -1,4 +1,4 @@
-/** Why a state file cannot be used, with what to do. */
+/** The error thrown when a state file cannot be used. `advice` tells the operator what to do. */
 export class StateFileError extends Error {
   readonly advice: string;
 
@@ -9,18 +9,18 @@ export class StateFileError extends Error {
   }
 }
 
-/** A state file has lost some of its content. */
+/** The error thrown when a node's state has lost some of its content. */
 export class DamagedStateFile extends StateFileError {}
 
 const ADVICE =
   "check the disk, and keep the files. If the other members have a leader, give the node's folder another name and start again: this node joins anew (a controller after `ctl remove`) and gets all data from them. If they have none, recover one of them or restore a backup (docs/recovery.md)";
 
-/** The error for a file that a node needs for its state. */
+/** Creates the error for a state file that is damaged at a byte position. */
 export function damagedFile(path: string, position: number, cause?: unknown): DamagedStateFile {
   return new DamagedStateFile(`${path} is damaged at byte ${position}`, ADVICE, { cause });
 }
 
-/** The same for one that is not there. */
+/** Creates the error for a file that a node's state needs, but that is missing. */
 export function missingFile(what: string, cause?: unknown): DamagedStateFile {
   return new DamagedStateFile(`${what} is missing`, ADVICE, { cause });
 }

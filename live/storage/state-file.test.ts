@@ -7,7 +7,7 @@ import type { ImageChanges } from './state-format.ts';
 
 type Words = readonly string[];
 
-/** Images that only grow. */
+/** The difference encoding for test states, which are lists that only grow. */
 const changes: ImageChanges<Words> = {
   between: (before, after) => after.slice(before?.length ?? 0),
   applied: (before, change) => [...(before ?? []), ...(change as Words)],
@@ -25,7 +25,7 @@ afterEach(() => rm(folder, { recursive: true }));
 const opened = (more: { owner?: string; shortest?: number } = {}): Promise<StateFile<Words>> =>
   StateFile.open({ path, owner: 'ann', changes, ...more });
 
-/** Saves one image after the other, each with a word more. */
+/** Saves a series of states, each one word longer than the last. */
 async function saved(words: Words, shortest?: number): Promise<void> {
   const file = await opened(shortest === undefined ? {} : { shortest });
   const before = file.image ?? [];
@@ -41,7 +41,7 @@ async function found(): Promise<Words | null> {
 }
 
 describe('a state file', () => {
-  it('has the last image when it is opened again, and goes on from there', async () => {
+  it('returns the last saved state when it is reopened, and accepts further saves', async () => {
     expect(await found()).toBeNull();
     await saved(['one', 'two']);
     expect(await found()).toEqual(['one', 'two']);
@@ -49,7 +49,7 @@ describe('a state file', () => {
     expect(await found()).toEqual(['one', 'two', 'three']);
   });
 
-  it('is written anew when it has grown', async () => {
+  it('is rewritten when it has grown too large', async () => {
     const words = Array.from({ length: 300 }, (_, word) => `word ${word}`);
     await saved(words, 1000);
     const { length } = await readFile(path);
@@ -68,7 +68,7 @@ describe('a state file', () => {
       await saved(['four']);
       expect(await found()).toEqual(['one', 'two', 'four']);
     }
-    // Room that the file system had given to the file, and never filled.
+    // This simulates space that the file system allocated to the file but never filled.
     await writeFile(path, whole);
     await appendFile(path, Buffer.alloc(5000));
     expect(await found()).toEqual(['one', 'two', 'three']);
@@ -89,7 +89,7 @@ describe('a state file', () => {
     await expect(found()).rejects.toThrow(/is damaged at byte 0/);
   });
 
-  it('is refused to another owner, and to a program that is too old', async () => {
+  it('is rejected if it has another owner, or a newer format than the program can read', async () => {
     await saved(['one']);
     await expect(opened({ owner: 'bob' })).rejects.toThrow(/holds the state of ann, not of bob/);
     const { recordOf } = await import('./records.ts');

@@ -7,20 +7,23 @@ import { makeDurableFolder, syncFolder } from './durable-folder.ts';
 import { changeRecord, readState, wholeFile } from './state-format.ts';
 import type { StateFormat } from './state-format.ts';
 
-/** A file is written anew once it is this much longer than with a single image, and at least `MIN_BYTES`. */
+/**
+ * The factor by which a state file may outgrow a single whole state before it is rewritten. Files below
+ * `MIN_BYTES` are not rewritten.
+ */
 const GROWTH = 4;
 const MIN_BYTES = 1024 * 1024;
 
-/** What a state file is opened with. */
+/** The settings with which a state file is opened. */
 export interface StateFileSettings<Image> extends StateFormat<Image> {
-  /** The least number of bytes at which it is written anew. Absent: 1 MiB. */
+  /** The minimum size in bytes at which the file is rewritten. Default: 1 MiB. */
   readonly shortest?: number;
 }
 
 /**
- * The durable image of a process in an append-only file: its first image, then the changes, each in a record with a
- * checksum. It can be opened after a crash at any moment, and then holds at least the last image whose {@link save} was
- * done.
+ * Stores the persistent state (image) of a process in an append-only file: one whole state, followed by
+ * differences, each in a record with a checksum. After a crash at any moment, the file holds at least the
+ * last state whose {@link save} completed.
  */
 export class StateFile<Image> {
   private readonly settings: StateFileSettings<Image>;
@@ -28,7 +31,7 @@ export class StateFile<Image> {
   private last: Image | null = null;
   private ownGeneration: Generation | null = null;
   private size = 0;
-  /** The length at which the file is written anew. */
+  /** The size in bytes at which the file is rewritten. */
   private limit = 0;
   private saving: Promise<void> = Promise.resolve();
 
@@ -37,9 +40,9 @@ export class StateFile<Image> {
   }
 
   /**
-   * Opens the file at an absolute path, where there need not be one yet.
+   * Opens the state file at an absolute path. The file need not exist yet.
    *
-   * @throws {StateFileError} if it is damaged, or not this owner's
+   * @throws {StateFileError} if it is damaged, or belongs to another owner
    */
   static async open<Image>(settings: StateFileSettings<Image>): Promise<StateFile<Image>> {
     const file = new StateFile(settings);
@@ -50,7 +53,7 @@ export class StateFile<Image> {
     return file;
   }
 
-  /** The bytes of a file; null if there is none. */
+  /** Reads a whole file, or resolves with null if it does not exist. */
   static contentOf(path: string): Promise<Buffer | null> {
     return readFile(path).catch((error: NodeJS.ErrnoException) => {
       if (error.code === 'ENOENT') return null;
@@ -58,7 +61,10 @@ export class StateFile<Image> {
     });
   }
 
-  /** Puts a file with this image in the place of the one that is there. A crash leaves one of the two. */
+  /**
+   * Atomically replaces the state file with one that holds only this state. A crash leaves either the old or
+   * the new file.
+   */
   static async replace<Image>(
     format: StateFormat<Image>,
     image: Image,
@@ -70,29 +76,35 @@ export class StateFile<Image> {
     await file.close();
   }
 
-  /** The generation that the images belong to. */
+  /** The cluster generation to which the stored state belongs. */
   get generation(): Generation | null {
     return this.ownGeneration;
   }
 
-  /** The next image belongs to this generation: both become durable together. No save may be under way. */
+  /**
+   * Assigns the next saved state to this generation, so that both become durable together. No save may be in
+   * progress.
+   */
   adopt(generation: Generation): void {
     this.ownGeneration = generation;
     this.limit = 0;
   }
 
-  /** The image that was saved last; null if there has never been one. */
+  /** The last saved persistent state, or null if none has ever been saved. */
   get image(): Image | null {
     return this.last;
   }
 
-  /** Saves an image. When this is done, no crash can lose it. One call at a time; none after one has failed. */
+  /**
+   * Saves a persistent state. Once the promise resolves, no crash can lose it. Calls must not overlap, and
+   * none may follow a failed one.
+   */
   save(image: Image): Promise<void> {
     this.saving = this.write(image);
     return this.saving;
   }
 
-  /** Closes the file, after the save that is under way. */
+  /** Closes the file, after waiting for any save in progress. */
   async close(): Promise<void> {
     await this.saving.catch(() => undefined);
     await this.file?.close();
@@ -104,7 +116,8 @@ export class StateFile<Image> {
     if (this.file === null || this.size + change.length > this.limit) {
       await this.writeAnew(image);
     } else {
-      // It only copies the record to the system's cache: to wait for another thread would take longer.
+      // A synchronous write only copies the record to the page cache, which is faster than waiting for
+      // another thread.
       appendFileSync(this.file.fd, change);
       await this.file.datasync();
       this.size += change.length;
@@ -118,14 +131,17 @@ export class StateFile<Image> {
     this.last = image;
     this.file = await open(this.settings.path, 'a');
     if (size < content.length) {
-      // Else the next record would come behind what is left of this one.
+      // The torn record is removed, because the next record would otherwise be written after it.
       await this.file.truncate(size);
       await this.file.sync();
     }
     this.opened(size, wholeSize);
   }
 
-  /** A new file takes the place of the old one, which stays as it is until that is durable. */
+  /**
+   * Rewrites the state file with a single whole state. The old file is replaced only once the new one is
+   * durable.
+   */
   private async writeAnew(image: Image): Promise<void> {
     const { path } = this.settings;
     const content = wholeFile(image, this.settings, this.ownGeneration);

@@ -9,22 +9,25 @@ import { lockFolder } from './folder-lock.ts';
 import { StateFile } from './state-file.ts';
 import type { ImageChanges } from './state-format.ts';
 
-/** Incarnations are below this (see `core/controller/joining/target.ts`). */
+/** The exclusive upper bound of incarnation numbers (see `core/controller/joining/incarnation.ts`). */
 export const INCARNATIONS = 2 ** 40;
 
-/** Names the generation that has replaced the cluster of this folder. */
+/** The name of the marker file that records the generation which has replaced this folder's cluster. */
 const SUCCESSOR_FILE = 'replaced';
 
-/** How a controller, or a member, keeps its state. */
+/** Describes how one kind of node, a controller or a member, stores its persistent state. */
 export interface StateKind<Image> {
   /** The name of the state file. */
   readonly file: string;
   readonly changes: ImageChanges<Image>;
-  /** Whether the image ties its node to no cluster. */
+  /** Returns whether a persistent state belongs to a node that is not part of any cluster. */
   isBlank(image: Image): boolean;
 }
 
-/** The folder of a running controller or member: its state and its clock, which no other process uses meanwhile. */
+/**
+ * The data directory of a running controller or member, with its state file and its clock. It is locked
+ * against other processes while it is open.
+ */
 export class StateFolder<Image> {
   readonly state: StateFile<Image>;
   readonly clock: OwnClock;
@@ -46,16 +49,16 @@ export class StateFolder<Image> {
   }
 
   /**
-   * `path` is absolute, and `owner` is the URI of the node.
+   * Locks and opens a data directory. `path` must be absolute, and `owner` is the node's URI.
    *
-   * @throws {StartError | StateFileError} with what its operator has to do
+   * @throws {StartError | StateFileError} with instructions for the operator
    */
   static async open<Image>(path: string, owner: string, kind: StateKind<Image>): Promise<StateFolder<Image>> {
     const unlock = await lockFolder(path);
     let state: StateFile<Image> | undefined;
     try {
       state = await StateFile.open({ path: join(path, kind.file), owner, changes: kind.changes });
-      // The mark is about a state that has been moved away.
+      // Without a state file, any marker refers to a state that has been moved away.
       if (state.image === null) await rm(join(path, SUCCESSOR_FILE), { force: true });
       const successor = await successorIn(path);
       if (successor !== null && compareGenerations(successor, state.generation) > 0)
@@ -68,27 +71,28 @@ export class StateFolder<Image> {
     }
   }
 
-  /** The generation of its cluster, or of the one that it is going to join. */
+  /** The generation of the node's cluster, or of the cluster that it is going to join. */
   get generation(): Generation | null {
     return this.state.generation;
   }
 
-  /** Whether its node belongs to no cluster, as of the last save. */
+  /** Whether the node belongs to no cluster, as of its last save. */
   get isBlank(): boolean {
     const { image } = this.state;
     return image === null || this.kind.isBlank(image);
   }
 
   /**
-   * A peer is of a later generation. A blank node adopts that, unless its process still works on earlier messages. Any other
-   * node halts, and does not start from this folder again.
+   * Handles a peer of a later generation. A blank node adopts that generation, unless its process is still
+   * handling earlier messages. Any other node halts, and cannot start from this folder again.
    */
   overtaken(successor: Generation, process: { readonly isIdle: boolean; halt(reason: string): void }): void {
     if (this.isBlank) {
       if (process.isIdle) this.state.adopt(successor);
       return;
     }
-    // Without the mark, it halts again when it meets that peer.
+    // A failure to write the marker is ignored, because the node then halts again when it next meets that
+    // peer.
     this.marking = this.marking.then(() => this.mark(successor)).catch(() => undefined);
     process.halt(replacedText(this.path, successor));
   }
@@ -107,7 +111,7 @@ export class StateFolder<Image> {
   }
 }
 
-/** The latest generation that has replaced a cluster of this folder; null if none has. */
+/** Returns the latest generation that has replaced this folder's cluster, or null if there is none. */
 export async function successorIn(folder: string): Promise<Generation | null> {
   const content = await StateFile.contentOf(join(folder, SUCCESSOR_FILE));
   return content === null ? null : (JSON.parse(content.toString()) as Generation);

@@ -3,52 +3,56 @@ import type { Generation } from '../recovery/generation.ts';
 import { readRecords, recordOf } from './records.ts';
 import { StateFileError, damagedFile } from './state-file-error.ts';
 
-/** The first record says what the file is. */
+/** The first record of a state file, which identifies its format and owner. */
 interface Title {
   readonly format: 'lockstep-state';
   readonly version: number;
-  /** Whose state it is. */
+  /** The URI of the node to which the state belongs. */
   readonly owner: string;
-  /** Absent: its cluster is as it was founded. */
+  /** The cluster's generation. It is omitted if the cluster has never been recovered or restored. */
   readonly generation?: Generation;
 }
 
 /**
- * The latest version of the format. A file has the lowest one whose programs understand all of it: 2 with a generation, 3 with a
- * streaming machine.
+ * The latest version of the state file format. Each file is written with the lowest version that covers its
+ * content: 2 if it has a generation, and 3 if it has a streaming machine.
  */
 const VERSION = 3;
 
-/** How images are written as changes. */
+/** The functions that encode consecutive persistent states (images) as differences. */
 export interface ImageChanges<Image> {
-  /** What leads from one image to the next, as plain data. The first image is a change of null. */
+  /** Returns the difference between two states as plain data. For the first state, `before` is null. */
   between(before: Image | null, after: Image): unknown;
-  /** @throws {TypeError} if there is no such change of that image */
+  /**
+   * Applies a difference to a state, and returns the resulting state.
+   *
+   * @throws {TypeError} if the difference does not fit that state
+   */
   applied(before: Image | null, change: unknown): Image;
-  /** The version of the format that an image needs, and all that follow it. Absent: 1. */
+  /** Returns the format version that this state and all later ones need. Default: 1. */
   versionOf?(image: Image): number;
 }
 
-/** What a state file is about. */
+/** The path, owner and encoding of a state file. */
 export interface StateFormat<Image> {
-  /** For messages. */
+  /** The path of the state file, which error messages also name. */
   readonly path: string;
   readonly owner: string;
   readonly changes: ImageChanges<Image>;
 }
 
-/** What a state file holds. */
+/** The result of reading a state file. */
 export interface FoundState<Image> {
-  /** The last image that it has completely. */
+  /** The last persistent state that the file holds completely. */
   readonly image: Image;
   readonly generation: Generation | null;
-  /** The bytes up to there; what follows is a torn record. */
+  /** The size of the file's complete records in bytes. Anything after them is a torn record. */
   readonly size: number;
-  /** The bytes of the title and the first image. */
+  /** The size in bytes of the header record and the first, whole state. */
   readonly wholeSize: number;
 }
 
-/** A file that holds this image alone. */
+/** Returns the content of a state file that holds only this state. */
 export function wholeFile<Image>(
   image: Image,
   { owner, changes }: StateFormat<Image>,
@@ -59,7 +63,7 @@ export function wholeFile<Image>(
   return Buffer.concat([title, changes.between(null, image)].map((part) => recordOf(toExactJson(part))));
 }
 
-/** What is added to a file for the next image. */
+/** Returns the record that is appended to a state file to get from one state to the next. */
 export function changeRecord<Image>(
   before: Image | null,
   after: Image,
@@ -69,9 +73,9 @@ export function changeRecord<Image>(
 }
 
 /**
- * Reads a state file after a crash at any moment.
+ * Parses a state file, which may end in a record torn by a crash.
  *
- * @throws {StateFileError} if it is damaged in another way, or not this owner's
+ * @throws {StateFileError} if it is damaged in any other way, or belongs to another owner
  */
 export function readState<Image>(content: Buffer, format: StateFormat<Image>): FoundState<Image> {
   const { path, owner, changes } = format;
@@ -79,7 +83,8 @@ export function readState<Image>(content: Buffer, format: StateFormat<Image>): F
   const [title, ...images] = texts;
   const [, wholeSize] = ends;
   const size = ends.at(-1) ?? 0;
-  // The title and the first image were durable before the file had its name.
+  // The header and the first state cannot be torn, because they were synced before the file was renamed into
+  // place.
   if (isDamaged || title === undefined || wholeSize === undefined) throw damagedFile(path, size);
   const found = fromExactJson(title) as Title;
   expectTitle(path, owner, found);
@@ -92,7 +97,11 @@ export function readState<Image>(content: Buffer, format: StateFormat<Image>): F
   return { image: image as Image, generation: found.generation ?? null, size, wholeSize };
 }
 
-/** @throws {StateFileError} */
+/**
+ * Validates the header record of a state file.
+ *
+ * @throws {StateFileError} if its format, version or owner is wrong
+ */
 function expectTitle(path: string, owner: string, title: Title): void {
   if (title.format !== 'lockstep-state') throw damagedFile(path, 0);
   if (title.version > VERSION) {

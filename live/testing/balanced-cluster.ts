@@ -11,26 +11,29 @@ import { LongProcess } from './long-process.ts';
 import type { PrivateNetwork } from './private-network.ts';
 import { until } from './until.ts';
 
-/** Where Debian's package has it. */
+/** The path at which Debian's package installs HAProxy. */
 const HAPROXY = '/usr/sbin/haproxy';
 
-/** The names of the articles' configuration. */
+/** The controller names used in the reference HAProxy configuration. */
 export const CONTROLLERS = ['ctrl1', 'ctrl2', 'ctrl3'] as const;
 
-/** What differs between clusters. */
+/** The settings of a test cluster behind HAProxy. */
 export interface BalancedClusterSettings {
-  /** Lines of YAML for the section of the cluster, such as `electionTimeout: 1s`. */
+  /** Extra YAML lines for the configuration's `cluster` section, such as `electionTimeout: 1s`. */
   readonly settings: readonly string[];
-  /** What HAProxy's backend has beyond the articles, such as `default-server inter 1s`. */
+  /** Extra lines for HAProxy's backend section, such as `default-server inter 1s`. */
   readonly lines: readonly string[];
-  /** Absent: all are on loopback. */
+  /** The network namespaces in which the controllers run. Default: all run on loopback. */
   readonly network?: PrivateNetwork;
 }
 
-/** A direct answer is waited for this long. */
+/** The timeout of a request sent directly to a controller, in milliseconds. */
 const DIRECT_MS = 500;
 
-/** Three controllers, each in a process of its own, behind two HAProxies: one for each mode. */
+/**
+ * Three controllers, each in its own process, behind two HAProxy instances: one in TCP mode and one in HTTP
+ * mode.
+ */
 export class BalancedCluster {
   readonly folder: string;
   private readonly network: PrivateNetwork | undefined;
@@ -42,7 +45,10 @@ export class BalancedCluster {
     this.network = network;
   }
 
-  /** Resolves when one leads, and all are members. */
+  /**
+   * Starts the controllers and load balancers. Resolves when there is a leader and all controllers are
+   * members.
+   */
   static async start({ settings, lines, network }: BalancedClusterSettings): Promise<BalancedCluster> {
     const folder = mkdtempSync(join(tmpdir(), 'lockstep-live-'));
     const cluster = new BalancedCluster(folder, network);
@@ -72,17 +78,20 @@ export class BalancedCluster {
     return cluster;
   }
 
-  /** A connection with whom HAProxy chooses. */
+  /** Returns a connection through HAProxy, to whichever controller it selects. */
   connect(mode: BalancerMode, patienceMs: number): ClientConnection {
     return new ClientConnection(balancerSocket(this.folder, mode), this.folder, patienceMs);
   }
 
-  /** A connection with this very controller. */
+  /** Returns a connection to one particular controller, bypassing the load balancing. */
   connectTo(id: string, patienceMs: number): ClientConnection {
     return new ClientConnection(directSocket(this.folder, id), this.folder, patienceMs);
   }
 
-  /** Which controller answers 200 at the leader endpoint; waits for one. `but`: another than this one. */
+  /**
+   * Waits until a controller other than `except` returns 200 at the leader endpoint, and resolves with its
+   * name.
+   */
   leader(but?: string): Promise<string> {
     return until(
       async () => {
@@ -94,7 +103,7 @@ export class BalancedCluster {
     );
   }
 
-  /** Waits until all controllers know a leader, and have what was agreed on. */
+  /** Waits until every controller knows a leader and has applied all committed entries. */
   async complete(): Promise<void> {
     for (const id of CONTROLLERS) {
       await until(
@@ -104,7 +113,7 @@ export class BalancedCluster {
     }
   }
 
-  /** Starts a controller anew. */
+  /** Starts or restarts a controller's process. */
   run(id: string): void {
     const command = commandLine('controller', '--config', join(this.folder, `${id}.yml`));
     const inside = this.network === undefined ? [] : ['ip', 'netns', 'exec', this.network.namespaceOf(id)];
@@ -112,12 +121,12 @@ export class BalancedCluster {
     this.controllers.set(id, new LongProcess(program, ...argv));
   }
 
-  /** Resolves when it has ended. */
+  /** Kills a controller with SIGKILL, and resolves when its process has exited. */
   async kill(id: string): Promise<void> {
     await this.controllers.get(id)?.end('SIGKILL');
   }
 
-  /** The controller does nothing more; what is sent to it waits. */
+  /** Suspends a controller with SIGSTOP. Data sent to it is queued until it resumes. */
   pause(id: string): void {
     this.controllers.get(id)?.signal('SIGSTOP');
   }
@@ -126,7 +135,7 @@ export class BalancedCluster {
     this.controllers.get(id)?.signal('SIGCONT');
   }
 
-  /** What the programs have written. */
+  /** The combined output of all controllers and load balancers. */
   private get output(): string {
     const all = [...this.controllers, ...this.balancers];
     return all.map(([name, { output }]) => `${name}:\n${output}`).join('\n');

@@ -2,23 +2,26 @@ import { readFileSync } from 'node:fs';
 import { Agent, request } from 'node:https';
 import { join } from 'node:path';
 
-/** What a request has come to. */
+/** The result of an HTTP request from a test client. */
 export interface Reply {
-  /** 0 without an answer. */
+  /** The HTTP status code, or 0 if there was no response. */
   readonly status: number;
-  /** What its JSON says; null without any. */
+  /** The parsed JSON body, or null if there was none. */
   readonly json: unknown;
   /** Whether the request may have reached a controller. */
   readonly isSent: boolean;
 }
 
-/** A client's connection, which stays open from one request to the next, and is opened anew when it was closed. */
+/** A client's keep-alive HTTPS connection, which is reopened when it has been closed. */
 export class ClientConnection {
   private readonly socket: string;
   private readonly agent: Agent;
   private readonly patienceMs: number;
 
-  /** `socket`: that of HAProxy. `folder`: that of the cluster, with the client's certificate. */
+  /**
+   * Creates a connection to HAProxy's Unix socket `socket`. `folder` is the cluster's folder, which holds the
+   * client's certificate.
+   */
   constructor(socket: string, folder: string, patienceMs: number) {
     const text = (name: string): string => readFileSync(join(folder, name), 'utf8');
     const identity = { ca: text('ca.pem'), cert: text('client.pem'), key: text('client.key') };
@@ -27,7 +30,7 @@ export class ClientConnection {
     this.patienceMs = patienceMs;
   }
 
-  /** Asks one thing at a time. */
+  /** Sends one request and resolves with its result. Only one request may be pending at a time. */
   ask(method: string, path: string, body?: string): Promise<Reply> {
     return new Promise((resolve) => {
       let isSent = false;

@@ -2,41 +2,47 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { inRepository } from './repository.ts';
 
-/** tcp: HAProxy passes connections on as they are. http: it terminates TLS, and passes every request on by itself. */
+/**
+ * HAProxy's modes. In `tcp` mode it forwards connections unchanged. In `http` mode it terminates TLS and
+ * routes each request separately.
+ */
 export const MODES = ['tcp', 'http'] as const;
 
-/** One of {@link MODES}. */
+/** The mode in which HAProxy runs: one of {@link MODES}. */
 export type BalancerMode = (typeof MODES)[number];
 
 /** A controller behind HAProxy. */
 export interface BalancedServer {
   readonly id: string;
   readonly webPort: number;
-  /** The network namespace in which it listens. Absent: this machine's own. */
+  /** The network namespace in which the controller listens. Default: this machine's own. */
   readonly namespace?: string;
 }
 
-/** How HAProxy is to be configured beyond what the articles say. */
+/** The options with which the reference HAProxy configuration is adapted for a test. */
 export interface BalancerFile {
   readonly mode: BalancerMode;
   readonly servers: readonly BalancedServer[];
-  /** What the backend has besides, such as `default-server inter 1s`. */
+  /** Extra lines for the backend section, such as `default-server inter 1s`. */
   readonly lines: readonly string[];
 }
 
-/** The socket at which HAProxy takes clients in this mode. */
+/** Returns the path of the Unix socket at which HAProxy accepts clients in this mode. */
 export function balancerSocket(folder: string, mode: BalancerMode): string {
   return join(folder, mode);
 }
 
-/** The socket through which a controller itself can be reached, whatever HAProxy thinks of it. */
+/**
+ * Returns the path of the Unix socket that reaches one controller directly, regardless of its health checks.
+ */
 export function directSocket(folder: string, id: string): string {
   return join(folder, `to-${id}`);
 }
 
 /**
- * Writes the articles' configuration of HAProxy, with sockets for ports, into the folder of a cluster. Returns its path. In http
- * mode, HAProxy asks clients for a certificate, as the controllers do in tcp mode, and shows them one of its own.
+ * Writes the reference HAProxy configuration into a cluster's folder, with Unix sockets instead of ports, and
+ * returns its path. In HTTP mode, HAProxy presents its own certificate and requires one from clients, as the
+ * controllers do in TCP mode.
  */
 export function writeHaproxyFile(folder: string, { mode, servers, lines }: BalancerFile): string {
   const file = (name: string): string => join(folder, name);
@@ -72,7 +78,7 @@ function addressOf({ webPort, namespace }: BalancedServer): string {
   return `127.0.0.1:${webPort}${namespace === undefined ? '' : ` namespace ${namespace}`}`;
 }
 
-/** A certificate and its key in one file, as HAProxy wants them. */
+/** Writes a certificate and its key into one file, as HAProxy requires, and returns the file's path. */
 function chainOf(folder: string, name: string): string {
   const path = join(folder, `${name}-chain.pem`);
   const parts = ['pem', 'key'].map((end) => readFileSync(join(folder, `${name}.${end}`), 'utf8'));

@@ -2,20 +2,26 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { BalancedCluster } from './balanced-cluster.ts';
 import type { RecordedLoad } from './recorded-load.ts';
 
-/** How a leader was followed by another one. Times are milliseconds after the fault. */
+/** The measurements of one failover. Times are in milliseconds after the fault. */
 export interface LeaderFall {
   readonly from: string;
   readonly to: string;
-  /** When the next leader answered 200 at the leader endpoint. */
+  /** The time at which the new leader first returned 200 at the leader endpoint. */
   readonly leadsAfter: number;
-  /** By client behind HAProxy, when it had an answer to something that it had asked since. */
+  /**
+   * For each client behind HAProxy, the time of its first successful response to a request sent after the
+   * fault.
+   */
   readonly servedAfter: ReadonlyMap<string, number>;
 }
 
-/** `kill`: the process ends, and its machine refuses connections. `stop`: it answers nothing for a while (SIGSTOP). */
+/**
+ * A fault of a controller's process. With `kill`, the process exits and its machine refuses connections. With
+ * `stop`, it is suspended for a while (SIGSTOP).
+ */
 export type ProcessFault = 'kill' | 'stop';
 
-/** Strikes the leader, and waits until another one serves all clients. */
+/** Injects a fault into the leader, and waits until another leader serves all clients. */
 export async function leaderFall(
   cluster: BalancedCluster,
   load: RecordedLoad,
@@ -31,8 +37,8 @@ export async function leaderFall(
 }
 
 /**
- * Does this to the leader so many times, each time after the last one has returned. `restMs`: up to so much later, so that the
- * fault strikes at any moment between two checks of HAProxy.
+ * Measures `times` failovers, each after the previous leader has returned. Each fault is delayed by a random
+ * time of up to `restMs`, so that it can fall anywhere between two health checks of HAProxy.
  */
 export async function leaderFalls(
   cluster: BalancedCluster,

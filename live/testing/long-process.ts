@@ -1,9 +1,9 @@
 import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 
-/** A program that goes on until it is stopped. */
+/** A child process that runs until it is stopped. */
 export class LongProcess {
-  /** What it has written so far. */
+  /** The process's standard output and standard error so far. */
   output = '';
   private readonly child: ChildProcess;
   private readonly ended: Promise<unknown>;
@@ -16,18 +16,20 @@ export class LongProcess {
     this.ended = new Promise((ended) => this.child.once('close', ended));
   }
 
-  /** Sends it a signal that does not end it. */
+  /** Sends the process a signal without waiting for it to exit. */
   signal(signal: NodeJS.Signals): void {
     this.child.kill(signal);
   }
 
-  /** Ends it. Returns its exit code; null for a signal's. */
+  /**
+   * Terminates the process with a signal. Resolves with its exit code, or with null if the signal killed it.
+   */
   async end(signal: NodeJS.Signals): Promise<number | null> {
     this.child.kill(signal);
     return this.exited();
   }
 
-  /** Waits until it exits. Returns its exit code; null for a signal's. */
+  /** Waits until the process exits. Resolves with its exit code, or with null if a signal killed it. */
   async exited(): Promise<number | null> {
     await this.ended;
     return this.child.exitCode;

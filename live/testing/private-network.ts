@@ -1,16 +1,18 @@
 import { spawnSync } from 'node:child_process';
 
-/** Addresses that are for documentation: no other network has them. */
+/**
+ * The subnet of the test network. It is reserved for documentation (RFC 5737), so no real network uses it.
+ */
 const SUBNET = '192.0.2';
 
-/** The namespace of the switch that joins the others. */
+/** The name of the network namespace and bridge that connect the other namespaces. */
 const SWITCH = 'switch';
 
 let created = 0;
 
 /**
- * A network of its own for each machine of a cluster, all on one switch. They are namespaces of this machine, whose own network
- * has no part in it.
+ * A test network with one Linux network namespace per machine, all connected to one virtual switch. The
+ * host's own network is not involved.
  */
 export class PrivateNetwork {
   private readonly prefix = `lockstep-${process.pid}-${(created += 1)}-`;
@@ -21,7 +23,9 @@ export class PrivateNetwork {
     this.machines = machines;
   }
 
-  /** Connects the machines; returns a sentence if this machine does not allow it. */
+  /**
+   * Creates the network, or returns the reason as a string if this host does not allow network namespaces.
+   */
   static create(machines: readonly string[]): PrivateNetwork | string {
     const network = new PrivateNetwork(machines);
     try {
@@ -33,27 +37,27 @@ export class PrivateNetwork {
     }
   }
 
-  /** The namespace of a machine. */
+  /** Returns the name of a machine's network namespace. */
   namespaceOf(machine: string): string {
     return `${this.prefix}${machine}`;
   }
 
-  /** The address at which the others reach a machine. */
+  /** Returns the IP address at which the other machines reach a machine. */
   addressOf(machine: string): string {
     return `${SUBNET}.${this.machines.indexOf(machine) + 1}`;
   }
 
-  /** Pulls a machine's cable out of the switch: what it sends is lost, and so is what is sent to it. */
+  /** Disconnects a machine from the switch, so that all packets from and to it are lost. */
   isolate(machine: string): void {
     ip('-n', this.namespaceOf(SWITCH), 'link', 'set', 'dev', machine, 'nomaster');
   }
 
-  /** Plugs it in again. */
+  /** Reconnects an isolated machine to the switch. */
   rejoin(machine: string): void {
     ip('-n', this.namespaceOf(SWITCH), 'link', 'set', 'dev', machine, 'master', SWITCH);
   }
 
-  /** Removes the namespaces, and with them all that is in them. */
+  /** Deletes the namespaces and the devices in them. */
   remove(): void {
     for (const namespace of this.namespaces.splice(0)) ip('netns', 'delete', namespace);
   }

@@ -2,52 +2,63 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { CompareAndSetInput, HistoryEvent, Scalar } from '../../sim/index.ts';
 import type { ClientConnection, Reply } from './client-connection.ts';
 
-/** What clients have asked the store for, and what it has answered. */
+/** An event in the history of the clients' operations on the store: an invocation or its completion. */
 export type StoreEvent = HistoryEvent<CompareAndSetInput, Scalar>;
 
-/** One request, which may have been repeated. Times are those of `performance.now()`. */
+/**
+ * One HTTP request of a client. A retried operation has several. Times are readings of `performance.now()`.
+ */
 export interface Attempt {
   readonly client: string;
   readonly sentAt: number;
   readonly endedAt: number;
-  /** Whether it was served; otherwise it was refused, or its connection was closed. */
+  /** Whether the request was served, rather than refused or left without a response. */
   readonly isServed: boolean;
 }
 
-/** What several clients have in common. */
+/** The keys, history and attempts that several test clients share. */
 export interface ClientRecord {
-  /** Those that they use. */
+  /** The keys that the clients read and write. */
   readonly keys: readonly number[];
   readonly history: StoreEvent[];
   readonly attempts: Attempt[];
 }
 
-/** What a client does. */
+/** The name and behavior of a test client. */
 export interface ClientHabits {
   readonly name: string;
-  /** Whether it has a session, and repeats what was not answered. Otherwise it goes on with something else. */
+  /**
+   * Whether the client uses a session and retries failed operations. Otherwise it continues with the next
+   * operation.
+   */
   readonly repeats: boolean;
   readonly onlyReads?: true;
 }
 
 type Connection = Pick<ClientConnection, 'ask' | 'close'>;
 
-/** From an answer to the next request, and after a refusal. */
+/**
+ * The delay between a successful response and the next request, in milliseconds. `BACKOFF_MS` is the range of
+ * delays after a failure.
+ */
 const PAUSE_MS = 20;
 const BACKOFF_MS = [50, 100] as const;
 
-/** A client that is stopped still repeats its last operation for this long: the leader may be changing just then. */
+/**
+ * How long a stopped client keeps retrying its last operation, in milliseconds. The leader may be changing
+ * just when it is stopped.
+ */
 const FINISHING_MS = 30_000;
 
-/** A controller that refuses a request for one of these reasons has not applied it. */
+/** The error codes that guarantee that a request was not applied. */
 const NOT_APPLIED = ['NOT_LEADER', 'CLUSTER_NO_LEADER', 'BUSY'];
 
-/** A client of the store that does one thing after the other, and records it. */
+/** A client of the store that performs one operation at a time, and records each in the shared history. */
 export class RecordedClient {
   private readonly connection: Connection;
   private readonly habits: ClientHabits;
   private readonly record: ClientRecord;
-  /** By key, what it has last read. */
+  /** The value that this client last read from each key. */
   private readonly seen = new Map<number, Scalar>();
   private session = 0;
   private sequence = 0;
@@ -60,7 +71,10 @@ export class RecordedClient {
     this.record = record;
   }
 
-  /** Goes on until it is stopped. `first`: the first value that it writes; no two clients write the same. */
+  /**
+   * Starts performing operations until the client is stopped. Written values count up from `first`, which
+   * must keep them distinct from those of other clients.
+   */
   work(first: number): void {
     const { keys } = this.record;
     const ask = async (): Promise<void> => {
@@ -74,14 +88,14 @@ export class RecordedClient {
     this.working = ask();
   }
 
-  /** Resolves when it has ended what it does. */
+  /** Stops the client, and resolves when its current operation has finished. */
   async stop(): Promise<void> {
     this.stoppedAt = performance.now();
     await this.working;
     this.connection.close();
   }
 
-  /** Does this one thing. */
+  /** Performs one operation, and records its invocation and outcome. */
   async perform(input: CompareAndSetInput): Promise<Outcome> {
     const { name: process } = this.habits;
     this.record.history.push({ kind: 'invoke', process, input });
@@ -107,7 +121,7 @@ export class RecordedClient {
     for (;;) {
       const reply = await this.attempt(...this.requestFor(input));
       const next = outcomeOf(input, reply);
-      // What was unknown once stays so until it is answered.
+      // Once an attempt's outcome is unknown, the operation stays unknown until an attempt succeeds.
       outcome = outcome.kind === 'info' && next.kind === 'fail' ? outcome : next;
       if (reply.status === 409) {
         this.session = 0;
@@ -144,7 +158,10 @@ export class RecordedClient {
   }
 }
 
-/** What an operation has come to: see {@link HistoryEvent}. */
+/**
+ * The outcome of an operation: succeeded (`ok`), certainly failed (`fail`), or unknown (`info`). See
+ * {@link HistoryEvent}.
+ */
 type Outcome =
   | { readonly kind: 'ok'; readonly output: Scalar }
   | { readonly kind: 'fail' }

@@ -5,27 +5,30 @@ import { RecordedClient } from './recorded-client.ts';
 import type { Attempt, ClientHabits, StoreEvent } from './recorded-client.ts';
 import { until } from './until.ts';
 
-/** A client waits this long for an answer: longer than any failover takes, so that it is HAProxy that ends its waiting. */
+/**
+ * A client's request timeout in milliseconds. It is longer than any failover, so that HAProxy ends the wait
+ * rather than the client.
+ */
 const TIMEOUT_MS = 30_000;
 
-/** No client writes as often. */
+/** The size of each client's range of written values. No client writes this many. */
 const VALUES = 1_000_000;
 
-/** In each mode. */
+/** The number of clients that retry, for each mode of HAProxy. */
 const REPEATING = 2;
 
-/** Clients that use the store of a cluster at the same time, and what they have seen. */
+/** A set of concurrent clients of a cluster's store, with their recorded history. */
 export class RecordedLoad {
   readonly history: StoreEvent[] = [];
   readonly attempts: Attempt[] = [];
   readonly keys: readonly number[];
   private readonly cluster: BalancedCluster;
   private readonly clients: RecordedClient[] = [];
-  /** The names of those behind HAProxy. */
+  /** The names of the clients that connect through HAProxy. */
   private readonly balanced: string[] = [];
 
   /**
-   * In each mode of HAProxy there are clients that repeat what was not answered, and one that does not. `keys`: some that have
+   * Starts the clients. Each mode of HAProxy gets clients that retry, and one that does not. `keys` must have
    * no values yet.
    */
   constructor(cluster: BalancedCluster, keys: readonly number[]) {
@@ -40,15 +43,15 @@ export class RecordedLoad {
     }
   }
 
-  /** One more client, which only reads, and asks this very controller. */
+  /** Adds a read-only client that connects directly to this controller. */
   readFrom(id: string): void {
     const name = `reader of ${id} ${this.clients.length}`;
     this.add(this.cluster.connectTo(id, TIMEOUT_MS), { name, repeats: false, onlyReads: true });
   }
 
   /**
-   * By client behind HAProxy, how long after that time it had its first answer to something that it had asked since. Waits for all
-   * of them.
+   * Waits until each client behind HAProxy has been served a request sent after `since`, and resolves with
+   * the time that took for each.
    */
   servedAfter(since: number): Promise<ReadonlyMap<string, number>> {
     return until(
@@ -63,7 +66,7 @@ export class RecordedLoad {
     );
   }
 
-  /** Ends what the clients do. Then another one reads every key: that shows whether a write was lost. */
+  /** Stops the clients, and then reads every key once more, so that a lost write shows in the history. */
   async stop(): Promise<void> {
     await Promise.all(this.clients.splice(0).map((client) => client.stop()));
     const habits = { name: 'last', repeats: true, onlyReads: true } as const;

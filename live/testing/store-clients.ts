@@ -6,24 +6,29 @@ import type { StoreCluster } from './store-cluster.ts';
 
 const CLIENTS = 8;
 
-/** From an answer to the next request, and after a request without one. */
+/**
+ * The delay between a response and the next request, in milliseconds. `BACKOFF_MS` is the delay after a
+ * failed request.
+ */
 const PAUSE_MS = 10;
 const BACKOFF_MS = 50;
 
 /**
- * Clients share a few keys at a time, and move on to new ones. So the last write to each of many keys is never overwritten, and
- * its loss would show at the end.
+ * The number of keys that the clients share at a time, before they move on to new ones. The last write to
+ * each of many keys is thus never overwritten, and its loss would show at the end.
  */
 const KEYS_AT_A_TIME = 3;
 const OPERATIONS_PER_KEY = 50;
 
-/** Clients that write and read through all members of a {@link StoreCluster}, and record what they are answered. */
+/** Clients that write and read through all members of a {@link StoreCluster}, and record their operations. */
 export class StoreClients {
   readonly history: HistoryEvent<KeyValueInput, Scalar>[] = [];
   private readonly cluster: StoreCluster;
   private readonly working: readonly Promise<void>[];
   private readonly keys = new Set<string>();
-  /** By member, how many writes it has acknowledged that were sent since the last call of `served`. */
+  /**
+   * For each member, the number of acknowledged writes that were sent since the last call of `waitForWrites`.
+   */
   private acknowledged = new Map<string, number>();
   private operations = 0;
   private isStopped = false;
@@ -33,7 +38,7 @@ export class StoreClients {
     this.working = Array.from({ length: CLIENTS }, (_, client) => this.work(client));
   }
 
-  /** Waits until each founder has acknowledged so many writes that are sent from now on. */
+  /** Waits until each initial member has acknowledged `writes` writes that are sent after this call. */
   served(writes: number): Promise<void> {
     this.acknowledged = new Map();
     return this.cluster.until(
@@ -64,7 +69,7 @@ export class StoreClients {
     }
   }
 
-  /** Asks any member that serves. Returns whether it has answered. */
+  /** Sends an operation to a random serving member, and records it. Returns whether it succeeded. */
   private async perform(process: number, input: KeyValueInput): Promise<boolean> {
     const { acknowledged, history } = this;
     const { serving } = this.cluster;
@@ -73,7 +78,7 @@ export class StoreClients {
     history.push({ kind: 'invoke', process, input });
     const output = await ask(this.cluster.port(member), input);
     if (output === undefined) {
-      // A write without an answer may have been applied, or may still be.
+      // A write without a response may have been applied, or may still be.
       history.push({ kind: input.kind === 'get' ? 'fail' : 'info', process });
       return false;
     }
@@ -83,7 +88,10 @@ export class StoreClients {
   }
 }
 
-/** The value that was read; null for none, and for a write. Undefined if the member has failed or refused. */
+/**
+ * Sends one operation to a member. Resolves with the value read, with null for a missing key or a write, and
+ * with undefined if the member failed or refused.
+ */
 async function ask(port: number, input: KeyValueInput): Promise<Scalar | undefined> {
   const options = input.kind === 'get' ? {} : { method: 'PUT', body: String(input.value) };
   try {

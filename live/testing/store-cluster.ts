@@ -11,21 +11,24 @@ import type { MemberMetrics } from '../member/raft-member.ts';
 import { inRepository } from './repository.ts';
 import { until } from './until.ts';
 
-/** The members that found the cluster. */
+/** The names of the members that bootstrap the test cluster. */
 export const FOUNDERS: readonly string[] = ['a', 'b', 'c'];
 
-/** A member that can be started later, and then joins. */
+/** The name of a member that can be started later, and then joins the cluster. */
 export const NEW_MEMBER = 'd';
 
 const NAMES = [...FOUNDERS, NEW_MEMBER];
 
-/** The store answers clients this far above the port of its member. */
+/** The offset from a member's Raft port to the port at which it serves HTTP clients. */
 const HTTP_OFFSET = 1000;
 
-/** Below the ports of outgoing connections, which could take that of a member while it is down. */
+/**
+ * The range from which the first member port is chosen. It lies below the ephemeral ports, so that no
+ * outgoing connection takes a member's port while it is down.
+ */
 const FIRST_PORTS = [28_000, 31_000] as const;
 
-/** What a member answers to `GET /`. */
+/** The body of a member's response to `GET /`. */
 export interface StoreStatus {
   readonly leader: string | null;
   readonly voters: readonly string[];
@@ -39,9 +42,9 @@ interface StoreProcess {
   stderr: string;
 }
 
-/** The store of `docs/raft.md` as processes on this machine. */
+/** Runs the example key-value store of `docs/raft.md` as a cluster of processes on this machine. */
 export class StoreCluster {
-  /** Has `keys/` and `data/`. */
+  /** The cluster's temporary folder, which contains `keys/` and `data/`. */
   readonly folder: string;
   private readonly firstPort: number;
   private readonly running = new Map<string, StoreProcess>();
@@ -51,7 +54,7 @@ export class StoreCluster {
     this.firstPort = firstPort;
   }
 
-  /** Starts the founders in a temporary folder, and waits until each knows a leader. */
+  /** Starts the initial members in a temporary folder, and waits until each knows a leader. */
   static async start(): Promise<StoreCluster> {
     const cluster = new StoreCluster(await mkdtemp(join(tmpdir(), 'lockstep-store-')), await freePorts());
     try {
@@ -74,12 +77,15 @@ export class StoreCluster {
     }
   }
 
-  /** The members that run and have named a leader since their start, so that they listen for clients. */
+  /**
+   * The running members that have reported a leader since their start, and are therefore listening for
+   * clients.
+   */
   get serving(): readonly string[] {
     return [...this.running].filter(([, { stdout }]) => stdout.includes(' leads\n')).map(([name]) => name);
   }
 
-  /** Starts the process of a member, which goes on from its folder. */
+  /** Starts a member's process, which resumes from its data directory. */
   run(name: string): void {
     const members = (name === NEW_MEMBER ? NAMES : FOUNDERS).map(
       (each) => `${each}=127.0.0.1:${this.firstPort + NAMES.indexOf(each)}`,
@@ -96,7 +102,7 @@ export class StoreCluster {
     this.running.set(name, member);
   }
 
-  /** Ends the process of a member. Returns its exit code; null for a signal's. */
+  /** Terminates a member's process. Resolves with its exit code, or with null if the signal killed it. */
   async end(name: string, signal: NodeJS.Signals): Promise<number | null> {
     const { child, closed } = this.process(name);
     this.running.delete(name);
@@ -105,7 +111,7 @@ export class StoreCluster {
     return child.exitCode;
   }
 
-  /** Where a member answers clients, on 127.0.0.1. */
+  /** Returns the port on 127.0.0.1 at which a member serves clients. */
   port(name: string): number {
     return this.firstPort + HTTP_OFFSET + NAMES.indexOf(name);
   }
@@ -114,7 +120,7 @@ export class StoreCluster {
     return this.process(name).child.pid;
   }
 
-  /** What a member has logged since its start. */
+  /** Returns a member's log output since its start. */
   log(name: string): string {
     return this.process(name).stderr;
   }
@@ -132,7 +138,10 @@ export class StoreCluster {
     );
   }
 
-  /** Waits for a condition. Rejects with `missing` if that takes too long, and at once if a member ends by itself. */
+  /**
+   * Waits for a condition. Rejects with the message `missing` on a timeout, and immediately if a member exits
+   * unexpectedly.
+   */
   async until(isMet: () => boolean | Promise<boolean>, missing: string): Promise<void> {
     await until(
       async () => {
@@ -143,7 +152,7 @@ export class StoreCluster {
     );
   }
 
-  /** Throws if a member has ended by itself. */
+  /** Throws if a member has exited unexpectedly. */
   assertRunning(): void {
     for (const [name, { child }] of this.running) {
       const end = child.exitCode ?? child.signalCode;
@@ -169,7 +178,10 @@ export class StoreCluster {
   }
 }
 
-/** The first of consecutive ports for the members, which are free, as are those for their clients. */
+/**
+ * Finds a range of consecutive free ports for the members, whose client ports are free too, and returns its
+ * first port.
+ */
 async function freePorts(): Promise<number> {
   for (;;) {
     const first = randomInt(...FIRST_PORTS);

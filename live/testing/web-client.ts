@@ -2,34 +2,37 @@ import { readFileSync } from 'node:fs';
 import { request } from 'node:https';
 import { join } from 'node:path';
 
-/** What a web listener has answered. */
+/** A web listener's response, as a test sees it. */
 export interface Answered {
   readonly status: number;
-  /** What its JSON says; null without any. */
+  /** The parsed JSON body, or null if the body is not JSON. */
   readonly json: unknown;
   readonly text: string;
 }
 
-/** How something is asked. */
+/** The options of a test request. */
 export interface Asking {
   readonly method?: string;
   readonly body?: string;
-  /** Without the certificate of a client. */
+  /** If set, the request is sent without a client certificate. */
   readonly anonymous?: true;
 }
 
-/** Asks controllers on loopback, with the certificates of their cluster. */
+/**
+ * A test client that sends HTTPS requests to controllers on loopback, with their cluster's operator
+ * certificate.
+ */
 export class WebClient {
-  /** In PEM. */
+  /** The client's certificate, key and trusted CA, in PEM. */
   readonly identity: { readonly ca: string; readonly cert: string; readonly key: string };
 
-  /** `folder`: that of the cluster. */
+  /** Creates a client with the certificates in the cluster's folder. */
   constructor(folder: string) {
     const text = (name: string): string => readFileSync(join(folder, name), 'utf8');
     this.identity = { ca: text('ca.pem'), cert: text('operator.pem'), key: text('operator.key') };
   }
 
-  /** Each request has a connection of its own. Null: there was no answer. */
+  /** Sends a request on a new connection. Resolves with null if there is no response. */
   ask(port: number, path: string, { method, body, anonymous }: Asking = {}): Promise<Answered | null> {
     const { ca } = this.identity;
     const identity = anonymous === true ? { ca } : this.identity;

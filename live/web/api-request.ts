@@ -1,16 +1,16 @@
 import type { ControllerRequest } from '../../core/controller/index.ts';
 
-/** Why a request makes no sense. */
+/** The HTTP error for an invalid request. */
 export interface BadRequest {
   readonly status: 400 | 404 | 405;
   readonly code: string;
   readonly message: string;
 }
 
-/** Keys are positions of a list. */
+/** The largest key of the store. It is limited because keys index an array. */
 const LARGEST_KEY = 9_999;
 
-/** What is asked of the controller with a request over HTTP, or what is wrong with it. */
+/** Converts an HTTP request to a controller request, or returns the error if it is invalid. */
 export function requestFor(method: string, target: string, body: string): ControllerRequest | BadRequest {
   const { pathname, searchParams } = new URL(target, 'https://controller');
   const asked = `${method} ${pathname}`;

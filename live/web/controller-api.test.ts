@@ -12,7 +12,7 @@ import { WebClient } from '../testing/web-client.ts';
 import { controllerApi } from './controller-api.ts';
 import { WebServer } from './web-server.ts';
 
-/** What the controller is asked last, and what it answers. */
+/** The last request that the mock controller received, and the response that it returns. */
 let asked: ControllerRequest | null = null;
 let response: ControllerResponse;
 
@@ -59,7 +59,7 @@ afterAll(async () => {
 
 const port = (isComplete = true): number => servers[isComplete ? 0 : 1]?.port ?? 0;
 
-it('passes on what clients ask, and answers as the controller does', async () => {
+it('forwards client requests to the controller, and returns its responses', async () => {
   response = { kind: 'result', tag: 0, index: 7, result: { kind: 'cas', swapped: true, previous: 4 } };
   const path = '/store/12?session=3&sequence=2&expected=4';
   const answer = await client.ask(port(), path, { method: 'PUT', body: '5' });
@@ -80,7 +80,7 @@ it('passes on what clients ask, and answers as the controller does', async () =>
   expect(asked).toEqual({ kind: 'read', tag: 0, query: { kind: 'get', key: 0 } });
 });
 
-it('passes on what operators ask', async () => {
+it('forwards operator requests to the controller', async () => {
   response = { kind: 'operated', tag: 0, outcome: { kind: 'done', index: 9, unchanged: false } };
   expect(await client.ask(port(), '/members/ctrl2', { method: 'DELETE' })).toMatchObject({
     status: 200,
@@ -96,7 +96,7 @@ it('passes on what operators ask', async () => {
   expect(asked).toMatchObject({ wish: { verb: 'transfer-leadership', to: nodeNumber('ctrl9') } });
 });
 
-it('refuses to remove a controller that there has never been', async () => {
+it('refuses to remove a controller that has never been known', async () => {
   asked = null;
   expect(await client.ask(port(), '/members/ctrl8', { method: 'DELETE' })).toMatchObject({
     status: 409,
@@ -105,7 +105,7 @@ it('refuses to remove a controller that there has never been', async () => {
   expect(asked).toBeNull();
 });
 
-it('lets no client change the members that has no certificate of an operator', async () => {
+it('refuses membership changes from a client without an operator certificate', async () => {
   asked = null;
   const elsewhere = servers[2]?.port ?? 0;
   expect(await client.ask(elsewhere, '/members/ctrl2', { method: 'DELETE' })).toMatchObject({
@@ -115,7 +115,7 @@ it('lets no client change the members that has no certificate of an operator', a
   expect(asked).toBeNull();
 });
 
-it('says who leads, or that there is no leader', async () => {
+it('reports the leader, or that there is none', async () => {
   response = { kind: 'refused', tag: 0, reason: 'NOT_LEADER', leader: 3 };
   expect(await client.ask(port(), '/store/1')).toMatchObject({
     status: 503,
@@ -141,7 +141,7 @@ it.each([
   expect(asked).toBeNull();
 });
 
-it('goes on when a client hangs up within a request, or an answer makes no sense', async () => {
+it('keeps serving after a client disconnects in mid-request, or the controller returns an unexpected response', async () => {
   const socket = connect({ port: port(), host: 'localhost', ...client.identity });
   await once(socket, 'secureConnect');
   socket.write('PUT /store/1 HTTP/1.1\r\nHost: localhost\r\nContent-Length: 100\r\n\r\n12');
@@ -154,7 +154,7 @@ it('goes on when a client hangs up within a request, or an answer makes no sense
   });
 });
 
-it('has health checks for all, and nothing else where only those are asked for', async () => {
+it('serves health checks without a certificate, and nothing else on a listener for health checks only', async () => {
   const body = { data: { checks: [], healthy: true }, raft: null };
   response = { kind: 'http-response', tag: 0, status: 200, allow: null, body };
   for (const path of ['/health-checks', '/members'])
@@ -162,12 +162,12 @@ it('has health checks for all, and nothing else where only those are asked for',
   expect(asked).toEqual({ kind: 'http', tag: 0, method: 'GET', target: '/members' });
 });
 
-it('refuses a number above the limit of a body, with a code of its own', async () => {
+it('rejects a body above the size limit with its own error code', async () => {
   const answer = await client.ask(port(), '/store/1', { method: 'PUT', body: '7'.padStart(1025, '0') });
   expect(answer).toMatchObject({ status: 400, json: { error: { code: 'COMMAND_TOO_LARGE' } } });
 });
 
-it('names no leader that is not heard any more', async () => {
+it('does not name a leader from which it has stopped hearing', async () => {
   response = { kind: 'refused', tag: 0, reason: 'NOT_LEADER', leader: 9 };
   expect((await client.ask(port(), '/store/1'))?.json).toMatchObject({
     error: { message: 'the request was not served' },

@@ -9,36 +9,48 @@ import { requestFor } from './api-request.ts';
 import { namedIn, operatorRequestFor } from './operator-request.ts';
 import type { WebAnswer, WebHandler } from './web-server.ts';
 
-/** Asks the controller, which may never answer. */
+/**
+ * Submits a request to the controller, which may never respond. `closed` is aborted when the client
+ * disconnects.
+ */
 export type AskController = (request: ControllerRequest, closed: AbortSignal) => Promise<ControllerResponse>;
 
-/** What answers the requests to one listener. */
+/** The controller functions and settings from which one web listener serves its requests. */
 export interface ControllerApi {
   readonly ask: AskController;
-  /** Connects with the controller at an address, and returns its number; null if that fails. */
+  /** Connects to the controller at an address, and resolves with its node id, or with null if that fails. */
   readonly find: (address: string, closed: AbortSignal) => Promise<NodeIndex | null>;
-  /** The content of a backup; null if there is no leader. */
+  /** Resolves with the content of a backup, or with null if there is no leader. */
   readonly backup: (closed: AbortSignal) => Promise<Buffer | null>;
-  /** Whether a node is this one, or was heard lately. Raft keeps the name of a dead leader until its election timer fires. */
+  /**
+   * Returns whether a node is this one, or has been heard from recently. This is needed because Raft keeps
+   * naming a dead leader until its election timer fires.
+   */
   readonly hears: (node: NodeIndex) => boolean;
-  /** Whether there is, or was, a controller with this id. */
+  /** Returns whether a controller with this name is a member, or has connected before. */
   readonly knows: (id: string) => boolean;
   /** The trust domain of this controller. */
   readonly trustDomain: string;
-  /** Absent: there are no figures. */
+  /** The source of the metrics. If omitted, no metrics are served. */
   readonly monitor?: ControllerMonitor;
-  /** What operators call a node. */
+  /** Returns a node's name, as operators know it. */
   readonly nameOf: (node: NodeIndex) => string;
-  /** The time of day when the controller's clock showed 0. */
+  /** Returns the wall-clock time at which the controller's clock read 0, in microseconds since 1970. */
   readonly epoch: () => Micros;
-  /** Whether more than health checks is served: to clients with a certificate alone. */
+  /**
+   * Whether the listener serves the whole API rather than only health checks. The rest of the API requires a
+   * client certificate.
+   */
   readonly isComplete: boolean;
 }
 
-/** The longest body of a request. */
+/** The maximum size of a request body, in bytes. */
 const MAX_BODY_LENGTH = 1024;
 
-/** Answers what is asked over HTTP as the controller does in the simulation. */
+/**
+ * Returns the HTTP handler for a controller's API. It passes requests to the same controller process that
+ * runs in the simulation.
+ */
 export function controllerApi(api: ControllerApi): WebHandler {
   const { ask, isComplete, monitor } = api;
   const handler: WebHandler = async (message, closed) => {
@@ -108,7 +120,7 @@ async function operated(
   return answerFrom(await api.ask({ kind: 'join', tag: 0, node, address, suffrage }, closed), api);
 }
 
-/** Null if it is too long. */
+/** Reads a request's body, or resolves with null if it is too long. */
 async function bodyOf(message: IncomingMessage): Promise<string | null> {
   if (Number(message.headers['content-length']) > MAX_BODY_LENGTH) return null;
   let body = '';

@@ -6,20 +6,23 @@ import { loadIdentity } from '../identity/identity-files.ts';
 import type { IdentityFiles } from '../identity/identity-files.ts';
 import type { HostAndPort } from './web-server.ts';
 
-/** What a controller has answered: the content, which is a `Buffer` for a backup, or why there is none. */
+/** A controller's response to a local request: its data, which is a `Buffer` for a backup, or an error. */
 export type ControllerAnswer =
   | { readonly data: unknown }
   | { readonly error: { readonly code: string; readonly message: string } };
 
-/** Operators' requests may wait for an election. */
+/**
+ * The timeout of a local request in milliseconds. It is long because an operator's request may have to wait
+ * for an election.
+ */
 const TIMEOUT_MS = 30_000;
 
-/** Listeners on all addresses are reached on loopback. */
+/** The wildcard listen addresses, for which the request is sent to loopback. */
 const ANY = new Set(['0.0.0.0', '::', '']);
 
 /**
- * Asks a controller on this machine, with its own certificate. Another program that listens there is refused: its certificate has
- * another name.
+ * Sends a request to a controller on this machine, authenticated with that controller's own certificate. If
+ * another program listens there, its certificate has another identity and the request is rejected.
  */
 export async function askOwnController(
   files: IdentityFiles,

@@ -1,14 +1,16 @@
 import type { ControllerRequest } from '../../core/controller/index.ts';
 import { nodeNumber } from '../identity/node-number.ts';
 
-/** A controller is to join: its number is known once there is a connection with it. */
+/**
+ * An operator's request to add the controller at an address. Its node id is known only once it is connected.
+ */
 interface Addition {
   readonly kind: 'add';
   readonly address: string;
   readonly suffrage: 'voter' | 'learner';
 }
 
-/** What an operator asks for with a request over HTTP; null: it is no operator's request. */
+/** Converts an HTTP request to an operator's request, or returns null if it is not one. */
 export function operatorRequestFor(
   method: string,
   target: string,
@@ -38,7 +40,7 @@ export function operatorRequestFor(
   }
 }
 
-/** The controllers that an operator's request names by their ids. */
+/** Returns the controller names that occur in the URL of an operator's request. */
 export function namedIn(target: string): readonly string[] {
   const { pathname, searchParams } = new URL(target, 'https://controller');
   const [, id] = /^\/members\/([^/]+)$/.exec(pathname) ?? [];

@@ -6,33 +6,39 @@ import type { Socket } from 'node:net';
 import type { SecureContextOptions } from 'node:tls';
 import type { LoadedIdentity } from '../identity/identity-files.ts';
 
-/** A host and a port. */
+/** A network address, as a host and a TCP port. */
 export interface HostAndPort {
   readonly host: string;
   readonly port: number;
 }
 
-/** What a web server answers. */
+/** The response that a {@link WebHandler} returns. */
 export interface WebAnswer {
   readonly status: number;
   readonly headers?: Readonly<Record<string, string>>;
-  /** Absent: there is none. */
+  /** The JSON body, if the response has one. */
   readonly json?: string;
-  /** Instead of JSON. */
+  /** A body of another content type, used instead of `json`. */
   readonly plain?: { readonly type: string; readonly text: string | Buffer };
 }
 
-/** Answers a request, or never does: `closed` is aborted when the client has gone. */
+/** Handles an HTTP request. It may never resolve, and `closed` is aborted when the client disconnects. */
 export type WebHandler = (request: IncomingMessage, closed: AbortSignal) => Promise<WebAnswer>;
 
-/** A client has this long for the head of a request, and for all of it. */
+/**
+ * The timeout for receiving a request's headers, in milliseconds. `REQUEST_MS` is the timeout for the whole
+ * request.
+ */
 const HEAD_MS = 5_000;
 const REQUEST_MS = 10_000;
 
-/** More connections are refused. */
+/** The maximum number of open client connections. Further ones are refused. */
 const MAX_CONNECTIONS = 1_000;
 
-/** An HTTPS listener for clients. They need no certificate, but may have one of an authority that is trusted. */
+/**
+ * An HTTPS listener for clients. A client certificate is optional, and the handler can check whether it is
+ * from a trusted CA.
+ */
 export class WebServer {
   private readonly server: Server;
   private readonly sockets = new Set<Socket>();
@@ -45,7 +51,7 @@ export class WebServer {
     });
   }
 
-  /** Listens; rejects if the address is taken. */
+  /** Starts a server that listens at the address. Rejects if the address is in use. */
   static async listen(
     { host, port }: HostAndPort,
     identity: Pick<LoadedIdentity, 'server' | 'ca'>,
@@ -61,13 +67,16 @@ export class WebServer {
     return new WebServer(server);
   }
 
-  /** The port that it listens at. */
+  /** The port at which the server listens. */
   get port(): number {
     const address = this.server.address();
     return typeof address === 'object' && address !== null ? address.port : 0;
   }
 
-  /** New connections use this identity. `isTrustReduced`: those that are there are closed. */
+  /**
+   * Switches to a new identity for future connections. If `isTrustReduced`, the existing connections are
+   * closed.
+   */
   renew(identity: LoadedIdentity, isTrustReduced: boolean): void {
     this.server.setSecureContext(contextOf(identity));
     if (isTrustReduced) for (const socket of this.sockets) socket.destroy();
@@ -76,7 +85,7 @@ export class WebServer {
   async close(): Promise<void> {
     const closed = once(this.server, 'close');
     this.server.close();
-    // Those included that have not agreed on keys yet, which the server does not know of.
+    // This includes sockets with an incomplete TLS handshake, which the HTTP server does not track.
     for (const socket of this.sockets) socket.destroy();
     await closed;
   }
@@ -102,7 +111,7 @@ async function answer(
   response.end(json ?? plain?.text);
 }
 
-/** What is answered after an error; if the client has hung up, nothing is. */
+/** Converts an error from the handler to a 500 response. */
 function failure(error: unknown): WebAnswer {
   const message = error instanceof Error ? error.message : String(error);
   return { status: 500, json: JSON.stringify({ error: { code: 'INTERNAL', message }, meta: {} }) };

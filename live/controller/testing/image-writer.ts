@@ -10,7 +10,9 @@ const file = await StateFile.open({
 });
 const { image: found } = file;
 
-/** The last index that it has found on its disk, and the last that was durable as far as a client was told. */
+/**
+ * The last log index that this program found on disk at its start, and the last one whose save has completed.
+ */
 export const indexes = { found: found === null ? 0 : lastIndexOf(found), acknowledged: 0 };
 
 for (const image of memberImages(Number(process.env['WRITES']), found)) {

@@ -4,7 +4,10 @@ import { RAFT_DEFAULTS, initialDurable, raft } from '../../../core/raft/index.ts
 
 type Raft = ControllerDurable['raft'];
 
-/** What a member that is a cluster of its own saves, one image after the other, while it writes. It may go on from one. */
+/**
+ * Yields the consecutive persistent states of a single-member cluster that handles `writes` commands,
+ * starting from `from` if it is given.
+ */
 export function* memberImages(writes: number, from: ControllerDurable | null): Generator<ControllerDurable> {
   const saved: Raft[] = [];
   const nothing = (): void => {};
@@ -37,7 +40,7 @@ export function* memberImages(writes: number, from: ControllerDurable | null): G
   }
 }
 
-/** The index of the last entry that an image has. */
+/** Returns the index of the last log entry in a controller's persistent state. */
 export function lastIndexOf({ raft: { log } }: ControllerDurable): number {
   return log.baseIndex + log.length;
 }

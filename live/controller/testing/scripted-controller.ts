@@ -6,7 +6,10 @@ import { OwnClock } from '../../process/own-clock.ts';
 import { askOwnController } from '../../web/local-request.ts';
 import { RunningController } from '../running-controller.ts';
 
-/* One of three controllers with the default timeouts, which does what a script of the simulation asks for. */
+/*
+ * This program runs one of three controllers with the default timeouts, under the control of a simulation
+ * script.
+ */
 
 const id = hostname();
 const identity = { cert: 'own.pem', key: 'own.key', ca: 'ca.pem' };
@@ -15,7 +18,7 @@ const printed: string[] = [];
 let status: () => NodeStatus | null = () => null;
 let daysWrong = 0;
 
-// No fault sets the time of day of a simulated machine.
+// The clock is patched here because no fault can set the wall clock of a simulated machine.
 const openClock = OwnClock.open.bind(OwnClock);
 OwnClock.open = (path) => openClock(path, () => (Date.now() + daysWrong * 86_400_000) * 1000);
 
@@ -42,21 +45,21 @@ export async function start(): Promise<void> {
   );
 }
 
-/** From now on, the time of day that its own clock reads is wrong by so many days. */
+/** Offsets the wall clock that the controller's clock reads by this number of days, from now on. */
 export function shiftTimeOfDay(days: number): void {
   daysWrong = days;
 }
 
-/** Deletes the file of the own clock. */
+/** Deletes the file in which the controller persists its clock. */
 export const loseClock = (): Promise<void> => rm('/data/clock');
 
-/** The answer to a GET request. */
+/** Sends a GET request to this controller, and returns the response. */
 export const get = (path: string): Promise<unknown> =>
   askOwnController(identity, web, { method: 'GET', path });
 
-/** What its metrics are made of. */
+/** Returns the status from which the controller's metrics are computed. */
 export const metrics = (): unknown => status();
 
-/** The cluster events that it has printed since the start. */
+/** Returns the cluster events that the controller has logged since its start. */
 export const events = (): unknown[] =>
   printed.filter((line) => line.startsWith('{')).map((line): unknown => JSON.parse(line));

@@ -9,7 +9,10 @@ import type { StateCopy } from './state-copy.ts';
 import { MACHINE_FOLDER, newId } from './stored.ts';
 import type { StreamingMachineTypes } from './streaming-machine.ts';
 
-/** The state at a position, as records: the position of a snapshot, that snapshot with its `END`, the commands since, and `END`. */
+/**
+ * Yields the backup records of a streaming machine's state at a position: a snapshot's position, that
+ * snapshot with its `END` record, the commands since, and a final `END`.
+ */
 export async function* backupRecords<M extends StreamingMachineTypes>(
   copy: StateCopy<M>,
   position: number,
@@ -33,14 +36,16 @@ export async function* backupRecords<M extends StreamingMachineTypes>(
   yield END;
 }
 
-/** Whether all of {@link backupRecords} is there. */
+/** Returns whether the records include the complete output of {@link backupRecords}. */
 export async function isCompleteBackup(records: AsyncIterable<Buffer>): Promise<boolean> {
   let ends = 0;
   for await (const record of records) if (record.equals(END)) ends += 1;
   return ends === 2;
 }
 
-/** Makes a copy with this id of {@link backupRecords}, in the folder of a member. */
+/**
+ * Writes the output of {@link backupRecords} into a member's data directory, as a state copy with this id.
+ */
 export async function restoreCopy(records: AsyncIterator<Buffer>, folder: string, id: string): Promise<void> {
   const next = async (): Promise<Buffer> => {
     const found = await records.next();
@@ -58,7 +63,10 @@ export async function restoreCopy(records: AsyncIterator<Buffer>, folder: string
   await writeNewFile(join(copy, segmentName(position)), untilEnd());
 }
 
-/** Keeps the files of a member's machine as they are at a time, in a second folder. They do not change, so links are enough. */
+/**
+ * Preserves the files of a member's streaming machine in a second folder, named after the time `at`. Existing
+ * content never changes, so hard links suffice.
+ */
 export async function keepMachine(folder: string, at: number): Promise<void> {
   const source = join(folder, MACHINE_FOLDER);
   for (const id of await unlessAbsent(readdir(source), [])) {
@@ -72,7 +80,10 @@ export async function keepMachine(folder: string, at: number): Promise<void> {
   }
 }
 
-/** A member without a state file begins anew. Files of a machine belong to a state file that was moved away, and are kept. */
+/**
+ * Renames the streaming machine's folder when a member starts without a state file. Those files belong to a
+ * state file that was moved away, so they are preserved but not used.
+ */
 export async function moveMachineAside(folder: string): Promise<void> {
   const source = join(folder, MACHINE_FOLDER);
   await unlessAbsent(rename(source, keptName(source, Date.now())), undefined);

@@ -9,18 +9,18 @@ import type { SnapshotFile } from './snapshot-file.ts';
 import type { StateCopy } from './state-copy.ts';
 import type { StreamingMachineTypes } from './streaming-machine.ts';
 
-/** What one member asks of another's copy of the state. */
+/** A fetch request for part of another member's copy of a streaming machine's state. */
 export type CopyQuestion =
-  /** Which snapshot leads to a position. */
+  /** Requests the description of the snapshot from which a position can be reached. */
   | { readonly what: 'snapshot'; readonly position: number }
   | { readonly what: 'part'; readonly position: number; readonly id: string; readonly offset: number }
-  /** The batches that follow a position. */
+  /** Requests the batches of commands that follow a position. */
   | { readonly what: 'batches'; readonly position: number };
 
-/** Asks that member: see `Fetch`. */
+/** Sends a fetch request to one particular member. See `Fetch` for the results. */
 export type Ask = (question: CopyQuestion) => Promise<unknown>;
 
-/** The answer of a copy; null if it does not have that. */
+/** Returns the response to a fetch request, or null if this state copy does not have the requested data. */
 export async function answerOf<M extends StreamingMachineTypes>(
   copy: StateCopy<M>,
   question: CopyQuestion,
@@ -33,17 +33,23 @@ export async function answerOf<M extends StreamingMachineTypes>(
   return part.length === 0 ? null : part.toString('base64');
 }
 
-/** The snapshot that the other member has for a position; else as `Fetch`. */
+/**
+ * Fetches the description of the snapshot that the other member has for a position. Resolves with null if it
+ * has none, and with undefined if it did not respond.
+ */
 export async function fetchSnapshotFile(
   ask: Ask,
   position: number,
 ): Promise<SnapshotFile | null | undefined> {
   const file = (await ask({ what: 'snapshot', position })) as SnapshotFile | null | undefined;
-  // Its id names a folder here.
+  // The description is validated because its id becomes a folder name on this member.
   return file === undefined || (file !== null && snapshotNamed(snapshotName(file)) !== null) ? file : null;
 }
 
-/** Fetches what the folder lacks of a snapshot, and deletes all else in it. Returns whether the snapshot is complete and durable. */
+/**
+ * Downloads the part of a snapshot that the folder lacks, and deletes all other files in the folder. Returns
+ * whether the snapshot is complete and durable.
+ */
 export async function download(
   ask: Ask,
   snapshot: SnapshotFile,
@@ -76,7 +82,10 @@ export async function download(
   return true;
 }
 
-/** Brings a copy nearer to the position `target`, and never beyond. Returns false if the other member lacks the commands. */
+/**
+ * Fetches and applies commands that advance a state copy towards the position `target`, but never beyond it.
+ * Returns false if the other member lacks the commands.
+ */
 export async function fetchCommands<M extends StreamingMachineTypes>(
   ask: Ask,
   copy: StateCopy<M>,
@@ -86,7 +95,7 @@ export async function fetchCommands<M extends StreamingMachineTypes>(
   const found = (await ask({ what: 'batches', position: copy.position })) as Batches | null | undefined;
   if (found === null) return false;
   if (found === undefined || isOver()) return true;
-  // Raft may have applied some of them meanwhile.
+  // Raft may have applied some of the fetched batches in the meantime.
   for (const batch of batchesIn(found.text).slice(copy.position - found.first, target - found.first))
     copy.catchUp(batch as M['Command'][]);
   await copy.journal.written();

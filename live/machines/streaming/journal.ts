@@ -7,33 +7,34 @@ import { damagedFile, missingFile } from '../../storage/state-file-error.ts';
 import { PART_BYTES } from '../machine-host.ts';
 import { RECORD_SIZE } from './snapshot-file.ts';
 
-/** The batches of commands that lead from the position `first` to `end`, as an array in JSON. */
+/** The batches of commands between the positions `first` and `end`, as a JSON array. */
 export interface Batches {
   readonly first: number;
   readonly end: number;
   readonly text: string;
 }
 
-/** Where a record with batches is. */
+/** The location of a journal record in its segment file, and the range of positions that it covers. */
 interface Place {
   readonly first: number;
   readonly end: number;
-  /** The position at which its file begins. */
+  /** The position at which the record's segment file begins. */
   readonly segment: number;
   readonly offset: number;
   readonly bytes: number;
-  /** The record has more batches, which do not count. */
+  /** Whether the record contains further batches beyond `end`, which must be ignored. */
   readonly isCut: boolean;
 }
 
-/** The name of the file that begins at a position. */
+/** Returns the name of the journal segment file that begins at a position. */
 export function segmentName(first: number): string {
   return `commands-${first}`;
 }
 
 /**
- * The batches of commands that a machine has applied, in files. A file counts up to where the next one begins, and only the
- * process that has made it appends to it. So none is ever cut or overwritten, and a hard link keeps it as it is.
+ * An on-disk log of the command batches that a streaming machine has applied, split into segment files. A
+ * segment is valid up to the position at which the next one begins, and only the process that created it
+ * appends to it. No segment is therefore ever truncated or overwritten, and a hard link preserves it.
  */
 export class Journal {
   /** The position after the last batch. */
@@ -43,7 +44,7 @@ export class Journal {
   private unwritten: string[] = [];
   private unwrittenSize = 0;
   private segment: { readonly first: number; readonly file: FileHandle; size: number } | null = null;
-  /** What is done with files, one thing after the other. After a failure, it stays rejected. */
+  /** The queue of file operations, which run one at a time. After a failure, it stays rejected. */
   private work: Promise<void> = Promise.resolve();
 
   private constructor(folder: string, position: number) {
@@ -52,9 +53,10 @@ export class Journal {
   }
 
   /**
-   * Gives `apply` the batches from the position `from` to `to`, and deletes the files that have none of them.
+   * Opens a journal, passes the batches between the positions `from` and `to` to `apply`, and deletes the
+   * segments outside that range.
    *
-   * @throws {DamagedStateFile} if some are missing
+   * @throws {DamagedStateFile} if some batches are missing
    */
   static async open(
     folder: string,
@@ -75,7 +77,7 @@ export class Journal {
     return journal;
   }
 
-  /** Adds a batch, as JSON. It is written in the background. */
+  /** Appends a batch of commands, serialized as JSON. It is written in the background. */
   add(text: string): void {
     this.position += 1;
     this.unwritten.push(text);
@@ -83,12 +85,12 @@ export class Journal {
     if (this.unwrittenSize >= RECORD_SIZE) this.write();
   }
 
-  /** The bytes that are written of the batches after a position. */
+  /** Returns the number of bytes written for the batches after a position. */
   bytesSince(position: number): number {
     return this.places.reduce((sum, { first, bytes }) => (first >= position ? sum + bytes : sum), 0);
   }
 
-  /** Resolves when the files have caught up with {@link add}, but for one record. */
+  /** Resolves when all queued writes are done. Up to one record of added batches may still be buffered. */
   async written(): Promise<void> {
     await this.work;
   }
@@ -102,7 +104,7 @@ export class Journal {
     await this.work;
   }
 
-  /** The next batch begins a new file. */
+  /** Ends the current segment, so that the next batch begins a new file. */
   rotate(): void {
     this.write();
     this.enqueue(async () => {
@@ -111,7 +113,10 @@ export class Journal {
     });
   }
 
-  /** Some records, of which the first has the batch after a position; null if that is not written, or deleted. */
+  /**
+   * Reads consecutive records, starting with the one that holds the batch after `position`. Returns null if
+   * that batch is not written yet, or has been deleted.
+   */
   async read(position: number): Promise<Batches | null> {
     const place = this.places.find(({ end }) => end > position);
     if (place === undefined || place.first > position) return null;
@@ -127,7 +132,7 @@ export class Journal {
     return { first, end, text: isCut ? JSON.stringify(batchesIn(text).slice(0, end - first)) : text };
   }
 
-  /** Deletes the files that end at a position or before. */
+  /** Deletes the segments that end at or before a position. */
   async dropBefore(position: number): Promise<void> {
     const kept = this.places.find(({ end }) => end > position)?.segment ?? this.segment?.first ?? Infinity;
     const dropped = new Set(this.places.map(({ segment }) => segment).filter((first) => first < kept));
@@ -135,13 +140,13 @@ export class Journal {
     for (const first of dropped) await rm(this.pathOf(first));
   }
 
-  /** What has not been flushed may be lost. */
+  /** Closes the journal. Batches that have not been flushed may be lost. */
   async close(): Promise<void> {
     await this.work.catch(() => undefined);
     await this.closeSegment();
   }
 
-  /** Reads the file that begins at the present position, up to `end`. */
+  /** Applies the batches of the segment that begins at the current position, up to position `end`. */
   private async replay(end: number, apply: (batch: unknown) => void): Promise<void> {
     const segment = this.position;
     let offset = 0;
@@ -180,7 +185,7 @@ export class Journal {
 
   private enqueue(task: () => Promise<void>): void {
     this.work = this.work.then(task);
-    // The next flush reports it.
+    // The next flush reports the failure.
     this.work.catch(() => undefined);
   }
 
@@ -195,7 +200,7 @@ export class Journal {
   }
 }
 
-/** The batches in the text of a record. */
+/** Parses the text of a journal record into its batches. */
 export function batchesIn(text: string): readonly unknown[] {
   return JSON.parse(text) as unknown[];
 }

@@ -10,7 +10,7 @@ type Seen = typeof seen;
 /** Exit codes above this come from the signals that faults send. */
 const BY_SIGNAL = 128;
 
-/** Runs begin in 2026. */
+/** Simulated runs begin in 2026. */
 const dates = { from: new Date('2000-01-01'), to: new Date('2190-01-01') };
 const authority = { name: 'ca', ...issueCertificate({ name: 'ca', ...dates }) };
 
@@ -23,7 +23,7 @@ function memberAt(name: string): ReturnType<typeof program> {
   });
 }
 
-/** What the members of a run have shown so far. */
+/** The states and counters that the members of a run have reported so far. */
 const newRun = () => ({
   own: new Map<string, readonly string[]>(),
   longest: [] as readonly string[],
@@ -31,7 +31,7 @@ const newRun = () => ({
   hasFetched: false,
 });
 
-it('streaming machines come to the same state through crashes, losses of power and partitions', async () => {
+it('streaming machines converge on the same state despite crashes, power losses and partitions', async () => {
   let run = newRun();
   const requests = [{ call: 'write' }];
   const system = defineSystem({

@@ -7,32 +7,41 @@ import { recordOf, recordsIn, textOf } from '../../storage/records.ts';
 import { damagedFile } from '../../storage/state-file-error.ts';
 import { newId } from './stored.ts';
 
-/** A file with the items of a state: records with arrays of them, and then {@link END}. It never changes. */
+/**
+ * Describes an immutable snapshot file of a streaming machine. The file holds records with arrays of state
+ * items, followed by {@link END}.
+ */
 export interface SnapshotFile {
   readonly position: number;
-  /** Files with the same id have the same bytes, on all members. */
+  /** The snapshot's unique id. Files with the same id have the same bytes on all members. */
   readonly id: string;
   readonly bytes: number;
 }
 
-/** The last record of a sequence. */
+/** The record that marks the end of a sequence of records. */
 export const END = recordOf('null');
 
-/** A record has about this many characters. The member does nothing else while it makes or reads one. */
+/**
+ * The approximate size of a snapshot or journal record, in characters. The member is blocked while it encodes
+ * or decodes one.
+ */
 export const RECORD_SIZE = 64 * 1024;
 
-/** The name of its file. */
+/** Returns the file name of a snapshot. */
 export function snapshotName({ position, id }: Omit<SnapshotFile, 'bytes'>): string {
   return `snapshot-${position}-${id}`;
 }
 
-/** What the name of a file says; null if it is no snapshot's. */
+/** Parses a snapshot's position and id from its file name, or returns null for any other name. */
 export function snapshotNamed(name: string): Omit<SnapshotFile, 'bytes'> | null {
   const [, position, id] = /^snapshot-(\d+)-([0-9a-f]+)$/.exec(name) ?? [];
   return id === undefined ? null : { position: Number(position), id };
 }
 
-/** Writes the items as they are during this call. A crash, or `signal`, leaves no file with the name of a snapshot. */
+/**
+ * Writes a snapshot file with the items as they are at the time of this call. After a crash or an abort
+ * through `signal`, no partial file has a snapshot's name.
+ */
 export async function writeSnapshot(
   folder: string,
   position: number,
@@ -48,9 +57,9 @@ export async function writeSnapshot(
 }
 
 /**
- * Has `restore` make a state of the items in a file.
+ * Reads a snapshot file, and passes its items to `restore` to build a state.
  *
- * @throws {DamagedStateFile} even if `restore` catches that
+ * @throws {DamagedStateFile} if the file is damaged, even if `restore` catches the error
  * @throws {StartError} if `restore` fails
  */
 export async function readSnapshot<Item, State>(
@@ -79,7 +88,10 @@ export async function readSnapshot<Item, State>(
   }
 }
 
-/** The items, of which nothing is left to a later moment that can be done now. */
+/**
+ * Captures as much of a snapshot's items as possible before further commands change the state. A synchronous
+ * iterable is copied whole, and an async iterable is started.
+ */
 function begun(
   items: Iterable<unknown> | AsyncIterable<unknown>,
 ): Iterable<unknown> | AsyncIterable<unknown> {
@@ -87,7 +99,7 @@ function begun(
   if (!(Symbol.asyncIterator in items)) throw new TypeError('it has to return an iterable, such as an array');
   const iterator = items[Symbol.asyncIterator]();
   let first: Promise<IteratorResult<unknown>> | null = iterator.next();
-  // It is awaited once the file is open.
+  // A rejection is handled later, when the promise is awaited after the file is open.
   first.catch(() => undefined);
   const next = async (): Promise<IteratorResult<unknown>> => {
     const result = await (first ?? iterator.next());
@@ -100,8 +112,9 @@ function begun(
 }
 
 /**
- * Copies of the items. Those that are arrays, such as the entries of a `Map`, are kept as their length and their elements: the
- * member stands still meanwhile, and the garbage collector would take most of that time for a million small arrays.
+ * Returns deep copies of the items. Items that are arrays, such as the entries of a `Map`, are flattened into
+ * their length and elements. The member is blocked during the copy, and a million small arrays would spend
+ * most of that time in the garbage collector.
  */
 function copied(items: Iterable<unknown>): Iterable<unknown> {
   const flat: unknown[] = [];

@@ -19,7 +19,7 @@ beforeEach(async () => {
 });
 afterEach(() => rm(root, { recursive: true }));
 
-/** What a member does when Raft takes a snapshot. */
+/** Performs the steps that a member performs when Raft takes a snapshot. */
 async function saved(copy: StateCopy<List>): Promise<number> {
   const { position } = copy;
   await copy.journal.flush();
@@ -27,7 +27,7 @@ async function saved(copy: StateCopy<List>): Promise<number> {
   return position;
 }
 
-it('goes on from the position that was saved, whatever was written beyond it', async () => {
+it('resumes from the saved position, whatever was written beyond it', async () => {
   const steps = fc.array(fc.constantFrom('apply', 'apply', 'apply', 'save', 'beyond', 'reopen'), {
     size: 'medium',
     maxLength: 30,
@@ -53,7 +53,7 @@ it('goes on from the position that was saved, whatever was written beyond it', a
   );
 });
 
-it('neither applies nor gives others a command that was written beyond the saved position', async () => {
+it('neither applies nor serves a command that was written beyond the saved position', async () => {
   const copy = await StateCopy.create(machine, newFolder());
   for (const text of ['kept', 'dropped']) copy.apply([text]);
   await copy.journal.flush();
@@ -69,18 +69,21 @@ it.each<StreamingMachine<List>['snapshot']>([
   async function* (state) {
     yield* await Promise.resolve([...state]);
   },
-])('a snapshot has no command that is applied while it is written', async (snapshot) => {
-  const copy = await StateCopy.create({ ...machine, snapshot }, newFolder());
-  copy.apply([`0 ${'x'.repeat(100)}`]);
-  await copy.journal.flush();
-  const writing = copy.keepUp(() => 1);
-  copy.apply(['1']);
-  await writing;
-  await copy.journal.flush();
-  await copy.close();
-  expect(copy.snapshotFor(2)?.position).toBe(1);
-  expect((await StateCopy.open(machine, copy.folder, 2)).query(null)).toEqual(['0', '1']);
-});
+])(
+  'leaves commands that are applied while a snapshot is being written out of that snapshot',
+  async (snapshot) => {
+    const copy = await StateCopy.create({ ...machine, snapshot }, newFolder());
+    copy.apply([`0 ${'x'.repeat(100)}`]);
+    await copy.journal.flush();
+    const writing = copy.keepUp(() => 1);
+    copy.apply(['1']);
+    await writing;
+    await copy.journal.flush();
+    await copy.close();
+    expect(copy.snapshotFor(2)?.position).toBe(1);
+    expect((await StateCopy.open(machine, copy.folder, 2)).query(null)).toEqual(['0', '1']);
+  },
+);
 
 it('writes snapshots of no more than twice the bytes of the commands, and deletes old ones', async () => {
   const copy = await StateCopy.create(machine, newFolder());
@@ -95,7 +98,7 @@ it('writes snapshots of no more than twice the bytes of the commands, and delete
   expect((await readdir(copy.folder)).length).toBeLessThanOrEqual(3);
 });
 
-it('keeps the state apart from commands, results, answers and snapshots', async () => {
+it('shares no mutable objects between the state and commands, results or snapshots', async () => {
   interface Box {
     readonly State: { value: number[] };
     readonly Item: number[];
@@ -131,7 +134,7 @@ it('keeps the state apart from commands, results, answers and snapshots', async 
 });
 
 it.each([new Map(), { deep: [new Set()] }, NaN, Buffer.from('a'), new Date(0), 1n])(
-  'writes no snapshot of which JSON would lose %o',
+  'refuses to write a snapshot with %o, which JSON cannot represent',
   async (item) => {
     const copy = await StateCopy.create<List>({ ...machine, snapshot: () => [item as never] }, newFolder());
     copy.apply(numbersBelow(20));
@@ -140,7 +143,7 @@ it.each([new Map(), { deep: [new Set()] }, NaN, Buffer.from('a'), new Date(0), 1
   },
 );
 
-it('tells a command whose apply is async that its result is no plain data', async () => {
+it('fails a command whose apply is async, because its result is not plain data', async () => {
   const copy = await StateCopy.create({ ...machine, apply: () => Promise.resolve(1) as never }, newFolder());
   expect(copy.apply(['a'])).toEqual([
     { error: expect.stringMatching(/^apply\(\) .* Promise is not plain data/) as string },
@@ -151,7 +154,7 @@ it.each([
   [() => [], 'has to read all of its items'],
   [(items: AsyncIterable<string>) => machine.restore(items).then(() => undefined), 'has to return the state'],
   [() => Promise.reject(new Error('broken')), 'broken'],
-])('names what is wrong with restore', async (restore, why) => {
+])('reports what is wrong with a faulty restore function', async (restore, why) => {
   const created = StateCopy.create({ ...machine, restore: restore as never }, newFolder());
   await expect(created).rejects.toThrow(new RegExp(`^restore\\(\\) has failed .*${why}`));
 });

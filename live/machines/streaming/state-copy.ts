@@ -11,19 +11,23 @@ import type { SnapshotFile } from './snapshot-file.ts';
 import type { StreamingMachine, StreamingMachineTypes } from './streaming-machine.ts';
 
 /**
- * A state of a streaming machine, and the folder from which it can be made again: a snapshot, and the commands since. The next
- * snapshot is written when those commands have about as many bytes as the last one. So the disk is written in proportion to the commands,
- * and a start reads about twice the state at most.
+ * The in-memory state of a streaming machine, with the folder from which it can be rebuilt: a snapshot and a
+ * journal of later commands. A new snapshot is written when the journal is about as large as the last
+ * snapshot. Disk writes are thus proportional to the commands, and a start reads at most about twice the
+ * state.
  */
 export class StateCopy<M extends StreamingMachineTypes> {
   readonly folder: string;
   readonly journal: Journal;
   private readonly machine: StreamingMachine<M>;
   private readonly state: M['State'];
-  /** The oldest first. */
+  /** The snapshot files in the folder, oldest first. */
   private snapshots: readonly SnapshotFile[];
   private readonly closing = new AbortController();
-  /** Members apply the same commands, and should not all write a snapshot at the same moment. */
+  /**
+   * A random factor for the journal size that triggers a snapshot. Members apply the same commands, and
+   * should not all write a snapshot at the same moment.
+   */
   private readonly delay = 1 + Math.random() / 4;
   private upkeep: Promise<void> | null = null;
 
@@ -39,7 +43,7 @@ export class StateCopy<M extends StreamingMachineTypes> {
     this.journal = opened.journal;
   }
 
-  /** The state of a new cluster, in a new folder. */
+  /** Creates the initial state of a new cluster in a new folder. */
   static async create<M extends StreamingMachineTypes>(
     machine: StreamingMachine<M>,
     folder: string,
@@ -50,9 +54,9 @@ export class StateCopy<M extends StreamingMachineTypes> {
   }
 
   /**
-   * The state at a position. Files that it does not need for that are deleted.
+   * Rebuilds the state at a position from a folder, and deletes the files that are not needed for it.
    *
-   * @throws {DamagedStateFile}
+   * @throws {DamagedStateFile} if a needed file is missing or damaged
    */
   static async open<M extends StreamingMachineTypes>(
     machine: StreamingMachine<M>,
@@ -89,13 +93,14 @@ export class StateCopy<M extends StreamingMachineTypes> {
   apply(commands: readonly M['Command'][]): readonly Outcome<M['Result']>[] {
     const text = JSON.stringify(commands);
     this.journal.add(text);
-    // The machine may keep parts of a command, and change them later: the log must not.
+    // The machine gets copies, because it may keep and later mutate parts of a command, which must not change
+    // the log.
     return (JSON.parse(text) as M['Command'][]).map((command) =>
       outcomeOf(() => detached(this.machine.apply(this.state, command), 'apply')),
     );
   }
 
-  /** Applies a batch that nothing else refers to, and whose results nothing waits for. */
+  /** Applies a fetched batch of commands without copying them or collecting their results. */
   catchUp(commands: readonly M['Command'][]): void {
     this.journal.add(JSON.stringify(commands));
     for (const command of commands) outcomeOf(() => this.machine.apply(this.state, command));
@@ -105,14 +110,14 @@ export class StateCopy<M extends StreamingMachineTypes> {
     return detached(this.machine.query(this.state, query), 'query');
   }
 
-  /** The latest snapshot from which the journal leads to a position. */
+  /** Returns the latest snapshot at or before a position, from which the journal can reach that position. */
   snapshotFor(position: number): SnapshotFile | undefined {
     return this.snapshots.findLast((each) => each.position <= position);
   }
 
   /**
-   * Writes a snapshot if one is due, and deletes what is needed for no position from `needed()` on. While that is under way, further
-   * calls do nothing more.
+   * Writes a snapshot if one is due, and deletes the files that are needed only for positions before
+   * `needed()`. Calls made while this is in progress share its promise.
    */
   keepUp(needed: () => number): Promise<void> {
     this.upkeep ??= this.renew(needed).finally(() => {
@@ -146,12 +151,16 @@ export class StateCopy<M extends StreamingMachineTypes> {
     const dropped = this.snapshots.filter(({ position }) => position < (kept?.position ?? 0));
     this.snapshots = this.snapshots.slice(dropped.length);
     for (const each of dropped) await rm(join(this.folder, snapshotName(each)));
-    // The commands since the snapshot before stay: with them, a follower that is a little behind needs no snapshot.
+    // The commands since the previous snapshot are kept, so that a follower that lags slightly needs no
+    // snapshot.
     await this.journal.dropBefore(Math.min(needed(), dropped.at(-1)?.position ?? 0));
   }
 }
 
-/** What a function of the machine has returned, as later changes of the state leave it. */
+/**
+ * Returns a deep copy of a value that the machine returned, so that later changes of the state do not affect
+ * it.
+ */
 function detached<Value>(value: Value, of: string): Value {
   const copy = outcomeOf(() => plainCopy(value));
   if ('error' in copy) throw new TypeError(`${of}() has run, but its result cannot be sent: ${copy.error}`);

@@ -1,24 +1,28 @@
 import { randomBytes } from 'node:crypto';
 
 /**
- * What Raft has instead of the state of a streaming machine. A *position* counts the batches of commands that the machine has
- * applied since its cluster began, so it means the same state on every member.
+ * The reference that Raft stores in place of a streaming machine's state. Its *position* counts the command
+ * batches that the machine has applied since the cluster began, so it identifies the same state on every
+ * member.
  */
 export interface Stored {
   readonly $lockstepPosition: number;
-  /** The copy of the state that has reached this position: the name of its folder within {@link MACHINE_FOLDER}. */
+  /**
+   * The id of the state copy that has reached this position, which is the name of its folder within
+   * {@link MACHINE_FOLDER}.
+   */
   readonly copy: string;
 }
 
-/** Within the folder of a member. */
+/** The name of the folder for a streaming machine's files, within a member's data directory. */
 export const MACHINE_FOLDER = 'machine';
 
-/** Whether Raft's state of a machine is a {@link Stored}. */
+/** Returns whether the machine state in Raft is a reference to a streaming machine's stored state. */
 export function isStored(state: unknown): state is Stored {
   return typeof state === 'object' && state !== null && '$lockstepPosition' in state;
 }
 
-/** A name that no other copy or snapshot has. */
+/** Returns a random, unique id for a state copy or a snapshot. */
 export function newId(): string {
   return randomBytes(8).toString('hex');
 }

@@ -17,12 +17,14 @@ import type { Stored } from './stored.ts';
 import type { StreamingMachine, StreamingMachineTypes } from './streaming-machine.ts';
 
 /**
- * Hosts a streaming machine. Raft's snapshots hold only a position, so they cost nothing, and a follower that is offered one fetches
- * what leads there: the commands that it lacks, or a snapshot file and the commands since. It follows the offers as they move on,
- * so the leader keeps no long log for it.
+ * Hosts a streaming machine. Raft's snapshots hold only a position, so they are cheap. A follower that is
+ * offered one fetches the data that leads to that position: the commands that it lacks, or a snapshot file
+ * and the commands since. It follows newer offers as they arrive, so the leader need not keep a long log for
+ * it.
  *
- * Commands that it lacks go into the live state, which is then ahead of Raft. That is safe, for they are committed. A snapshot file
- * goes into a second copy, which replaces the live one when Raft installs the offer.
+ * Fetched commands are applied to the live state, which is then ahead of Raft. That is safe because they are
+ * committed. A fetched snapshot file is loaded into a second copy, which replaces the live one when Raft
+ * installs the offer.
  */
 export class StreamingHost<M extends StreamingMachineTypes> implements MachineHost<M> {
   readonly machine: Machine<Packed<M>>;
@@ -32,13 +34,19 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
   private readonly catchUp: CatchUp<M>;
   private folder = '';
   private opened: StateCopy<M> | null = null;
-  /** The copy that is made of a leader's snapshot, and whether it may still be used. */
+  /**
+   * The state copy that is being built from a leader's snapshot. `isOver` returns true once it must no longer
+   * be used.
+   */
   private second: { readonly copy: StateCopy<M>; readonly isOver: () => boolean } | null = null;
-  /** As Raft's image on the disk has it. */
+  /** The state reference in Raft's last saved snapshot. */
   private saved: Stored | null = null;
-  /** The positions from which followers and backups still read, and until when. */
+  /**
+   * The positions from which followers and backups are still reading, each with the time until which it is
+   * retained.
+   */
   private readonly readers = new Map<unknown, { readonly position: number; readonly until: number }>();
-  /** Copies are closed and deleted one after the other. */
+  /** The queue of cleanup tasks, so that state copies are closed and deleted one at a time. */
   private tidying: Promise<void> = Promise.resolve();
 
   constructor(machine: StreamingMachine<M>, port: HostPort<M>) {
@@ -88,7 +96,7 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
   }
 
   offer(to: NodeIndex, offer: Offer<M>): void {
-    // An older version would take the position for the state.
+    // A peer of an older version gets no offer, because it would mistake the position for the state.
     if (this.port.fetches(to)) this.port.send(to, offer);
   }
 
@@ -101,9 +109,10 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
     const asked = question as CopyQuestion;
     this.readers.set(from, { position: asked.position, until: performance.now() + HOLD_MS });
     return answerOf(this.live, asked).catch((error: unknown) => {
-      // It could not start from that file either, and another leader can help the follower.
+      // This member could not restart from the damaged file either. It halts, so that another leader can
+      // serve the follower.
       if (error instanceof DamagedStateFile) this.port.halt(`${error.message}: ${error.advice}`);
-      // A file that is gone meanwhile is something that it does not have.
+      // A file that was deleted in the meantime is reported as unavailable.
       return null;
     });
   }
@@ -135,7 +144,7 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
     return this.opened;
   }
 
-  /** A step towards the position of an offer. */
+  /** Performs one fetch towards the position of a snapshot offer. See {@link CatchUpStep} for the result. */
   private async advance(
     from: NodeIndex,
     { snapshot }: Offer<M>,
@@ -150,18 +159,22 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
     return null;
   }
 
-  /** The copy that is nearest to a position, and can lead there. */
+  /**
+   * Returns the state copy that is closest to position `target` and can reach it, or null if there is none.
+   */
   private copyFor(target: number): StateCopy<M> | null {
     const { second } = this;
     const other = second?.isOver() === false && second.copy.snapshotFor(target) ? second.copy : null;
-    // A blank member may still be claimed by another generation of the cluster, so its state stays empty.
+    // A blank member may still be claimed by another generation of the cluster, so its live state must stay
+    // empty.
     if (this.port.raft().durable.snapshot.index === 0) return other;
     return other !== null && this.live.position < Math.min(other.position, target) ? other : this.live;
   }
 
   private async fetchCopy(ask: Ask, target: number, isOver: () => boolean): Promise<void> {
     const snapshot = await fetchSnapshotFile(ask, target);
-    // The other member has moved on, or has not answered: the next offer says where to.
+    // The other member no longer has a usable snapshot for this position. Its next offer will name a newer
+    // one.
     if (snapshot === null || snapshot?.id === this.live.id) void this.catchUp.stop();
     if (snapshot === null || snapshot === undefined || isOver()) return;
     await this.tidy(snapshot.id);
@@ -176,7 +189,10 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
     }
   }
 
-  /** Raft is about to install a snapshot at this position of a copy. */
+  /**
+   * Makes a state copy the live one, just before Raft installs a snapshot at this position. Returns the
+   * reference for Raft.
+   */
   private adopt(copy: StateCopy<M>, position: number): Stored {
     const before = this.live;
     if (copy !== before) {
@@ -187,7 +203,7 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
     return { $lockstepPosition: position, copy: copy.id };
   }
 
-  /** Drops the second copy, and deletes the folders of all that are not in use, but for one. */
+  /** Drops the second state copy, and deletes the folders of all unused copies except `spared`. */
   private tidy(spared: string | null): Promise<void> {
     const { second } = this;
     this.second = null;

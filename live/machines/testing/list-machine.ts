@@ -1,18 +1,24 @@
 import type { StreamingMachine } from '../streaming/streaming-machine.ts';
 
-/** Keeps the texts that it is given, in their order: a command that is lost or applied twice shows. */
+/**
+ * The types of a test machine that keeps a list of texts in order, so that a lost or duplicated command is
+ * visible.
+ */
 export interface List {
   readonly State: string[];
   readonly Item: string;
   readonly Command: string;
-  /** How many there are now. */
+  /** The length of the list after the command. */
   readonly Result: number;
   readonly Query: null;
-  /** What comes before the first space of each. */
+  /** The first word of each text in the list. */
   readonly Answer: readonly string[];
 }
 
-/** `restored` is told the number of items so far, after each. */
+/**
+ * Returns a streaming machine that keeps a list of texts. During a restore, it calls `restored` with the
+ * number of items so far.
+ */
 export function listMachine(restored: (count: number) => void = () => {}): StreamingMachine<List> {
   return {
     apply: (state, text) => state.push(text),
@@ -26,5 +32,5 @@ export function listMachine(restored: (count: number) => void = () => {}): Strea
   };
 }
 
-/** The texts of the numbers from 0 on. */
+/** Returns the numbers from 0 to `count` - 1 as strings. */
 export const numbersBelow = (count: number): string[] => Array.from({ length: count }, (_, at) => String(at));

@@ -1,7 +1,10 @@
 import { startMember } from '../../member/start-member.ts';
 import { listMachine } from './list-machine.ts';
 
-/** What this member has in its own state, and how many items it has restored since it runs with others. */
+/**
+ * This member's local state, the greatest list length acknowledged to it, and the number of items that it has
+ * restored since it started.
+ */
 export const seen = { own: [] as readonly string[], acknowledged: 0, fetched: 0 };
 
 let isStarted = false;
@@ -21,7 +24,7 @@ member.watch(null, (own) => {
   seen.own = own;
 });
 
-/** Has some texts kept that no other call has. */
+/** Proposes two texts that are unique to this call. */
 export async function write(): Promise<void> {
   const call = String(Math.random());
   for (let count = 1; count <= 2; count += 1) {

@@ -9,7 +9,7 @@ import { createIdentities } from '../create-identities.ts';
 import type { MemberSettings, RaftMember } from '../raft-member.ts';
 import { startMember } from '../start-member.ts';
 
-/** Keeps the words that it is given. */
+/** The types of a test machine that keeps a list of words. */
 export interface Words {
   readonly State: readonly string[];
   readonly Command: string;
@@ -24,7 +24,7 @@ const words: Machine<Words> = {
   query: (state, query) => (query === 'all' ? state : state.length),
 };
 
-/** Elections take a moment. */
+/** Short Raft timeouts, so that elections in tests finish quickly. */
 const QUICK = {
   heartbeatInterval: 30_000,
   heartbeatTimeout: 200_000,
@@ -32,14 +32,17 @@ const QUICK = {
   leaderLeaseTimeout: 200_000,
 };
 
-/** Waits until a check passes. */
+/** Polls a check until it no longer throws, for up to a minute. */
 export const soon = (check: () => unknown): Promise<unknown> =>
   vi.waitFor(check, { timeout: 60_000, interval: 10 });
 
-/** Members on loopback, in a folder of their own. Both end with the test. */
+/**
+ * Runs test members on loopback in a temporary folder. The members are stopped and the folder is removed when
+ * the test ends.
+ */
 export class LocalMembers {
   readonly folder: string;
-  /** What they have logged. */
+  /** The lines that the members have logged. */
   readonly lines: string[] = [];
   private readonly members: Readonly<Record<string, string>>;
   private readonly running: Pick<RaftMember<Words>, 'stop'>[] = [];
@@ -78,7 +81,7 @@ export class LocalMembers {
     };
   }
 
-  /** Starts one whose machine is a streaming one. */
+  /** Starts a member with a streaming machine. */
   async startStreaming<M extends StreamingMachineTypes>(
     name: string,
     machine: StreamingMachine<M>,

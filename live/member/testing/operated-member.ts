@@ -5,9 +5,9 @@ import type { RaftMember } from '../raft-member.ts';
 import { recoverMember } from '../recover-member.ts';
 import { startMember } from '../start-member.ts';
 
-/* A member that does what a script of the simulation asks for. */
+/* This program runs a member under the control of a simulation script. */
 
-/** Keeps the beginning of each text that it is given. */
+/** The types of a test machine that keeps the first ten characters of each command. */
 interface Beginnings {
   readonly State: readonly string[];
   readonly Command: string;
@@ -36,16 +36,16 @@ let member: RaftMember<Beginnings> | undefined;
 let failure: string | null = null;
 const leaders: (string | null)[] = [];
 
-/** What the script sees. */
+/** The member's status, as the simulation script reads it. */
 export interface Seen {
   readonly voters: readonly string[];
-  /** Each leader since the start. */
+  /** Every leader that the member has reported since its start, in order. */
   readonly leaders: readonly (string | null)[];
-  /** Why the member has halted or has not started. */
+  /** The reason why the member halted or failed to start, or null. */
   readonly failure: string | null;
 }
 
-/** See {@link Seen}. */
+/** Returns the member's status for the simulation script. */
 export const seen = (): Seen => ({ voters: member?.voters ?? [], leaders, failure });
 
 /** Starts the member. */
@@ -58,10 +58,10 @@ export async function start(): Promise<void> {
   member?.stopped.catch(failed);
 }
 
-/** Proposes a text. */
+/** Proposes a text as a command. */
 export const propose = async (text: string): Promise<unknown> => member?.propose(text);
 
-/** Reads the whole state. */
+/** Reads the machine's whole state with a linearizable read. */
 export const read = async (): Promise<unknown> => member?.read(null);
 
 /** Begins a recovery, which the script may interrupt. */
@@ -69,11 +69,11 @@ export function recover(): void {
   void recoverMember(settings, () => true);
 }
 
-/** Gives the folder another name. */
+/** Renames the member's data directory, so that its next start is blank. */
 export const moveFolder = (): Promise<void> => rename('/data', '/data.old');
 
-/** Replaces a file. */
+/** Overwrites a file on the simulated machine, and syncs it. */
 export const write = (file: string, text: string): Promise<void> => writeFile(file, text, { flush: true });
 
-/** Its figures. */
+/** Returns the member's metrics. */
 export const metrics = (): unknown => member?.metrics();

@@ -2,7 +2,10 @@ import { hostname } from 'node:os';
 import type { Machine } from '../../../core/raft/index.ts';
 import { startMember } from '../start-member.ts';
 
-/** Counts up, for each start of a member: a command of an earlier start may still be applied at any time. */
+/**
+ * The types of a test machine with one counter per process start. The counters are separate because a command
+ * from an earlier start may still be applied at any time.
+ */
 interface Counter {
   readonly State: Readonly<Record<string, number>>;
   readonly Command: string;
@@ -20,7 +23,10 @@ const counter: Machine<Counter> = {
   query: (state, start) => state[start] ?? 0,
 };
 
-/** The numbers that this member was answered since its start: first what had been counted for it, then each that it has counted. */
+/**
+ * The counter values that this member has received since its start: first the initial read, then the result
+ * of each increment.
+ */
 export const numbers: number[] = [];
 
 const start = String(Math.random());
@@ -35,7 +41,7 @@ const member = await startMember({
   timeout: 600_000,
   raft: { snapshotThreshold: 20, trailingLogs: 5 },
 });
-// One member alone counts, so it knows what every answer has to be.
+// Only one member increments, so the expected value of every result is known.
 if (name === 'a') {
   numbers.push(await member.read(start));
   for (;;) {

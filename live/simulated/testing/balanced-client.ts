@@ -1,7 +1,9 @@
 import { get } from 'node:https';
 import type { TLSSocket } from 'node:tls';
 
-/** The controller to which the balancer leads, if that is the leader; otherwise null. */
+/**
+ * Returns the name of the controller to which the load balancer routes, or null if that is not the leader.
+ */
 export function leader(): Promise<string | null> {
   const options = { rejectUnauthorized: false, agent: false, signal: AbortSignal.timeout(2000) } as const;
   return new Promise((resolve) => {

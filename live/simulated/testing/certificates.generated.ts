@@ -1,6 +1,6 @@
 // Generated: npx tsx live/simulated/testing/issue-certificates.ts
 
-/** What everyone in the simulated cluster trusts, in PEM. */
+/** The CA certificate that every node of the simulated cluster trusts, in PEM. */
 export const AUTHORITY = `-----BEGIN CERTIFICATE-----
 MIIBPjCB5KADAgECAhEAugPaXwcPGujuYDTcI2FlhzAKBggqhkjOPQQDAjAVMRMw
 EQYDVQQDDApTaW11bGF0aW9uMCAXDTAwMDEwMTAwMDAwMFoYDzIxOTAwMTAxMDAw
@@ -12,7 +12,7 @@ IQCAijPxan5jb6hQxvSeSNH7Aw9sVi6MFu29IOqGWZU99A==
 -----END CERTIFICATE-----
 `;
 
-/** By the name of a node: its certificate and its key, in PEM. */
+/** The certificate and key of each node, in PEM, by node name. */
 export const CERTIFICATES: Readonly<Record<string, { readonly cert: string; readonly key: string }>> = {
   ctrl1: {
     cert: `-----BEGIN CERTIFICATE-----

@@ -4,27 +4,30 @@ import { StoreClient } from './store-client.ts';
 import type { Outcome } from './store-client.ts';
 
 /*
- * Reads and writes the store of the controllers, and records what it sees. Writes go through a session, so that they can be
- * repeated until their outcome is known.
+ * This program reads and writes the controllers' store, and records its operations. Writes use a session, so
+ * that they can be retried until their outcome is known.
  */
 
-/** Several clients read and write these, each value once. */
+/** The keys that several clients read and write. Each value is written only once. */
 const SHARED = [7, 8];
-/** Each of the others is written once, if at all: the client that has written it finds it again. */
+/**
+ * The number of keys. Each key that is not shared is written at most once, so the client that wrote it must
+ * read the same value back.
+ */
 const KEYS = 10_000;
 
 const ATTEMPTS = 8;
 const MAX_PAUSE_MS = 300;
 
-/** What this client has written for good, by key. */
+/** The values that this client has written to unshared keys, by key. */
 const written = new Map<number, number>();
 
 const random = (below: number): number => Math.floor(Math.random() * below);
 
-/** One user of the store: what it asks for, it asks for one after the other. */
+/** One user of the store, which performs its operations sequentially. */
 class User {
   private readonly client = new StoreClient();
-  /** Null: it needs another one. */
+  /** The user's session id, or null if a new session must be opened. */
   private session: number | null = null;
   private sequence = 0;
 
@@ -60,7 +63,7 @@ class User {
     if (kind === 'refused') write.fail();
   }
 
-  /** Writes a key that has no value yet. */
+  /** Writes a key with compare-and-set, so that it succeeds only if the key has no value yet. */
   private async claim(key: number): Promise<void> {
     if (SHARED.includes(key)) return;
     const value = random(2 ** 48);
@@ -74,7 +77,7 @@ class User {
     if (outcome.kind === 'refused') claim.fail();
   }
 
-  /** Repeats a change until its outcome is known, or for some time. */
+  /** Retries a write until it succeeds or the attempts run out, and returns its outcome. */
   private async change(key: number, value: number, condition: string): Promise<Outcome> {
     if (this.session === null && !(await this.open())) return { kind: 'refused' };
     this.sequence += 1;

@@ -10,8 +10,8 @@ const id = hostname();
 const others = ['ctrl1', 'ctrl2', 'ctrl3'].filter((each) => each !== id);
 const { controller, discovery } = controllerSettings({
   raft: {
-    // Several elections fit into one run, and several snapshots. On the worst of the networks, a lost packet holds a connection up
-    // for more than a second: a shorter timeout would depose each leader.
+    // These settings fit several elections and snapshots into one run. On the worst network, a lost packet
+    // stalls a connection for more than a second, so a shorter timeout would depose every leader.
     electionTimeout: [2 * SECOND, 2 * SECOND],
     heartbeatTimeout: [2 * SECOND, 2 * SECOND],
     leaderLeaseTimeout: [2 * SECOND, 2 * SECOND],
@@ -21,13 +21,16 @@ const { controller, discovery } = controllerSettings({
   },
 });
 
-/** Ends as the command `controller` does. Its machine starts it again. */
+/**
+ * Logs the reason and exits, as the `controller` command does. The simulated machine then restarts the
+ * program.
+ */
 function failed(reason: unknown): never {
   console.error(reason);
   process.exit(2);
 }
 
-/** A controller that does not wait for its disk: the tests have to notice. */
+/** With `SYNCS=no`, the controller does not sync its disk. The tests must detect this planted bug. */
 if (process.env['SYNCS'] === 'no') {
   const save = Reflect.get(StateFile.prototype, 'save') as (image: unknown) => Promise<void>;
   StateFile.prototype.save = function (image) {

@@ -2,21 +2,22 @@ import { writeFileSync } from 'node:fs';
 import { issueCertificate } from '../../certificates/issue-certificate.ts';
 
 /*
- * Makes the certificates of the simulated cluster: `npx tsx live/simulated/testing/issue-certificates.ts`. They protect
- * nothing. They are kept, because a run follows from its seed only if its files are the same each time.
+ * Generates the certificates of the simulated cluster: `npx tsx
+ * live/simulated/testing/issue-certificates.ts`. They protect nothing. They are checked in, because a seed
+ * reproduces a run only if its files are the same each time.
  */
 
-/** Runs begin in 2026. */
+/** The certificates' validity period, which covers 2026, when simulated runs begin. */
 const dates = { from: new Date('2000-01-01'), to: new Date('2190-01-01') };
 const authority = { name: 'Simulation', ...issueCertificate({ name: 'Simulation', ...dates }) };
 
 const lines = [
   '// Generated: npx tsx live/simulated/testing/issue-certificates.ts',
   '',
-  '/** What everyone in the simulated cluster trusts, in PEM. */',
+  '/** The CA certificate that every node of the simulated cluster trusts, in PEM. */',
   `export const AUTHORITY = \`${authority.cert}\`;`,
   '',
-  '/** By the name of a node: its certificate and its key, in PEM. */',
+  '/** The certificate and key of each node, in PEM, by node name. */',
   'export const CERTIFICATES: Readonly<Record<string, { readonly cert: string; readonly key: string }>> = {',
   ...['ctrl1', 'ctrl2', 'ctrl3', 'client'].flatMap((name) => {
     const kind = name === 'client' ? '' : 'controller/';

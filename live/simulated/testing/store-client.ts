@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { Agent, request } from 'node:https';
 
-/** What has become of a request. */
+/** The outcome of a request to the store. */
 export type Outcome =
   | { readonly kind: 'done'; readonly data: Readonly<Record<string, unknown>> }
-  /** It was certainly not applied. */
+  /** The request was certainly not applied. */
   | { readonly kind: 'refused' }
-  /** It may have been applied, or may be later. */
+  /** The request may have been applied, or may be applied later. */
   | { readonly kind: 'unknown' };
 
-/** What a controller answers in JSON. */
+/** The JSON body of a controller's response. */
 interface Answer {
   readonly data?: Readonly<Record<string, unknown>>;
   readonly error?: { readonly code: string };
@@ -17,10 +17,13 @@ interface Answer {
 
 const CONTROLLERS = ['ctrl1', 'ctrl2', 'ctrl3'];
 
-/** After these errors, an earlier attempt may still have been applied. */
+/** The error codes after which a request may still have been applied. */
 const UNCERTAIN: ReadonlySet<string | undefined> = new Set(['UNKNOWN_OUTCOME', 'INTERNAL']);
 
-/** The connection to one controller after another: to the leader, as long as it answers. */
+/**
+ * A client of the store that stays with one controller while it serves requests, and moves to the next after
+ * any failure.
+ */
 export class StoreClient {
   private readonly agent = new Agent({
     ca: readFileSync('ca.pem'),
@@ -31,7 +34,7 @@ export class StoreClient {
   });
   private asked = Math.floor(Math.random() * CONTROLLERS.length);
 
-  /** Asks once. */
+  /** Sends one request, without retries. */
   async ask(method: string, path: string, body?: string): Promise<Outcome> {
     const host = CONTROLLERS[this.asked % CONTROLLERS.length] ?? '';
     const answer = await this.answerOf({ host, method, path }, body);
@@ -40,7 +43,7 @@ export class StoreClient {
     return { kind: answer === null || UNCERTAIN.has(answer.error?.code) ? 'unknown' : 'refused' };
   }
 
-  /** Null: there is none. */
+  /** Sends an HTTPS request, and resolves with its JSON body, or with null if there is no response. */
   private answerOf(target: object, body: string | undefined): Promise<Answer | null> {
     return new Promise((resolve) => {
       const options = { ...target, port: 1280, agent: this.agent, timeout: 2000 };

@@ -11,9 +11,8 @@ import type {
 import { AUTHORITY, CERTIFICATES } from './certificates.generated.ts';
 
 /*
- * Three running controllers, as they are, on simulated machines, with clients that read and write their store.
- *
- *   npm run sim -- --system live/simulated/testing/system.ts --seeds 1..20
+ * This system runs three unmodified live controllers on simulated machines, with clients that read and write
+ * their store. Run it with `npm run sim -- --system live/simulated/testing/system.ts --seeds 1..20`.
  */
 
 const CONTROLLERS = ['ctrl1', 'ctrl2', 'ctrl3'];
@@ -24,11 +23,14 @@ function machine(file: string, name: string, options: ProgramOptions = {}): Prog
   return program(file, { ...options, files: { 'ca.pem': AUTHORITY, 'own.pem': cert, 'own.key': key } });
 }
 
-/** A minority that has been away comes back, finds the others, and an election may fail once or twice. */
+/**
+ * The length of the recovery phase. It allows a returning minority to find the others, and one or two
+ * elections to fail.
+ */
 const RECOVERY = 20 * SECOND;
 const SERVED = 'clients-are-served-again';
 
-/** Every client is served when the faults have been over for some time. */
+/** The property that every client is served again within the recovery phase. */
 const service: PropertyFamily<ProcessTypes> = {
   name: SERVED,
   properties: [
@@ -59,7 +61,10 @@ const service: PropertyFamily<ProcessTypes> = {
   },
 };
 
-/** In every other run, all controllers lose power together once: what no disk has is lost then. */
+/**
+ * Adds a simultaneous power loss of all controllers to half of the runs, so that any data that no disk holds
+ * is lost.
+ */
 const outage: NonNullable<SystemDefinition['generate']> = (random, { faults, chaos }) => {
   if (random.chance(0.5)) return {};
   const at = random.int(5 * SECOND, chaos);
@@ -69,7 +74,10 @@ const outage: NonNullable<SystemDefinition['generate']> = (random, { faults, cha
   return { faults: [...faults, ...crashes].toSorted((a, b) => a.at - b.at) };
 };
 
-/** The cluster and its clients. `syncs`: whether a controller waits for its disk before it goes on, as it must. */
+/**
+ * Defines the simulated cluster and its clients. `syncs` is whether controllers sync their disks, as they
+ * must.
+ */
 export function simulatedCluster({ syncs }: { readonly syncs: boolean }): DefinedSystem {
   // Without syncs, a power loss often damages the state file, and the controller would exit again every second.
   const options: ProgramOptions = syncs
