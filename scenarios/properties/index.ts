@@ -6,7 +6,7 @@ import { clusterEventsFamily } from './cluster-events/cluster-events.ts';
 import { clientOperations } from './client-operations/client-operations.ts';
 import type { ClusterContext } from './cluster.ts';
 import { controllerCoverage, raftCoverage } from './coverage/index.ts';
-import { bootstrapAgreement } from './discovery/founding.ts';
+import { bootstrapAgreement } from './discovery/bootstrap-agreement.ts';
 import { failureDetection } from './discovery/failure-detection.ts';
 import { quorums } from './discovery/quorums.ts';
 import { search } from './discovery/search.ts';

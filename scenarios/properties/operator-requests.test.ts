@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { replicatedMachine } from '../../core/controller/index.ts';
 import { initialDurable } from '../../core/raft/index.ts';
 import { OperatorRequests } from './operator-requests.ts';
-import { follower, voters } from './testing/building.ts';
+import { follower, voters } from './testing/builders.ts';
 import { FakeWorld } from './testing/fake-world.ts';
 
 /**

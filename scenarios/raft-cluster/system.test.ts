@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULTS } from '../file/defaults.ts';
 import { FakeWorld } from '../properties/testing/fake-world.ts';
-import { configure, follower, preparedDisk, voters, withEntries } from '../properties/testing/building.ts';
+import { configure, follower, preparedDisk, voters, withEntries } from '../properties/testing/builders.ts';
 import { raftCluster } from './system.ts';
 
 const system = raftCluster({

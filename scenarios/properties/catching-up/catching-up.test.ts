@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { progressWithin } from '../bounds.ts';
 import type { ClusterContext } from '../cluster.ts';
-import { MonitorFixture } from '../testing/bench.ts';
-import { context, noop, profile } from '../testing/building.ts';
+import { MonitorFixture } from '../testing/monitor-fixture.ts';
+import { context, noop, profile } from '../testing/builders.ts';
 import { commit, elect, entriesOf, stateOf, write } from '../testing/election.ts';
 import { catchingUp } from './catching-up.ts';
 

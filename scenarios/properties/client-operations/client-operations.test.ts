@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import { leaderReturnsWithin } from '../bounds.ts';
-import { MonitorFixture } from '../testing/bench.ts';
-import { context, noop, options, preparedDisk, put, withEntries, withImage } from '../testing/building.ts';
+import { MonitorFixture } from '../testing/monitor-fixture.ts';
+import { context, noop, options, preparedDisk, put, withEntries, withImage } from '../testing/builders.ts';
 import { stateOf } from '../testing/election.ts';
 import { clientOperations } from './client-operations.ts';
 

@@ -4,7 +4,7 @@ import { balancerNode } from '../balancer-of.ts';
 import type { ClusterFamily, ClusterMonitor, Payload, Reporter, View, ClusterContext } from '../cluster.ts';
 import { ClockTrust } from '../clock-trust.ts';
 import { Connectivity } from '../connectivity.ts';
-import { ResponseDeadlines } from './answers.ts';
+import { ResponseDeadlines } from './response-deadlines.ts';
 import { LinearizabilityCheck } from './linearizable.ts';
 import { OwnWrites } from './own-writes.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterEvent } from '../../../core/controller/index.ts';
 import type { Member } from '../../../core/raft/index.ts';
-import { asLeader } from '../testing/building.ts';
+import { asLeader } from '../testing/builders.ts';
 import { ControllerFixture } from '../testing/controllers.ts';
 import { clusterEventsFamily } from './cluster-events.ts';
 

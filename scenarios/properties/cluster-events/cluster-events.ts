@@ -6,7 +6,7 @@ import type { ClusterFamily, ClusterMonitor, Reporter, View } from '../cluster.t
 import { memberOf, settledConfiguration } from '../log-reading.ts';
 import { expectedEventsOf, idsOf } from './expected-events.ts';
 import type { ExpectedEvent } from './expected-events.ts';
-import { MembershipMemory } from './remembered.ts';
+import { MembershipMemory } from './membership-memory.ts';
 import type { PropertyInfo } from '../../../sim/index.ts';
 
 /** The properties that {@link clusterEventsFamily} checks. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
-import { MonitorFixture } from '../testing/bench.ts';
-import { follower, asLeader, preparedDisk, voters } from '../testing/building.ts';
+import { MonitorFixture } from '../testing/monitor-fixture.ts';
+import { follower, asLeader, preparedDisk, voters } from '../testing/builders.ts';
 import { changeCoverage } from './changes.ts';
 
 type Request = ClusterTypes['Request'];

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
-import { MonitorFixture } from '../testing/bench.ts';
-import { voters } from '../testing/building.ts';
+import { MonitorFixture } from '../testing/monitor-fixture.ts';
+import { voters } from '../testing/builders.ts';
 import { coverage, COVERAGE } from './coverage.ts';
 
 type Note = ClusterTypes['Note'];

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { MonitorFixture } from '../testing/bench.ts';
-import { follower, asLeader, noop, put, voters, withEntries, withImage } from '../testing/building.ts';
+import { MonitorFixture } from '../testing/monitor-fixture.ts';
+import { follower, asLeader, noop, put, voters, withEntries, withImage } from '../testing/builders.ts';
 import { initialDurable } from '../../../core/raft/index.ts';
 import { replicatedMachine } from '../../../core/controller/index.ts';
 import type { ClusterEntry, Image, MemberState } from '../cluster.ts';

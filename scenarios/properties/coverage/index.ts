@@ -2,7 +2,7 @@ import type { ClusterFamily, ClusterContext } from '../cluster.ts';
 import { changeCoverage } from './changes.ts';
 import { coverage } from './coverage.ts';
 import { figureEight } from './figure-eight.ts';
-import { discoveryCoverage } from './gathering.ts';
+import { discoveryCoverage } from './discovery.ts';
 import { joinCoverage } from './joins.ts';
 import { leaseCoverage } from './leases.ts';
 import { snapshotCoverage } from './snapshots.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { MembershipNote } from '../../../core/controller/index.ts';
 import { STEPS } from '../join-validation/join-progress.ts';
 import type { JoinStep } from '../join-validation/join-progress.ts';
-import { MonitorFixture } from '../testing/bench.ts';
+import { MonitorFixture } from '../testing/monitor-fixture.ts';
 import { joinCoverage } from './joins.ts';
 
 const LEADER = 0;

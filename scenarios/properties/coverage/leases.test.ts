@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { leaseDuration } from '../../../core/raft/index.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
-import { MonitorFixture } from '../testing/bench.ts';
-import { follower, asLeader, options, preparedDisk } from '../testing/building.ts';
+import { MonitorFixture } from '../testing/monitor-fixture.ts';
+import { follower, asLeader, options, preparedDisk } from '../testing/builders.ts';
 import { leaseCoverage } from './leases.ts';
 
 const CLIENT = 3;

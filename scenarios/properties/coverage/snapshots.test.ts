@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { MonitorFixture } from '../testing/bench.ts';
-import { noop, preparedDisk, put, withEntries } from '../testing/building.ts';
+import { MonitorFixture } from '../testing/monitor-fixture.ts';
+import { noop, preparedDisk, put, withEntries } from '../testing/builders.ts';
 import type { ClusterEntry, Image } from '../cluster.ts';
 import { snapshotCoverage } from './snapshots.ts';
 

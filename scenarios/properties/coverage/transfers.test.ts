@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { MonitorFixture } from '../testing/bench.ts';
-import { context, follower, withLeaderRole, asLeader, options, preparedDisk } from '../testing/building.ts';
+import { MonitorFixture } from '../testing/monitor-fixture.ts';
+import { context, follower, withLeaderRole, asLeader, options, preparedDisk } from '../testing/builders.ts';
 import type { MemberState } from '../cluster.ts';
 import { transferCoverage } from './transfers.ts';
 

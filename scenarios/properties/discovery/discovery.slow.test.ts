@@ -3,10 +3,10 @@ import { watchedScenario } from '../../findings/testing/watched-scenario.ts';
 import type { InitialConfiguration } from '../../../core/controller/index.ts';
 import { DEFAULTS } from '../../file/defaults.ts';
 import { ControllerFixture } from '../testing/controllers.ts';
-import { asLeader } from '../testing/building.ts';
-import { bootstrapAgreement } from './founding.ts';
+import { asLeader } from '../testing/builders.ts';
+import { bootstrapAgreement } from './bootstrap-agreement.ts';
 import { quorums } from './quorums.ts';
-import { runSabotaged, timerNamed } from './testing/sabotaged.ts';
+import { runSabotaged, timerNamed } from './testing/sabotage.ts';
 
 const SECOND = 1_000_000;
 const DISCOVERY = timerNamed('discovery');

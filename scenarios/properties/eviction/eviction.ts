@@ -16,8 +16,8 @@ import { votersIn } from '../log-reading.ts';
 import { OperatorRequests } from '../operator-requests.ts';
 import { MembershipTimes, EvictionQuota } from './departure.ts';
 import type { Departure } from './departure.ts';
-import { ContactTimes } from './hearing.ts';
-import { EvictionDeadline } from './overdue.ts';
+import { ContactTimes } from './contact-times.ts';
+import { EvictionDeadline } from './eviction-deadline.ts';
 import { Replacement } from './replacement.ts';
 import { LeaseTimes } from './lease-times.ts';
 

@@ -11,8 +11,8 @@ import {
   NEWCOMER,
   TICKET,
   TIMES,
-} from './testing/join-bench.ts';
-import { configure, withEntries } from '../testing/building.ts';
+} from './testing/join-fixture.ts';
+import { configure, withEntries } from '../testing/builders.ts';
 
 const REFUSED = { outcome: 'refused', remedy: 'Wait.' } as const;
 const bench = (): JoinFixture => new JoinFixture();

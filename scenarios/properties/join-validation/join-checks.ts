@@ -3,8 +3,8 @@ import type { MembershipMessage, MembershipNote } from '../../../core/controller
 import { diskOf, asController, asForeign } from '../../raft-cluster/types.ts';
 import type { Member, Reporter, View } from '../cluster.ts';
 import { memberOf } from '../log-reading.ts';
-import { isInitialised } from './initialised.ts';
-import type { JoinAtomicity } from './promises.ts';
+import { isInitialised } from './disk-state.ts';
+import type { JoinAtomicity } from './join-atomicity.ts';
 import { STEPS_BEFORE_ENTRY, STEPS, JoinProgress } from './join-progress.ts';
 import type { JoinAudit } from './join-progress.ts';
 

@@ -9,7 +9,7 @@ import {
   LONG,
   NEWCOMER,
   TICKET,
-} from './testing/join-bench.ts';
+} from './testing/join-fixture.ts';
 
 const bench = (): JoinFixture => new JoinFixture();
 const SECOND = 1_000_000;

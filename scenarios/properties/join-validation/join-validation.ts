@@ -55,13 +55,13 @@ import type {
 import { Connectivity } from '../connectivity.ts';
 import { OperatorRequests } from '../operator-requests.ts';
 import { hasMember } from '../log-reading.ts';
-import { JoinDeadlines } from './answering.ts';
+import { JoinDeadlines } from './join-deadlines.ts';
 import { ApiOutages } from './api-outages.ts';
 import { JoinChecks } from './join-checks.ts';
-import { ConsistencyCheck } from './fitting.ts';
-import { JoinAtomicity, Reservations } from './promises.ts';
+import { ConsistencyCheck } from './consistency-check.ts';
+import { JoinAtomicity, Reservations } from './join-atomicity.ts';
 import { CommittedMembers } from './committed-members.ts';
-import { JoinCompletion } from './settling.ts';
+import { JoinCompletion } from './join-completion.ts';
 
 /** The properties that {@link joinValidation} checks. */
 const JOIN_VALIDATION: readonly PropertyInfo[] = [

@@ -4,8 +4,8 @@ import type { BalancerSettings } from '../../balancer/balancer-settings.ts';
 import type { BalancerState, Connection } from '../../balancer/balancer-state.ts';
 import { asBalancer } from '../../raft-cluster/types.ts';
 import type { ClusterContext } from '../cluster.ts';
-import { MonitorFixture } from '../testing/bench.ts';
-import { context as calm, withLeaderRole } from '../testing/building.ts';
+import { MonitorFixture } from '../testing/monitor-fixture.ts';
+import { context as calm, withLeaderRole } from '../testing/builders.ts';
 import { elect, stateOf } from '../testing/election.ts';
 import { leaderEndpoint } from './leader-endpoint.ts';
 

@@ -1,7 +1,7 @@
 import { asBalancer } from '../../raft-cluster/types.ts';
 import type { Micros } from '../../../sim/index.ts';
 import type { MemberState, Reporter, View } from '../cluster.ts';
-import { isServerUp } from './following.ts';
+import { isServerUp } from './balancer-routing.ts';
 
 /**
  * Measures failovers: from the last moment at which the old leader could commit until the next leader's first

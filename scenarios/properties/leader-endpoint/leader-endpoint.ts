@@ -16,10 +16,10 @@ import type {
   ClusterContext,
 } from '../cluster.ts';
 import { Connectivity } from '../connectivity.ts';
-import { HealthCheckCounter } from './counting-checks.ts';
-import { expectedResponse, leaseEndOf, formatResponse } from './expected-answer.ts';
+import { HealthCheckCounter } from './health-check-counter.ts';
+import { expectedResponse, leaseEndOf, formatResponse } from './expected-response.ts';
 import { FailoverTimer } from './failover.ts';
-import { BalancerRouting } from './following.ts';
+import { BalancerRouting } from './balancer-routing.ts';
 
 /** The properties that {@link leaderEndpoint} checks. */
 const LEADER_ENDPOINT: readonly PropertyInfo[] = [

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { LeaderlessEpisode } from '../../../core/controller/index.ts';
 import { ControllerFixture, documented } from '../testing/controllers.ts';
 import { leaderlessWarning } from './leaderless-warning.ts';
-import { controllerSettings, WarningDriver } from './testing/knowing.ts';
+import { controllerSettings, WarningDriver } from './testing/warning-driver.ts';
 
 const SECOND = 1_000_000;
 

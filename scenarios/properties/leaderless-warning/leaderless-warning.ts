@@ -50,7 +50,7 @@ import type {
   ClusterContext,
 } from '../cluster.ts';
 import { Connectivity } from '../connectivity.ts';
-import { WarningTracker } from './watched.ts';
+import { WarningTracker } from './warning-tracker.ts';
 
 const info = (
   id: string,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Member, Suffrage } from '../../../core/raft/index.ts';
-import { MonitorFixture } from '../testing/bench.ts';
+import { MonitorFixture } from '../testing/monitor-fixture.ts';
 import {
   configure,
   context,
@@ -10,7 +10,7 @@ import {
   peer,
   voters,
   withImage,
-} from '../testing/building.ts';
+} from '../testing/builders.ts';
 import { append, commit, elect, entriesOf, stateOf, write } from '../testing/election.ts';
 import { membership } from './membership.ts';
 

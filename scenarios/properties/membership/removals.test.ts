@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Configuration, Member, VoteRequest, VoteResponse } from '../../../core/raft/index.ts';
 import type { Image } from '../cluster.ts';
-import { MonitorFixture } from '../testing/bench.ts';
+import { MonitorFixture } from '../testing/monitor-fixture.ts';
 import {
   configure,
   context,
@@ -11,7 +11,7 @@ import {
   voters,
   withEntries,
   withImage,
-} from '../testing/building.ts';
+} from '../testing/builders.ts';
 import { commit, entriesOf, stateOf, write } from '../testing/election.ts';
 import { membership } from './membership.ts';
 

@@ -6,9 +6,9 @@ import type { AboveRaft } from '../../raft-cluster/system.ts';
 import { memberNodes } from '../../facts/members.ts';
 import { leaderReturnsWithin, areTimeoutsSufficient } from '../bounds.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } from '../cluster.ts';
-import { OperatorBootstraps, BootstrapHistory, bootstrapStateOf } from '../founding-record.ts';
+import { OperatorBootstraps, BootstrapHistory, bootstrapStateOf } from '../bootstrap-history.ts';
 import { Connectivity } from '../connectivity.ts';
-import { BootstrapCandidates, truthfulSince } from './possible-founders.ts';
+import { BootstrapCandidates, truthfulSince } from './bootstrap-candidates.ts';
 
 /** The properties that {@link oneCluster} checks. */
 const ONE_CLUSTER: readonly PropertyInfo[] = [

@@ -13,9 +13,9 @@ import type {
 import { Connectivity } from '../connectivity.ts';
 import { OperatorRequests } from '../operator-requests.ts';
 import { Deadlines } from '../alarms.ts';
-import { ConfirmationCheck, formatCommand, CommittedConfigurations } from './acknowledged.ts';
-import type { PendingOperation } from './acknowledged.ts';
-import { RequestedChanges } from './made-changes.ts';
+import { ConfirmationCheck, formatCommand, CommittedConfigurations } from './confirmations.ts';
+import type { PendingOperation } from './confirmations.ts';
+import { RequestedChanges } from './requested-changes.ts';
 
 /** The properties that {@link operating} checks. */
 const OPERATING: readonly PropertyInfo[] = [

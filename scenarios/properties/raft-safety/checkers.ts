@@ -1,10 +1,10 @@
 import { ClockTrust } from '../clock-trust.ts';
 import type { ClusterContext, Reporter, View } from '../cluster.ts';
-import { VoteLedger } from './elections/ballots.ts';
-import { ClientGuarantees } from './promises/client-promises.ts';
+import { VoteLedger } from './elections/vote-ledger.ts';
+import { ClientGuarantees } from './clients/client-guarantees.ts';
 import { CommittedLog } from './commitment/committed-log.ts';
 import { Configurations } from './commitment/configurations.ts';
-import { QuorumCounting } from './logs/counting.ts';
+import { QuorumCounting } from './logs/quorum-counting.ts';
 import { Departures } from './commitment/departures.ts';
 import { Durability } from './commitment/durability.ts';
 import { KnownLeaders } from './elections/known-leaders.ts';
@@ -12,13 +12,13 @@ import { LeaseReads } from './leases/lease-reads.ts';
 import { LeaseSoundness } from './leases/lease-sound.ts';
 import { LogHistory } from './logs/log-history.ts';
 import { LogRules } from './logs/logs.ts';
-import { ReferenceStateMachine } from './replicas/reference-fold.ts';
+import { ReferenceStateMachine } from './replicas/reference-state-machine.ts';
 import { Replicas } from './replicas/replicas.ts';
 import { Replication } from './logs/replication.ts';
 import { Resends } from './logs/resends.ts';
 import { StepClock } from './step-clock.ts';
 import { Voting } from './elections/voting.ts';
-import { SafetyContext } from './watch.ts';
+import { SafetyContext } from './safety-context.ts';
 
 /** Creates and holds all checkers of Raft's safety properties, with the state that they share. */
 export class Checkers {

@@ -2,7 +2,7 @@ import type { Input } from '../../../sim/index.ts';
 import { asImage, asMember, asRaftRequest, asRaftResponse } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterContext, ClusterFamily, ClusterMonitor, Payload, Reporter, View } from '../cluster.ts';
-import type { SafetyContext } from './watch.ts';
+import type { SafetyContext } from './safety-context.ts';
 import { Checkers } from './checkers.ts';
 import { RAFT_SAFETY } from './properties.ts';
 import { CommitTracker, ReleasedStates } from './released-states.ts';

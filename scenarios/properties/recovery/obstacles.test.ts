@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { SECOND } from '../../../sim/index.ts';
-import { context } from '../testing/building.ts';
+import { context } from '../testing/builders.ts';
 import { describeObstacles } from './serving.ts';
 
 it('names the obstacles to serving clients that the settings reveal', () => {

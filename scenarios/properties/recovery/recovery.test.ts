@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { ClientOperation, ClientOutcome, ClientState } from '../../raft-cluster/client-state.ts';
 import type { MemberState, ClusterContext } from '../cluster.ts';
 import { everywhereWithin, leaderReturnsWithin } from '../bounds.ts';
-import { MonitorFixture } from '../testing/bench.ts';
+import { MonitorFixture } from '../testing/monitor-fixture.ts';
 import {
   configure,
   context,
@@ -13,7 +13,7 @@ import {
   peer,
   voters,
   withImage,
-} from '../testing/building.ts';
+} from '../testing/builders.ts';
 import { append, commit, elect, entriesOf, stateOf, write } from '../testing/election.ts';
 import { RecoveryTime, recovery } from './recovery.ts';
 

@@ -11,9 +11,9 @@ import {
   longestRoundTrip,
 } from '../bounds.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } from '../cluster.ts';
-import { hasConnectedMajority } from '../single-leader/working-majority.ts';
+import { hasConnectedMajority } from '../single-leader/connected-majority.ts';
 import { Connectivity } from '../connectivity.ts';
-import { UnservedOperations } from './client-debts.ts';
+import { UnservedOperations } from './unserved-operations.ts';
 import { LogGrowth, whyUnsettled } from './settled.ts';
 import { durationOfMicros } from '../../../sim/format/text/number-format.ts';
 import { isUp } from '../../balancer/server-health.ts';

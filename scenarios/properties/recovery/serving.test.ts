@@ -6,8 +6,8 @@ import type { Fault } from '../../../sim/index.ts';
 import type { ClientOutcome, ClientState } from '../../raft-cluster/client-state.ts';
 import { isLivenessChecked } from '../bounds.ts';
 import type { ClusterContext } from '../cluster.ts';
-import { MonitorFixture } from '../testing/bench.ts';
-import { context, voters } from '../testing/building.ts';
+import { MonitorFixture } from '../testing/monitor-fixture.ts';
+import { context, voters } from '../testing/builders.ts';
 import { serving } from './serving.ts';
 
 const MEMBERS = 3;

@@ -15,7 +15,7 @@ import type {
   View,
   ClusterContext,
 } from '../cluster.ts';
-import { hasRunningMajority } from '../single-leader/working-majority.ts';
+import { hasRunningMajority } from '../single-leader/connected-majority.ts';
 import { isActiveAs, votersIn } from '../log-reading.ts';
 import { ServedShare } from './served-share.ts';
 import { UndisturbedPeriod } from './undisturbed.ts';

@@ -4,7 +4,7 @@ import type { Micros } from '../../../sim/index.ts';
 import { asMember } from '../../raft-cluster/types.ts';
 import type { MemberState, View } from '../cluster.ts';
 import { hasEntry, lastIndexOf, sameMembers, isActiveAs, termOf } from '../log-reading.ts';
-import { digestOfMachine, digestOfSessions } from '../raft-safety/replicas/reference-fold.ts';
+import { digestOfMachine, digestOfSessions } from '../raft-safety/replicas/reference-state-machine.ts';
 import type { Connectivity } from '../connectivity.ts';
 
 /**

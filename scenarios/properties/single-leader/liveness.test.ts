@@ -4,7 +4,7 @@ import type { Replicated } from '../../../core/controller/index.ts';
 import type { Leader, RaftMessage } from '../../../core/raft/index.ts';
 import { leaderReturnsWithin } from '../bounds.ts';
 import type { ClusterContext } from '../cluster.ts';
-import { MonitorFixture } from '../testing/bench.ts';
+import { MonitorFixture } from '../testing/monitor-fixture.ts';
 import {
   configure,
   context,
@@ -15,7 +15,7 @@ import {
   profile,
   voters,
   withImage,
-} from '../testing/building.ts';
+} from '../testing/builders.ts';
 import {
   adopt,
   append,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { leaseDuration } from '../../../core/raft/index.ts';
 import type { Image } from '../cluster.ts';
-import { MonitorFixture } from '../testing/bench.ts';
+import { MonitorFixture } from '../testing/monitor-fixture.ts';
 import {
   configure,
   context,
@@ -10,7 +10,7 @@ import {
   options,
   voters,
   withImage,
-} from '../testing/building.ts';
+} from '../testing/builders.ts';
 import {
   adopt,
   append,

@@ -46,14 +46,14 @@ import type {
   ClusterContext,
 } from '../cluster.ts';
 import { Connectivity } from '../connectivity.ts';
-import { isLeaderEndpoint } from '../leader-endpoint/expected-answer.ts';
-import { SaveBacklog } from './backlog.ts';
+import { isLeaderEndpoint } from '../leader-endpoint/expected-response.ts';
+import { SaveBacklog } from './save-backlog.ts';
 import { ForgottenLeader } from './forgotten-leader.ts';
 import { TransferDeadline } from './transfer-deadline.ts';
 import { LeaseCoverage } from './lease-coverage.ts';
-import { LeaderRegistry } from './leader-book.ts';
-import { LeaderLiveness } from './returning.ts';
-import { CheckQuorum } from './stepping-down.ts';
+import { LeaderRegistry } from './leader-registry.ts';
+import { LeaderLiveness } from './leader-liveness.ts';
+import { CheckQuorum } from './check-quorum.ts';
 import { SteadyLeadership } from './steady-leadership.ts';
 import { VoteGuard } from './vote-guard.ts';
 

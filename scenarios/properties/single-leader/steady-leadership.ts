@@ -6,7 +6,7 @@ import { leadersAreSteady, longestRoundTrip } from '../bounds.ts';
 import type { Configuration, MemberState, Reporter, View, ClusterContext } from '../cluster.ts';
 import { configurationsIn, describeMembers, majorityOf, isActiveAs, isVoterIn } from '../log-reading.ts';
 import type { Connectivity } from '../connectivity.ts';
-import type { SaveBacklog } from './backlog.ts';
+import type { SaveBacklog } from './save-backlog.ts';
 
 /** Whether a candidacy was entitled to depose a leader. The second value is used in the violation message. */
 type Candidacy = 'legal' | 'without a majority of pre-votes';

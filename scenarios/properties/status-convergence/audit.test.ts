@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { StatusAudit } from '../../../core/controller/index.ts';
 import type { ControllerFixture } from '../testing/controllers.ts';
 import { documented } from '../testing/controllers.ts';
-import { startedControllers, records } from './testing/status-bench.ts';
+import { startedControllers, records } from './testing/status-fixture.ts';
 
 describe('status-audit', () => {
   const audit = (node: number, before: StatusAudit['before'], after: StatusAudit['after']): StatusAudit => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { LeaderView } from '../../../core/controller/index.ts';
-import { MS, SECOND, connectedControllers, withNetwork } from './testing/status-bench.ts';
+import { MS, SECOND, connectedControllers, withNetwork } from './testing/status-fixture.ts';
 
 describe('converges-in-3s', () => {
   it('passes if every list is correct, and counts each pair once its deadline has passed', () => {

@@ -6,7 +6,7 @@ import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ControllerFixture } from '../testing/controllers.ts';
 import { documented } from '../testing/controllers.ts';
 import { append } from '../testing/election.ts';
-import { MS, SECOND, startedControllers, heartbeat, records } from './testing/status-bench.ts';
+import { MS, SECOND, startedControllers, heartbeat, records } from './testing/status-fixture.ts';
 
 type Cause = StatusCommand['cause'];
 const PROOF = SECOND;

@@ -4,8 +4,8 @@ import type { Progress } from '../../../core/raft/index.ts';
 import { DEFAULTS } from '../../file/defaults.ts';
 import { documented } from '../testing/controllers.ts';
 import type { ControllerFixture } from '../testing/controllers.ts';
-import { peer } from '../testing/building.ts';
-import { MS, SECOND, connectedControllers, records } from './testing/status-bench.ts';
+import { peer } from '../testing/builders.ts';
+import { MS, SECOND, connectedControllers, records } from './testing/status-fixture.ts';
 
 describe('record-converges', () => {
   const bound = 3 * SECOND + 4 * 200 * MS + DEFAULTS.raft.heartbeatInterval + 4 * 10 * MS;

@@ -10,7 +10,7 @@ import {
   connectedControllers,
   records,
   withNetwork,
-} from './testing/status-bench.ts';
+} from './testing/status-fixture.ts';
 
 describe('nobody-offline-when-slow', () => {
   const slow = withNetwork({ latency: [500_000, 1_500_000] });

@@ -54,7 +54,7 @@ import { Connectivity } from '../connectivity.ts';
 import { WORKING_LOSS } from '../bounds.ts';
 import { StatusAudits } from './audit.ts';
 import { Convergence } from './convergence.ts';
-import { NewestUpdate } from './newest-word.ts';
+import { NewestUpdate } from './newest-update.ts';
 import { StatusProposals } from './proposals.ts';
 import { SlowNetwork } from './slow-network.ts';
 import { ActiveSync } from './sync.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ControllerFixture } from '../testing/controllers.ts';
 import { documented } from '../testing/controllers.ts';
-import { startedControllers, records } from './testing/status-bench.ts';
+import { startedControllers, records } from './testing/status-fixture.ts';
 
 describe('active-sync', () => {
   const differs = (): ControllerFixture => {

@@ -5,7 +5,7 @@ import type { Input } from '../../../sim/index.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ControllerFixture } from '../testing/controllers.ts';
 import { documented } from '../testing/controllers.ts';
-import { MS, SECOND, startedControllers, heartbeat } from './testing/status-bench.ts';
+import { MS, SECOND, startedControllers, heartbeat } from './testing/status-fixture.ts';
 
 /** The base timeout plus twice the initial average delay. */
 const TIMEOUT = 2 * SECOND + 2 * 125 * MS;

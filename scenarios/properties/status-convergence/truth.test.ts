@@ -10,7 +10,7 @@ import {
   preparedDisk,
   voters,
   withEntries,
-} from '../testing/building.ts';
+} from '../testing/builders.ts';
 import { FakeWorld } from '../testing/fake-world.ts';
 import { StatusTruth } from './truth.ts';
 

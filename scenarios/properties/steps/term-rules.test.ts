@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { AppendResponse, VoteRequest, VoteResponse } from '../../../core/raft/index.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { MemberState } from '../cluster.ts';
-import { MonitorFixture } from '../testing/bench.ts';
+import { MonitorFixture } from '../testing/monitor-fixture.ts';
 import {
   configure,
   inTerm,
@@ -12,7 +12,7 @@ import {
   voters,
   withEntries,
   withImage,
-} from '../testing/building.ts';
+} from '../testing/builders.ts';
 import { adopt, commit, elect, hear, campaign, stateOf, vote, write } from '../testing/election.ts';
 import { stepRules } from './step-rules.ts';
 

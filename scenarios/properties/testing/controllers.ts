@@ -5,8 +5,8 @@ import { raftCluster } from '../../raft-cluster/system.ts';
 import { asController } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterContext } from '../cluster.ts';
-import { MonitorFixture } from './bench.ts';
-import { asLeader } from './building.ts';
+import { MonitorFixture } from './monitor-fixture.ts';
+import { asLeader } from './builders.ts';
 
 /** The context with OpenZiti's Raft settings and the documented network conditions. */
 export const documented: ClusterContext = {

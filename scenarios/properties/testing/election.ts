@@ -1,8 +1,8 @@
 import { asMember } from '../../raft-cluster/types.ts';
 import type { ClusterEntry, MemberState } from '../cluster.ts';
 import { hasEntry, lastIndexOf, termOf } from '../log-reading.ts';
-import type { MonitorFixture } from './bench.ts';
-import { withLeaderRole, inTerm, asLeader, noop, options, withImage } from './building.ts';
+import type { MonitorFixture } from './monitor-fixture.ts';
+import { withLeaderRole, inTerm, asLeader, noop, options, withImage } from './builders.ts';
 
 /** Returns the state of a running member. */
 export function stateOf(bench: MonitorFixture, node: number): MemberState {

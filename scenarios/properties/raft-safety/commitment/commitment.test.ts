@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterEntry, Image } from '../../cluster.ts';
-import { MonitorFixture } from '../../testing/bench.ts';
+import { MonitorFixture } from '../../testing/monitor-fixture.ts';
 import {
   configure,
   context,
@@ -12,7 +12,7 @@ import {
   put,
   voters,
   withImage,
-} from '../../testing/building.ts';
+} from '../../testing/builders.ts';
 import { append, commit, elect, entriesOf, renew, stateOf, write } from '../../testing/election.ts';
 import { raftSafety } from '../raft-safety.ts';
 

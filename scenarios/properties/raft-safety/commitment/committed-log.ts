@@ -3,7 +3,7 @@ import type { ClusterEntry, ClusterSnapshot, MemberState, WholeConfiguration } f
 import { describeEntry, entryOf, sameEntry } from '../../log-reading.ts';
 import { IndexWindow } from '../logs/index-window.ts';
 import type { LogHistory } from '../logs/log-history.ts';
-import type { SafetyContext } from '../watch.ts';
+import type { SafetyContext } from '../safety-context.ts';
 
 /** A committed entry, with the term in which the monitor first saw it committed. */
 interface CommittedEntry {

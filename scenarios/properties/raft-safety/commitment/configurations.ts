@@ -2,7 +2,7 @@
 import type { ClusterEntry, Configuration, Image, Member, MemberState } from '../../cluster.ts';
 import { describeMembers, entryOf, lastIndexOf, sameMembers, isVoterIn } from '../../log-reading.ts';
 import type { CommittedLog } from './committed-log.ts';
-import type { SafetyContext } from '../watch.ts';
+import type { SafetyContext } from '../safety-context.ts';
 
 const NONE: Configuration = { index: 0, members: [] };
 

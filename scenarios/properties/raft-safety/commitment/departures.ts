@@ -3,7 +3,7 @@ import type { RaftOptions } from '../../../../core/raft/index.ts';
 import type { ClusterTypes } from '../../../raft-cluster/types.ts';
 import type { Input } from '../../../../sim/index.ts';
 import type { MemberState } from '../../cluster.ts';
-import type { SafetyContext } from '../watch.ts';
+import type { SafetyContext } from '../safety-context.ts';
 
 type Leader = Extract<MemberState['role'], { kind: 'leader' }>;
 

@@ -2,10 +2,10 @@
 import { isMembershipPayload } from '../../../raft-cluster/membership-words.ts';
 import type { Image, Member, MemberState, Payload } from '../../cluster.ts';
 import { describeMembers, hasEntry, lastIndexOf, majorityOf, termOf } from '../../log-reading.ts';
-import type { VoteLedger } from '../elections/ballots.ts';
+import type { VoteLedger } from '../elections/vote-ledger.ts';
 import type { CommittedLog } from './committed-log.ts';
 import type { Voting } from '../elections/voting.ts';
-import type { SafetyContext } from '../watch.ts';
+import type { SafetyContext } from '../safety-context.ts';
 
 /** The number of lost disks per node whose contents are remembered. */
 const MAX_LOST_DISKS = 4;

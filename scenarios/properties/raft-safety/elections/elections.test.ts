@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { MonitorFixture } from '../../testing/bench.ts';
-import { context, inTerm, noop, preparedDisk, withImage } from '../../testing/building.ts';
+import { MonitorFixture } from '../../testing/monitor-fixture.ts';
+import { context, inTerm, noop, preparedDisk, withImage } from '../../testing/builders.ts';
 import { adopt, elect, granted, hear, campaign, stateOf, vote, win, write } from '../../testing/election.ts';
 import { raftSafety } from '../raft-safety.ts';
 

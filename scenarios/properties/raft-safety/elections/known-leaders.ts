@@ -1,7 +1,7 @@
 // Properties: leader-belief, answers-its-leader.
 import type { AppendResponse } from '../../../../core/raft/index.ts';
 import type { MemberState } from '../../cluster.ts';
-import type { SafetyContext } from '../watch.ts';
+import type { SafetyContext } from '../safety-context.ts';
 
 /**
  * Checks leader-belief and answers-its-leader by tracking the leader that nodes know for each term. Client

@@ -2,7 +2,7 @@
 import type { VoteRequest, VoteResponse } from '../../../../core/raft/index.ts';
 import type { MemberState } from '../../cluster.ts';
 import { lastIndexOf, termOf } from '../../log-reading.ts';
-import type { SafetyContext } from '../watch.ts';
+import type { SafetyContext } from '../safety-context.ts';
 
 /**
  * Checks that voters elect only candidates with up-to-date logs (Raft paper, section 5.4.1), and wait after a

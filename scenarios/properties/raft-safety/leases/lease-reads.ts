@@ -4,7 +4,7 @@ import type { Input, Micros } from '../../../../sim/index.ts';
 import type { MemberState } from '../../cluster.ts';
 import { majorityOf, votersIn } from '../../log-reading.ts';
 import type { StepClock } from '../step-clock.ts';
-import type { SafetyContext } from '../watch.ts';
+import type { SafetyContext } from '../safety-context.ts';
 
 type LeaderRole = Extract<MemberState['role'], { kind: 'leader' }>;
 

@@ -3,7 +3,7 @@ import { leaseUntil } from '../../../../core/raft/index.ts';
 import type { ClockTrust } from '../../clock-trust.ts';
 import type { MemberState } from '../../cluster.ts';
 import type { CommittedLog } from '../commitment/committed-log.ts';
-import type { SafetyContext } from '../watch.ts';
+import type { SafetyContext } from '../safety-context.ts';
 
 /**
  * Checks lease-sound, an invariant over global state: while a leader holds a valid lease, nothing is

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ClusterEntry, ClusterLog } from '../../cluster.ts';
 import { lastIndexOf, sameEntry } from '../../log-reading.ts';
-import { noop } from '../../testing/building.ts';
+import { noop } from '../../testing/builders.ts';
 import { LogChange } from './log-change.ts';
 
 describe('LogChange', () => {

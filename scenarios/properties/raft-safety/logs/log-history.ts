@@ -2,7 +2,7 @@
 import type { ClusterEntry } from '../../cluster.ts';
 import { describeEntry, sameEntry } from '../../log-reading.ts';
 import { IndexWindow } from './index-window.ts';
-import type { SafetyContext } from '../watch.ts';
+import type { SafetyContext } from '../safety-context.ts';
 
 /** An entry that was seen in a node's log, with the term of the preceding entry. */
 export interface ObservedEntry {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterLog } from '../../cluster.ts';
-import { MonitorFixture } from '../../testing/bench.ts';
+import { MonitorFixture } from '../../testing/monitor-fixture.ts';
 import {
   context,
   machineWith,
@@ -13,7 +13,7 @@ import {
   put,
   withEntries,
   withImage,
-} from '../../testing/building.ts';
+} from '../../testing/builders.ts';
 import { adopt, append, commit, elect, entriesOf, stateOf, write } from '../../testing/election.ts';
 import { raftSafety } from '../raft-safety.ts';
 

@@ -3,7 +3,7 @@
 import type { Image, MemberState } from '../../cluster.ts';
 import { entryOf, hasEntry, lastIndexOf, termOf } from '../../log-reading.ts';
 import type { CommittedLog } from '../commitment/committed-log.ts';
-import type { SafetyContext } from '../watch.ts';
+import type { SafetyContext } from '../safety-context.ts';
 
 /**
  * Checks how each member's log, commit index and applied index may change (Raft paper, figures 2 and 3, and

@@ -3,7 +3,7 @@ import type { Leader, Progress, Proposal } from '../../../../core/raft/index.ts'
 import type { Replicated } from '../../../../core/controller/index.ts';
 import type { Image, MemberState } from '../../cluster.ts';
 import { entryOf, hasEntry, lastIndexOf, termOf } from '../../log-reading.ts';
-import type { SafetyContext } from '../watch.ts';
+import type { SafetyContext } from '../safety-context.ts';
 
 type LeaderRole = Leader<Replicated>;
 

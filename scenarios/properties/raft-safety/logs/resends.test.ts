@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { MonitorFixture } from '../../testing/bench.ts';
-import { context, noop, options, preparedDisk } from '../../testing/building.ts';
+import { MonitorFixture } from '../../testing/monitor-fixture.ts';
+import { context, noop, options, preparedDisk } from '../../testing/builders.ts';
 import { adopt } from '../../testing/election.ts';
 import { raftSafety } from '../raft-safety.ts';
 

@@ -1,6 +1,6 @@
 // Properties: bounded-resends.
 import type { ClusterContext, Payload } from '../../cluster.ts';
-import type { SafetyContext } from '../watch.ts';
+import type { SafetyContext } from '../safety-context.ts';
 
 /**
  * The number of times that the same entries may be sent to one peer within {@link ENTRY_WINDOW_INTERVALS}.

@@ -4,8 +4,8 @@ import { replicatedMachine } from '../../../../core/controller/index.ts';
 import type { ReplicatedState, StatusCommand } from '../../../../core/controller/index.ts';
 import { NO_SESSION } from '../../../../core/raft/index.ts';
 import type { ClusterEntry } from '../../cluster.ts';
-import { preparedDisk } from '../../testing/building.ts';
-import { digestOfMachine, ReferenceStateMachine } from './reference-fold.ts';
+import { preparedDisk } from '../../testing/builders.ts';
+import { digestOfMachine, ReferenceStateMachine } from './reference-state-machine.ts';
 import { ReferenceRecords } from './reference-records.ts';
 
 const statusCommand: fc.Arbitrary<StatusCommand> = fc.record({

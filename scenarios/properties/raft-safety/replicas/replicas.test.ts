@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Sessions } from '../../../../core/raft/index.ts';
 import type { Replicated } from '../../../../core/controller/index.ts';
 import type { ClusterEntry, ClusterSnapshot } from '../../cluster.ts';
-import { MonitorFixture } from '../../testing/bench.ts';
+import { MonitorFixture } from '../../testing/monitor-fixture.ts';
 import {
   configure,
   context,
@@ -13,10 +13,10 @@ import {
   preparedDisk,
   put,
   voters,
-} from '../../testing/building.ts';
+} from '../../testing/builders.ts';
 import { stateOf, write } from '../../testing/election.ts';
 import { raftSafety } from '../raft-safety.ts';
-import { digestOfMachine, digestOfSessions, ReferenceStateMachine } from './reference-fold.ts';
+import { digestOfMachine, digestOfSessions, ReferenceStateMachine } from './reference-state-machine.ts';
 
 const bench = (): MonitorFixture => new MonitorFixture(raftSafety(context)).startAll();
 

@@ -3,10 +3,10 @@
 import type { ClusterSnapshot, MemberState, StateMachine } from '../../cluster.ts';
 import { describeConfiguration, sameMembers, sameRemoved } from '../../log-reading.ts';
 import type { CommittedLog } from '../commitment/committed-log.ts';
-import { digestOfMachine, digestOfSessions } from './reference-fold.ts';
-import type { ReferenceStateMachine, SessionLike } from './reference-fold.ts';
+import { digestOfMachine, digestOfSessions } from './reference-state-machine.ts';
+import type { ReferenceStateMachine, SessionLike } from './reference-state-machine.ts';
 import type { SafetyId } from '../properties.ts';
-import type { SafetyContext } from '../watch.ts';
+import type { SafetyContext } from '../safety-context.ts';
 
 /** Checks that the members' state machines and snapshots equal the result of applying the committed log. */
 export class Replicas {

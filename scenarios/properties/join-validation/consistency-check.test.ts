@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { blankJoinDurable } from '../../../core/controller/index.ts';
-import { INCARNATION, JoinFixture, LEADER, NEWCOMER } from './testing/join-bench.ts';
+import { INCARNATION, JoinFixture, LEADER, NEWCOMER } from './testing/join-fixture.ts';
 
 const bench = (): JoinFixture => new JoinFixture();
 const REFUSED = { outcome: 'refused', remedy: 'Wait.' } as const;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { LeaderView, StatusState } from '../../../core/controller/index.ts';
 import type { Reporter } from '../cluster.ts';
-import { connectedControllers } from './testing/status-bench.ts';
+import { connectedControllers } from './testing/status-fixture.ts';
 import { OneWayLeader } from './status-convergence.ts';
 
 describe('heard-leader-counts', () => {

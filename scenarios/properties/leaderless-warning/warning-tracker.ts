@@ -9,7 +9,7 @@ import { asController } from '../../raft-cluster/types.ts';
 import type { MemberState, Reporter, View } from '../cluster.ts';
 import type { Connectivity } from '../connectivity.ts';
 import { EpisodeModel, LEVELS } from './episode.ts';
-import { OverdueTimer } from './overdue.ts';
+import { OverdueTimer } from './overdue-timer.ts';
 
 /** A controller's report of a warning level or of an ended episode. */
 type LeaderlessNote = Extract<ControllerNote, { readonly kind: 'leaderless' | 'leaderless-ended' }>;

@@ -9,8 +9,8 @@ import {
   BootstrapHistory,
   bootstrapStateOf,
   isSameInitialConfiguration,
-} from '../founding-record.ts';
-import type { Ballot, BallotRecord } from '../founding-record.ts';
+} from '../bootstrap-history.ts';
+import type { Ballot, BallotRecord } from '../bootstrap-history.ts';
 
 /** The property that {@link bootstrapAgreement} checks. */
 const BOOTSTRAP_AGREEMENT: readonly PropertyInfo[] = [

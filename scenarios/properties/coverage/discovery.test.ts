@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
-import { MonitorFixture } from '../testing/bench.ts';
-import { discoveryCoverage } from './gathering.ts';
+import { MonitorFixture } from '../testing/monitor-fixture.ts';
+import { discoveryCoverage } from './discovery.ts';
 
 type Note = ClusterTypes['Note'];
 

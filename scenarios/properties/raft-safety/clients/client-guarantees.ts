@@ -15,12 +15,12 @@ import {
 import type { CommittedLog } from '../commitment/committed-log.ts';
 import { latestUpTo } from '../commitment/configurations.ts';
 import { AcknowledgedWrites } from './acknowledged-writes.ts';
-import { isEntryFor, committedIndexOf, isChangeInForce } from './promised.ts';
-import { sameResult } from '../replicas/reference-fold.ts';
-import type { ReferenceStateMachine } from '../replicas/reference-fold.ts';
+import { isEntryFor, committedIndexOf, isChangeInForce } from './request-entries.ts';
+import { sameResult } from '../replicas/reference-state-machine.ts';
+import type { ReferenceStateMachine } from '../replicas/reference-state-machine.ts';
 import { Refusals } from './refusals.ts';
 import type { Attempt } from './refusals.ts';
-import type { SafetyContext } from '../watch.ts';
+import type { SafetyContext } from '../safety-context.ts';
 
 /** A client request that a member has received and not yet responded to. */
 interface PendingRequest {

@@ -2,8 +2,8 @@
 import type { Refusal } from '../../../../core/raft/index.ts';
 import { describeEntry } from '../../log-reading.ts';
 import type { CommittedLog } from '../commitment/committed-log.ts';
-import type { ReferenceStateMachine } from '../replicas/reference-fold.ts';
-import type { SafetyContext } from '../watch.ts';
+import type { ReferenceStateMachine } from '../replicas/reference-state-machine.ts';
+import type { SafetyContext } from '../safety-context.ts';
 
 /** The index and term of the entry that a member appended for one request. No other entry ever has both. */
 export interface Attempt {

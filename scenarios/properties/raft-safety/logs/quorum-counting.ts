@@ -2,7 +2,7 @@
 import type { Progress } from '../../../../core/raft/index.ts';
 import type { Configuration, Member, MemberState } from '../../cluster.ts';
 import { describeMembers, lastIndexOf, majorityOf } from '../../log-reading.ts';
-import type { SafetyContext } from '../watch.ts';
+import type { SafetyContext } from '../safety-context.ts';
 
 /** A leader's replication progress for each peer, by node. */
 type Peers = readonly (Progress | undefined)[];

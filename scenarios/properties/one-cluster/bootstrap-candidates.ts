@@ -1,7 +1,7 @@
 import { asController, asService } from '../../raft-cluster/types.ts';
 import { memberNodes } from '../../facts/members.ts';
 import type { View } from '../cluster.ts';
-import { bootstrapStateOf } from '../founding-record.ts';
+import { bootstrapStateOf } from '../bootstrap-history.ts';
 import { WORKING_LOSS } from '../bounds.ts';
 
 /** Determines which controllers can currently find each other and bootstrap a cluster together. */

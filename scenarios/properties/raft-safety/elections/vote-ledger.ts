@@ -1,7 +1,7 @@
 // Properties: vote-sound, elected-by-majority, term-vote-monotonic, counts-only-members.
 import type { Image, MemberState } from '../../cluster.ts';
 import { majorityOf, memberOf } from '../../log-reading.ts';
-import type { SafetyContext } from '../watch.ts';
+import type { SafetyContext } from '../safety-context.ts';
 
 /** The number of most recent votes that are remembered per member. */
 const MAX_VOTES = 64;

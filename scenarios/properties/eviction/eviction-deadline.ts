@@ -4,7 +4,7 @@ import type { ClusterContext, Member, MemberState, Reporter, View } from '../clu
 import { votersIn } from '../log-reading.ts';
 import { Connectivity } from '../connectivity.ts';
 import type { MembershipTimes, EvictionQuota } from './departure.ts';
-import type { ContactTimes } from './hearing.ts';
+import type { ContactTimes } from './contact-times.ts';
 import type { LeaseTimes } from './lease-times.ts';
 
 /**

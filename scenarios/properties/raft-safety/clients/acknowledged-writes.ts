@@ -6,7 +6,7 @@ import type { Configuration, Image, Member } from '../../cluster.ts';
 import { hasEntry, lastIndexOf, majorityOf } from '../../log-reading.ts';
 import type { CommittedLog } from '../commitment/committed-log.ts';
 import { latestUpTo } from '../commitment/configurations.ts';
-import type { SafetyContext } from '../watch.ts';
+import type { SafetyContext } from '../safety-context.ts';
 
 /** The hint that tells an operator how to keep lost disks from losing data. */
 const HINT =

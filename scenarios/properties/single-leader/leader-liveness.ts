@@ -5,7 +5,7 @@ import { entryWithin, leaderReturnsWithin, isLivenessChecked } from '../bounds.t
 import type { MemberState, Reporter, View, ClusterContext } from '../cluster.ts';
 import { inheritedBacklog, describeMembers, lastIndexOf, isActiveAs } from '../log-reading.ts';
 import type { Connectivity } from '../connectivity.ts';
-import { hasConnectedMajority } from './working-majority.ts';
+import { hasConnectedMajority } from './connected-majority.ts';
 
 /**
  * Checks leader-returns: within a bound after the last change of the conditions, some leader holds a lease,

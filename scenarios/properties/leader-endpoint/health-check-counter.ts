@@ -3,7 +3,7 @@ import type { BalancerState } from '../../balancer/balancer-state.ts';
 import { longestCheck } from '../../balancer/check-times.ts';
 import type { ConnectRequest } from '../../../core/controller/index.ts';
 import type { Reporter, View } from '../cluster.ts';
-import { isServerUp } from './following.ts';
+import { isServerUp } from './balancer-routing.ts';
 
 /** The monitor's record of the health checks of one server. */
 interface ServerRecord {

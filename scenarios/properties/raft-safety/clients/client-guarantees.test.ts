@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterTypes } from '../../../raft-cluster/types.ts';
 import type { ClusterEntry } from '../../cluster.ts';
-import { MonitorFixture } from '../../testing/bench.ts';
+import { MonitorFixture } from '../../testing/monitor-fixture.ts';
 import {
   configure,
   context,
@@ -13,7 +13,7 @@ import {
   put,
   voters,
   withImage,
-} from '../../testing/building.ts';
+} from '../../testing/builders.ts';
 import { append, commit, elect, renew, stateOf, write } from '../../testing/election.ts';
 import { raftSafety } from '../raft-safety.ts';
 

@@ -5,7 +5,7 @@ import { replicatedMachine } from '../../../core/controller/index.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Image, MemberState, Payload } from '../cluster.ts';
 import { FakeWorld } from './fake-world.ts';
-import { follower, voters } from './building.ts';
+import { follower, voters } from './builders.ts';
 
 type StepInput = Input<ClusterTypes> | null;
 

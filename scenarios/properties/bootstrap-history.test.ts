@@ -4,8 +4,8 @@ import type { InitialConfiguration, BootstrapDurable } from '../../core/controll
 import { generateRun } from '../generate/generate-run.ts';
 import { openScenario } from '../generate/testing/open-scenario.ts';
 import { prepare } from '../system/prepare.ts';
-import { BootstrapHistory } from './founding-record.ts';
-import type { Ballot, BallotRecord } from './founding-record.ts';
+import { BootstrapHistory } from './bootstrap-history.ts';
+import type { Ballot, BallotRecord } from './bootstrap-history.ts';
 
 const ballot = (round: number): Ballot => ({ round, node: 0, incarnation: 1 });
 const charter = (cluster: number): InitialConfiguration => ({ cluster, founders: [] });

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { replicatedMachine } from '../../../../core/controller/index.ts';
 import { initialDurable } from '../../../../core/raft/index.ts';
 import type { Member } from '../../cluster.ts';
-import { MonitorFixture } from '../../testing/bench.ts';
-import { configure, context, withLeaderRole, peer, put, voters, withImage } from '../../testing/building.ts';
+import { MonitorFixture } from '../../testing/monitor-fixture.ts';
+import { configure, context, withLeaderRole, peer, put, voters, withImage } from '../../testing/builders.ts';
 import { append, commit, elect, entriesOf, stateOf, write } from '../../testing/election.ts';
 import { raftSafety } from '../raft-safety.ts';
 

@@ -7,8 +7,8 @@ import { isLivenessChecked, longestRoundTrip } from '../bounds.ts';
 import type { Member, Reporter, View, ClusterContext } from '../cluster.ts';
 import type { Connectivity } from '../connectivity.ts';
 import { wakeUpScheduler } from '../alarms.ts';
-import { joinStateOf } from './initialised.ts';
-import type { JoinAtomicity } from './promises.ts';
+import { joinStateOf } from './disk-state.ts';
+import type { JoinAtomicity } from './join-atomicity.ts';
 import { memberKey } from './committed-members.ts';
 import type { CommittedMembers } from './committed-members.ts';
 

@@ -1,7 +1,7 @@
 import type { ControllerState, MembershipMessage } from '../../../core/controller/index.ts';
 import { asController } from '../../raft-cluster/types.ts';
 import type { Reporter, View } from '../cluster.ts';
-import { bootstrapStateOf } from '../founding-record.ts';
+import { bootstrapStateOf } from '../bootstrap-history.ts';
 import type { JoinAudit } from './join-progress.ts';
 
 type Finding = Extract<MembershipMessage, { kind: 'join-finding' }>;

@@ -4,7 +4,7 @@ import type { Input } from '../../../sim/index.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ControllerFixture } from '../testing/controllers.ts';
 import { documented } from '../testing/controllers.ts';
-import { startedControllers, heartbeat } from './testing/status-bench.ts';
+import { startedControllers, heartbeat } from './testing/status-fixture.ts';
 
 describe('newest-word', () => {
   const word = (term: number): LeaderView => ({ term, online: [true, true, true] });

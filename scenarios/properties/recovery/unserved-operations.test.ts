@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { ClientOutcome } from '../../raft-cluster/client-state.ts';
-import { context } from '../testing/building.ts';
+import { context } from '../testing/builders.ts';
 import { FakeWorld } from '../testing/fake-world.ts';
-import { UnservedOperations } from './client-debts.ts';
+import { UnservedOperations } from './unserved-operations.ts';
 
 const CLIENT = 3;
 const MEMBERS = 3;
