@@ -1,6 +1,6 @@
 export { RunningController } from './controller/running-controller.ts';
-export type { ControllerPlace } from './controller/running-controller.ts';
-export { askOwnController } from './web/local-request.ts';
+export type { LiveControllerConfig } from './controller/running-controller.ts';
+export { requestLocalController } from './web/local-request.ts';
 export { PrometheusMonitor } from './metrics/prometheus-monitor.ts';
 export { StartError } from './start-error.ts';
 export { StateFileError } from './storage/state-file-error.ts';

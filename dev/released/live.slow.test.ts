@@ -91,7 +91,7 @@ it('controllers go on from their folders with all of their data', async () => {
     vi.waitFor(
       async () => {
         for (const { webPort } of controllers) {
-          const response = await client.ask(webPort, ...args);
+          const response = await client.send(webPort, ...args);
           if (response?.status === 200)
             return response.json as { readonly data: { readonly value: unknown } };
         }

@@ -6,7 +6,7 @@ import { checkLinearizability, keyValueStore } from 'lockstep';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { issueCertificate } from '../../live/certificates/issue-certificate.ts';
 import { StoreClients } from '../../live/testing/store-clients.ts';
-import { FOUNDERS, StoreCluster } from '../../live/testing/store-cluster.ts';
+import { INITIAL_MEMBERS, StoreCluster } from '../../live/testing/store-cluster.ts';
 
 const KILLS = 100;
 
@@ -34,17 +34,17 @@ afterEach(async () => {
 
 /** Every third kill hits the leader, every twentieth all members at once, and the others a follower. */
 async function victimsOf(kill: number): Promise<readonly string[]> {
-  if (kill % 20 === 4) return FOUNDERS;
+  if (kill % 20 === 4) return INITIAL_MEMBERS;
   const leader = await cluster.leader();
   if (kill % 3 === 0) return [leader];
-  return FOUNDERS.filter((name) => name !== leader).splice(randomInt(2), 1);
+  return INITIAL_MEMBERS.filter((name) => name !== leader).splice(randomInt(2), 1);
 }
 
 /** Ends a member with SIGTERM, and starts it again. */
 async function restart(name: string): Promise<void> {
   expect(await cluster.end(name, 'SIGTERM')).toBe(0);
   cluster.run(name);
-  await clients.served(WRITES);
+  await clients.waitForWrites(WRITES);
 }
 
 /** Replaces files of `keys/`, and waits until these members have read them. */
@@ -60,7 +60,7 @@ async function replaceKeys(names: readonly string[], files: Readonly<Record<stri
     () => [...before].every(([name, count]) => renewals(name) > count),
     'not all members have read their certificates again',
   );
-  await clients.served(WRITES);
+  await clients.waitForWrites(WRITES);
 }
 
 /** The three steps of `docs/live.md#certificates`. All members finish each before the next one. */
@@ -68,23 +68,23 @@ async function renewAuthority(): Promise<void> {
   const dates = { from: new Date(Date.now() - DAY_MS), to: new Date(Date.now() + 90 * DAY_MS) };
   const authority = { name: 'Renewed', ...issueCertificate({ name: 'Renewed', ...dates }) };
   const old = await readFile(join(cluster.folder, 'keys/ca.pem'), 'utf8');
-  await replaceKeys(FOUNDERS, { 'ca.pem': old + authority.cert });
+  await replaceKeys(INITIAL_MEMBERS, { 'ca.pem': old + authority.cert });
 
-  for (const name of FOUNDERS) {
+  for (const name of INITIAL_MEMBERS) {
     const subjects = [`spiffe://localhost/member/${name}`];
     const { cert, key } = issueCertificate({ name, subjects, ...dates }, authority);
     await replaceKeys([name], { [`${name}.pem`]: cert, [`${name}.key`]: key });
     // Its new connections are between certificates of both authorities.
-    if (name === FOUNDERS[0]) await restart(name);
+    if (name === INITIAL_MEMBERS[0]) await restart(name);
   }
 
-  await replaceKeys(FOUNDERS, { 'ca.pem': authority.cert });
+  await replaceKeys(INITIAL_MEMBERS, { 'ca.pem': authority.cert });
   await sleep(REPLACEMENT_MS);
-  await clients.served(WRITES);
+  await clients.waitForWrites(WRITES);
 }
 
 it('is linearizable through kills, a new authority and restarts', { timeout: TIMEOUT_MS }, async () => {
-  await clients.served(WRITES);
+  await clients.waitForWrites(WRITES);
   for (let kill = 0; kill < KILLS; kill += 1) {
     const victims = await victimsOf(kill);
     const exits = await Promise.all(victims.map((name) => cluster.end(name, 'SIGKILL')));
@@ -92,20 +92,20 @@ it('is linearizable through kills, a new authority and restarts', { timeout: TIM
     // Every other time, the restart comes later, so that there is more to catch up with.
     if (kill % 2 === 1) await sleep(randomInt(500));
     for (const name of victims) cluster.run(name);
-    await clients.served(WRITES);
+    await clients.waitForWrites(WRITES);
   }
 
   await renewAuthority();
 
   // The first one to restart knows only the new authority, and the others have to prove themselves with it.
-  for (const name of FOUNDERS) await restart(name);
+  for (const name of INITIAL_MEMBERS) await restart(name);
 
   await clients.stop();
   await clients.readAll();
   const { history } = clients;
   expect(checkLinearizability(keyValueStore, history)).toMatchObject({ verdict: 'linearizable' });
   const answers = history.filter((event) => event.kind === 'ok');
-  expect(answers.length).toBeGreaterThan(KILLS * FOUNDERS.length * WRITES);
+  expect(answers.length).toBeGreaterThan(KILLS * INITIAL_MEMBERS.length * WRITES);
   expect(answers.filter(({ output }) => output !== null).length).toBeGreaterThan(KILLS * WRITES);
 
   // The check notices a single key that has lost its value.

@@ -30,7 +30,7 @@ export const bytes = (content: Buffer): Buffer => tagged(TAG.bytes, content);
 /** Encodes a DER UTF8String. */
 export const text = (content: string): Buffer => tagged(TAG.text, Buffer.from(content));
 /** The DER BOOLEAN value TRUE. FALSE is never encoded, because DER omits default values. */
-export const yes = tagged(TAG.boolean, Buffer.from([0xff]));
+export const TRUE = tagged(TAG.boolean, Buffer.from([0xff]));
 
 /** Encodes a non-negative DER INTEGER from its big-endian bytes. */
 export function integer(digits: Buffer): Buffer {

@@ -1,10 +1,10 @@
 import { createPrivateKey, generateKeyPairSync, randomBytes, sign } from 'node:crypto';
 import type { KeyObject } from 'node:crypto';
 import { isIPv4 } from 'node:net';
-import { bits, bytes, integer, object, sequence, set, tagged, text, time, yes } from './der.ts';
+import { bits, bytes, integer, object, sequence, set, tagged, text, time, TRUE } from './der.ts';
 
 /** A certificate and its private key, both in PEM. */
-export interface Issued {
+export interface IssuedCertificate {
   readonly cert: string;
   readonly key: string;
 }
@@ -23,7 +23,7 @@ export interface CertificateRequest {
 }
 
 /** A certificate authority (CA), with its name, certificate and key. */
-export interface Authority extends Issued {
+export interface Authority extends IssuedCertificate {
   readonly name: string;
 }
 
@@ -36,7 +36,7 @@ const ALTERNATIVE_NAMES = object('2.5.29.17');
  * Issues a certificate (RFC 5280) with a new key. It is signed by `authority`, or self-signed if that is
  * omitted.
  */
-export function issueCertificate(request: CertificateRequest, authority?: Authority): Issued {
+export function issueCertificate(request: CertificateRequest, authority?: Authority): IssuedCertificate {
   const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
   const content = sequence(
     tagged(0xa0, integer(Buffer.from([2]))),
@@ -63,7 +63,7 @@ function nameOf(name: string): Buffer {
 
 function extension({ subjects }: CertificateRequest): Buffer {
   return subjects === undefined
-    ? sequence(BASIC_CONSTRAINTS, yes, bytes(sequence(yes)))
+    ? sequence(BASIC_CONSTRAINTS, TRUE, bytes(sequence(TRUE)))
     : sequence(ALTERNATIVE_NAMES, bytes(sequence(...subjects.map(subjectName))));
 }
 

@@ -4,13 +4,13 @@ import type { AddressInfo, Server } from 'node:net';
 
 /** Returns the wanted loopback ports, with each port that is in use replaced by a free one. */
 export async function availablePorts(wanted: readonly number[]): Promise<readonly number[]> {
-  const servers = await Promise.all(wanted.map((port) => listening(port).catch(() => listening(0))));
+  const servers = await Promise.all(wanted.map((port) => listenOn(port).catch(() => listenOn(0))));
   const ports = servers.map((server) => (server.address() as AddressInfo).port);
   await Promise.all(servers.map((server) => once(server.close(), 'close')));
   return ports;
 }
 
-async function listening(port: number): Promise<Server> {
+async function listenOn(port: number): Promise<Server> {
   const server = createServer().listen(port, '127.0.0.1');
   await once(server, 'listening');
   return server;

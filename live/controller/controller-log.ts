@@ -3,7 +3,7 @@ import type { ControllerNote, LogLine } from '../../core/controller/index.ts';
 import type { Micros, NodeIndex } from '../../sim/index.ts';
 
 /** The functions that convert node ids and local times for the log. */
-interface LogWords {
+interface LogFormatters {
   readonly nameOf: (node: NodeIndex) => string;
   /** See {@link OwnClock.epoch}. */
   readonly epoch: () => Micros;
@@ -14,11 +14,11 @@ interface LogWords {
  * text line.
  */
 export class ControllerLog {
-  private readonly words: LogWords;
+  private readonly formatters: LogFormatters;
   private readonly write: (line: string) => void;
 
-  constructor(words: LogWords, write: (line: string) => void) {
-    this.words = words;
+  constructor(formatters: LogFormatters, write: (line: string) => void) {
+    this.formatters = formatters;
     this.write = write;
   }
 
@@ -29,7 +29,7 @@ export class ControllerLog {
 
   note(observation: ControllerNote): void {
     if (observation.kind === 'cluster-event') {
-      const { nameOf, epoch } = this.words;
+      const { nameOf, epoch } = this.formatters;
       const { event } = observation;
       // API addresses are omitted: unlike a simulated controller, a real one does not know where its peers
       // serve clients.

@@ -1,5 +1,5 @@
 import type { ControllerDurable } from '../../core/controller/index.ts';
-import { changedParts, changedRaft, raftChange } from '../storage/raft-change.ts';
+import { changedParts, applyRaftChange, raftChange } from '../storage/raft-change.ts';
 import type { RaftChange } from '../storage/raft-change.ts';
 import type { ImageChanges } from '../storage/state-format.ts';
 
@@ -19,10 +19,10 @@ export const durableChanges: ImageChanges<ControllerDurable> = {
       ...(after.settled === before?.settled ? {} : { settled: after.settled }),
     };
   },
-  applied(before, change) {
+  apply(before, change) {
     const { membership, settled, ...raft } = change as DurableChange;
     const image = {
-      raft: changedRaft(before?.raft, raft),
+      raft: applyRaftChange(before?.raft, raft),
       membership: { ...before?.membership, ...membership },
       settled: settled ?? before?.settled,
     };

@@ -11,7 +11,7 @@ import { nodeNumber } from '../identity/node-number.ts';
 import { recoverNode } from '../recovery/recover.ts';
 import type { ConfirmRecovery, Recovered } from '../recovery/recovery-plan.ts';
 import { CONTROLLER_STATE } from './controller-state.ts';
-import type { ControllerPlace } from './running-controller.ts';
+import type { LiveControllerConfig } from './running-controller.ts';
 
 /**
  * Makes a stopped controller the only member of a new cluster, with the data of a backup, or with its own
@@ -20,7 +20,7 @@ import type { ControllerPlace } from './running-controller.ts';
  * @throws {StartError | StateFileError} with instructions for the operator
  */
 export async function recoverController(
-  { identity: files, dataDir, settings }: ControllerPlace,
+  { identity: files, dataDir, settings }: LiveControllerConfig,
   backup: string | null,
   confirm: ConfirmRecovery,
 ): Promise<Recovered | null> {

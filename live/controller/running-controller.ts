@@ -16,7 +16,7 @@ import { loadIdentity } from '../identity/identity-files.ts';
 import type { IdentityFiles, LoadedIdentity } from '../identity/identity-files.ts';
 import { KnownControllers } from '../identity/known-controllers.ts';
 import { nodeNumber } from '../identity/node-number.ts';
-import { WatchedIdentity } from '../identity/watched-identity.ts';
+import { IdentityWatcher } from '../identity/watched-identity.ts';
 import { PeerNetwork } from '../peers/peer-network.ts';
 import type { ConnectedPeer } from '../peers/peer-network.ts';
 import { ProcessRuntime } from '../process/process-runtime.ts';
@@ -44,7 +44,7 @@ export interface WebListener extends HostAndPort {
  * The complete configuration of a controller on a real machine: settings, certificates, data directory and
  * listeners.
  */
-export interface ControllerPlace {
+export interface LiveControllerConfig {
   readonly settings: Omit<ControllerSettings, 'discovery'>;
   readonly discovery: Pick<DiscoverySettings, 'bootstrapExpect' | 'retry'>;
   /** The addresses of other controllers, which this one never stops trying to reach. */
@@ -90,12 +90,12 @@ const DIRECTORY: NodeIndex = 0;
 export class RunningController {
   /** Resolves with the reason when the controller halts because continuing would be unsafe. */
   readonly halted: Promise<string>;
-  private readonly place: ControllerPlace;
+  private readonly config: LiveControllerConfig;
   private readonly identity: LoadedIdentity;
   private readonly known: KnownControllers;
   private readonly runtime: ProcessRuntime<ControllerTypes>;
   private readonly network: PeerNetwork;
-  private readonly certificates: WatchedIdentity;
+  private readonly certificates: IdentityWatcher;
   private readonly log: ControllerLog;
   private readonly monitor: ControllerMonitor | undefined;
   private readonly recording: RecordingFile | null;
@@ -108,7 +108,7 @@ export class RunningController {
   private web: readonly WebServer[] = [];
 
   private constructor(
-    place: ControllerPlace,
+    config: LiveControllerConfig,
     identity: LoadedIdentity,
     known: KnownControllers,
     write: (line: string) => void,
@@ -121,19 +121,19 @@ export class RunningController {
         ? null
         : statusOf(state.raft, this.network.heard(), this.certificates.secondsLeft);
     });
-    this.place = place;
+    this.config = config;
     this.identity = identity;
     this.known = known;
-    const { settings, discovery } = place;
+    const { settings, discovery } = config;
     const { trustDomain: deployment } = identity;
     const log = new ControllerLog(
       { nameOf: (node) => known.nameOf(node), epoch: () => this.folder?.clock.epoch ?? 0 },
       write,
     );
     this.log = log;
-    for (const warning of place.warnings ?? []) log.line('WARNING', 'config', warning);
-    this.certificates = new WatchedIdentity(place.identity, identity, {
-      renewed: (renewed, isTrustReduced) => {
+    for (const warning of config.warnings ?? []) log.line('WARNING', 'config', warning);
+    this.certificates = new IdentityWatcher(config.identity, identity, {
+      onRenewed: (renewed, isTrustReduced) => {
         for (const server of [this.network, ...this.web]) server.renew(renewed, isTrustReduced);
       },
       log: (level, message) => {
@@ -141,14 +141,14 @@ export class RunningController {
       },
     });
     // Without discovery, a controller that belongs to no cluster waits until an operator adds it.
-    const discovers = place.seeds.length > 0 || discovery.bootstrapExpect > 0;
+    const discovers = config.seeds.length > 0 || discovery.bootstrapExpect > 0;
     const services = discovers ? [DIRECTORY] : [];
     this.network = new PeerNetwork(identity, settings.address, {
-      standing: () => this.folder,
-      overtaken: (generation) => this.folder?.overtaken(generation, this.runtime),
+      clusterIdentity: () => this.folder,
+      onLaterGeneration: (generation) => this.folder?.onLaterGeneration(generation, this.runtime),
       connected: (peer) => {
         known.add(peer.id);
-        if (discovers) this.tellOf([peer]);
+        if (discovers) this.announcePeers([peer]);
       },
       message: (from, received) => {
         const message = received as ControllerTypes['Message'];
@@ -166,7 +166,7 @@ export class RunningController {
       halted = settled;
     });
     const own = { ...settings, discovery: { ...discovery, deployment, seeds: [], services } };
-    this.recording = recordingAt(place.record, (message) => {
+    this.recording = openRecording(config.record, (message) => {
       log.line('WARNING', 'recording', message);
     });
     this.runtime = new ProcessRuntime<ControllerTypes>(
@@ -175,7 +175,7 @@ export class RunningController {
         : recordedProcess<ControllerTypes>(controller(own), {
             name: identity.id,
             settings: own,
-            code: place.code ?? '',
+            code: config.code ?? '',
             changes: durableChanges,
             epoch: () => this.folder?.clock.epoch ?? 0,
             write: this.recording.write,
@@ -184,12 +184,12 @@ export class RunningController {
         save: async (image) => {
           const begun = performance.now();
           await this.folder?.state.save(image);
-          monitor?.saved((performance.now() - begun) / 1000);
+          monitor?.onSave((performance.now() - begun) / 1000);
         },
         clock: () => this.folder?.clock.now() ?? 0,
         send: (to, message) => {
           if (to !== DIRECTORY) this.network.send(to, message);
-          else if (message.kind === 'lookup') this.tellOf(this.network.peers());
+          else if (message.kind === 'lookup') this.announcePeers(this.network.peers());
         },
         note: (observation) => {
           log.note(observation);
@@ -207,16 +207,16 @@ export class RunningController {
    * @throws {StartError | StateFileError} with instructions for the operator
    */
   static async start(
-    place: ControllerPlace,
+    config: LiveControllerConfig,
     write: (line: string) => void,
     monitor?: ControllerMonitor,
   ): Promise<RunningController> {
-    const identity = await loadIdentity(place.identity);
-    const known = await KnownControllers.in(place.dataDir, identity.id);
-    const started = new RunningController(place, identity, known, write, monitor);
+    const identity = await loadIdentity(config.identity);
+    const known = await KnownControllers.in(config.dataDir, identity.id);
+    const started = new RunningController(config, identity, known, write, monitor);
     try {
       await started.listen();
-      await started.goOn();
+      await started.resume();
     } catch (error) {
       await started.stop();
       throw error;
@@ -233,11 +233,11 @@ export class RunningController {
     if (state === undefined || !isLeader(state.raft)) return;
     const late = AbortSignal.timeout(HANDOVER_MS);
     const transfer = { kind: 'operate', tag: 0, wish: { verb: 'transfer-leadership', to: null } } as const;
-    await Promise.race([this.ask(transfer, late), new Promise((over) => (late.onabort = over))]);
+    await Promise.race([this.request(transfer, late), new Promise((over) => (late.onabort = over))]);
   }
 
   /** Handles SIGHUP by reloading the certificates. */
-  async hangUp(): Promise<void> {
+  async onSighup(): Promise<void> {
     this.log.line('INFO', 'identity', 'SIGHUP: reading the certificates; other settings need a restart');
     await this.certificates.read();
   }
@@ -255,11 +255,11 @@ export class RunningController {
    * settings fails before it touches the state.
    */
   private async listen(): Promise<void> {
-    const { listener, web } = this.place;
+    const { listener, web } = this.config;
     await this.network.listen(listener);
     for (const { isComplete, ...address } of web) {
       const api = controllerApi({
-        ask: (request, closed) => this.ask(request, closed),
+        request: (request, closed) => this.request(request, closed),
         nameOf: (node) => this.known.nameOf(node),
         epoch: () => this.folder?.clock.epoch ?? 0,
         isComplete,
@@ -274,8 +274,8 @@ export class RunningController {
     }
   }
 
-  private async goOn(): Promise<void> {
-    const { dataDir, seeds } = this.place;
+  private async resume(): Promise<void> {
+    const { dataDir, seeds } = this.config;
     const { uri: owner, id } = this.identity;
     this.folder = await StateFolder.open(resolve(dataDir), owner, CONTROLLER_STATE);
     const { image } = this.folder.state;
@@ -311,7 +311,7 @@ export class RunningController {
     );
     if (state === null) return null;
     if (!isLeader(state.raft)) return heard(state.raft.durable.term);
-    const answer = await this.ask({ kind: 'read', tag: 0, query: { kind: 'get', key: 0 } }, closed);
+    const answer = await this.request({ kind: 'read', tag: 0, query: { kind: 'get', key: 0 } }, closed);
     return answer.kind === 'answer' ? answer.index : null;
   }
 
@@ -319,7 +319,7 @@ export class RunningController {
    * Connects to the controller at an address and returns its node id, or null if it does not respond in time.
    */
   private async find(address: string, closed: AbortSignal): Promise<NodeIndex | null> {
-    if (address === this.place.settings.address) return nodeNumber(this.identity.id);
+    if (address === this.config.settings.address) return nodeNumber(this.identity.id);
     if (parseAddress(address).kind === 'malformed') return null;
     this.network.reach(address);
     for (let waited = 0; waited < SEARCH_MS && !closed.aborted; waited += SEARCH_EVERY_MS) {
@@ -337,15 +337,15 @@ export class RunningController {
   }
 
   /** Passes connected peers to the controller's discovery, as the result of a lookup. */
-  private tellOf(peers: readonly ConnectedPeer[]): void {
+  private announcePeers(peers: readonly ConnectedPeer[]): void {
     const { trustDomain: deployment } = this.identity;
     const contacts = peers.map(({ node, address }): Hint => ({ node, address, deployment }));
     this.runtime.receive(DIRECTORY, { kind: 'lookup-answer', contacts });
   }
 
-  private ask(request: ControllerRequest, closed: AbortSignal): Promise<ControllerResponse> {
-    return new Promise((answered) => {
-      const id = this.runtime.request(request, answered);
+  private request(request: ControllerRequest, closed: AbortSignal): Promise<ControllerResponse> {
+    return new Promise((resolveResponse) => {
+      const id = this.runtime.request(request, resolveResponse);
       closed.addEventListener('abort', () => {
         this.runtime.forget(id);
       });
@@ -358,7 +358,7 @@ export class RunningController {
  *
  * @throws {StartError} if the file cannot be opened
  */
-function recordingAt(path: string | undefined, log: (message: string) => void): RecordingFile | null {
+function openRecording(path: string | undefined, log: (message: string) => void): RecordingFile | null {
   if (path === undefined) return null;
   try {
     return new RecordingFile(path, (error) => {

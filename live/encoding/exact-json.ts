@@ -2,7 +2,7 @@
  * The JSON representation of an array with undefined elements: its length, and the defined elements with
  * their positions.
  */
-interface Sparse {
+interface SparseArray {
   readonly $length: number;
   readonly $items: readonly (readonly [position: number, item: unknown])[];
 }
@@ -18,7 +18,7 @@ export function toExactJson(value: unknown): string {
   // The common case avoids a replacer function, which is many times slower.
   if (!hasGap(value)) return JSON.stringify(value);
   return JSON.stringify(value, (_key, item: unknown) =>
-    Array.isArray(item) && item.includes(undefined) ? sparse(item) : item,
+    Array.isArray(item) && item.includes(undefined) ? toSparse(item) : item,
   );
 }
 
@@ -29,7 +29,7 @@ export function toExactJson(value: unknown): string {
  */
 export function fromExactJson(text: string): unknown {
   if (!text.includes('"$length":')) return JSON.parse(text) as unknown;
-  return JSON.parse(text, (_key, item: unknown) => (isSparse(item) ? expanded(item) : item)) as unknown;
+  return JSON.parse(text, (_key, item: unknown) => (isSparse(item) ? expandSparse(item) : item)) as unknown;
 }
 
 /** Returns whether any array within the value has an undefined element. */
@@ -41,7 +41,7 @@ function hasGap(value: unknown): boolean {
   return false;
 }
 
-function sparse(array: readonly unknown[]): Sparse {
+function toSparse(array: readonly unknown[]): SparseArray {
   const items: (readonly [number, unknown])[] = [];
   array.forEach((item, position) => {
     if (item !== undefined) items.push([position, item]);
@@ -49,15 +49,15 @@ function sparse(array: readonly unknown[]): Sparse {
   return { $length: array.length, $items: items };
 }
 
-function isSparse(item: unknown): item is Sparse {
+function isSparse(item: unknown): item is SparseArray {
   return typeof item === 'object' && item !== null && '$length' in item && '$items' in item;
 }
 
-function expanded({ $length: length, $items: items }: Sparse): readonly unknown[] {
+function expandSparse({ $length: length, $items: items }: SparseArray): readonly unknown[] {
   const isLength = Number.isInteger(length) && length >= 0 && length <= MAX_LENGTH;
   if (!isLength || !Array.isArray(items)) throw new SyntaxError('an array by node has no valid length');
   const array = new Array<unknown>(length).fill(undefined);
-  for (const [position, item] of items as Sparse['$items']) {
+  for (const [position, item] of items as SparseArray['$items']) {
     if (!(position in array)) throw new SyntaxError('an array by node has an item outside its length');
     array[position] = item;
   }

@@ -4,7 +4,7 @@ import { createSecureContext } from 'node:tls';
 import { StartError } from '../start-error.ts';
 import { identityIn } from './peer-identity.ts';
 import type { PeerIdentity, Role } from './peer-identity.ts';
-import { certificatesIn, isCutShort } from './pem.ts';
+import { certificatesIn, isTruncated } from './pem.ts';
 
 /** The paths of the PEM files with a node's certificates and private key. */
 export interface IdentityFiles {
@@ -83,7 +83,7 @@ async function textOf(path: string): Promise<string> {
  */
 function expectCertificates(file: string, text: string): void {
   try {
-    if (certificatesIn(text).length > 0 && !isCutShort(text)) return;
+    if (certificatesIn(text).length > 0 && !isTruncated(text)) return;
   } catch (error) {
     throw new StartError(`${file} has a damaged certificate: ${(error as Error).message}`);
   }

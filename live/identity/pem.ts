@@ -10,7 +10,7 @@ export function certificatesIn(pem: string): readonly X509Certificate[] {
 }
 
 /** Returns whether a PEM text ends in the middle of a block, as a partly written file does. */
-export function isCutShort(pem: string): boolean {
+export function isTruncated(pem: string): boolean {
   const outside = pem.replace(/-----BEGIN ([^-]+)-----[^]*?-----END \1-----/g, '');
   const lastLine = outside.slice(outside.lastIndexOf('\n') + 1);
   return outside.includes(BEGIN) || (lastLine !== '' && BEGIN.startsWith(lastLine));

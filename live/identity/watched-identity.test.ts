@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { issueCertificate } from '../certificates/issue-certificate.ts';
-import type { Authority, Issued } from '../certificates/issue-certificate.ts';
+import type { Authority, IssuedCertificate } from '../certificates/issue-certificate.ts';
 import { loadIdentity } from './identity-files.ts';
-import { WatchedIdentity } from './watched-identity.ts';
+import { IdentityWatcher } from './watched-identity.ts';
 
 const DAY_MS = 24 * 60 * 60 * 1000;
 const days = (from: number, to: number): { from: Date; to: Date } => ({
@@ -17,11 +17,11 @@ const authorityOf = (name: string, dates = days(-9, 900)): Authority => ({
   ...issueCertificate({ name, ...dates }),
 });
 const [first, second] = [authorityOf('first'), authorityOf('second')];
-const issued = (by = first, dates = days(-1, 90), name = 'a'): Issued =>
+const issued = (by = first, dates = days(-1, 90), name = 'a'): IssuedCertificate =>
   issueCertificate({ name, subjects: [`spiffe://test/member/${name}`], ...dates }, by);
 
 let folder: string;
-let watched: WatchedIdentity;
+let watched: IdentityWatcher;
 let lines: string[];
 let renewals: (readonly [cert: string, isTrustReduced: boolean])[];
 
@@ -37,8 +37,8 @@ beforeEach(async () => {
   const files = { cert: join(folder, 'cert'), key: join(folder, 'key'), ca: join(folder, 'ca') };
   lines = [];
   renewals = [];
-  watched = new WatchedIdentity(files, await loadIdentity(files, 'member'), {
-    renewed: ({ client }, isTrustReduced) => renewals.push([client.cert, isTrustReduced]),
+  watched = new IdentityWatcher(files, await loadIdentity(files, 'member'), {
+    onRenewed: ({ client }, isTrustReduced) => renewals.push([client.cert, isTrustReduced]),
     log: (level, line) => lines.push(`${level} ${line}`),
   });
 });

@@ -22,7 +22,7 @@ export interface IdentityEvents {
    * Called with the reloaded identity. `isTrustReduced` means that a CA is no longer trusted, so existing
    * connections must authenticate again.
    */
-  renewed(identity: LoadedIdentity, isTrustReduced: boolean): void;
+  onRenewed(identity: LoadedIdentity, isTrustReduced: boolean): void;
   log(level: 'INFO' | 'WARNING', line: string): void;
 }
 
@@ -30,7 +30,7 @@ export interface IdentityEvents {
  * Reloads the certificates of a running controller or member when their files change. It keeps the previous
  * ones while the files are unusable.
  */
-export class WatchedIdentity {
+export class IdentityWatcher {
   private readonly files: IdentityFiles;
   private readonly events: IdentityEvents;
   private current: LoadedIdentity;
@@ -118,7 +118,7 @@ export class WatchedIdentity {
     const isTrustReduced = certificatesIn(this.current.ca).some(
       ({ fingerprint256 }) => !trusted.has(fingerprint256),
     );
-    this.events.renewed(found, isTrustReduced);
+    this.events.onRenewed(found, isTrustReduced);
     this.current = found;
     this.validity = validity;
     this.warnedAt = -Infinity;

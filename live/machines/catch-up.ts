@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { MachineTypes } from '../../core/raft/index.ts';
 import type { NodeIndex } from '../../sim/index.ts';
-import type { HostPort, Offer } from './machine-host.ts';
+import type { HostPort, SnapshotOffer } from './machine-host.ts';
 
 /**
  * Fetches part of the state that a snapshot offer refers to. Resolves with null while the state is
@@ -10,7 +10,7 @@ import type { HostPort, Offer } from './machine-host.ts';
  */
 export type CatchUpStep<M extends MachineTypes> = (
   from: NodeIndex,
-  offer: Offer<M>,
+  offer: SnapshotOffer<M>,
   isOver: () => boolean,
 ) => Promise<(() => unknown) | null>;
 
@@ -24,7 +24,7 @@ const BUSY_MS = 5;
 export class CatchUp<M extends MachineTypes> {
   private readonly port: HostPort<M>;
   private readonly step: CatchUpStep<M>;
-  private latest: { readonly from: NodeIndex; readonly offer: Offer<M> } | null = null;
+  private latest: { readonly from: NodeIndex; readonly offer: SnapshotOffer<M> } | null = null;
   private running: Promise<void> | null = null;
   /**
    * The number of calls to `stop`. A fetch in progress detects its cancellation by a change of this counter.
@@ -40,7 +40,7 @@ export class CatchUp<M extends MachineTypes> {
     return this.running !== null;
   }
 
-  offered(from: NodeIndex, offer: Offer<M>): void {
+  onOffer(from: NodeIndex, offer: SnapshotOffer<M>): void {
     if (!this.isNeeded(offer) || offer.term < (this.latest?.offer.term ?? 0)) return;
     this.latest = { from, offer };
     this.running ??= this.run();
@@ -55,7 +55,7 @@ export class CatchUp<M extends MachineTypes> {
 
   private async run(): Promise<void> {
     try {
-      do await this.goOn();
+      do await this.fetchNext();
       while (this.latest !== null);
     } catch (error) {
       this.port.halt(`the state of the leader could not be installed: ${String(error)}`);
@@ -63,7 +63,7 @@ export class CatchUp<M extends MachineTypes> {
     this.running = null;
   }
 
-  private async goOn(): Promise<void> {
+  private async fetchNext(): Promise<void> {
     const { latest, stops } = this;
     if (latest === null) return;
     const { from, offer } = latest;
@@ -83,7 +83,7 @@ export class CatchUp<M extends MachineTypes> {
    * Returns whether Raft would install the offered snapshot. Other offers need no response, because the
    * leader learns enough from heartbeat responses.
    */
-  private isNeeded({ term, to, snapshot }: Offer<M>): boolean {
+  private isNeeded({ term, to, snapshot }: SnapshotOffer<M>): boolean {
     const { durable, commit } = this.port.raft();
     return !durable.removed && to === durable.incarnation && term >= durable.term && snapshot.index > commit;
   }

@@ -9,7 +9,7 @@ export type FetchMessage =
  * Requests data from another member. Resolves with null if that member does not have the data, and with
  * undefined if it did not respond in time.
  */
-export type Fetch = (from: NodeIndex, question: unknown) => Promise<unknown>;
+export type Fetch = (from: NodeIndex, request: unknown) => Promise<unknown>;
 
 /**
  * The initial and minimum timeout of a fetch, in milliseconds. On a slow network, the timeout grows until
@@ -22,23 +22,23 @@ const MAX_TIMEOUT_MS = 16_000;
  * The client and server side of state fetches between members. It matches responses to requests, and adapts
  * its timeout to the network.
  */
-export class Fetches {
+export class FetchChannel {
   private readonly send: (to: NodeIndex, message: FetchMessage) => void;
-  private readonly serve: (from: NodeIndex, question: unknown) => Promise<unknown>;
+  private readonly serve: (from: NodeIndex, request: unknown) => Promise<unknown>;
   private readonly waiting = new Map<number, { readonly from: NodeIndex; end(answer: unknown): void }>();
   /**
    * The last request id. It starts at random, so that a response to the previous process is not mistaken for
    * a response to this one.
    */
   private count = Math.floor(Math.random() * 2 ** 48);
-  private patience = INITIAL_TIMEOUT_MS;
+  private timeout = INITIAL_TIMEOUT_MS;
 
-  constructor(send: Fetches['send'], serve: Fetches['serve']) {
+  constructor(send: FetchChannel['send'], serve: FetchChannel['serve']) {
     this.send = send;
     this.serve = serve;
   }
 
-  readonly fetch: Fetch = (from, question) =>
+  readonly fetch: Fetch = (from, request) =>
     new Promise((resolve) => {
       this.count += 1;
       const id = this.count;
@@ -47,12 +47,12 @@ export class Fetches {
         clearTimeout(late);
         this.waiting.delete(id);
         const next = (answer === undefined ? 2 : 4) * (performance.now() - begun);
-        this.patience = Math.min(Math.max(next, INITIAL_TIMEOUT_MS), MAX_TIMEOUT_MS);
+        this.timeout = Math.min(Math.max(next, INITIAL_TIMEOUT_MS), MAX_TIMEOUT_MS);
         resolve(answer);
       };
-      const late = setTimeout(end, this.patience);
+      const late = setTimeout(end, this.timeout);
       this.waiting.set(id, { from, end });
-      this.send(from, { kind: 'fetch', id, question });
+      this.send(from, { kind: 'fetch', id, question: request });
     });
 
   receive(from: NodeIndex, message: FetchMessage): void {
@@ -69,7 +69,7 @@ export class Fetches {
    * Abandons the pending fetches from a peer, for example after it has reconnected. Without a peer, abandons
    * all of them.
    */
-  giveUp(peer?: NodeIndex): void {
+  abandon(peer?: NodeIndex): void {
     for (const each of this.waiting.values()) if (each.from === (peer ?? each.from)) each.end(undefined);
   }
 }

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { RaftMember } from '../member/raft-member.ts';
 import { recoverMember, restoreMember } from '../member/recover-member.ts';
-import { LocalMembers, soon } from '../member/testing/local-members.ts';
-import { Fetches } from './fetches.ts';
+import { LocalMembers, eventually } from '../member/testing/local-members.ts';
+import { FetchChannel } from './fetches.ts';
 import { listMachine, numbersBelow } from './testing/list-machine.ts';
 import type { List } from './testing/list-machine.ts';
 
@@ -24,7 +24,7 @@ async function fill(
 async function hasNumbers(member: RaftMember<List>, count: number): Promise<void> {
   let own: readonly string[] = [];
   const end = member.watch(null, (answer) => (own = answer));
-  await soon(() => {
+  await eventually(() => {
     expect(own).toEqual(numbersBelow(count));
   });
   end();
@@ -32,9 +32,10 @@ async function hasNumbers(member: RaftMember<List>, count: number): Promise<void
 
 /** Records the fetch requests between members, and drops those for which `isLost` returns true. */
 function watchFetches(isLost: (question: { offset?: number }) => boolean): void {
-  const receive = Object.getOwnPropertyDescriptor(Fetches.prototype, 'receive')?.value as Fetches['receive'];
-  const spy = vi.spyOn(Fetches.prototype, 'receive').mockImplementation(function (
-    this: Fetches,
+  const receive = Object.getOwnPropertyDescriptor(FetchChannel.prototype, 'receive')
+    ?.value as FetchChannel['receive'];
+  const spy = vi.spyOn(FetchChannel.prototype, 'receive').mockImplementation(function (
+    this: FetchChannel,
     from,
     message,
   ) {
@@ -57,7 +58,7 @@ it('a member that stops while fetching a snapshot resumes the download, and then
   let limit = 3_000_000;
   watchFetches(({ offset }) => offset !== undefined && offsets.push(offset) > 0 && offset > limit);
   const b = await local.startStreaming('b', listMachine(), withLearner);
-  await soon(() => {
+  await eventually(() => {
     expect(offsets.at(-1)).toBeGreaterThan(limit);
   });
   await b.stop();
@@ -96,7 +97,7 @@ it('a partly downloaded snapshot that was damaged by a power loss is fetched aga
   let isCut = true;
   watchFetches(({ offset = 0 }) => isCut && offset > 0 && (lost += 1) > 0);
   const b = await local.startStreaming('b', listMachine(), withLearner);
-  await soon(() => {
+  await eventually(() => {
     expect(lost).toBeGreaterThan(0);
   });
   await b.stop();
@@ -171,7 +172,7 @@ it('the leader logs the name of a follower that runs on an outdated copy of its 
   await again.stop();
   expect(local.lines.join()).not.toContain('lacks writes');
   await local.startStreaming('b', listMachine(), { ...withLearner, folder: local.path('older') });
-  await soon(() => {
+  await eventually(() => {
     expect(local.lines.join()).toContain('b lacks writes that it has acknowledged');
   });
 });

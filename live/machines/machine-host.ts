@@ -1,13 +1,13 @@
 import type { Machine, MachineTypes, RaftState, SnapshotRequest } from '../../core/raft/index.ts';
 import type { NodeIndex } from '../../sim/index.ts';
 import type { Fetch } from './fetches.ts';
-import type { Packed } from './packed-machine.ts';
+import type { Batched } from './packed-machine.ts';
 
 /**
  * Raft's InstallSnapshot request. In place of the state, it may carry a reference to data that the follower
  * must fetch.
  */
-export type Offer<M extends MachineTypes> = SnapshotRequest<Packed<M>>;
+export type SnapshotOffer<M extends MachineTypes> = SnapshotRequest<Batched<M>>;
 
 /**
  * Runs a user's state machine in a member. It stores the machine's state on disk and transfers it to other
@@ -15,7 +15,7 @@ export type Offer<M extends MachineTypes> = SnapshotRequest<Packed<M>>;
  */
 export interface MachineHost<M extends MachineTypes> {
   /** The state machine that Raft runs, which wraps the user's machine. */
-  readonly machine: Machine<Packed<M>>;
+  readonly machine: Machine<Batched<M>>;
   /** The size of the applied log entries, in bytes, above which the log is compacted. */
   readonly logBytes: number;
   /**
@@ -31,13 +31,13 @@ export interface MachineHost<M extends MachineTypes> {
    */
   save(state: unknown, write: () => Promise<void>): Promise<void>;
   /** Evaluates a query against the member's local state. */
-  answer(state: unknown, query: M['Query']): M['Answer'];
+  query(state: unknown, query: M['Query']): M['Answer'];
   /** Sends a snapshot offer to a follower on behalf of Raft. */
-  offer(to: NodeIndex, offer: Offer<M>): void;
+  offer(to: NodeIndex, offer: SnapshotOffer<M>): void;
   /** Handles a snapshot offer from a leader. */
-  offered(from: NodeIndex, offer: Offer<M>): void;
+  onOffer(from: NodeIndex, offer: SnapshotOffer<M>): void;
   /** Responds to another member's fetch request. */
-  serve(from: NodeIndex, question: unknown): Promise<unknown>;
+  serve(from: NodeIndex, request: unknown): Promise<unknown>;
   /**
    * Returns the content of a backup. `head` holds Raft's persistent state, whose snapshot contains `state`.
    */
@@ -49,13 +49,13 @@ export interface MachineHost<M extends MachineTypes> {
 
 /** The services that a member provides to its {@link MachineHost}. */
 export interface HostPort<M extends MachineTypes> {
-  raft(): RaftState<Packed<M>>;
+  raft(): RaftState<Batched<M>>;
   readonly fetch: Fetch;
-  send(to: NodeIndex, offer: Offer<M>): void;
+  send(to: NodeIndex, offer: SnapshotOffer<M>): void;
   /** Returns whether a peer is connected and runs a version that can fetch snapshots in parts. */
   fetches(peer: NodeIndex): boolean;
   /** Queues a snapshot offer as an input for Raft. */
-  receive(from: NodeIndex, offer: Offer<M>): void;
+  receive(from: NodeIndex, offer: SnapshotOffer<M>): void;
   /** Returns whether Raft would handle a message immediately. */
   isIdle(): boolean;
   log(line: string): void;

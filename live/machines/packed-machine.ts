@@ -7,7 +7,7 @@ export type Outcome<Value> = { readonly value: Value } | { readonly error: strin
  * The types of a state machine that handles a batch of commands per log entry, and a batch of queries per
  * read.
  */
-export interface Packed<M extends MachineTypes> {
+export interface Batched<M extends MachineTypes> {
   /** The state of a plain machine, or a reference to the stored state of a streaming machine. */
   readonly State: unknown;
   readonly Command: readonly M['Command'][];
@@ -23,7 +23,7 @@ export interface Packed<M extends MachineTypes> {
  * Wraps a state machine so that it handles batches of commands and queries. A command that throws changes
  * nothing, on any member.
  */
-export function packed<M extends MachineTypes>(machine: Machine<M>): Machine<Packed<M>> {
+export function batchMachine<M extends MachineTypes>(machine: Machine<M>): Machine<Batched<M>> {
   return {
     initial: machine.initial,
     apply(state, commands) {

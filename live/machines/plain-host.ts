@@ -5,21 +5,21 @@ import { fromExactJson, toExactJson } from '../encoding/exact-json.ts';
 import { StateFileError } from '../storage/state-file-error.ts';
 import { CatchUp } from './catch-up.ts';
 import { HOLD_MS, MIXED_MACHINES, PART_BYTES } from './machine-host.ts';
-import type { HostPort, MachineHost, Offer } from './machine-host.ts';
-import { packed } from './packed-machine.ts';
-import type { Packed } from './packed-machine.ts';
-import { isStored } from './streaming/stored.ts';
+import type { HostPort, MachineHost, SnapshotOffer } from './machine-host.ts';
+import { batchMachine } from './packed-machine.ts';
+import type { Batched } from './packed-machine.ts';
+import { isStoredStateRef } from './streaming/stored.ts';
 
 /**
  * The placeholder for a large state in a snapshot offer. It names the transfer from which the follower
  * fetches the parts.
  */
-interface InParts {
+interface PartsReference {
   readonly $lockstepParts: string;
   readonly bytes: number;
 }
 
-interface PartQuestion {
+interface PartRequest {
   readonly name: string;
   readonly offset: number;
 }
@@ -33,13 +33,13 @@ interface Transfer {
 }
 
 interface Outgoing<M extends MachineTypes> extends Transfer {
-  readonly snapshot: Offer<M>['snapshot'];
+  readonly snapshot: SnapshotOffer<M>['snapshot'];
   readonly expiry: NodeJS.Timeout;
 }
 
 /** Hosts a state machine whose state is plain data. Raft's snapshots contain the state itself. */
 export class PlainHost<M extends MachineTypes> implements MachineHost<M> {
-  readonly machine: Machine<Packed<M>>;
+  readonly machine: Machine<Batched<M>>;
   /**
    * The log size in bytes that triggers a compaction. It is large because each compaction writes the whole
    * state.
@@ -53,13 +53,13 @@ export class PlainHost<M extends MachineTypes> implements MachineHost<M> {
 
   constructor(machine: Machine<M>, port: HostPort<M>) {
     this.own = machine;
-    this.machine = packed(machine);
+    this.machine = batchMachine(machine);
     this.port = port;
     this.catchUp = new CatchUp(port, (from, offer) => this.fetchPart(from, offer));
   }
 
   open(folder: string, saved: { readonly state: unknown } | null): Promise<void> {
-    if (!isStored(saved?.state)) return Promise.resolve();
+    if (!isStoredStateRef(saved?.state)) return Promise.resolve();
     const advice = 'start it with the machine that wrote it, which has snapshot and restore';
     return Promise.reject(new StateFileError(`${folder} holds the state of a streaming machine`, advice));
   }
@@ -71,29 +71,29 @@ export class PlainHost<M extends MachineTypes> implements MachineHost<M> {
     });
   }
 
-  answer(state: unknown, query: M['Query']): M['Answer'] {
+  query(state: unknown, query: M['Query']): M['Answer'] {
     return this.own.query(state, query);
   }
 
-  offer(to: NodeIndex, offer: Offer<M>): void {
+  offer(to: NodeIndex, offer: SnapshotOffer<M>): void {
     const transfer = this.port.fetches(to) ? this.transferTo(to, offer.snapshot) : null;
     if (transfer === null || transfer.content.length <= PART_BYTES) {
       this.port.send(to, offer);
       return;
     }
-    const machine: InParts = { $lockstepParts: transfer.name, bytes: transfer.content.length };
+    const machine: PartsReference = { $lockstepParts: transfer.name, bytes: transfer.content.length };
     this.port.send(to, { ...offer, snapshot: { ...transfer.snapshot, machine } });
   }
 
-  offered(from: NodeIndex, offer: Offer<M>): void {
+  onOffer(from: NodeIndex, offer: SnapshotOffer<M>): void {
     const { machine } = offer.snapshot;
-    if (isStored(machine)) this.port.halt(MIXED_MACHINES);
-    else if (isInParts(machine)) this.catchUp.offered(from, offer);
+    if (isStoredStateRef(machine)) this.port.halt(MIXED_MACHINES);
+    else if (isPartsReference(machine)) this.catchUp.onOffer(from, offer);
     else this.port.receive(from, offer);
   }
 
-  serve(from: NodeIndex, question: unknown): Promise<string | null> {
-    const { name, offset } = question as PartQuestion;
+  serve(from: NodeIndex, request: unknown): Promise<string | null> {
+    const { name, offset } = request as PartRequest;
     const transfer = this.outgoing.get(from);
     if (transfer?.name !== name) return Promise.resolve(null);
     transfer.expiry.refresh();
@@ -120,7 +120,7 @@ export class PlainHost<M extends MachineTypes> implements MachineHost<M> {
    * Returns the snapshot transfer for a follower. A transfer in progress is continued, even if a newer
    * snapshot exists.
    */
-  private transferTo(to: NodeIndex, snapshot: Offer<M>['snapshot']): Outgoing<M> {
+  private transferTo(to: NodeIndex, snapshot: SnapshotOffer<M>['snapshot']): Outgoing<M> {
     const before = this.outgoing.get(to);
     const isUnderWay = before !== undefined && before.done > 0 && before.done < before.content.length;
     if (isUnderWay || before?.snapshot === snapshot) return before;
@@ -132,13 +132,13 @@ export class PlainHost<M extends MachineTypes> implements MachineHost<M> {
     return transfer;
   }
 
-  private async fetchPart(from: NodeIndex, { snapshot }: Offer<M>): Promise<(() => unknown) | null> {
-    const { $lockstepParts: name, bytes } = snapshot.machine as InParts;
+  private async fetchPart(from: NodeIndex, { snapshot }: SnapshotOffer<M>): Promise<(() => unknown) | null> {
+    const { $lockstepParts: name, bytes } = snapshot.machine as PartsReference;
     if (this.incoming?.name !== name) this.incoming = { name, content: Buffer.allocUnsafe(bytes), done: 0 };
     const transfer = this.incoming;
     if (transfer.done < bytes) {
-      const question: PartQuestion = { name, offset: transfer.done };
-      const part = await this.port.fetch(from, question);
+      const request: PartRequest = { name, offset: transfer.done };
+      const part = await this.port.fetch(from, request);
       if (typeof part === 'string') transfer.done += transfer.content.write(part, transfer.done, 'base64');
       // The leader has dropped this transfer, and will offer another snapshot.
       else if (part === null) void this.catchUp.stop();
@@ -151,6 +151,6 @@ export class PlainHost<M extends MachineTypes> implements MachineHost<M> {
   }
 }
 
-function isInParts(state: unknown): state is InParts {
+function isPartsReference(state: unknown): state is PartsReference {
   return typeof state === 'object' && state !== null && '$lockstepParts' in state;
 }

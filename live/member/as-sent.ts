@@ -7,7 +7,7 @@ import { RaftError } from './raft-error.ts';
  * Returns a command or query after a JSON round trip, with its size in bytes. The local member must apply
  * exactly the value that the other members receive.
  */
-export function asSent<Value>(
+export function toWireValue<Value>(
   value: Value,
   what: string,
   { machine }: { readonly machine: object },

@@ -3,7 +3,7 @@ import type { Outcome } from '../machines/packed-machine.ts';
 import { RaftError } from './raft-error.ts';
 
 /** A submitted item that is waiting for its result. */
-interface Waiting<Item, Value> {
+interface PendingItem<Item, Value> {
   readonly item: Item;
   readonly bytes: number;
   readonly resolve: (value: Value) => void;
@@ -17,10 +17,10 @@ interface Waiting<Item, Value> {
  * The maximum number of items in a batch. Larger batches would take too long to encode and send as one
  * message.
  */
-const LARGEST = 1_000;
+const MAX_BATCH_ITEMS = 1_000;
 
 /** The handle through which the executor of a batch checks for cancellation and reports that it was sent. */
-export interface Progress {
+export interface BatchProgress {
   /** Returns whether the batch can be abandoned, because no caller is waiting for it any more. */
   isOver(): boolean;
   /** Marks the batch as sent. From then on, it may take effect even if no response arrives. */
@@ -30,28 +30,28 @@ export interface Progress {
 /** Executes a batch, and resolves with one outcome per item or with an error for the whole batch. */
 export type Execute<Item, Value> = (
   items: readonly Item[],
-  progress: Progress,
+  progress: BatchProgress,
 ) => Promise<readonly Outcome<Value>[] | RaftError>;
 
 /**
  * Groups submitted items into batches, and executes one batch at a time. Items that arrive while a batch is
  * running form the next one.
  */
-export class Batches<Item, Value> {
+export class Batcher<Item, Value> {
   private readonly execute: Execute<Item, Value>;
   private readonly timeout: number;
-  private readonly lateError: (isSent: boolean) => RaftError;
-  private readonly waiting = new Set<Waiting<Item, Value>>();
+  private readonly timeoutError: (isSent: boolean) => RaftError;
+  private readonly waiting = new Set<PendingItem<Item, Value>>();
   private running: Promise<void> | null = null;
 
   /**
    * Creates a batcher. `timeoutError` builds the error for an item that has waited for `timeout`
    * milliseconds, depending on whether it was sent.
    */
-  constructor(execute: Execute<Item, Value>, timeout: number, lateError: (isSent: boolean) => RaftError) {
+  constructor(execute: Execute<Item, Value>, timeout: number, timeoutError: (isSent: boolean) => RaftError) {
     this.execute = execute;
     this.timeout = timeout;
-    this.lateError = lateError;
+    this.timeoutError = timeoutError;
   }
 
   /**
@@ -61,9 +61,17 @@ export class Batches<Item, Value> {
   add(item: Item, bytes = 0): Promise<Value> {
     return new Promise((resolve, reject) => {
       const late = setTimeout(() => {
-        this.end(each, this.lateError(each.isSent));
+        this.end(each, this.timeoutError(each.isSent));
       }, this.timeout);
-      const each: Waiting<Item, Value> = { item, bytes, resolve, reject, late, isSent: false, isOver: false };
+      const each: PendingItem<Item, Value> = {
+        item,
+        bytes,
+        resolve,
+        reject,
+        late,
+        isSent: false,
+        isOver: false,
+      };
       this.waiting.add(each);
       this.running ??= this.run();
     });
@@ -101,18 +109,18 @@ export class Batches<Item, Value> {
     this.running = null;
   }
 
-  private nextBatch(): readonly Waiting<Item, Value>[] {
-    const batch: Waiting<Item, Value>[] = [];
+  private nextBatch(): readonly PendingItem<Item, Value>[] {
+    const batch: PendingItem<Item, Value>[] = [];
     let bytes = 0;
     for (const each of this.waiting) {
       bytes += each.bytes;
-      if (batch.length === LARGEST || (batch.length > 0 && bytes > MAX_COMMAND_BYTES)) break;
+      if (batch.length === MAX_BATCH_ITEMS || (batch.length > 0 && bytes > MAX_COMMAND_BYTES)) break;
       batch.push(each);
     }
     return batch;
   }
 
-  private end(each: Waiting<Item, Value>, outcome: Outcome<Value> | RaftError): void {
+  private end(each: PendingItem<Item, Value>, outcome: Outcome<Value> | RaftError): void {
     if (each.isOver) return;
     each.isOver = true;
     clearTimeout(each.late);

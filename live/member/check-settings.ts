@@ -24,7 +24,7 @@ export interface CheckedSettings {
  *
  * @throws {RaftError} with a message that says what to change
  */
-export function checkedSettings<M extends MachineTypes>(
+export function validateSettings<M extends MachineTypes>(
   { machine, members, learners = [], listen, raft }: AnyMemberSettings<M>,
   name: string,
 ): CheckedSettings {
@@ -47,9 +47,9 @@ export function checkedSettings<M extends MachineTypes>(
       `the certificate is that of ${name}, and the members are ${names}: add it, or use another`,
     );
   }
-  const stranger = learners.find((each) => !Object.hasOwn(members, each));
-  if (stranger !== undefined)
-    throw cannotStart(`learners has ${stranger}, and members does not: add it there`);
+  const unknownLearner = learners.find((each) => !Object.hasOwn(members, each));
+  if (unknownLearner !== undefined)
+    throw cannotStart(`learners has ${unknownLearner}, and members does not: add it there`);
   if (Object.keys(members).every((each) => learners.includes(each)))
     throw cannotStart('all members are among the learners: at least one member has to vote');
   const byNumber = new Map<number, string>();
@@ -60,10 +60,10 @@ export function checkedSettings<M extends MachineTypes>(
     byNumber.set(nodeNumber(each), each);
   }
   const addresses = Object.entries(members).map(([each, address]) => {
-    placeOf(address, `members.${each}`);
+    parseHostAndPort(address, `members.${each}`);
     return [each, `tls:${address}`] as const;
   });
-  return { options, addresses: new Map(addresses), listen: placeOf(listen ?? own, 'listen') };
+  return { options, addresses: new Map(addresses), listen: parseHostAndPort(listen ?? own, 'listen') };
 }
 
 /** Creates the `CANNOT_START` error for a member that cannot start. */
@@ -94,7 +94,7 @@ export function isPlain(value: unknown): boolean {
   }
 }
 
-function placeOf(address: string, setting: string): HostAndPort {
+function parseHostAndPort(address: string, setting: string): HostAndPort {
   const parsed = parseAddress(`tls:${address}`);
   if (parsed.kind === 'address') return parsed.address;
   throw cannotStart(`${setting} has to be HOST:PORT, such as localhost:7001, and is ${address}`);

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import type { MachineTypes } from '../../core/raft/index.ts';
-import { Batches } from './batches.ts';
+import { Batcher } from './batches.ts';
 import { MAX_COMMAND_BYTES } from './command-size.ts';
 import { PacedAppends } from './paced-appends.ts';
-import { outOfReach } from './proposals.ts';
+import { noLeaderError } from './proposals.ts';
 import { LocalMembers } from './testing/local-members.ts';
 
 it('a command or a query above the limit is refused at once, even without a leader', async () => {
@@ -18,13 +18,13 @@ it('a command or a query above the limit is refused at once, even without a lead
 
 it('commands that arrive together share an entry only up to the limit', async () => {
   const entries: (readonly number[])[] = [];
-  const batches = new Batches<number, null>(
+  const batches = new Batcher<number, null>(
     (items) => {
       entries.push(items);
       return Promise.resolve(items.map(() => ({ value: null })));
     },
     60_000,
-    outOfReach,
+    noLeaderError,
   );
   await Promise.all([0.5, 0.25, 0.5, 1, 0.25].map((share) => batches.add(share, share * MAX_COMMAND_BYTES)));
   expect(entries).toEqual([[0.5, 0.25], [0.5], [1], [0.25]]);
@@ -52,7 +52,7 @@ it('a large append is sent in parts, each after the previous one is acknowledged
     return sent.splice(0);
   };
   const answer = (index: number): unknown => {
-    appends.answered(1, {
+    appends.onResponse(1, {
       kind: 'append-response',
       ...common,
       incarnation: 1,

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import type { Machine } from '../../core/raft/index.ts';
 import { MAX_COMMAND_BYTES } from './command-size.ts';
-import { LocalMembers, soon } from './testing/local-members.ts';
-import type { Words } from './testing/local-members.ts';
+import { LocalMembers, eventually } from './testing/local-members.ts';
+import type { WordList } from './testing/local-members.ts';
 
 /** This machine produces a large log but a small state. */
-const machine: Machine<Words> = {
+const machine: Machine<WordList> = {
   initial: [],
   apply: (state, word) => ({ state: [...state, word.slice(0, 1)], result: null }),
   query: (state) => state.length,
@@ -21,7 +21,7 @@ it('a follower that has missed many of the largest commands catches up', async (
   // The total exceeds the limit of a connection's send buffer.
   await Promise.all(Array.from({ length: 68 }, () => a.propose('x'.repeat(MAX_COMMAND_BYTES - 2))));
   const again = await start('c');
-  await soon(() => {
+  await eventually(() => {
     expect(again.leader).not.toBeNull();
   });
   await b.stop();

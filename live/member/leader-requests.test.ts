@@ -15,7 +15,7 @@ it("ignores a response that the leader sent to the member's previous process, be
       }),
   );
   const answers = [before, after].map(async (requests) =>
-    requests?.ask({ kind: 'open-session', tag: 0 }, { isOver: () => false, sent() {} }),
+    requests?.request({ kind: 'open-session', tag: 0 }, { isOver: () => false, sent() {} }),
   );
   for (const requests of [before, after])
     for (const [session, id] of ids.entries())

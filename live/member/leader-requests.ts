@@ -1,7 +1,7 @@
 import type { MachineTypes, RaftRequest, RaftResponse, Refusal } from '../../core/raft/index.ts';
 import type { NodeIndex } from '../../sim/index.ts';
 
-import type { Progress } from './batches.ts';
+import type { BatchProgress } from './batches.ts';
 
 /** The messages with which a member forwards a client request to the leader, and receives the response. */
 export type ClientMessage<M extends MachineTypes> =
@@ -14,7 +14,7 @@ export interface RequestPort<M extends MachineTypes> {
   /** Returns the current leader, or -1 if none is known. */
   leader(): NodeIndex;
   /** Submits a request to the local process, and returns the request's id. */
-  request(body: RaftRequest<M>, answered: (response: RaftResponse<M>) => void): number;
+  request(body: RaftRequest<M>, onResponse: (response: RaftResponse<M>) => void): number;
   forget(request: number): void;
   send(to: NodeIndex, message: ClientMessage<M>): void;
 }
@@ -44,7 +44,7 @@ const MAX_TIMEOUT_MS = 8_000;
  */
 export class LeaderRequests<M extends MachineTypes> {
   private readonly port: RequestPort<M>;
-  private readonly asked = new Map<number, (response: RaftResponse<M>) => void>();
+  private readonly pending = new Map<number, (response: RaftResponse<M>) => void>();
   private readonly listeners = new Set<() => void>();
   /**
    * The last request id. It starts at random, so that a response to the previous process is not mistaken for
@@ -60,13 +60,13 @@ export class LeaderRequests<M extends MachineTypes> {
    * Sends a request to the leader, and retries until there is a final response. If `progress` ends first,
    * resolves with null, or with the last refusal if that was `NOT_CAUGHT_UP`.
    */
-  async ask(body: RaftRequest<M>, progress: Progress): Promise<RaftResponse<M> | null> {
+  async request(body: RaftRequest<M>, progress: BatchProgress): Promise<RaftResponse<M> | null> {
     let timeout = INITIAL_TIMEOUT_MS;
     let last: RaftResponse<M> | null = null;
     for (let attempt = 1; !progress.isOver(); attempt += 1) {
       const leader = this.port.leader();
       if (leader >= 0) progress.sent();
-      const response = leader < 0 ? undefined : await this.askOnce(leader, body, timeout);
+      const response = leader < 0 ? undefined : await this.requestOnce(leader, body, timeout);
       if (response === null) {
         timeout = Math.min(2 * timeout, MAX_TIMEOUT_MS);
         continue;
@@ -76,7 +76,7 @@ export class LeaderRequests<M extends MachineTypes> {
       if (response?.reason === 'SESSION_EXPIRED' && attempt > 1) return null;
       if (response !== undefined && !TRY_AGAIN.includes(response.reason)) return response;
       last = response?.reason === 'NOT_CAUGHT_UP' ? response : null;
-      await this.news(PAUSE_MS);
+      await this.waitForLeaderChange(PAUSE_MS);
     }
     return last;
   }
@@ -84,7 +84,7 @@ export class LeaderRequests<M extends MachineTypes> {
   /** Handles a forwarded client request, or the response to one, from another member. */
   receive(from: NodeIndex, message: ClientMessage<M>): void {
     if (message.kind === 'answer') {
-      this.asked.get(message.id)?.(message.response);
+      this.pending.get(message.id)?.(message.response);
       return;
     }
     const { id, body } = message;
@@ -99,13 +99,17 @@ export class LeaderRequests<M extends MachineTypes> {
   }
 
   /** Sends a request once. Resolves with null on a timeout, or if the leader changes first. */
-  private askOnce(leader: NodeIndex, body: RaftRequest<M>, timeout: number): Promise<RaftResponse<M> | null> {
+  private requestOnce(
+    leader: NodeIndex,
+    body: RaftRequest<M>,
+    timeout: number,
+  ): Promise<RaftResponse<M> | null> {
     return new Promise((resolve) => {
       this.count += 1;
       const id = this.count;
       const end = (response: RaftResponse<M> | null): void => {
         clearTimeout(late);
-        this.asked.delete(id);
+        this.pending.delete(id);
         this.listeners.delete(changed);
         if (own >= 0) this.port.forget(own);
         resolve(response);
@@ -120,14 +124,14 @@ export class LeaderRequests<M extends MachineTypes> {
       if (leader === this.port.self) {
         own = this.port.request(body, end);
       } else {
-        this.asked.set(id, end);
+        this.pending.set(id, end);
         this.port.send(leader, { kind: 'ask', id, body });
       }
     });
   }
 
   /** Resolves when the leader changes, or after `pause` milliseconds at the latest. */
-  private news(pause: number): Promise<void> {
+  private waitForLeaderChange(pause: number): Promise<void> {
     return new Promise((resolve) => {
       const end = (): void => {
         clearTimeout(late);

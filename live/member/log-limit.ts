@@ -11,15 +11,15 @@ const TRAILING = 1 / 3;
  * entry can be as large as 1 MiB.
  */
 export class LogLimit {
-  private readonly most: number;
+  private readonly maxBytes: number;
   /** The size in bytes of each applied entry after index `base`. */
   private readonly sizes: number[] = [];
   private bytes = 0;
   private base = 0;
   private wanted = 0;
 
-  constructor(most: number) {
-    this.most = most;
+  constructor(maxBytes: number) {
+    this.maxBytes = maxBytes;
   }
 
   /**
@@ -36,9 +36,9 @@ export class LogLimit {
       this.sizes.push(size);
       this.bytes += size;
     }
-    if (this.bytes <= this.most || this.base < this.wanted) return null;
+    if (this.bytes <= this.maxBytes || this.base < this.wanted) return null;
     let dropped = 0;
-    for (let left = this.bytes; left > TRAILING * this.most; dropped += 1)
+    for (let left = this.bytes; left > TRAILING * this.maxBytes; dropped += 1)
       left -= this.sizes[dropped] ?? left;
     this.wanted = this.base + dropped;
     return this.wanted;

@@ -5,14 +5,14 @@ import type { NodeIndex } from '../../sim/index.ts';
  * The number of consecutive rejections that prove a follower has lost entries. A single one may have been
  * delayed by the network.
  */
-const CERTAIN = 10;
+const REJECTIONS_NEEDED = 10;
 
 /**
  * Detects followers that lack entries which they have acknowledged. Raft assumes that this cannot happen, so
  * the leader never resends those entries. It does happen when an operator restores an older copy of a data
  * directory.
  */
-export class LostEntries {
+export class LostEntryDetector {
   /** For each follower, the number of consecutive responses that indicated lost entries. */
   private readonly refusals = new Map<NodeIndex, number>();
 
@@ -20,7 +20,7 @@ export class LostEntries {
    * Records a follower's response. Returns true exactly once, when it becomes certain that the follower has
    * lost entries.
    */
-  isShownBy<M extends MachineTypes>(
+  recordResponse<M extends MachineTypes>(
     from: NodeIndex,
     answer: AppendResponse,
     { role, durable }: RaftState<M>,
@@ -34,6 +34,6 @@ export class LostEntries {
     }
     const count = (this.refusals.get(from) ?? 0) + 1;
     this.refusals.set(from, count);
-    return count === CERTAIN;
+    return count === REJECTIONS_NEEDED;
   }
 }

@@ -1,6 +1,6 @@
 import type { MachineTypes } from '../../core/raft/index.ts';
-import { isStored } from '../machines/streaming/stored.ts';
-import { changedRaft, raftChange } from '../storage/raft-change.ts';
+import { isStoredStateRef } from '../machines/streaming/stored.ts';
+import { applyRaftChange, raftChange } from '../storage/raft-change.ts';
 import type { RaftChange } from '../storage/raft-change.ts';
 import type { ImageChanges } from '../storage/state-format.ts';
 import type { MemberDurable } from './member-types.ts';
@@ -19,11 +19,11 @@ export function memberChanges<M extends MachineTypes>(): ImageChanges<MemberDura
     between(before, { raft, founding }): MemberChange {
       return { ...raftChange(before?.raft, raft), ...(founding === before?.founding ? {} : { founding }) };
     },
-    applied(before, change) {
+    apply(before, change) {
       const { founding = before?.founding, ...raft } = change as MemberChange;
       if (founding === undefined) throw new TypeError('an image lacks some of its parts');
-      return { raft: changedRaft(before?.raft, raft), founding };
+      return { raft: applyRaftChange(before?.raft, raft), founding };
     },
-    versionOf: ({ raft }) => (isStored(raft.snapshot.machine) ? 3 : 1),
+    versionOf: ({ raft }) => (isStoredStateRef(raft.snapshot.machine) ? 3 : 1),
   };
 }

@@ -24,14 +24,14 @@ import type { BlankMember, MemberDurable, MemberTypes } from './member-types.ts'
  */
 export class MemberPort<M extends MachineTypes> implements RaftOutbox<M>, BootstrapOutbox {
   private readonly out: Outbox<MemberTypes<M>>;
-  private readonly foundingTimer: number;
+  private readonly bootstrapTimer: number;
   /** The last saved state, or null until a blank member has saved for the first time. */
   private image: MemberDurable<M> | null;
-  private charter: InitialConfiguration | null = null;
+  private initialConfig: InitialConfiguration | null = null;
 
-  constructor(out: Outbox<MemberTypes<M>>, foundingTimer: number, image: MemberDurable<M> | null) {
+  constructor(out: Outbox<MemberTypes<M>>, bootstrapTimer: number, image: MemberDurable<M> | null) {
     this.out = out;
-    this.foundingTimer = foundingTimer;
+    this.bootstrapTimer = bootstrapTimer;
     this.image = image;
   }
 
@@ -39,7 +39,7 @@ export class MemberPort<M extends MachineTypes> implements RaftOutbox<M>, Bootst
     this.out.send(to, message);
   }
 
-  tell(leader: NodeIndex, message: BlankMember): void {
+  forwardAnnouncement(leader: NodeIndex, message: BlankMember): void {
     this.out.send(leader, message);
   }
 
@@ -55,11 +55,11 @@ export class MemberPort<M extends MachineTypes> implements RaftOutbox<M>, Bootst
   }
 
   bootstrapAfter(min: Micros, max: Micros): void {
-    this.out.setTimer(this.foundingTimer, min, max);
+    this.out.setTimer(this.bootstrapTimer, min, max);
   }
 
   initializeCluster(charter: InitialConfiguration): void {
-    this.charter = charter;
+    this.initialConfig = charter;
   }
 
   /** Does nothing. A blank member announces itself periodically, and the leader then adds it. */
@@ -69,10 +69,10 @@ export class MemberPort<M extends MachineTypes> implements RaftOutbox<M>, Bootst
    * Returns and clears the initial configuration that bootstrap has chosen with this member in it, or returns
    * null if there is none.
    */
-  takeCharter(): InitialConfiguration | null {
-    const { charter } = this;
-    this.charter = null;
-    return charter;
+  takeInitialConfiguration(): InitialConfiguration | null {
+    const { initialConfig } = this;
+    this.initialConfig = null;
+    return initialConfig;
   }
 
   setTimer(timer: number, min: Micros, max: Micros): void {

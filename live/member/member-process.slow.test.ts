@@ -10,7 +10,10 @@ import type { MemberState } from './member-types.ts';
 
 type State = MemberState<KeyValue>;
 
-const member = new MemberProcess(MEMBER_DEFAULTS, keyValueMachine, { name: 'test', founders: [0, 1, 2] });
+const member = new MemberProcess(MEMBER_DEFAULTS, keyValueMachine, {
+  name: 'test',
+  initialMembers: [0, 1, 2],
+});
 
 const system = defineSystem({
   nodes: { a: member, b: member, c: member, d: { process: member, autostart: false } },

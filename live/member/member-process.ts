@@ -32,7 +32,7 @@ const PRESENCE = [200 * MILLISECOND, 400 * MILLISECOND] as const;
 export interface Deployment {
   readonly name: string;
   /** The nodes that bootstrap the cluster together. */
-  readonly founders: readonly NodeIndex[];
+  readonly initialMembers: readonly NodeIndex[];
   /** The nodes that join the cluster without a vote. Default: none. */
   readonly learners?: readonly NodeIndex[];
 }
@@ -50,15 +50,15 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
   private readonly raft: RaftProcess<M>;
   private readonly machine: Machine<M>;
   private readonly deployment: Deployment;
-  private readonly foundingTimer: number;
+  private readonly bootstrapTimer: number;
   private readonly presenceTimer: number;
 
   constructor(options: RaftOptions, machine: Machine<M>, deployment: Deployment) {
     this.raft = raft(options, machine);
     this.machine = machine;
     this.deployment = deployment;
-    this.foundingTimer = this.raft.timers.length;
-    this.presenceTimer = this.foundingTimer + 1;
+    this.bootstrapTimer = this.raft.timers.length;
+    this.presenceTimer = this.bootstrapTimer + 1;
     this.timers = [...this.raft.timers, 'founding', 'presence'];
   }
 
@@ -70,7 +70,7 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
     out: Out<M>,
   ): MemberState<M> {
     const found = disk.kind === 'durable' ? disk.durable : null;
-    const port = new MemberPort(out, this.foundingTimer, found);
+    const port = new MemberPort(out, this.bootstrapTimer, found);
     const own =
       found === null ? ({ kind: 'blank' } as const) : ({ kind: 'durable', durable: found.raft } as const);
     const started = this.raft.start(self, own, incarnation, now, port);
@@ -79,21 +79,21 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
       founding: startBootstrap(found?.founding ?? null, this.contextOf(started, []), port),
       blank: [],
     };
-    if (isBlank(blank)) this.saysThatItIsBlank(blank, out);
-    return this.founded(blank, port, now);
+    if (isBlank(blank)) this.announceBlank(blank, out);
+    return this.applyBootstrap(blank, port, now);
   }
 
   step(state: MemberState<M>, input: Input<MemberTypes<M>>, now: Micros, out: Out<M>): MemberState<M> {
-    const port = new MemberPort(out, this.foundingTimer, {
+    const port = new MemberPort(out, this.bootstrapTimer, {
       raft: state.raft.durable,
       founding: state.founding.durable,
     });
-    if (input.kind === 'timer' && input.timer === this.foundingTimer) {
+    if (input.kind === 'timer' && input.timer === this.bootstrapTimer) {
       const founding = onBootstrapTimer(state.founding, this.contextOf(state.raft, state.blank), port);
-      return this.founded({ ...state, founding }, port, now);
+      return this.applyBootstrap({ ...state, founding }, port, now);
     }
     if (input.kind === 'timer' && input.timer === this.presenceTimer) {
-      if (isBlank(state)) this.saysThatItIsBlank(state, out);
+      if (isBlank(state)) this.announceBlank(state, out);
       return state;
     }
     if (input.kind === 'timer') return withRaft(state, this.raft.step(state.raft, input, now, port));
@@ -104,10 +104,10 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
     }
     const { from, message } = input;
     if (message.kind === 'blank') return this.onBlank(state, message, from, now, port);
-    if (isOfFounding(message)) {
+    if (isBootstrapMessage(message)) {
       const context = this.contextOf(state.raft, state.blank);
       const founding = onBootstrapMessage(state.founding, from, message, context, port);
-      return this.founded({ ...state, founding }, port, now);
+      return this.applyBootstrap({ ...state, founding }, port, now);
     }
     return withRaft(state, this.raft.step(state.raft, { kind: 'receive', from, message }, now, port));
   }
@@ -130,12 +130,12 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
     const contact = { node, incarnation, address: '', cluster: 0 };
     const context = this.contextOf(heard.raft, heard.blank);
     const founding = onContactSeen(heard.founding, contact, context, port);
-    const next = this.founded({ ...heard, founding }, port, now);
+    const next = this.applyBootstrap({ ...heard, founding }, port, now);
     if (!isLeader(next.raft)) {
       const { leader } = next.raft;
       // The announcement is forwarded because its sender may know only the initial members, none of which
       // need be the leader.
-      if (leader >= 0 && from === node) port.tell(leader, message);
+      if (leader >= 0 && from === node) port.forwardAnnouncement(leader, message);
       return next;
     }
     const change = changeFor(next, message);
@@ -148,8 +148,8 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
   /**
    * Initializes the Raft state if bootstrap has just chosen this member as an initial member of a cluster.
    */
-  private founded(state: MemberState<M>, port: MemberPort<M>, now: Micros): MemberState<M> {
-    const charter = port.takeCharter();
+  private applyBootstrap(state: MemberState<M>, port: MemberPort<M>, now: Micros): MemberState<M> {
+    const charter = port.takeInitialConfiguration();
     const { durable } = state.raft;
     if (charter === null || !isBlank(state)) return state;
     const first = initialDurable(votersOf(charter), durable.incarnation, this.machine);
@@ -161,10 +161,10 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
     return withRaft(state, this.raft.start(self, disk, durable.incarnation, now, port));
   }
 
-  private saysThatItIsBlank({ raft: { fixed, durable } }: MemberState<M>, out: Out<M>): void {
-    const { founders, learners = [] } = this.deployment;
+  private announceBlank({ raft: { fixed, durable } }: MemberState<M>, out: Out<M>): void {
+    const { initialMembers, learners = [] } = this.deployment;
     const isLearner = learners.includes(fixed.self);
-    for (const node of [...founders, ...learners])
+    for (const node of [...initialMembers, ...learners])
       if (node !== fixed.self)
         out.send(node, { kind: 'blank', node: fixed.self, incarnation: durable.incarnation, isLearner });
     out.setTimer(this.presenceTimer, ...PRESENCE);
@@ -174,8 +174,8 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
     { fixed: { self }, durable: { incarnation }, configuration }: MemberState<M>['raft'],
     contacts: MemberState<M>['blank'],
   ): BootstrapContext {
-    const { name, founders, learners = [] } = this.deployment;
-    const bootstrapExpect = learners.includes(self) ? 0 : founders.length;
+    const { name, initialMembers, learners = [] } = this.deployment;
+    const bootstrapExpect = learners.includes(self) ? 0 : initialMembers.length;
     return {
       self: { node: self, incarnation, address: '' },
       cluster: configuration.members.length > 0 ? 1 : 0,
@@ -192,7 +192,7 @@ function isBlank<M extends MachineTypes>({ raft: { configuration, durable } }: M
   return configuration.members.length === 0 && !durable.removed;
 }
 
-function isOfFounding(message: MemberTypes<MachineTypes>['Message']): message is BootstrapMessage {
+function isBootstrapMessage(message: MemberTypes<MachineTypes>['Message']): message is BootstrapMessage {
   return message.kind.startsWith('founding-');
 }
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { program, simulate } from 'lockstep';
 import { issueCertificate } from '../certificates/issue-certificate.ts';
-import type { Authority, Issued } from '../certificates/issue-certificate.ts';
+import type { Authority, IssuedCertificate } from '../certificates/issue-certificate.ts';
 import type { Seen } from './testing/operated-member.ts';
 
 type World = Parameters<Parameters<typeof simulate>[1]>[0];
@@ -13,7 +13,7 @@ const dates = { from: new Date('2000-01-01'), to: new Date('2190-01-01') };
 const authorityOf = (name: string): Authority => ({ name, ...issueCertificate({ name, ...dates }) });
 const authority = authorityOf('first');
 
-function certificateOf(name: string, by: Authority): Issued {
+function certificateOf(name: string, by: Authority): IssuedCertificate {
   return issueCertificate({ name, subjects: [`spiffe://simulation/member/${name}`], ...dates }, by);
 }
 

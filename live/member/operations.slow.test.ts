@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { LocalMembers, soon } from './testing/local-members.ts';
+import { LocalMembers, eventually } from './testing/local-members.ts';
 
 it('a learner can watch the state without a vote, and can be promoted, made leader and demoted', async () => {
   const local = await LocalMembers.named('a', 'b');
@@ -18,7 +18,7 @@ it('a learner can watch the state without a vote, and can be promoted, made lead
     ended.push(all);
     end();
   });
-  await soon(() => {
+  await eventually(() => {
     expect(counts).toEqual([2]);
   });
   await b.propose('three');
@@ -30,22 +30,22 @@ it('a learner can watch the state without a vote, and can be promoted, made lead
   await expect(a.demote('a')).rejects.toThrow(/a cannot be demoted: it is the last voter/);
 
   await b.promote('b');
-  await soon(() => {
+  await eventually(() => {
     expect(a.voters).toEqual(['a', 'b']);
   });
   // On a busy machine, a transfer can take longer than these short timeouts allow.
-  await soon(async () => {
+  await eventually(async () => {
     await a.transferLeadership('b');
     expect(a.leader).toBe('b');
   });
-  await soon(async () => {
+  await eventually(async () => {
     const before = a.leader;
     await a.transferLeadership();
     expect([before, a.leader].toSorted()).toEqual(['a', 'b']);
   });
   await b.demote('a');
   await a.propose('four');
-  await soon(() => {
+  await eventually(() => {
     expect([counts, a.voters, a.leader]).toEqual([[2, 3, 4], ['b'], 'b']);
   });
   expect(ended).toEqual([['one', 'two']]);

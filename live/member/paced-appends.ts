@@ -44,7 +44,7 @@ export class PacedAppends<M extends MachineTypes> {
   }
 
   /** Handles a follower's response by sending the next part, if the previous one is acknowledged. */
-  answered(from: NodeIndex, { success, index, term }: AppendResponse): void {
+  onResponse(from: NodeIndex, { success, index, term }: AppendResponse): void {
     const waiting = this.waiting.get(from) ?? [];
     const [next] = waiting;
     if (success && next?.term === term && index >= next.prevIndex) this.sendPart(from, waiting);

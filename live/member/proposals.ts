@@ -1,58 +1,64 @@
 import type { MachineTypes, RaftRequest, RaftResponse } from '../../core/raft/index.ts';
-import type { Execute, Progress } from './batches.ts';
-import type { Packed } from '../machines/packed-machine.ts';
+import type { Execute, BatchProgress } from './batches.ts';
+import type { Batched } from '../machines/packed-machine.ts';
 import { RaftError } from './raft-error.ts';
 
-type Ask<M extends MachineTypes> = (
-  body: RaftRequest<Packed<M>>,
-  progress: Progress,
-) => Promise<RaftResponse<Packed<M>> | null>;
+type RequestLeader<M extends MachineTypes> = (
+  body: RaftRequest<Batched<M>>,
+  progress: BatchProgress,
+) => Promise<RaftResponse<Batched<M>> | null>;
 
 /**
  * Returns an executor for batches of commands. It uses a Raft client session, so each batch is applied once
  * however often it is retried.
  */
-export function proposals<M extends MachineTypes>(ask: Ask<M>): Execute<M['Command'], M['Result']> {
+export function proposalExecutor<M extends MachineTypes>(
+  requestLeader: RequestLeader<M>,
+): Execute<M['Command'], M['Result']> {
   let session = 0;
   let sequence = 0;
   return async (command, progress) => {
     for (;;) {
       if (session === 0) {
-        const opened = await ask({ kind: 'open-session', tag: 0 }, { ...progress, sent() {} });
-        if (opened?.kind !== 'session') return outOfReach();
+        const opened = await requestLeader({ kind: 'open-session', tag: 0 }, { ...progress, sent() {} });
+        if (opened?.kind !== 'session') return noLeaderError();
         ({ session } = opened);
         sequence = 0;
       }
       sequence += 1;
-      const answer = await ask({ kind: 'command', tag: 0, session, sequence, command }, progress);
-      if (answer === null) return unknownOutcome();
-      if (answer.kind === 'result') return answer.result ?? unknownOutcome();
+      const answer = await requestLeader({ kind: 'command', tag: 0, session, sequence, command }, progress);
+      if (answer === null) return unknownOutcomeError();
+      if (answer.kind === 'result') return answer.result ?? unknownOutcomeError();
       // An expired session is reopened. The cluster evicts the least recently used session when there are too
       // many.
-      if (answer.kind !== 'refused' || answer.reason !== 'SESSION_EXPIRED') return unknownOutcome();
+      if (answer.kind !== 'refused' || answer.reason !== 'SESSION_EXPIRED') return unknownOutcomeError();
       session = 0;
     }
   };
 }
 
 /** Returns an executor that evaluates a batch of queries in one linearizable read. */
-export function reads<M extends MachineTypes>(ask: Ask<M>): Execute<M['Query'], M['Answer']> {
+export function readExecutor<M extends MachineTypes>(
+  requestLeader: RequestLeader<M>,
+): Execute<M['Query'], M['Answer']> {
   return async (query, progress) => {
-    const answer = await ask({ kind: 'read', tag: 0, query }, progress);
-    return answer?.kind === 'answer' ? answer.answer : outOfReach();
+    const answer = await requestLeader({ kind: 'read', tag: 0, query }, progress);
+    return answer?.kind === 'answer' ? answer.answer : noLeaderError();
   };
 }
 
 /** Returns an executor that obtains a read index: a log index that covers every acknowledged write. */
-export function readIndexes<M extends MachineTypes>(ask: Ask<M>): Execute<null, number> {
-  return async (askers, progress) => {
-    const answer = await ask({ kind: 'read', tag: 0, query: [] }, progress);
-    return answer?.kind === 'answer' ? askers.map(() => ({ value: answer.index })) : outOfReach();
+export function readIndexExecutor<M extends MachineTypes>(
+  requestLeader: RequestLeader<M>,
+): Execute<null, number> {
+  return async (callers, progress) => {
+    const answer = await requestLeader({ kind: 'read', tag: 0, query: [] }, progress);
+    return answer?.kind === 'answer' ? callers.map(() => ({ value: answer.index })) : noLeaderError();
   };
 }
 
 /** Creates the `NO_LEADER` error, for a request that certainly had no effect. */
-export function outOfReach(): RaftError {
+export function noLeaderError(): RaftError {
   return new RaftError(
     'NO_LEADER',
     'no leader responded in time, and nothing was written: try again, and check that more than half of the members run, reach each other and have their folders; if not, the cluster needs a recovery (docs/recovery.md)',
@@ -60,7 +66,7 @@ export function outOfReach(): RaftError {
 }
 
 /** Creates the `UNKNOWN_OUTCOME` error, for a request that may have taken effect, or still may. */
-export function unknownOutcome(): RaftError {
+export function unknownOutcomeError(): RaftError {
   return new RaftError(
     'UNKNOWN_OUTCOME',
     'no leader responded in time, and the request may have been executed: check before you retry',

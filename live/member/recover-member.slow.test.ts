@@ -1,7 +1,7 @@
 import { readFile, readdir, rename, rm, writeFile } from 'node:fs/promises';
 import { expect, it } from 'vitest';
 import { recoverMember, restoreMember } from './recover-member.ts';
-import { LocalMembers, soon } from './testing/local-members.ts';
+import { LocalMembers, eventually } from './testing/local-members.ts';
 
 const yes = (): boolean => true;
 const saying = (text: RegExp): object => ({ message: expect.stringMatching(text) as string });
@@ -43,7 +43,7 @@ it('one of three members is recovered, and the other two neither disturb it nor 
   // With empty data directories they join, and remember the new cluster's generation.
   for (const name of ['b', 'c']) await rename(local.path(name), local.path(`${name}.old`));
   const joined = await Promise.all([local.start('a'), local.start('b'), local.start('c')]);
-  await soon(() => {
+  await eventually(() => {
     for (const { voters } of joined) expect(voters).toEqual(['a', 'b', 'c']);
   });
   await Promise.all(joined.map((member) => member.stop()));

@@ -5,11 +5,11 @@ import type { MachineTypes, RaftState } from '../../core/raft/index.ts';
 import type { NodeIndex } from '../../sim/index.ts';
 import type { LoadedIdentity } from '../identity/identity-files.ts';
 import { nodeNumber } from '../identity/node-number.ts';
-import { WatchedIdentity } from '../identity/watched-identity.ts';
-import { Fetches } from '../machines/fetches.ts';
+import { IdentityWatcher } from '../identity/watched-identity.ts';
+import { FetchChannel } from '../machines/fetches.ts';
 import type { FetchMessage } from '../machines/fetches.ts';
 import type { HostPort, MachineHost } from '../machines/machine-host.ts';
-import type { Packed } from '../machines/packed-machine.ts';
+import type { Batched } from '../machines/packed-machine.ts';
 import { PlainHost } from '../machines/plain-host.ts';
 import { StreamingHost } from '../machines/streaming/streaming-host.ts';
 import type { StreamingMachineTypes } from '../machines/streaming/streaming-machine.ts';
@@ -19,19 +19,25 @@ import { ProcessRuntime } from '../process/process-runtime.ts';
 import { backupOf } from '../recovery/backup-file.ts';
 import { writeNewFile } from '../storage/durable-folder.ts';
 import { INCARNATIONS, StateFolder } from '../storage/state-folder.ts';
-import { asSent } from './as-sent.ts';
-import { Batches } from './batches.ts';
+import { toWireValue } from './as-sent.ts';
+import { Batcher } from './batches.ts';
 import { cannotStart } from './check-settings.ts';
 import type { CheckedSettings } from './check-settings.ts';
 import { LeaderRequests } from './leader-requests.ts';
 import type { ClientMessage } from './leader-requests.ts';
 import { LogLimit } from './log-limit.ts';
-import { LostEntries } from './lost-entries.ts';
+import { LostEntryDetector } from './lost-entries.ts';
 import { MemberProcess } from './member-process.ts';
 import { memberState } from './member-state.ts';
 import type { MemberDurable, MemberTypes } from './member-types.ts';
 import { PacedAppends } from './paced-appends.ts';
-import { outOfReach, proposals, readIndexes, reads, unknownOutcome } from './proposals.ts';
+import {
+  noLeaderError,
+  proposalExecutor,
+  readIndexExecutor,
+  readExecutor,
+  unknownOutcomeError,
+} from './proposals.ts';
 import { RaftError } from './raft-error.ts';
 import type { AnyMemberSettings, MemberMetrics, RaftMember } from './raft-member.ts';
 import { watch } from './watch.ts';
@@ -45,8 +51,8 @@ const HANDOVER_MS = 3_000;
 
 /** Any message that members send each other. */
 type Message<M extends MachineTypes> =
-  | MemberTypes<Packed<M>>['Message']
-  | ClientMessage<Packed<M>>
+  | MemberTypes<Batched<M>>['Message']
+  | ClientMessage<Batched<M>>
   | FetchMessage;
 
 /** A Raft member on this machine. It runs the member process with a real clock, disk and sockets. */
@@ -58,27 +64,27 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   private readonly checked: CheckedSettings;
   private readonly identity: LoadedIdentity;
   private readonly names = new Map<NodeIndex, string>();
-  private readonly founders: readonly NodeIndex[];
+  private readonly initialMembers: readonly NodeIndex[];
   /**
    * The names of the members whose bootstrap settings differ from this member's, and that have been logged as
    * such.
    */
   private readonly mismatched = new Set<string>();
-  private readonly lost = new LostEntries();
+  private readonly lost = new LostEntryDetector();
   private readonly network: PeerNetwork;
-  private readonly appends: PacedAppends<Packed<M>>;
+  private readonly appends: PacedAppends<Batched<M>>;
   private readonly host: MachineHost<M>;
-  private readonly fetches: Fetches;
-  private readonly certificates: WatchedIdentity;
-  private readonly runtime: ProcessRuntime<MemberTypes<Packed<M>>>;
-  private readonly requests: LeaderRequests<Packed<M>>;
-  private readonly commands: Batches<M['Command'], M['Result']>;
-  private readonly queries: Batches<M['Query'], M['Answer']>;
-  private readonly readIndexes: Batches<null, number>;
+  private readonly fetches: FetchChannel;
+  private readonly certificates: IdentityWatcher;
+  private readonly runtime: ProcessRuntime<MemberTypes<Batched<M>>>;
+  private readonly requests: LeaderRequests<Batched<M>>;
+  private readonly commands: Batcher<M['Command'], M['Result']>;
+  private readonly queries: Batcher<M['Query'], M['Answer']>;
+  private readonly readIndexes: Batcher<null, number>;
   private readonly timeout: number;
   private readonly saved = { saves: 0, saveSeconds: 0 };
   /** The open data directory, or null until the member has started. */
-  private folder: StateFolder<MemberDurable<Packed<M>>> | null = null;
+  private folder: StateFolder<MemberDurable<Batched<M>>> | null = null;
   private saving: Promise<void> = Promise.resolve();
   private closing: Promise<void> | null = null;
   private stopping: Promise<void> | null = null;
@@ -102,14 +108,14 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     const { addresses, options } = checked;
     for (const name of addresses.keys()) this.names.set(nodeNumber(name), name);
     this.network = new PeerNetwork(identity, addresses.get(identity.id) ?? '', {
-      standing: () => this.folder,
-      overtaken: (generation) => {
+      clusterIdentity: () => this.folder,
+      onLaterGeneration: (generation) => {
         this.host.abandon();
-        this.folder?.overtaken(generation, this.runtime);
+        this.folder?.onLaterGeneration(generation, this.runtime);
       },
       connected: ({ node, id }) => {
         this.names.set(node, id);
-        this.fetches.giveUp(node);
+        this.fetches.abandon(node);
       },
       message: (from, message) => {
         this.receive(from, message as Message<M>);
@@ -117,7 +123,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       log,
     });
     this.appends = new PacedAppends(this.network);
-    this.fetches = new Fetches(
+    this.fetches = new FetchChannel(
       (to, message) => {
         this.network.send(to, message);
       },
@@ -129,8 +135,8 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       'initial' in machine
         ? new PlainHost(machine, port)
         : new StreamingHost(machine, port as HostPort<M & StreamingMachineTypes>);
-    this.certificates = new WatchedIdentity(settings.identity, identity, {
-      renewed: (renewed, isTrustReduced) => {
+    this.certificates = new IdentityWatcher(settings.identity, identity, {
+      onRenewed: (renewed, isTrustReduced) => {
         this.network.renew(renewed, isTrustReduced);
       },
       log: (_level, line) => {
@@ -138,8 +144,8 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       },
     });
     const learners = (settings.learners ?? []).map(nodeNumber);
-    this.founders = [...this.names.keys()].filter((node) => !learners.includes(node));
-    const deployment = { name: identity.trustDomain, founders: this.founders, learners };
+    this.initialMembers = [...this.names.keys()].filter((node) => !learners.includes(node));
+    const deployment = { name: identity.trustDomain, initialMembers: this.initialMembers, learners };
     this.runtime = new ProcessRuntime(new MemberProcess(options, this.host.machine, deployment), {
       clock: () => this.folder?.clock.now() ?? 0,
       save: async (image) => {
@@ -164,7 +170,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     this.requests = new LeaderRequests({
       self: nodeNumber(this.name),
       leader: () => this.runtime.state?.raft.leader ?? -1,
-      request: (body, answered) => this.runtime.request(body, answered),
+      request: (body, resolveResponse) => this.runtime.request(body, resolveResponse),
       forget: (request) => {
         this.runtime.forget(request);
       },
@@ -172,12 +178,13 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
         this.network.send(to, message);
       },
     });
-    const ask: LeaderRequests<Packed<M>>['ask'] = (body, progress) => this.requests.ask(body, progress);
-    this.commands = new Batches(proposals<M>(ask), timeout, (isSent) =>
-      isSent ? unknownOutcome() : outOfReach(),
+    const requestLeader: LeaderRequests<Batched<M>>['request'] = (body, progress) =>
+      this.requests.request(body, progress);
+    this.commands = new Batcher(proposalExecutor<M>(requestLeader), timeout, (isSent) =>
+      isSent ? unknownOutcomeError() : noLeaderError(),
     );
-    this.queries = new Batches(reads<M>(ask), timeout, outOfReach);
-    this.readIndexes = new Batches(readIndexes<M>(ask), timeout, outOfReach);
+    this.queries = new Batcher(readExecutor<M>(requestLeader), timeout, noLeaderError);
+    this.readIndexes = new Batcher(readIndexExecutor<M>(requestLeader), timeout, noLeaderError);
   }
 
   get voters(): readonly string[] {
@@ -222,9 +229,9 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     this.certificates.start();
   }
 
-  private async openFolder(): Promise<StateFolder<MemberDurable<Packed<M>>>> {
+  private async openFolder(): Promise<StateFolder<MemberDurable<Batched<M>>>> {
     const path = resolve(this.settings.folder);
-    const folder = await StateFolder.open(path, this.identity.uri, memberState<Packed<M>>());
+    const folder = await StateFolder.open(path, this.identity.uri, memberState<Batched<M>>());
     const { image } = folder.state;
     try {
       await this.host.open(path, image === null ? null : { state: image.raft.snapshot.machine });
@@ -256,17 +263,17 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
 
   async propose(command: M['Command']): Promise<M['Result']> {
     if (this.end !== null) throw this.end;
-    return this.commands.add(...asSent(command, 'command', this.settings));
+    return this.commands.add(...toWireValue(command, 'command', this.settings));
   }
 
   async read(query: M['Query']): Promise<M['Answer']> {
     if (this.end !== null) throw this.end;
-    return this.queries.add(...asSent(query, 'query', this.settings));
+    return this.queries.add(...toWireValue(query, 'query', this.settings));
   }
 
   watch(query: M['Query'], onChange: (answer: M['Answer']) => void): () => void {
     if (this.end !== null) throw this.end;
-    const [own] = asSent(query, 'query', this.settings);
+    const [own] = toWireValue(query, 'query', this.settings);
     const { log = () => {} } = this.settings;
     return watch<M>(
       {
@@ -281,7 +288,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
           this.runtime.observe((state) => {
             observer(state?.raft.replica ?? null);
           }),
-        answer: (state) => this.host.answer(state, own),
+        query: (state) => this.host.query(state, own),
         log,
       },
       onChange,
@@ -306,14 +313,14 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     await this.readIndexes.add(null);
     const first = this.raft.leader;
     const target = name === undefined ? null : nodeNumber(name);
-    const isDone = ({ leader }: RaftState<Packed<M>>): boolean =>
+    const isDone = ({ leader }: RaftState<Batched<M>>): boolean =>
       target === null ? leader >= 0 && leader !== first : leader === target;
     // Retries stop once leadership has moved, so that the new leader does not transfer it again.
     const isOver = (): boolean => isDone(this.raft) || isLate();
-    const answer = await this.requests.ask({ kind: 'transfer', tag: 0, target }, { isOver, sent() {} });
+    const answer = await this.requests.request({ kind: 'transfer', tag: 0, target }, { isOver, sent() {} });
     if (answer?.kind === 'transferred') await this.runtime.when(({ raft }) => isDone(raft), this.timeout);
     if (isDone(this.raft)) return;
-    if (answer?.kind !== 'refused') throw unknownOutcome();
+    if (answer?.kind !== 'refused') throw unknownOutcomeError();
     const invalid = name === undefined ? 'there is no other voter' : 'it is not a voter';
     const why = answer.reason === 'INVALID_CHANGE' ? invalid : 'it has not taken over in time';
     throw new RaftError('COMMAND_FAILED', `${name ?? 'another member'} cannot become the leader: ${why}`);
@@ -322,11 +329,11 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   private async change(kind: keyof typeof DONE, name: string): Promise<void> {
     if (this.end !== null) throw this.end;
     const change = { kind, id: nodeNumber(name) };
-    const answer = await this.requests.ask(
+    const answer = await this.requests.request(
       { kind: 'change', tag: 0, change },
       { isOver: this.deadline(), sent() {} },
     );
-    if (answer === null) throw unknownOutcome();
+    if (answer === null) throw unknownOutcomeError();
     if (answer.kind === 'changed') return;
     const invalid =
       kind === 'remove' || this.voters.includes(name) ? 'it is the last voter' : 'it is not a member';
@@ -350,7 +357,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     if (this.end !== null) throw this.end;
     const index = await this.readIndexes.add(null);
     const state = await this.runtime.when(({ raft }) => raft.commit >= index, this.timeout);
-    if (state === null) throw outOfReach();
+    if (state === null) throw noLeaderError();
     const head = backupOf(state.raft, this.identity, this.folder?.generation ?? null);
     await writeNewFile(resolve(file), this.host.backup(head, state.raft.durable.snapshot.machine)).catch(
       (error: Error) => {
@@ -381,8 +388,8 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   private async handOver(): Promise<void> {
     const raft = this.runtime.state?.raft;
     if (raft === undefined || !isLeader(raft)) return;
-    await new Promise((answered) => {
-      this.runtime.request({ kind: 'transfer', tag: 0, target: null }, answered);
+    await new Promise((resolveResponse) => {
+      this.runtime.request({ kind: 'transfer', tag: 0, target: null }, resolveResponse);
     });
   }
 
@@ -394,18 +401,18 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   private async release(): Promise<void> {
     this.runtime.stop();
     this.host.abandon();
-    this.fetches.giveUp();
+    this.fetches.abandon();
     this.certificates.stop();
-    this.commands.close((isSent) => (isSent ? unknownOutcome() : outOfReach()));
-    this.queries.close(outOfReach);
-    this.readIndexes.close(outOfReach);
+    this.commands.close((isSent) => (isSent ? unknownOutcomeError() : noLeaderError()));
+    this.queries.close(noLeaderError);
+    this.readIndexes.close(noLeaderError);
     await this.network.close();
     await this.saving.catch(() => undefined);
     await this.host.close();
     await this.folder?.close();
   }
 
-  private get raft(): RaftState<Packed<M>> {
+  private get raft(): RaftState<Batched<M>> {
     const { state } = this.runtime;
     if (state === undefined) throw new Error('a member is used only after its start');
     return state.raft;
@@ -419,15 +426,15 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
 
   private receive(from: NodeIndex, message: Message<M>): void {
     if (message.kind === 'append-response') {
-      this.appends.answered(from, message);
-      if (this.lost.isShownBy(from, message, this.raft))
+      this.appends.onResponse(from, message);
+      if (this.lost.recordResponse(from, message, this.raft))
         this.settings.log?.(
           `${this.names.get(from) ?? `node ${from}`} lacks writes that it has acknowledged, as with an older copy of its folder, and gets no further ones: stop it, give its folder another name, and start it again`,
         );
     }
     if (message.kind === 'ask' || message.kind === 'answer') this.requests.receive(from, message);
     else if (message.kind === 'fetch' || message.kind === 'fetched') this.fetches.receive(from, message);
-    else if (message.kind === 'snapshot') this.host.offered(from, message);
+    else if (message.kind === 'snapshot') this.host.onOffer(from, message);
     else this.runtime.receive(from, message);
   }
 
@@ -438,7 +445,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     }
     if (observation.kind === 'founding-mismatch') {
       const { from, expect } = observation;
-      this.tellMismatch(this.names.get(from) ?? `node ${from}`, expect);
+      this.logMismatch(this.names.get(from) ?? `node ${from}`, expect);
     }
     const node = this.runtime.state?.raft.leader ?? -1;
     const leader = node < 0 ? null : (this.names.get(node) ?? null);
@@ -452,11 +459,11 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
    * Logs that another member has a different number of initial members. It is logged once per member,
    * although bootstrap keeps retrying.
    */
-  private tellMismatch(other: string, expected: number): void {
+  private logMismatch(other: string, expected: number): void {
     if (this.mismatched.has(other)) return;
     this.mismatched.add(other);
     this.settings.log?.(
-      `${other} has ${expected} members in its settings, and ${this.name} has ${this.founders.length}: they bootstrap a cluster only if both have the same`,
+      `${other} has ${expected} members in its settings, and ${this.name} has ${this.initialMembers.length}: they bootstrap a cluster only if both have the same`,
     );
   }
 

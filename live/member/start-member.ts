@@ -1,7 +1,7 @@
 import type { MachineTypes } from '../../core/raft/index.ts';
 import { loadIdentity } from '../identity/identity-files.ts';
 import type { StreamingMachineTypes } from '../machines/streaming/streaming-machine.ts';
-import { checkedSettings, startFailure } from './check-settings.ts';
+import { validateSettings, startFailure } from './check-settings.ts';
 import type {
   AnyMemberSettings,
   MemberSettings,
@@ -35,7 +35,7 @@ export async function startMember<M extends MachineTypes>(
 ): Promise<RaftMember<M>> {
   try {
     const identity = await loadIdentity(settings.identity, 'member');
-    const member = new RunningMember(settings, checkedSettings(settings, identity.id), identity);
+    const member = new RunningMember(settings, validateSettings(settings, identity.id), identity);
     await member.start();
     return member;
   } catch (error) {

@@ -13,7 +13,7 @@ export interface WatchPort<M extends MachineTypes> {
    * unsubscribes.
    */
   observe(observer: (replica: Pick<Replica<MachineTypes>, 'applied' | 'machine'> | null) => void): () => void;
-  answer(state: unknown): M['Answer'];
+  query(state: unknown): M['Answer'];
   log(line: string): void;
 }
 
@@ -34,18 +34,18 @@ export function watch<M extends MachineTypes>(
   const report = (state: unknown): void => {
     const before = last;
     try {
-      last = { answer: port.answer(state) };
+      last = { answer: port.query(state) };
     } catch (error) {
       last = { error: String(error) };
     }
     if (isDeepStrictEqual(before, last)) return;
-    const news = last;
+    const latest = last;
     // The callback is deferred until after the member's step, because it may throw or call the member.
     setImmediate(() => {
       if (isOver) return;
-      if ('error' in news) port.log(`the query of a watch has thrown: ${news.error}`);
+      if ('error' in latest) port.log(`the query of a watch has thrown: ${latest.error}`);
       // The result is cloned because it may be part of the state, which the program must not change.
-      else onChange(structuredClone(news.answer));
+      else onChange(structuredClone(latest.answer));
     });
   };
 

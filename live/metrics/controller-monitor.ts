@@ -28,8 +28,8 @@ export interface ControllerMonitor {
   /** Registers the function that returns the controller's current status, or null before it has started. */
   watch(status: () => NodeStatus | null): void;
   /** Records how long it took to write and sync the state. */
-  saved(seconds: number): void;
-  answered(method: string, status: number, seconds: number): void;
+  onSave(seconds: number): void;
+  onResponse(method: string, status: number, seconds: number): void;
   report(): Promise<{ readonly type: string; readonly text: string }>;
 }
 

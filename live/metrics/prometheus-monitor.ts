@@ -62,11 +62,11 @@ export class PrometheusMonitor implements ControllerMonitor {
     this.status = status;
   }
 
-  saved(seconds: number): void {
+  onSave(seconds: number): void {
     this.saves.observe(seconds);
   }
 
-  answered(method: string, status: number, seconds: number): void {
+  onResponse(method: string, status: number, seconds: number): void {
     this.requests.observe({ method, status }, seconds);
   }
 

@@ -12,7 +12,7 @@ const MAX_MS = 5_000;
 const MAX_ATTEMPTS = 100;
 
 /** The retry state of an address that is dialed whenever there is no connection to it. */
-interface Dialled {
+interface DialState {
   /** Whether the address is in the configuration, and is therefore never forgotten. */
   readonly isSeed: boolean;
   wait: number;
@@ -24,8 +24,8 @@ interface Dialled {
 export class Dialer {
   private readonly own: string;
   private readonly isConnected: (address: string) => boolean;
-  private readonly connect: (place: HostAndPort) => Promise<boolean>;
-  private readonly dialled = new Map<string, Dialled>();
+  private readonly connect: (target: HostAndPort) => Promise<boolean>;
+  private readonly dialled = new Map<string, DialState>();
   private stopped = false;
 
   /**
@@ -34,7 +34,7 @@ export class Dialer {
   constructor(
     own: string,
     isConnected: (address: string) => boolean,
-    connect: (place: HostAndPort) => Promise<boolean>,
+    connect: (target: HostAndPort) => Promise<boolean>,
   ) {
     this.own = own;
     this.isConnected = isConnected;
@@ -54,8 +54,8 @@ export class Dialer {
     for (const { timer } of this.dialled.values()) clearTimeout(timer);
   }
 
-  private async dial(address: string, place: HostAndPort, dialled: Dialled): Promise<void> {
-    const isConnected = this.isConnected(address) || (await this.connect(place));
+  private async dial(address: string, target: HostAndPort, dialled: DialState): Promise<void> {
+    const isConnected = this.isConnected(address) || (await this.connect(target));
     if (this.stopped) return;
     dialled.attempts = isConnected ? 0 : dialled.attempts + 1;
     dialled.wait = isConnected ? MIN_MS : Math.min(2 * dialled.wait, MAX_MS);
@@ -65,6 +65,6 @@ export class Dialer {
     }
     // Jitter keeps two controllers that start together from always dialing each other at the same moment.
     const wait = dialled.wait * (0.5 + Math.random());
-    dialled.timer = setTimeout(() => void this.dial(address, place, dialled), wait);
+    dialled.timer = setTimeout(() => void this.dial(address, target, dialled), wait);
   }
 }

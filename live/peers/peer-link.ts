@@ -157,7 +157,7 @@ export class PeerLink {
  * Authenticates the other end of a TLS connection. Returns its identity, or the reason for rejecting it as a
  * string.
  */
-export function peerAt(socket: TLSSocket, own: LoadedIdentity): PeerIdentity | string {
+export function authenticatePeer(socket: TLSSocket, own: LoadedIdentity): PeerIdentity | string {
   // `authorized` means that the certificate is currently valid, was issued by a trusted CA, and matches the
   // peer's key.
   if (!socket.authorized) return `its certificate is not valid here: ${String(socket.authorizationError)}`;

@@ -52,8 +52,8 @@ async function listening(
   const messages: unknown[] = [];
   const lines: string[] = [];
   const network = new PeerNetwork(identity, address, {
-    standing: () => ({ generation: null, isBlank: false }),
-    overtaken: () => undefined,
+    clusterIdentity: () => ({ generation: null, isBlank: false }),
+    onLaterGeneration: () => undefined,
     connected: (peer) => connected.push(peer.id),
     message: (from, message) => messages.push([from, message]),
     log: (line) => lines.push(line),

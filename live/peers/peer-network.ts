@@ -11,7 +11,7 @@ import { compareGenerations, generationText } from '../recovery/generation.ts';
 import type { Generation } from '../recovery/generation.ts';
 import type { HostAndPort } from '../web/web-server.ts';
 import { Dialer } from './dialer.ts';
-import { PeerLink, peerAt } from './peer-link.ts';
+import { PeerLink, authenticatePeer } from './peer-link.ts';
 import type { Hello, LinkEvents } from './peer-link.ts';
 
 /** Another controller or member to which this node is connected. */
@@ -27,12 +27,12 @@ export interface PeerEvents {
    * Returns the generation of this node's cluster and whether the node is blank. While that is unknown, it
    * returns null and every new connection is closed.
    */
-  standing(): Required<Omit<Hello, 'address'>> | null;
+  clusterIdentity(): Required<Omit<Hello, 'address'>> | null;
   /**
    * Called when a peer belongs to a later generation. This node then adopts that generation, halts, or waits
    * to be notified again.
    */
-  overtaken(generation: Generation): void;
+  onLaterGeneration(generation: Generation): void;
   connected(peer: ConnectedPeer): void;
   message(from: NodeIndex, message: unknown): void;
   log(line: string): void;
@@ -75,7 +75,7 @@ export class PeerNetwork {
     this.address = address;
     this.events = events;
     const { server, ca } = identity;
-    this.server = createServer({ ...server, ...secure(ca), requestCert: true }, (socket) => {
+    this.server = createServer({ ...server, ...tlsOptions(ca), requestCert: true }, (socket) => {
       this.accept(socket, socket.remoteAddress ?? 'somewhere');
     });
     this.server.on('connection', (socket: Socket) => {
@@ -84,12 +84,12 @@ export class PeerNetwork {
     });
     this.server.on('tlsClientError', (error: NodeJS.ErrnoException, socket) => {
       // A reset means that the other end closed the connection, and has logged its own reason.
-      if (error.code !== 'ECONNRESET') this.refused(socket.remoteAddress ?? 'somewhere', error.message);
+      if (error.code !== 'ECONNRESET') this.logRefusal(socket.remoteAddress ?? 'somewhere', error.message);
     });
     this.dialer = new Dialer(
       address,
       (other) => this.peers().some((peer) => peer.address === other),
-      (place) => this.dial(place),
+      (target) => this.dial(target),
     );
   }
 
@@ -104,7 +104,7 @@ export class PeerNetwork {
    * replaced too.
    */
   renew(identity: LoadedIdentity, isTrustReduced: boolean): void {
-    this.server.setSecureContext({ ...identity.server, ...secure(identity.ca) });
+    this.server.setSecureContext({ ...identity.server, ...tlsOptions(identity.ca) });
     this.identity = identity;
     if (!isTrustReduced) return;
     const before = [...this.sockets];
@@ -169,7 +169,7 @@ export class PeerNetwork {
     const { client, ca } = this.identity;
     const name = isIP(host) === 0 ? { servername: host } : {};
     return new Promise((ended) => {
-      const socket = connect({ host, port, ...client, ...secure(ca), ...name });
+      const socket = connect({ host, port, ...client, ...tlsOptions(ca), ...name });
       this.sockets.add(socket);
       const late = setTimeout(() => socket.destroy(), HANDSHAKE_MS);
       let isAccepted = false;
@@ -179,7 +179,7 @@ export class PeerNetwork {
       });
       socket.on('error', (error: NodeJS.ErrnoException) => {
         // System errors, such as an unreachable address, are expected and are not logged.
-        if (!isAccepted && error.syscall === undefined) this.refused(`${host}:${port}`, error.message);
+        if (!isAccepted && error.syscall === undefined) this.logRefusal(`${host}:${port}`, error.message);
       });
       socket.on('close', () => {
         clearTimeout(late);
@@ -194,16 +194,16 @@ export class PeerNetwork {
    * peer is accepted.
    */
   private accept(socket: TLSSocket, at: string): boolean {
-    const peer = peerAt(socket, this.identity);
+    const peer = authenticatePeer(socket, this.identity);
     if (typeof peer === 'string') {
       socket.on('error', () => undefined).destroy();
-      this.refused(at, peer);
+      this.logRefusal(at, peer);
       return false;
     }
-    const standing = this.events.standing();
-    if (standing === null) socket.on('error', () => undefined).destroy();
+    const cluster = this.events.clusterIdentity();
+    if (cluster === null) socket.on('error', () => undefined).destroy();
     else {
-      const { generation, isBlank } = standing;
+      const { generation, isBlank } = cluster;
       const link = new PeerLink(
         socket,
         peer,
@@ -219,13 +219,13 @@ export class PeerNetwork {
    * Returns whether a peer belongs to the same cluster generation. If they differ, the node of the earlier
    * generation closes the connection, which ensures that it has received the other's hello.
    */
-  private isOfGeneration(link: PeerLink, { generation = null, isBlank }: Hello): boolean {
-    const own = this.events.standing()?.generation ?? null;
+  private hasSameGeneration(link: PeerLink, { generation = null, isBlank }: Hello): boolean {
+    const own = this.events.clusterIdentity()?.generation ?? null;
     const order = compareGenerations(generation, own);
     if (order < 0 && own !== null && isBlank !== true)
-      this.refused(link.peer.id, `it belongs to a cluster that ${generationText(own)} has replaced`);
+      this.logRefusal(link.peer.id, `it belongs to a cluster that ${generationText(own)} has replaced`);
     if (order > 0 && generation !== null) {
-      this.events.overtaken(generation);
+      this.events.onLaterGeneration(generation);
       // All links are closed, because their peers were sent this node's previous generation.
       for (const each of this.open) each.close(null);
     }
@@ -233,7 +233,7 @@ export class PeerNetwork {
   }
 
   /** Logs why a connection was rejected, unless the same reason was last logged for that address. */
-  private refused(at: string, reason: string): void {
+  private logRefusal(at: string, reason: string): void {
     if (this.refusals.get(at) === reason) return;
     if (this.refusals.size >= MAX_REFUSALS) this.refusals.clear();
     this.refusals.set(at, reason);
@@ -242,20 +242,23 @@ export class PeerNetwork {
 
   private readonly linkEvents: LinkEvents = {
     opened: (link, hello) => {
-      if (!this.isOfGeneration(link, hello)) return false;
+      if (!this.hasSameGeneration(link, hello)) return false;
       const node = nodeNumber(link.peer.id);
       const links = this.links.get(node) ?? [];
       const other = links.find(({ peer }) => peer.id !== link.peer.id)?.peer.id;
       if (other !== undefined || node === nodeNumber(this.identity.id)) {
         const { id } = link.peer;
         const same = other ?? this.identity.id;
-        this.refused(id, `it has the same number as ${same}: give one of them a certificate with another id`);
+        this.logRefusal(
+          id,
+          `it has the same number as ${same}: give one of them a certificate with another id`,
+        );
         link.close(null);
         return false;
       }
       this.links.set(node, [...links, link]);
       if (links.length > 0) return true;
-      this.tellOthers(link);
+      this.exchangePeerAddresses(link);
       this.events.connected({ node, id: link.peer.id, address: link.address });
       return true;
     },
@@ -276,7 +279,7 @@ export class PeerNetwork {
   };
 
   /** Sends a new peer the addresses of all other peers, and sends them the new peer's address. */
-  private tellOthers(link: PeerLink): void {
+  private exchangePeerAddresses(link: PeerLink): void {
     const others = [...this.links.values()]
       .flatMap((links) => links.at(-1) ?? [])
       .filter((each) => each !== link);
@@ -290,7 +293,7 @@ export class PeerNetwork {
  * instead of closing the connection, so that {@link authenticatePeer} can reject it with a reason. The host
  * name is not checked, because a peer is identified by its certificate.
  */
-function secure(ca: string): object {
+function tlsOptions(ca: string): object {
   return {
     ca,
     rejectUnauthorized: false,

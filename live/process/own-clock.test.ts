@@ -2,7 +2,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { OwnClock } from './own-clock.ts';
+import { LocalClock } from './own-clock.ts';
 
 const HOUR = 3_600_000_000;
 const noon = Date.parse('2026-12-21T12:00:00Z') * 1000;
@@ -17,7 +17,7 @@ it('follows the wall clock, and never goes back when the wall clock is set back 
   const path = join(folder, 'clock');
   let last = 0;
   for (const timeOfDay of [noon, noon + HOUR, noon - HOUR, noon - 2 * HOUR]) {
-    const clock = await OwnClock.open(path, () => timeOfDay);
+    const clock = await LocalClock.open(path, () => timeOfDay);
     const now = clock.now();
     expect(now).toBeGreaterThan(last);
     // Timestamps shown to people still follow the wall clock.
@@ -32,7 +32,7 @@ it('follows the wall clock, and never goes back when the wall clock is set back 
 it('starts from the wall clock when its file is invalid', async () => {
   const path = join(folder, 'clock');
   await writeFile(path, 'nonsense');
-  const clock = await OwnClock.open(path, () => noon);
+  const clock = await LocalClock.open(path, () => noon);
   expect(clock.startedAt).toBe(noon);
   await clock.close();
 });

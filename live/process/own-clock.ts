@@ -27,7 +27,7 @@ const DIGITS = 16;
  * restart may advance it by some seconds, or by as much as the wall clock has jumped, so only readings from
  * the same start measure a duration.
  */
-export class OwnClock {
+export class LocalClock {
   /** The clock's first reading after the process started. */
   readonly startedAt: Micros;
   private readonly timeOfDay: () => Micros;
@@ -53,10 +53,10 @@ export class OwnClock {
    * Opens the clock that is persisted at `path`. `timeOfDay` returns the wall-clock time in microseconds
    * since 1970.
    */
-  static async open(path: string, timeOfDay = (): Micros => Date.now() * 1000): Promise<OwnClock> {
+  static async open(path: string, timeOfDay = (): Micros => Date.now() * 1000): Promise<LocalClock> {
     const file = await open(path, constants.O_RDWR | constants.O_CREAT);
     const last = Number((await file.readFile()).toString('latin1'));
-    const clock = new OwnClock(file, Number.isSafeInteger(last) ? last : 0, timeOfDay);
+    const clock = new LocalClock(file, Number.isSafeInteger(last) ? last : 0, timeOfDay);
     clock.renew();
     await clock.writing;
     return clock;

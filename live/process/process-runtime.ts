@@ -23,7 +23,7 @@ const MAX_WAITING = 10_000;
 type Effect<T extends ProcessTypes> = { readonly image: T['Durable'] } | (() => void);
 
 /** An input that is queued for the process. */
-interface Waiting<T extends ProcessTypes> {
+interface QueuedInput<T extends ProcessTypes> {
   readonly input: Input<T>;
   /**
    * For a timer input, the timer's generation when it was set. It identifies timers that were set again or
@@ -52,8 +52,8 @@ export class ProcessRuntime<T extends ProcessTypes> {
   private readonly generations: number[];
   /** For each timer, its generation when the real timer was last set. */
   private readonly armed: number[];
-  private waiting: Waiting<T>[] = [];
-  private readonly answers = new Map<number, (response: T['Response']) => void>();
+  private waiting: QueuedInput<T>[] = [];
+  private readonly responseHandlers = new Map<number, (response: T['Response']) => void>();
   private effects: Effect<T>[] = [];
   private current: T['State'] | undefined;
   /**
@@ -122,7 +122,7 @@ export class ProcessRuntime<T extends ProcessTypes> {
   /** Starts the process. `incarnation` must be a positive number that no other start uses. */
   start(self: NodeIndex, disk: Disk<T>, incarnation: number): void {
     this.step((now, out) => this.process.start(self, disk, incarnation, now, out));
-    this.goOn();
+    this.drain();
   }
 
   receive(from: NodeIndex, message: T['Message']): void {
@@ -131,16 +131,16 @@ export class ProcessRuntime<T extends ProcessTypes> {
   }
 
   /** Submits a request to the process, which may never respond. Returns the request's id. */
-  request(body: T['Request'], answered: (response: T['Response']) => void): number {
+  request(body: T['Request'], onResponse: (response: T['Response']) => void): number {
     this.requests += 1;
-    this.answers.set(this.requests, answered);
+    this.responseHandlers.set(this.requests, onResponse);
     this.take({ kind: 'request', id: this.requests, body });
     return this.requests;
   }
 
   /** Stops waiting for the response to a request. */
   forget(request: number): void {
-    this.answers.delete(request);
+    this.responseHandlers.delete(request);
   }
 
   /**
@@ -152,7 +152,7 @@ export class ProcessRuntime<T extends ProcessTypes> {
     this.timers.clearAll();
     this.waiting = [];
     this.effects = [];
-    this.answers.clear();
+    this.responseHandlers.clear();
     for (const observer of this.observers) observer(null);
     this.observers.clear();
   }
@@ -168,14 +168,14 @@ export class ProcessRuntime<T extends ProcessTypes> {
     if (this.stopped) return;
     const generation = input.kind === 'timer' ? (this.armed[input.timer] ?? 0) : 0;
     this.waiting.push({ input, generation });
-    if (!this.busy) this.goOn();
+    if (!this.busy) this.drain();
   }
 
   /**
    * Alternates between performing effects and handling queued inputs, until nothing is left or a save is in
    * progress.
    */
-  private goOn(): void {
+  private drain(): void {
     this.busy = true;
     while (this.perform()) {
       for (const observer of this.observers) observer(this.current);
@@ -227,7 +227,7 @@ export class ProcessRuntime<T extends ProcessTypes> {
       () => {
         if (this.stopped) return;
         this.effects = others;
-        this.goOn();
+        this.drain();
       },
       (error: unknown) => {
         // There is no retry: after a failed sync it is unknown what is durable, and a second attempt could
@@ -258,23 +258,23 @@ export class ProcessRuntime<T extends ProcessTypes> {
       this.effects.push({ image });
     },
     setTimer: (timer, min, max) => {
-      const generation = this.rearmed(timer);
+      const generation = this.nextGeneration(timer);
       this.effects.push(() => {
         this.armed[timer] = generation;
         this.timers.set(timer, min, max);
       });
     },
     clearTimer: (timer) => {
-      this.rearmed(timer);
+      this.nextGeneration(timer);
       this.effects.push(() => {
         this.timers.clear(timer);
       });
     },
     respond: (request, body) => {
       this.effects.push(() => {
-        const answered = this.answers.get(request);
-        this.answers.delete(request);
-        answered?.(body);
+        const onResponse = this.responseHandlers.get(request);
+        this.responseHandlers.delete(request);
+        onResponse?.(body);
       });
     },
     note: (observation) => {
@@ -294,7 +294,7 @@ export class ProcessRuntime<T extends ProcessTypes> {
    * Increments and returns a timer's generation when a step sets or clears it, which invalidates any earlier
    * firing.
    */
-  private rearmed(timer: number): number {
+  private nextGeneration(timer: number): number {
     const generation = (this.generations[timer] ?? 0) + 1;
     this.generations[timer] = generation;
     return generation;

@@ -3,7 +3,7 @@ import type { ImageChanges } from '../storage/state-format.ts';
 import type { RecordedEffect } from './recorded-step.ts';
 
 /** An outbox that records a process's effects, and optionally forwards them to another outbox. */
-export class EffectList<T extends ProcessTypes> implements Outbox<T> {
+export class EffectRecorder<T extends ProcessTypes> implements Outbox<T> {
   /** The outbox to which all effects are forwarded, or null to only record them. */
   next: Outbox<T> | null = null;
   private readonly changes: ImageChanges<T['Durable']>;

@@ -4,7 +4,7 @@ import { SECOND } from '../../sim/index.ts';
 import type { Micros, NodeIndex, TraceEvent } from '../../sim/index.ts';
 import { toExactJson } from '../encoding/exact-json.ts';
 import type { RecordedEffect, RecordedStep } from './recorded-step.ts';
-import type { FoundStep } from './read-recording.ts';
+import type { NumberedStep } from './read-recording.ts';
 
 /** The largest clock skew between machines for which a message's send is still ordered before its receipt. */
 const LARGEST_SKEW = SECOND;
@@ -26,7 +26,7 @@ interface Sent {
 
 /** The read position in one controller's recording. */
 interface Reader {
-  readonly steps: AsyncIterator<FoundStep>;
+  readonly steps: AsyncIterator<NumberedStep>;
   name: string;
   self: NodeIndex;
   timers: readonly string[];
@@ -43,9 +43,9 @@ interface Reader {
 export class MergedTrace {
   private readonly readers: readonly Reader[];
   private readonly nameOf: (node: NodeIndex) => string;
-  private readonly underWay = new Map<string, Sent[]>();
+  private readonly inFlight = new Map<string, Sent[]>();
 
-  constructor(recordings: readonly AsyncIterator<FoundStep>[], nameOf: (node: NodeIndex) => string) {
+  constructor(recordings: readonly AsyncIterator<NumberedStep>[], nameOf: (node: NodeIndex) => string) {
     this.nameOf = nameOf;
     this.readers = recordings.map((steps) => {
       return { steps, name: '', self: 0, timers: [], epoch: 0, next: undefined };
@@ -97,7 +97,7 @@ export class MergedTrace {
     }
     if (receive !== undefined) {
       const sent = this.sentBy(receive, self);
-      const all = this.underWay.get(`${receive.from} ${self}`);
+      const all = this.inFlight.get(`${receive.from} ${self}`);
       if (sent !== undefined) all?.splice(all.indexOf(sent), 1);
       const from = this.nameOf(receive.from);
       return { e: 'deliver', node: name, from, sentAt: sent?.at ?? t, message: receive.message };
@@ -114,8 +114,8 @@ export class MergedTrace {
     if ('send' in effect) {
       const { send: to, message } = effect;
       const way = `${self} ${to}`;
-      const sent = [...(this.underWay.get(way) ?? []), { text: toExactJson(message), at: t }];
-      this.underWay.set(way, sent.slice(-MAX_IN_FLIGHT));
+      const sent = [...(this.inFlight.get(way) ?? []), { text: toExactJson(message), at: t }];
+      this.inFlight.set(way, sent.slice(-MAX_IN_FLIGHT));
       return { send: this.nameOf(to), message, fate: 'sent' };
     }
     if ('save' in effect) return { save: 0 };
@@ -126,7 +126,7 @@ export class MergedTrace {
 
   private sentBy({ from, message }: NonNullable<RecordedStep['receive']>, to: NodeIndex): Sent | undefined {
     const text = toExactJson(message);
-    return this.underWay.get(`${from} ${to}`)?.find((sent) => sent.text === text);
+    return this.inFlight.get(`${from} ${to}`)?.find((sent) => sent.text === text);
   }
 }
 

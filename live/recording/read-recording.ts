@@ -4,7 +4,7 @@ import { RECORDING_VERSION } from './recorded-step.ts';
 import type { RecordedStep } from './recorded-step.ts';
 
 /** A step that was read from a recording, with its line number. */
-export interface FoundStep {
+export interface NumberedStep {
   /** The step's line number in the recording, starting at 1. */
   readonly line: number;
   readonly step: RecordedStep;
@@ -27,7 +27,7 @@ export class RecordingError extends Error {
  *
  * @throws {RecordingError} if the file is damaged in any other way, or has a newer format
  */
-export async function* readRecording(path: string): AsyncGenerator<FoundStep> {
+export async function* readRecording(path: string): AsyncGenerator<NumberedStep> {
   let line = 0;
   /** The number of an unparsable line, which is acceptable only if a process start follows it. */
   let broken: number | null = null;

@@ -1,6 +1,6 @@
 import type { Input, Micros, Outbox, Process, ProcessTypes } from '../../sim/index.ts';
 import type { ImageChanges } from '../storage/state-format.ts';
-import { EffectList } from './effect-list.ts';
+import { EffectRecorder } from './effect-list.ts';
 import { RECORDING_VERSION } from './recorded-step.ts';
 import type { RecordedStart, RecordedStep } from './recorded-step.ts';
 
@@ -22,7 +22,7 @@ export function recordedProcess<T extends ProcessTypes>(
   recording: Recording<T>,
 ): Process<T> {
   const { name, settings, code, changes } = recording;
-  let effects = new EffectList<T>(changes, null);
+  let effects = new EffectRecorder<T>(changes, null);
   const recorded = (
     given: Omit<RecordedStep, 'did'>,
     out: Outbox<T>,
@@ -42,7 +42,7 @@ export function recordedProcess<T extends ProcessTypes>(
     timers: process.timers,
     start(self, disk, incarnation, now, out) {
       const image = disk.kind === 'durable' ? disk.durable : null;
-      effects = new EffectList<T>(changes, image);
+      effects = new EffectRecorder<T>(changes, image);
       const start: RecordedStart = {
         recording: RECORDING_VERSION,
         name,

@@ -4,8 +4,8 @@ import type { Disk, Input, Process } from '../../sim/index.ts';
 import { durableChanges } from '../controller/durable-changes.ts';
 import type { ControllerTypes } from '../controller/controller-types.ts';
 import { fromExactJson, toExactJson } from '../encoding/exact-json.ts';
-import { EffectList } from './effect-list.ts';
-import type { FoundStep } from './read-recording.ts';
+import { EffectRecorder } from './effect-list.ts';
+import type { NumberedStep } from './read-recording.ts';
 import type { RecordedStart, RecordedStep } from './recorded-step.ts';
 
 /** The first effect in which a replayed step differs from its recording. */
@@ -28,13 +28,13 @@ export class RecordingReplay {
   code = '';
   private process: Process<ControllerTypes> | null = null;
   private state: ControllerTypes['State'] | undefined;
-  private effects = new EffectList<ControllerTypes>(durableChanges, null);
+  private effects = new EffectRecorder<ControllerTypes>(durableChanges, null);
 
   /** Replays the next step. Returns the first difference, or null if the effects are the same. */
-  step({ line, step }: FoundStep): StepDifference | null {
+  step({ line, step }: NumberedStep): StepDifference | null {
     let threw: string | undefined;
     try {
-      if (step.start === undefined) this.goOn(step);
+      if (step.start === undefined) this.replayInput(step);
       else this.start(step.start, step.now);
     } catch (error) {
       threw = String(error);
@@ -50,14 +50,14 @@ export class RecordingReplay {
   private start({ settings, code, self, disk: found, incarnation }: RecordedStart, now: number): void {
     this.code = code;
     this.process = controller(settings as ControllerSettings);
-    const image = found === null ? null : durableChanges.applied(null, found.image);
+    const image = found === null ? null : durableChanges.apply(null, found.image);
     const disk: Disk<ControllerTypes> =
       image === null ? { kind: 'blank' } : { kind: 'durable', durable: image };
-    this.effects = new EffectList<ControllerTypes>(durableChanges, image);
+    this.effects = new EffectRecorder<ControllerTypes>(durableChanges, image);
     this.state = this.process.start(self, disk, incarnation, now, this.effects);
   }
 
-  private goOn(step: RecordedStep): void {
+  private replayInput(step: RecordedStep): void {
     // A recording begins with a start.
     if (this.process === null || this.state === undefined) return;
     this.state = this.process.step(this.state, inputOf(step), step.now, this.effects);

@@ -2,8 +2,8 @@ import type { Durable, MachineTypes, RaftState } from '../../core/raft/index.ts'
 import { fromExactJson, toExactJson } from '../encoding/exact-json.ts';
 import type { PeerIdentity, Role } from '../identity/peer-identity.ts';
 import { isCompleteBackup, restoreCopy } from '../machines/streaming/copy-backup.ts';
-import { isStored, newId } from '../machines/streaming/stored.ts';
-import { changedRaft, raftChange } from '../storage/raft-change.ts';
+import { isStoredStateRef, newId } from '../machines/streaming/stored.ts';
+import { applyRaftChange, raftChange } from '../storage/raft-change.ts';
 import type { RaftChange } from '../storage/raft-change.ts';
 import { recordOf, recordsIn, textOf } from '../storage/records.ts';
 import { StateFileError } from '../storage/state-file-error.ts';
@@ -16,7 +16,7 @@ const VERSION = 2;
  * The first record of a backup file, which identifies it. The second record holds the snapshot and the
  * committed log, and any records of a streaming machine follow.
  */
-interface Title {
+interface FileHeader {
   readonly format: 'lockstep-backup';
   readonly version: number;
   readonly role: Role;
@@ -28,7 +28,7 @@ interface Title {
 }
 
 /** The contents of a backup file. */
-export interface Backup<M extends MachineTypes> extends Title {
+export interface Backup<M extends MachineTypes> extends FileHeader {
   readonly raft: Durable<M>;
   /** Writes the streaming machine's files that `raft` refers to, if any, into a node's data directory. */
   readonly restoreFiles: (folder: string) => Promise<void>;
@@ -42,16 +42,16 @@ export function backupOf<M extends MachineTypes>(
   { role, uri: owner }: PeerIdentity,
   generation: Generation | null,
 ): Buffer {
-  const title: Title = {
+  const header: FileHeader = {
     format: 'lockstep-backup',
-    version: isStored(durable.snapshot.machine) ? VERSION : 1,
+    version: isStoredStateRef(durable.snapshot.machine) ? VERSION : 1,
     role,
     owner,
     at: Date.now(),
     generation,
   };
   const committed = { ...durable, log: { ...durable.log, length: commit - durable.log.baseIndex } };
-  return Buffer.concat([title, raftChange(undefined, committed)].map((part) => recordOf(toExactJson(part))));
+  return Buffer.concat([header, raftChange(undefined, committed)].map((part) => recordOf(toExactJson(part))));
 }
 
 /**
@@ -63,26 +63,26 @@ export async function readBackup<M extends MachineTypes>(path: string, role: Rol
   const texts: string[] = [];
   for await (const record of recordsIn(path)) if (texts.push(textOf(record)) === 2) break;
   const [first, image] = texts;
-  const title = first === undefined ? null : (fromExactJson(first) as Title);
-  if (title?.format !== 'lockstep-backup')
+  const header = first === undefined ? null : (fromExactJson(first) as FileHeader);
+  if (header?.format !== 'lockstep-backup')
     throw new StateFileError(`${path} is not a backup`, 'name a backup file');
-  if (title.version > VERSION)
+  if (header.version > VERSION)
     throw new StateFileError(
-      `${path} has version ${title.version} of its format, and this program reads versions up to ${VERSION}`,
+      `${path} has version ${header.version} of its format, and this program reads versions up to ${VERSION}`,
       'run the version of Lockstep that wrote it, or a newer one',
     );
-  if (title.role !== role)
-    throw new StateFileError(`${path} is a backup of ${title.owner}`, `name a backup of a ${role}`);
+  if (header.role !== role)
+    throw new StateFileError(`${path} is a backup of ${header.owner}`, `name a backup of a ${role}`);
   if (image === undefined) throw incomplete(path);
-  const raft = changedRaft<M>(undefined, fromExactJson(image) as RaftChange);
+  const raft = applyRaftChange<M>(undefined, fromExactJson(image) as RaftChange);
   const { machine } = raft.snapshot;
-  if (!isStored(machine)) return { ...title, raft, restoreFiles: () => Promise.resolve() };
+  if (!isStoredStateRef(machine)) return { ...header, raft, restoreFiles: () => Promise.resolve() };
   if (!(await isCompleteBackup(recordsIn(path)))) throw incomplete(path);
   // The restored copy gets a new id, because the folder may still hold the copy from which the backup was
   // made.
   const copy = newId();
   return {
-    ...title,
+    ...header,
     raft: { ...raft, snapshot: { ...raft.snapshot, machine: { ...machine, copy } } },
     async restoreFiles(folder) {
       const records = recordsIn(path);

@@ -6,7 +6,7 @@ import type { Durable, Entry, MachineTypes } from '../../core/raft/index.ts';
 import type { NodeIndex } from '../../sim/index.ts';
 import { nodeNumber } from '../identity/node-number.ts';
 import type { PeerIdentity } from '../identity/peer-identity.ts';
-import { keepMachine } from '../machines/streaming/copy-backup.ts';
+import { preserveMachineFiles } from '../machines/streaming/copy-backup.ts';
 import { keptName, writeNewFile } from '../storage/durable-folder.ts';
 import { lockFolder } from '../storage/folder-lock.ts';
 import { DamagedStateFile, StateFileError } from '../storage/state-file-error.ts';
@@ -71,7 +71,7 @@ export async function recoverNode<M extends MachineTypes, Image extends { readon
     const image = node.imageOf(withOnlyVoter(source.raft, nodeNumber(identity.id)), generation);
     const kept = keptName(format.path, generation.at);
     if (content !== null) await writeNewFile(kept, content);
-    await keepMachine(folder, generation.at);
+    await preserveMachineFiles(folder, generation.at);
     await source.restoreFiles?.(folder);
     await StateFile.replace(format, image, generation);
     return { ...plan, kept: content === null ? null : kept };

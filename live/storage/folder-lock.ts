@@ -35,7 +35,7 @@ export async function lockFolder(folder: string): Promise<() => Promise<void>> {
 }
 
 async function claim(folder: string, path: string): Promise<void> {
-  const own = `${process.pid} ${await beginningOf(process.pid)}`;
+  const own = `${process.pid} ${await startTimeOf(process.pid)}`;
   for (;;) {
     try {
       await writeFile(path, own, { flag: 'wx' });
@@ -61,14 +61,14 @@ async function isAlive(named: string): Promise<boolean> {
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'EPERM') return false;
   }
-  return beginning === (await beginningOf(Number(pid)));
+  return beginning === (await startTimeOf(Number(pid)));
 }
 
 /**
  * Returns a process's start time as Linux reports it, which distinguishes it from a later process with the
  * same pid. Returns an empty string on other systems.
  */
-async function beginningOf(pid: number): Promise<string> {
+async function startTimeOf(pid: number): Promise<string> {
   const text = await readFile(`/proc/${pid}/stat`, 'utf8').catch(() => '');
   return text.slice(text.lastIndexOf(')') + 2).split(' ')[19] ?? '';
 }

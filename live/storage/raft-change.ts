@@ -39,11 +39,11 @@ export function raftChange<M extends MachineTypes>(
  *
  * @throws {TypeError} if the difference does not fit that state
  */
-export function changedRaft<M extends MachineTypes>(
+export function applyRaftChange<M extends MachineTypes>(
   before: Durable<M> | undefined,
   { raft, log }: RaftChange,
 ): Durable<M> {
-  const image = { ...before, ...raft, log: changedLog(before?.log, log) };
+  const image = { ...before, ...raft, log: applyLogChange(before?.log, log) };
   if (!isComplete(image)) throw new TypeError('an image lacks some of its parts');
   return image as Durable<M>;
 }
@@ -90,7 +90,7 @@ function lastCommonIndex(before: Log, after: Log): number {
   return index;
 }
 
-function changedLog(before: Log | undefined, change: LogChange | undefined): Log | undefined {
+function applyLogChange(before: Log | undefined, change: LogChange | undefined): Log | undefined {
   if (change === undefined) return before;
   const { baseIndex, baseTerm, kept, entries: added } = change;
   if (before?.baseIndex === baseIndex && kept === baseIndex + before.length) {

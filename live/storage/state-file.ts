@@ -49,7 +49,7 @@ export class StateFile<Image> {
     await makeDurableFolder(dirname(settings.path));
     await rm(unfinished(settings.path), { force: true });
     const content = await StateFile.contentOf(settings.path);
-    if (content !== null) await file.goOnFrom(content);
+    if (content !== null) await file.resumeFrom(content);
     return file;
   }
 
@@ -114,7 +114,7 @@ export class StateFile<Image> {
   private async write(image: Image): Promise<void> {
     const change = changeRecord(this.last, image, this.settings);
     if (this.file === null || this.size + change.length > this.limit) {
-      await this.writeAnew(image);
+      await this.rewrite(image);
     } else {
       // A synchronous write only copies the record to the page cache, which is faster than waiting for
       // another thread.
@@ -125,7 +125,7 @@ export class StateFile<Image> {
     this.last = image;
   }
 
-  private async goOnFrom(content: Buffer): Promise<void> {
+  private async resumeFrom(content: Buffer): Promise<void> {
     const { image, generation, size, wholeSize } = readState(content, this.settings);
     this.ownGeneration = generation;
     this.last = image;
@@ -142,7 +142,7 @@ export class StateFile<Image> {
    * Rewrites the state file with a single whole state. The old file is replaced only once the new one is
    * durable.
    */
-  private async writeAnew(image: Image): Promise<void> {
+  private async rewrite(image: Image): Promise<void> {
     const { path } = this.settings;
     const content = wholeFile(image, this.settings, this.ownGeneration);
     const file = await open(unfinished(path), 'w');

@@ -1,6 +1,6 @@
 import { rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { OwnClock } from '../process/own-clock.ts';
+import { LocalClock } from '../process/own-clock.ts';
 import { compareGenerations, generationText } from '../recovery/generation.ts';
 import type { Generation } from '../recovery/generation.ts';
 import { StartError } from '../start-error.ts';
@@ -30,7 +30,7 @@ export interface StateKind<Image> {
  */
 export class StateFolder<Image> {
   readonly state: StateFile<Image>;
-  readonly clock: OwnClock;
+  readonly clock: LocalClock;
   private readonly path: string;
   private readonly kind: StateKind<Image>;
   private readonly unlock: () => Promise<void>;
@@ -39,7 +39,7 @@ export class StateFolder<Image> {
   private constructor(
     path: string,
     kind: StateKind<Image>,
-    opened: { state: StateFile<Image>; clock: OwnClock; unlock: () => Promise<void> },
+    opened: { state: StateFile<Image>; clock: LocalClock; unlock: () => Promise<void> },
   ) {
     this.path = path;
     this.kind = kind;
@@ -63,7 +63,11 @@ export class StateFolder<Image> {
       const successor = await successorIn(path);
       if (successor !== null && compareGenerations(successor, state.generation) > 0)
         throw new StartError(replacedText(path, successor));
-      return new StateFolder(path, kind, { state, clock: await OwnClock.open(join(path, 'clock')), unlock });
+      return new StateFolder(path, kind, {
+        state,
+        clock: await LocalClock.open(join(path, 'clock')),
+        unlock,
+      });
     } catch (error) {
       await state?.close();
       await unlock();
@@ -86,7 +90,10 @@ export class StateFolder<Image> {
    * Handles a peer of a later generation. A blank node adopts that generation, unless its process is still
    * handling earlier messages. Any other node halts, and cannot start from this folder again.
    */
-  overtaken(successor: Generation, process: { readonly isIdle: boolean; halt(reason: string): void }): void {
+  onLaterGeneration(
+    successor: Generation,
+    process: { readonly isIdle: boolean; halt(reason: string): void },
+  ): void {
     if (this.isBlank) {
       if (process.isIdle) this.state.adopt(successor);
       return;

@@ -4,7 +4,7 @@ import { readRecords, recordOf } from './records.ts';
 import { StateFileError, damagedFile } from './state-file-error.ts';
 
 /** The first record of a state file, which identifies its format and owner. */
-interface Title {
+interface FileHeader {
   readonly format: 'lockstep-state';
   readonly version: number;
   /** The URI of the node to which the state belongs. */
@@ -28,7 +28,7 @@ export interface ImageChanges<Image> {
    *
    * @throws {TypeError} if the difference does not fit that state
    */
-  applied(before: Image | null, change: unknown): Image;
+  apply(before: Image | null, change: unknown): Image;
   /** Returns the format version that this state and all later ones need. Default: 1. */
   versionOf?(image: Image): number;
 }
@@ -59,8 +59,8 @@ export function wholeFile<Image>(
   generation: Generation | null,
 ): Buffer {
   const version = Math.max(generation === null ? 1 : 2, changes.versionOf?.(image) ?? 1);
-  const title: Title = { format: 'lockstep-state', version, owner, ...(generation && { generation }) };
-  return Buffer.concat([title, changes.between(null, image)].map((part) => recordOf(toExactJson(part))));
+  const header: FileHeader = { format: 'lockstep-state', version, owner, ...(generation && { generation }) };
+  return Buffer.concat([header, changes.between(null, image)].map((part) => recordOf(toExactJson(part))));
 }
 
 /** Returns the record that is appended to a state file to get from one state to the next. */
@@ -80,17 +80,17 @@ export function changeRecord<Image>(
 export function readState<Image>(content: Buffer, format: StateFormat<Image>): FoundState<Image> {
   const { path, owner, changes } = format;
   const { texts, ends, isDamaged } = readRecords(content);
-  const [title, ...images] = texts;
+  const [header, ...images] = texts;
   const [, wholeSize] = ends;
   const size = ends.at(-1) ?? 0;
   // The header and the first state cannot be torn, because they were synced before the file was renamed into
   // place.
-  if (isDamaged || title === undefined || wholeSize === undefined) throw damagedFile(path, size);
-  const found = fromExactJson(title) as Title;
-  expectTitle(path, owner, found);
+  if (isDamaged || header === undefined || wholeSize === undefined) throw damagedFile(path, size);
+  const found = fromExactJson(header) as FileHeader;
+  validateHeader(path, owner, found);
   let image: Image | null = null;
   try {
-    for (const text of images) image = changes.applied(image, fromExactJson(text));
+    for (const text of images) image = changes.apply(image, fromExactJson(text));
   } catch (error) {
     throw damagedFile(path, size, error);
   }
@@ -102,17 +102,17 @@ export function readState<Image>(content: Buffer, format: StateFormat<Image>): F
  *
  * @throws {StateFileError} if its format, version or owner is wrong
  */
-function expectTitle(path: string, owner: string, title: Title): void {
-  if (title.format !== 'lockstep-state') throw damagedFile(path, 0);
-  if (title.version > VERSION) {
+function validateHeader(path: string, owner: string, header: FileHeader): void {
+  if (header.format !== 'lockstep-state') throw damagedFile(path, 0);
+  if (header.version > VERSION) {
     throw new StateFileError(
-      `${path} has version ${title.version} of its format, and this program reads versions up to ${VERSION}`,
+      `${path} has version ${header.version} of its format, and this program reads versions up to ${VERSION}`,
       'run the version of Lockstep that wrote it, or a newer one',
     );
   }
-  if (title.owner !== owner) {
+  if (header.owner !== owner) {
     throw new StateFileError(
-      `${path} holds the state of ${title.owner}, not of ${owner}`,
+      `${path} holds the state of ${header.owner}, not of ${owner}`,
       'give each controller a folder of its own',
     );
   }

@@ -70,7 +70,7 @@ export class BalancedCluster {
       cluster.balancers.set(mode, new LongProcess(HAPROXY, '-db', '-f', file));
     }
     try {
-      await cluster.complete();
+      await cluster.waitUntilHealthy();
     } catch (error) {
       await cluster.stop();
       throw error;
@@ -79,24 +79,24 @@ export class BalancedCluster {
   }
 
   /** Returns a connection through HAProxy, to whichever controller it selects. */
-  connect(mode: BalancerMode, patienceMs: number): ClientConnection {
-    return new ClientConnection(balancerSocket(this.folder, mode), this.folder, patienceMs);
+  connect(mode: BalancerMode, timeoutMs: number): ClientConnection {
+    return new ClientConnection(balancerSocket(this.folder, mode), this.folder, timeoutMs);
   }
 
   /** Returns a connection to one particular controller, bypassing the load balancing. */
-  connectTo(id: string, patienceMs: number): ClientConnection {
-    return new ClientConnection(directSocket(this.folder, id), this.folder, patienceMs);
+  connectTo(id: string, timeoutMs: number): ClientConnection {
+    return new ClientConnection(directSocket(this.folder, id), this.folder, timeoutMs);
   }
 
   /**
    * Waits until a controller other than `except` returns 200 at the leader endpoint, and resolves with its
    * name.
    */
-  leader(but?: string): Promise<string> {
+  leader(except?: string): Promise<string> {
     return until(
       async () => {
         for (const id of CONTROLLERS)
-          if (id !== but && (await this.status(id, '/health-checks/controller/raft')) === 200) return id;
+          if (id !== except && (await this.status(id, '/health-checks/controller/raft')) === 200) return id;
         return null;
       },
       () => `no controller leads:\n${this.output}`,
@@ -104,7 +104,7 @@ export class BalancedCluster {
   }
 
   /** Waits until every controller knows a leader and has applied all committed entries. */
-  async complete(): Promise<void> {
+  async waitUntilHealthy(): Promise<void> {
     for (const id of CONTROLLERS) {
       await until(
         async () => ((await this.status(id, '/raft-checks')) === 200 ? id : null),
@@ -150,7 +150,7 @@ export class BalancedCluster {
 
   private async status(id: string, path: string): Promise<number> {
     const connection = this.connectTo(id, DIRECT_MS);
-    const { status } = await connection.ask('GET', path);
+    const { status } = await connection.send('GET', path);
     connection.close();
     return status;
   }

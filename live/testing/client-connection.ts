@@ -16,26 +16,26 @@ export interface Reply {
 export class ClientConnection {
   private readonly socket: string;
   private readonly agent: Agent;
-  private readonly patienceMs: number;
+  private readonly timeoutMs: number;
 
   /**
    * Creates a connection to HAProxy's Unix socket `socket`. `folder` is the cluster's folder, which holds the
    * client's certificate.
    */
-  constructor(socket: string, folder: string, patienceMs: number) {
+  constructor(socket: string, folder: string, timeoutMs: number) {
     const text = (name: string): string => readFileSync(join(folder, name), 'utf8');
     const identity = { ca: text('ca.pem'), cert: text('client.pem'), key: text('client.key') };
     this.socket = socket;
     this.agent = new Agent({ keepAlive: true, maxSockets: 1, ...identity });
-    this.patienceMs = patienceMs;
+    this.timeoutMs = timeoutMs;
   }
 
   /** Sends one request and resolves with its result. Only one request may be pending at a time. */
-  ask(method: string, path: string, body?: string): Promise<Reply> {
+  send(method: string, path: string, body?: string): Promise<Reply> {
     return new Promise((resolve) => {
       let isSent = false;
       const options = { socketPath: this.socket, agent: this.agent, method, path };
-      const asked = request(options, (response) => {
+      const outgoing = request(options, (response) => {
         let text = '';
         response.setEncoding('utf8').on('data', (piece: string) => (text += piece));
         response.on('end', () => {
@@ -45,19 +45,19 @@ export class ClientConnection {
           over(0);
         });
       });
-      const late = setTimeout(() => asked.destroy(), this.patienceMs);
+      const late = setTimeout(() => outgoing.destroy(), this.timeoutMs);
       const over = (status: number, text = ''): void => {
         clearTimeout(late);
         resolve({ status, json: text.startsWith('{') ? JSON.parse(text) : null, isSent });
       };
-      asked.on('socket', (socket) => {
-        if (asked.reusedSocket) isSent = true;
+      outgoing.on('socket', (socket) => {
+        if (outgoing.reusedSocket) isSent = true;
         else socket.once('secureConnect', () => (isSent = true));
       });
-      asked.on('error', () => {
+      outgoing.on('error', () => {
         over(0);
       });
-      asked.end(body);
+      outgoing.end(body);
     });
   }
 

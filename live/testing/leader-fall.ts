@@ -3,7 +3,7 @@ import type { BalancedCluster } from './balanced-cluster.ts';
 import type { RecordedLoad } from './recorded-load.ts';
 
 /** The measurements of one failover. Times are in milliseconds after the fault. */
-export interface LeaderFall {
+export interface Failover {
   readonly from: string;
   readonly to: string;
   /** The time at which the new leader first returned 200 at the leader endpoint. */
@@ -22,16 +22,16 @@ export interface LeaderFall {
 export type ProcessFault = 'kill' | 'stop';
 
 /** Injects a fault into the leader, and waits until another leader serves all clients. */
-export async function leaderFall(
+export async function measureFailover(
   cluster: BalancedCluster,
   load: RecordedLoad,
-  strike: (leader: string) => unknown,
-): Promise<LeaderFall> {
-  await cluster.complete();
+  inject: (leader: string) => unknown,
+): Promise<Failover> {
+  await cluster.waitUntilHealthy();
   const from = await cluster.leader();
   const at = performance.now();
   const led = cluster.leader(from).then((to) => ({ to, leadsAfter: performance.now() - at }));
-  await strike(from);
+  await inject(from);
   const [next, servedAfter] = await Promise.all([led, load.servedAfter(at)]);
   return { from, ...next, servedAfter };
 }
@@ -40,23 +40,23 @@ export async function leaderFall(
  * Measures `times` failovers, each after the previous leader has returned. Each fault is delayed by a random
  * time of up to `restMs`, so that it can fall anywhere between two health checks of HAProxy.
  */
-export async function leaderFalls(
+export async function measureFailovers(
   cluster: BalancedCluster,
   load: RecordedLoad,
   fault: ProcessFault,
   times: number,
   restMs = 0,
-): Promise<readonly LeaderFall[]> {
-  const falls: LeaderFall[] = [];
-  while (falls.length < times) {
+): Promise<readonly Failover[]> {
+  const failovers: Failover[] = [];
+  while (failovers.length < times) {
     await sleep(Math.random() * restMs);
-    const fall = await leaderFall(cluster, load, (leader) =>
+    const failover = await measureFailover(cluster, load, (leader) =>
       fault === 'kill' ? cluster.kill(leader) : cluster.pause(leader),
     );
-    if (fault === 'kill') cluster.run(fall.from);
-    else cluster.resume(fall.from);
-    falls.push(fall);
+    if (fault === 'kill') cluster.run(failover.from);
+    else cluster.resume(failover.from);
+    failovers.push(failover);
   }
-  await cluster.complete();
-  return falls;
+  await cluster.waitUntilHealthy();
+  return failovers;
 }

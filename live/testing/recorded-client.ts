@@ -25,7 +25,7 @@ export interface ClientRecord {
 }
 
 /** The name and behavior of a test client. */
-export interface ClientHabits {
+export interface ClientProfile {
   readonly name: string;
   /**
    * Whether the client uses a session and retries failed operations. Otherwise it continues with the next
@@ -56,7 +56,7 @@ const NOT_APPLIED = ['NOT_LEADER', 'CLUSTER_NO_LEADER', 'BUSY'];
 /** A client of the store that performs one operation at a time, and records each in the shared history. */
 export class RecordedClient {
   private readonly connection: Connection;
-  private readonly habits: ClientHabits;
+  private readonly profile: ClientProfile;
   private readonly record: ClientRecord;
   /** The value that this client last read from each key. */
   private readonly seen = new Map<number, Scalar>();
@@ -65,9 +65,9 @@ export class RecordedClient {
   private stoppedAt: number | null = null;
   private working: Promise<void> = Promise.resolve();
 
-  constructor(connection: Connection, habits: ClientHabits, record: ClientRecord) {
+  constructor(connection: Connection, profile: ClientProfile, record: ClientRecord) {
     this.connection = connection;
-    this.habits = habits;
+    this.profile = profile;
     this.record = record;
   }
 
@@ -77,15 +77,15 @@ export class RecordedClient {
    */
   work(first: number): void {
     const { keys } = this.record;
-    const ask = async (): Promise<void> => {
+    const loop = async (): Promise<void> => {
       for (let count = 0; this.stoppedAt === null; count += 1) {
         const key = keys[Math.floor(count / 4) % keys.length] ?? 0;
-        const choice = this.habits.onlyReads === true ? 0 : count % 4;
+        const choice = this.profile.onlyReads === true ? 0 : count % 4;
         const { kind } = await this.perform(inputFor(choice, key, first + count, this.seen.get(key)));
         await sleep(kind === 'ok' ? PAUSE_MS : backoff());
       }
     };
-    this.working = ask();
+    this.working = loop();
   }
 
   /** Stops the client, and resolves when its current operation has finished. */
@@ -97,17 +97,17 @@ export class RecordedClient {
 
   /** Performs one operation, and records its invocation and outcome. */
   async perform(input: CompareAndSetInput): Promise<Outcome> {
-    const { name: process } = this.habits;
+    const { name: process } = this.profile;
     this.record.history.push({ kind: 'invoke', process, input });
-    const outcome = await this.ask(input);
+    const outcome = await this.execute(input);
     this.record.history.push({ ...outcome, process });
     if (outcome.kind === 'ok' && input.kind === 'read') this.seen.set(Number(input.key), outcome.output);
     return outcome;
   }
 
-  private async ask(input: CompareAndSetInput): Promise<Outcome> {
+  private async execute(input: CompareAndSetInput): Promise<Outcome> {
     const isWrite = input.kind !== 'read';
-    if (isWrite && this.habits.repeats) {
+    if (isWrite && this.profile.repeats) {
       while (this.session === 0) {
         const { json } = await this.attempt('POST', '/sessions');
         this.session = (json as { data?: { session: number } } | null)?.data?.session ?? 0;
@@ -127,7 +127,7 @@ export class RecordedClient {
         this.session = 0;
         return { kind: 'info' };
       }
-      if (outcome.kind === 'ok' || !this.habits.repeats || this.givesUp()) return outcome;
+      if (outcome.kind === 'ok' || !this.profile.repeats || this.givesUp()) return outcome;
       await sleep(backoff());
     }
   }
@@ -140,7 +140,7 @@ export class RecordedClient {
     const path = `/store/${input.key ?? 0}`;
     if (input.kind === 'read') return ['GET', path];
     const query = new URLSearchParams();
-    if (this.habits.repeats) {
+    if (this.profile.repeats) {
       query.set('session', String(this.session));
       query.set('sequence', String(this.sequence));
     }
@@ -150,8 +150,8 @@ export class RecordedClient {
 
   private async attempt(method: string, path: string, body?: string): Promise<Reply> {
     const sentAt = performance.now();
-    const reply = await this.connection.ask(method, path, body);
-    const { name: client } = this.habits;
+    const reply = await this.connection.send(method, path, body);
+    const { name: client } = this.profile;
     const isServed = reply.status === 200;
     this.record.attempts.push({ client, sentAt, endedAt: performance.now(), isServed });
     return reply;
@@ -188,6 +188,6 @@ function outcomeOf({ kind }: CompareAndSetInput, { status, json, isSent }: Reply
 }
 
 function backoff(): number {
-  const [least, most] = BACKOFF_MS;
-  return least + Math.random() * (most - least);
+  const [min, max] = BACKOFF_MS;
+  return min + Math.random() * (max - min);
 }

@@ -2,7 +2,7 @@ import type { BalancedCluster } from './balanced-cluster.ts';
 import type { ClientConnection } from './client-connection.ts';
 import { MODES } from './haproxy-files.ts';
 import { RecordedClient } from './recorded-client.ts';
-import type { Attempt, ClientHabits, StoreEvent } from './recorded-client.ts';
+import type { Attempt, ClientProfile, StoreEvent } from './recorded-client.ts';
 import { until } from './until.ts';
 
 /**
@@ -69,14 +69,14 @@ export class RecordedLoad {
   /** Stops the clients, and then reads every key once more, so that a lost write shows in the history. */
   async stop(): Promise<void> {
     await Promise.all(this.clients.splice(0).map((client) => client.stop()));
-    const habits = { name: 'last', repeats: true, onlyReads: true } as const;
-    const last = new RecordedClient(this.cluster.connect('tcp', TIMEOUT_MS), habits, this);
+    const profile = { name: 'last', repeats: true, onlyReads: true } as const;
+    const last = new RecordedClient(this.cluster.connect('tcp', TIMEOUT_MS), profile, this);
     for (const key of this.keys) await last.perform({ kind: 'read', key });
     await last.stop();
   }
 
-  private add(connection: ClientConnection, habits: ClientHabits): void {
-    const client = new RecordedClient(connection, habits, this);
+  private add(connection: ClientConnection, profile: ClientProfile): void {
+    const client = new RecordedClient(connection, profile, this);
     this.clients.push(client);
     client.work(VALUES * this.clients.length);
   }

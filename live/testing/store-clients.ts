@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { HistoryEvent, KeyValueInput, Scalar } from '../../sim/index.ts';
-import { FOUNDERS } from './store-cluster.ts';
+import { INITIAL_MEMBERS } from './store-cluster.ts';
 import type { StoreCluster } from './store-cluster.ts';
 
 const CLIENTS = 8;
@@ -39,10 +39,10 @@ export class StoreClients {
   }
 
   /** Waits until each initial member has acknowledged `writes` writes that are sent after this call. */
-  served(writes: number): Promise<void> {
+  waitForWrites(writes: number): Promise<void> {
     this.acknowledged = new Map();
     return this.cluster.until(
-      () => FOUNDERS.every((name) => (this.acknowledged.get(name) ?? 0) >= writes),
+      () => INITIAL_MEMBERS.every((name) => (this.acknowledged.get(name) ?? 0) >= writes),
       'not all members acknowledge writes',
     );
   }
@@ -76,7 +76,7 @@ export class StoreClients {
     const member = serving[Math.floor(Math.random() * serving.length)];
     if (member === undefined) return false;
     history.push({ kind: 'invoke', process, input });
-    const output = await ask(this.cluster.port(member), input);
+    const output = await sendOperation(this.cluster.port(member), input);
     if (output === undefined) {
       // A write without a response may have been applied, or may still be.
       history.push({ kind: input.kind === 'get' ? 'fail' : 'info', process });
@@ -92,7 +92,7 @@ export class StoreClients {
  * Sends one operation to a member. Resolves with the value read, with null for a missing key or a write, and
  * with undefined if the member failed or refused.
  */
-async function ask(port: number, input: KeyValueInput): Promise<Scalar | undefined> {
+async function sendOperation(port: number, input: KeyValueInput): Promise<Scalar | undefined> {
   const options = input.kind === 'get' ? {} : { method: 'PUT', body: String(input.value) };
   try {
     const answer = await fetch(`http://127.0.0.1:${port}/${input.key}`, options);

@@ -12,12 +12,12 @@ import { inRepository } from './repository.ts';
 import { until } from './until.ts';
 
 /** The names of the members that bootstrap the test cluster. */
-export const FOUNDERS: readonly string[] = ['a', 'b', 'c'];
+export const INITIAL_MEMBERS: readonly string[] = ['a', 'b', 'c'];
 
 /** The name of a member that can be started later, and then joins the cluster. */
 export const NEW_MEMBER = 'd';
 
-const NAMES = [...FOUNDERS, NEW_MEMBER];
+const NAMES = [...INITIAL_MEMBERS, NEW_MEMBER];
 
 /** The offset from a member's Raft port to the port at which it serves HTTP clients. */
 const HTTP_OFFSET = 1000;
@@ -68,8 +68,8 @@ export class StoreCluster {
         platform: 'node',
         format: 'esm',
       });
-      for (const name of FOUNDERS) cluster.run(name);
-      await cluster.until(() => cluster.serving.length === FOUNDERS.length, 'no cluster was founded');
+      for (const name of INITIAL_MEMBERS) cluster.run(name);
+      await cluster.until(() => cluster.serving.length === INITIAL_MEMBERS.length, 'no cluster was founded');
       return cluster;
     } catch (error) {
       await cluster.stop();
@@ -87,7 +87,7 @@ export class StoreCluster {
 
   /** Starts a member's process, which resumes from its data directory. */
   run(name: string): void {
-    const members = (name === NEW_MEMBER ? NAMES : FOUNDERS).map(
+    const members = (name === NEW_MEMBER ? NAMES : INITIAL_MEMBERS).map(
       (each) => `${each}=127.0.0.1:${this.firstPort + NAMES.indexOf(each)}`,
     );
     const child = spawn(process.execPath, ['store.mjs', name], {

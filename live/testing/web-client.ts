@@ -3,7 +3,7 @@ import { request } from 'node:https';
 import { join } from 'node:path';
 
 /** A web listener's response, as a test sees it. */
-export interface Answered {
+export interface TestResponse {
   readonly status: number;
   /** The parsed JSON body, or null if the body is not JSON. */
   readonly json: unknown;
@@ -11,7 +11,7 @@ export interface Answered {
 }
 
 /** The options of a test request. */
-export interface Asking {
+export interface RequestOptions {
   readonly method?: string;
   readonly body?: string;
   /** If set, the request is sent without a client certificate. */
@@ -33,12 +33,16 @@ export class WebClient {
   }
 
   /** Sends a request on a new connection. Resolves with null if there is no response. */
-  ask(port: number, path: string, { method, body, anonymous }: Asking = {}): Promise<Answered | null> {
+  send(
+    port: number,
+    path: string,
+    { method, body, anonymous }: RequestOptions = {},
+  ): Promise<TestResponse | null> {
     const { ca } = this.identity;
     const identity = anonymous === true ? { ca } : this.identity;
     const options = { host: 'localhost', port, path, method: method ?? 'GET', ...identity };
     return new Promise((resolve) => {
-      const asked = request({ ...options, agent: false, timeout: 1000 }, (response) => {
+      const outgoing = request({ ...options, agent: false, timeout: 1000 }, (response) => {
         let text = '';
         response.setEncoding('utf8').on('data', (piece: string) => (text += piece));
         response.on('end', () => {
@@ -50,11 +54,11 @@ export class WebClient {
           resolve(null);
         });
       });
-      asked.on('timeout', () => asked.destroy());
-      asked.on('error', () => {
+      outgoing.on('timeout', () => outgoing.destroy());
+      outgoing.on('error', () => {
         resolve(null);
       });
-      asked.end(body);
+      outgoing.end(body);
     });
   }
 }

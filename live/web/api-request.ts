@@ -13,10 +13,10 @@ const LARGEST_KEY = 9_999;
 /** Converts an HTTP request to a controller request, or returns the error if it is invalid. */
 export function requestFor(method: string, target: string, body: string): ControllerRequest | BadRequest {
   const { pathname, searchParams } = new URL(target, 'https://controller');
-  const asked = `${method} ${pathname}`;
-  if (asked === 'GET /controllers') return { kind: 'list-controllers', tag: 0 };
-  if (asked === 'GET /members') return { kind: 'list-members', tag: 0 };
-  if (asked === 'POST /sessions') return { kind: 'open-session', tag: 0 };
+  const route = `${method} ${pathname}`;
+  if (route === 'GET /controllers') return { kind: 'list-controllers', tag: 0 };
+  if (route === 'GET /members') return { kind: 'list-members', tag: 0 };
+  if (route === 'POST /sessions') return { kind: 'open-session', tag: 0 };
   const [, digits = ''] = /^\/store\/(\d{1,4})$/.exec(pathname) ?? [];
   if (digits === '') {
     return /^\/(controllers|members|sessions|leader|init|metrics|backup)(\/|$)/.test(pathname)

@@ -13,7 +13,7 @@ import { controllerApi } from './controller-api.ts';
 import { WebServer } from './web-server.ts';
 
 /** The last request that the mock controller received, and the response that it returns. */
-let asked: ControllerRequest | null = null;
+let lastRequest: ControllerRequest | null = null;
 let response: ControllerResponse;
 
 let folder: string;
@@ -36,8 +36,8 @@ beforeAll(async () => {
     [true, 'elsewhere'],
   ] as const) {
     const api = controllerApi({
-      ask(request) {
-        asked = request;
+      request(request) {
+        lastRequest = request;
         return Promise.resolve(response);
       },
       nameOf: (node) => `ctrl${node}`,
@@ -62,8 +62,8 @@ const port = (isComplete = true): number => servers[isComplete ? 0 : 1]?.port ??
 it('forwards client requests to the controller, and returns its responses', async () => {
   response = { kind: 'result', tag: 0, index: 7, result: { kind: 'cas', swapped: true, previous: 4 } };
   const path = '/store/12?session=3&sequence=2&expected=4';
-  const answer = await client.ask(port(), path, { method: 'PUT', body: '5' });
-  expect(asked).toEqual({
+  const answer = await client.send(port(), path, { method: 'PUT', body: '5' });
+  expect(lastRequest).toEqual({
     kind: 'command',
     tag: 0,
     session: 3,
@@ -76,53 +76,53 @@ it('forwards client requests to the controller, and returns its responses', asyn
   });
 
   response = { kind: 'answer', tag: 0, index: 8, answer: null };
-  expect(await client.ask(port(), '/store/0')).toMatchObject({ json: { data: { index: 8, value: null } } });
-  expect(asked).toEqual({ kind: 'read', tag: 0, query: { kind: 'get', key: 0 } });
+  expect(await client.send(port(), '/store/0')).toMatchObject({ json: { data: { index: 8, value: null } } });
+  expect(lastRequest).toEqual({ kind: 'read', tag: 0, query: { kind: 'get', key: 0 } });
 });
 
 it('forwards operator requests to the controller', async () => {
   response = { kind: 'operated', tag: 0, outcome: { kind: 'done', index: 9, unchanged: false } };
-  expect(await client.ask(port(), '/members/ctrl2', { method: 'DELETE' })).toMatchObject({
+  expect(await client.send(port(), '/members/ctrl2', { method: 'DELETE' })).toMatchObject({
     status: 200,
     json: { data: { index: 9, unchanged: false } },
   });
-  expect(asked).toMatchObject({ kind: 'operate', wish: { verb: 'remove', node: nodeNumber('ctrl2') } });
+  expect(lastRequest).toMatchObject({ kind: 'operate', wish: { verb: 'remove', node: nodeNumber('ctrl2') } });
   const refusal = { code: 'NOT_A_MEMBER', found: 'ctrl9 is no member', remedy: 'name a member' } as const;
   response = { kind: 'operated', tag: 0, outcome: { kind: 'refused', refusal } };
-  expect(await client.ask(port(), '/leader?to=ctrl9', { method: 'POST' })).toMatchObject({
+  expect(await client.send(port(), '/leader?to=ctrl9', { method: 'POST' })).toMatchObject({
     status: 409,
     json: { error: { code: 'NOT_A_MEMBER', message: 'ctrl9 is no member: name a member' } },
   });
-  expect(asked).toMatchObject({ wish: { verb: 'transfer-leadership', to: nodeNumber('ctrl9') } });
+  expect(lastRequest).toMatchObject({ wish: { verb: 'transfer-leadership', to: nodeNumber('ctrl9') } });
 });
 
 it('refuses to remove a controller that has never been known', async () => {
-  asked = null;
-  expect(await client.ask(port(), '/members/ctrl8', { method: 'DELETE' })).toMatchObject({
+  lastRequest = null;
+  expect(await client.send(port(), '/members/ctrl8', { method: 'DELETE' })).toMatchObject({
     status: 409,
     json: { error: { code: 'NOT_A_MEMBER', message: 'ctrl8 is not a member: name one that is listed' } },
   });
-  expect(asked).toBeNull();
+  expect(lastRequest).toBeNull();
 });
 
 it('refuses membership changes from a client without an operator certificate', async () => {
-  asked = null;
+  lastRequest = null;
   const elsewhere = servers[2]?.port ?? 0;
-  expect(await client.ask(elsewhere, '/members/ctrl2', { method: 'DELETE' })).toMatchObject({
+  expect(await client.send(elsewhere, '/members/ctrl2', { method: 'DELETE' })).toMatchObject({
     status: 403,
     json: { error: { message: 'this needs the certificate spiffe://elsewhere/operator/NAME' } },
   });
-  expect(asked).toBeNull();
+  expect(lastRequest).toBeNull();
 });
 
 it('reports the leader, or that there is none', async () => {
   response = { kind: 'refused', tag: 0, reason: 'NOT_LEADER', leader: 3 };
-  expect(await client.ask(port(), '/store/1')).toMatchObject({
+  expect(await client.send(port(), '/store/1')).toMatchObject({
     status: 503,
     json: { error: { code: 'NOT_LEADER', message: 'the request was not served: ctrl3 leads' } },
   });
   response = { ...response, leader: null };
-  expect(await client.ask(port(), '/store/1')).toMatchObject({
+  expect(await client.send(port(), '/store/1')).toMatchObject({
     status: 503,
     json: { error: { code: 'CLUSTER_NO_LEADER' } },
   });
@@ -136,9 +136,9 @@ it.each([
   ['with a method that means nothing', 405, '/store/1', { method: 'DELETE' }],
   ['with a path that is not a path', 404, '/store//', {}],
 ] as const)('refuses a request %s', async (_, status, path, asking) => {
-  asked = null;
-  expect(await client.ask(port(), path, asking)).toMatchObject({ status, json: { error: {} } });
-  expect(asked).toBeNull();
+  lastRequest = null;
+  expect(await client.send(port(), path, asking)).toMatchObject({ status, json: { error: {} } });
+  expect(lastRequest).toBeNull();
 });
 
 it('keeps serving after a client disconnects in mid-request, or the controller returns an unexpected response', async () => {
@@ -148,7 +148,7 @@ it('keeps serving after a client disconnects in mid-request, or the controller r
   await new Promise((later) => setTimeout(later, 50));
   socket.destroy();
   response = { kind: 'connected', tag: 0 };
-  expect(await client.ask(port(), '/members')).toMatchObject({
+  expect(await client.send(port(), '/members')).toMatchObject({
     status: 500,
     json: { error: { code: 'INTERNAL' } },
   });
@@ -158,18 +158,18 @@ it('serves health checks without a certificate, and nothing else on a listener f
   const body = { data: { checks: [], healthy: true }, raft: null };
   response = { kind: 'http-response', tag: 0, status: 200, allow: null, body };
   for (const path of ['/health-checks', '/members'])
-    expect(await client.ask(port(false), path, { anonymous: true })).toMatchObject({ status: 200 });
-  expect(asked).toEqual({ kind: 'http', tag: 0, method: 'GET', target: '/members' });
+    expect(await client.send(port(false), path, { anonymous: true })).toMatchObject({ status: 200 });
+  expect(lastRequest).toEqual({ kind: 'http', tag: 0, method: 'GET', target: '/members' });
 });
 
 it('rejects a body above the size limit with its own error code', async () => {
-  const answer = await client.ask(port(), '/store/1', { method: 'PUT', body: '7'.padStart(1025, '0') });
+  const answer = await client.send(port(), '/store/1', { method: 'PUT', body: '7'.padStart(1025, '0') });
   expect(answer).toMatchObject({ status: 400, json: { error: { code: 'COMMAND_TOO_LARGE' } } });
 });
 
 it('does not name a leader from which it has stopped hearing', async () => {
   response = { kind: 'refused', tag: 0, reason: 'NOT_LEADER', leader: 9 };
-  expect((await client.ask(port(), '/store/1'))?.json).toMatchObject({
+  expect((await client.send(port(), '/store/1'))?.json).toMatchObject({
     error: { message: 'the request was not served' },
   });
   const member = {
@@ -185,7 +185,7 @@ it('does not name a leader from which it has stopped hearing', async () => {
     tag: 0,
     members: [2, 9].map((id) => ({ ...member, id, isSelf: false, raftConnCount: 1 })),
   };
-  expect((await client.ask(port(), '/members'))?.json).toMatchObject({
+  expect((await client.send(port(), '/members'))?.json).toMatchObject({
     data: [{ isLeader: true }, { isLeader: false }],
   });
 });

@@ -7,17 +7,20 @@ import { isOperator } from '../identity/peer-identity.ts';
 import type { ControllerMonitor } from '../metrics/controller-monitor.ts';
 import { requestFor } from './api-request.ts';
 import { namedIn, operatorRequestFor } from './operator-request.ts';
-import type { WebAnswer, WebHandler } from './web-server.ts';
+import type { WebResponse, WebHandler } from './web-server.ts';
 
 /**
  * Submits a request to the controller, which may never respond. `closed` is aborted when the client
  * disconnects.
  */
-export type AskController = (request: ControllerRequest, closed: AbortSignal) => Promise<ControllerResponse>;
+export type RequestController = (
+  request: ControllerRequest,
+  closed: AbortSignal,
+) => Promise<ControllerResponse>;
 
 /** The controller functions and settings from which one web listener serves its requests. */
 export interface ControllerApi {
-  readonly ask: AskController;
+  readonly request: RequestController;
   /** Connects to the controller at an address, and resolves with its node id, or with null if that fails. */
   readonly find: (address: string, closed: AbortSignal) => Promise<NodeIndex | null>;
   /** Resolves with the content of a backup, or with null if there is no leader. */
@@ -52,72 +55,72 @@ const MAX_BODY_LENGTH = 1024;
  * runs in the simulation.
  */
 export function controllerApi(api: ControllerApi): WebHandler {
-  const { ask, isComplete, monitor } = api;
+  const { request: ask, isComplete, monitor } = api;
   const handler: WebHandler = async (message, closed) => {
     const { method = 'GET', url: target = '/' } = message;
     const path = target.split('?')[0] ?? '';
     if (isComplete && /^\/(controllers|members|leader|sessions|store|init|metrics|backup)(\/|$)/.test(path)) {
       const socket = message.socket as TLSSocket;
       if (!socket.authorized)
-        return failed(401, 'UNAUTHORIZED', 'a certificate of a trusted authority is needed');
+        return errorResponse(401, 'UNAUTHORIZED', 'a certificate of a trusted authority is needed');
       if (path === '/metrics' && monitor !== undefined) return { status: 200, plain: await monitor.report() };
       const operation = operatorRequestFor(method, target);
       if (operation !== null) {
         const certificate = socket.getPeerX509Certificate();
         if (certificate === undefined || !isOperator(certificate, api.trustDomain))
-          return failed(
+          return errorResponse(
             403,
             'FORBIDDEN',
             `this needs the certificate spiffe://${api.trustDomain}/operator/NAME`,
           );
         const unknown = namedIn(target).find((id) => !api.knows(id));
         return unknown === undefined
-          ? operated(operation, closed, api)
-          : failed(409, 'NOT_A_MEMBER', `${unknown} is not a member: name one that is listed`);
+          ? handleOperatorRequest(operation, closed, api)
+          : errorResponse(409, 'NOT_A_MEMBER', `${unknown} is not a member: name one that is listed`);
       }
       const body = await bodyOf(message);
       if (body === null)
-        return failed(400, 'COMMAND_TOO_LARGE', `a body has at most ${MAX_BODY_LENGTH} bytes`);
+        return errorResponse(400, 'COMMAND_TOO_LARGE', `a body has at most ${MAX_BODY_LENGTH} bytes`);
       const request = requestFor(method, target, body);
-      if ('status' in request) return failed(request.status, request.code, request.message);
-      return answerFrom(await ask(request, closed), api);
+      if ('status' in request) return errorResponse(request.status, request.code, request.message);
+      return toWebResponse(await ask(request, closed), api);
     }
-    return answerFrom(await ask({ kind: 'http', tag: 0, method, target }, closed), api);
+    return toWebResponse(await ask({ kind: 'http', tag: 0, method, target }, closed), api);
   };
   if (monitor === undefined) return handler;
   return async (message, closed) => {
     const begun = performance.now();
     const answer = await handler(message, closed);
-    monitor.answered(message.method ?? '', answer.status, (performance.now() - begun) / 1000);
+    monitor.onResponse(message.method ?? '', answer.status, (performance.now() - begun) / 1000);
     return answer;
   };
 }
 
-async function operated(
+async function handleOperatorRequest(
   operation: NonNullable<ReturnType<typeof operatorRequestFor>>,
   closed: AbortSignal,
   api: ControllerApi,
-): Promise<WebAnswer> {
+): Promise<WebResponse> {
   if (operation.kind === 'backup') {
     const content = await api.backup(closed);
     return content === null
-      ? failed(
+      ? errorResponse(
           503,
           'NO_LEADER',
           'no leader has confirmed that this controller is up to date: try another one',
         )
       : { status: 200, plain: { type: 'application/octet-stream', text: content } };
   }
-  if (operation.kind !== 'add') return answerFrom(await api.ask(operation, closed), api);
+  if (operation.kind !== 'add') return toWebResponse(await api.request(operation, closed), api);
   const { address, suffrage } = operation;
   const node = await api.find(address, closed);
   if (node === null)
-    return failed(
+    return errorResponse(
       409,
       'UNREACHABLE',
       `no controller of this trust domain responded at '${address}': start it, and name it as tls:HOST:PORT`,
     );
-  return answerFrom(await api.ask({ kind: 'join', tag: 0, node, address, suffrage }, closed), api);
+  return toWebResponse(await api.request({ kind: 'join', tag: 0, node, address, suffrage }, closed), api);
 }
 
 /** Reads a request's body, or resolves with null if it is too long. */
@@ -129,7 +132,7 @@ async function bodyOf(message: IncomingMessage): Promise<string | null> {
   return Buffer.byteLength(body) > MAX_BODY_LENGTH ? null : body;
 }
 
-function answerFrom(response: ControllerResponse, { nameOf, epoch, hears }: ControllerApi): WebAnswer {
+function toWebResponse(response: ControllerResponse, { nameOf, epoch, hears }: ControllerApi): WebResponse {
   const noLeader = noLeaderError(response);
   if (noLeader !== null) return { status: noLeader.status, json: apiErrorJson(noLeader) };
   const heardLeader = <Line extends { id: NodeIndex; isLeader: boolean }>(list: readonly Line[]): Line[] =>
@@ -155,7 +158,7 @@ function answerFrom(response: ControllerResponse, { nameOf, epoch, hears }: Cont
       const isFinal = reason === 'SESSION_EXPIRED' || reason === 'STALE_SEQUENCE';
       const hint =
         reason === 'NOT_LEADER' && leader !== null && hears(leader) ? `: ${nameOf(leader)} leads` : '';
-      return failed(isFinal ? 409 : 503, reason, `the request was not served${hint}`);
+      return errorResponse(isFinal ? 409 : 503, reason, `the request was not served${hint}`);
     }
     case 'operated':
     case 'joined': {
@@ -163,12 +166,12 @@ function answerFrom(response: ControllerResponse, { nameOf, epoch, hears }: Cont
       if (outcome.kind === 'done') return found({ index: outcome.index, unchanged: outcome.unchanged });
       if (outcome.kind === 'joined') return found({ index: outcome.index, unchanged: outcome.repeated });
       const { code, found: reason, remedy } = outcome.refusal;
-      return failed(409, code, `${reason}: ${remedy}`);
+      return errorResponse(409, code, `${reason}: ${remedy}`);
     }
     case 'init-done':
       return found({ cluster: response.cluster });
     case 'init-refused':
-      return failed(409, response.code, response.message);
+      return errorResponse(409, response.code, response.message);
     case 'connected':
     case 'changed':
     case 'transferred':
@@ -176,10 +179,10 @@ function answerFrom(response: ControllerResponse, { nameOf, epoch, hears }: Cont
   }
 }
 
-function found(data: unknown): WebAnswer {
+function found(data: unknown): WebResponse {
   return { status: 200, json: JSON.stringify({ data, meta: {} }) };
 }
 
-function failed(status: number, code: string, message: string): WebAnswer {
+function errorResponse(status: number, code: string, message: string): WebResponse {
   return { status, json: JSON.stringify({ error: { code, message }, meta: {} }) };
 }

@@ -13,7 +13,7 @@ export interface HostAndPort {
 }
 
 /** The response that a {@link WebHandler} returns. */
-export interface WebAnswer {
+export interface WebResponse {
   readonly status: number;
   readonly headers?: Readonly<Record<string, string>>;
   /** The JSON body, if the response has one. */
@@ -23,7 +23,7 @@ export interface WebAnswer {
 }
 
 /** Handles an HTTP request. It may never resolve, and `closed` is aborted when the client disconnects. */
-export type WebHandler = (request: IncomingMessage, closed: AbortSignal) => Promise<WebAnswer>;
+export type WebHandler = (request: IncomingMessage, closed: AbortSignal) => Promise<WebResponse>;
 
 /**
  * The timeout for receiving a request's headers, in milliseconds. `REQUEST_MS` is the timeout for the whole
@@ -61,7 +61,7 @@ export class WebServer {
     const clients = { requestCert: true, rejectUnauthorized: false };
     const server = createServer({ ...contextOf(identity), ...clients, ...limits });
     server.maxConnections = MAX_CONNECTIONS;
-    server.on('request', (request, response) => void answer(request, response, handler));
+    server.on('request', (request, response) => void handleRequest(request, response, handler));
     server.listen(port, host);
     await once(server, 'listening');
     return new WebServer(server);
@@ -95,7 +95,7 @@ function contextOf({ server, ca }: Pick<LoadedIdentity, 'server' | 'ca'>): Secur
   return { ...server, ca, minVersion: 'TLSv1.2' };
 }
 
-async function answer(
+async function handleRequest(
   request: IncomingMessage,
   response: ServerResponse,
   handler: WebHandler,
@@ -112,7 +112,7 @@ async function answer(
 }
 
 /** Converts an error from the handler to a 500 response. */
-function failure(error: unknown): WebAnswer {
+function failure(error: unknown): WebResponse {
   const message = error instanceof Error ? error.message : String(error);
   return { status: 500, json: JSON.stringify({ error: { code: 'INTERNAL', message }, meta: {} }) };
 }

@@ -91,8 +91,8 @@ it('a controller warns of a misspelt setting at its start, with the time of day'
 it('figures for Prometheus are served to those who have a certificate', async () => {
   const port = webPorts[1] ?? 0;
   const client = new WebClient(sandbox.directory);
-  expect(await client.ask(port, '/metrics', { anonymous: true })).toMatchObject({ status: 401 });
-  const { text = '' } = (await client.ask(port, '/metrics')) ?? {};
+  expect(await client.send(port, '/metrics', { anonymous: true })).toMatchObject({ status: 401 });
+  const { text = '' } = (await client.send(port, '/metrics')) ?? {};
   expect(text).toMatch(/^lockstep_raft_term [1-9]/m);
   expect(text).toMatch(/^lockstep_save_duration_seconds_count [1-9]/m);
   expect(text).toMatch(/^lockstep_http_request_duration_seconds_count\{method="GET",status="401"\} 1$/m);
@@ -106,10 +106,10 @@ it('a controller serves with renewed certificates, and refuses clients of the au
   await writeClusterFiles(sandbox.directory, {
     controllers: [{ id: 'ctrl2', peerPort: peerPorts[1] ?? 0, webPort: port }],
   });
-  await running[1]?.hangUp();
+  await running[1]?.onSighup();
   const after = new WebClient(sandbox.directory);
-  expect(await after.ask(port, '/metrics')).toMatchObject({ status: 200 });
+  expect(await after.send(port, '/metrics')).toMatchObject({ status: 200 });
   writeFileSync(join(sandbox.directory, 'operator.pem'), before.identity.cert);
   writeFileSync(join(sandbox.directory, 'operator.key'), before.identity.key);
-  expect((await new WebClient(sandbox.directory).ask(port, '/metrics'))?.status).not.toBe(200);
+  expect((await new WebClient(sandbox.directory).send(port, '/metrics'))?.status).not.toBe(200);
 });

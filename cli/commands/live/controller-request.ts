@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { askOwnController, writeNewFile } from '../../../live/index.ts';
+import { requestLocalController, writeNewFile } from '../../../live/index.ts';
 import { withActualCommand } from '../../../reports/index.ts';
 import { CommandError, messageOf, reasonOf } from '../../../runner/host/command-error.ts';
 import { nearestWord } from '../../../sim/format/yaml/nearest-word.ts';
@@ -66,7 +66,7 @@ export async function askController(request: CtlRequest, show: Show, host: Comma
     throw new CommandError('configuration', 'no listener of this controller has the API fabric', {
       position: { file: config },
     });
-  const answer = await askOwnController(identity, listener, httpRequestOf(verb, request)).catch(
+  const answer = await requestLocalController(identity, listener, httpRequestOf(verb, request)).catch(
     (error: unknown) => {
       const message = `the controller of ${config} does not respond: ${messageOf(error)}`;
       throw new CommandError('usage', message, { notes: ['Start it, or use another member.'] });

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { BalancedCluster, CONTROLLERS } from '../../../live/testing/balanced-cluster.ts';
-import { leaderFall, leaderFalls } from '../../../live/testing/leader-fall.ts';
-import type { LeaderFall } from '../../../live/testing/leader-fall.ts';
+import { measureFailover, measureFailovers } from '../../../live/testing/leader-fall.ts';
+import type { Failover } from '../../../live/testing/leader-fall.ts';
 import { PrivateNetwork } from '../../../live/testing/private-network.ts';
 import type { StoreEvent } from '../../../live/testing/recorded-client.ts';
 import { RecordedLoad } from '../../../live/testing/recorded-load.ts';
@@ -30,7 +30,7 @@ let cluster: BalancedCluster;
 let load: RecordedLoad;
 
 /** How long clients behind HAProxy were not served although another controller led. */
-function followedAfter({ from, to, leadsAfter, servedAfter }: LeaderFall): number {
+function followedAfter({ from, to, leadsAfter, servedAfter }: Failover): number {
   expect(to).not.toBe(from);
   const late = Math.max(...servedAfter.values()) - leadsAfter;
   expect(late).toBeLessThan(FOLLOWED_MS);
@@ -63,7 +63,7 @@ describe('clients of HAProxy with the articles’ configuration, in tcp and in h
 
   it('when the leader is killed, ten times', async () => {
     load = new RecordedLoad(cluster, [1, 2, 3]);
-    const falls = await leaderFalls(cluster, load, 'kill', KILLS);
+    const falls = await measureFailovers(cluster, load, 'kill', KILLS);
     const late = falls.map(followedAfter).toSorted((a, b) => a - b);
     expect(late[KILLS / 2]).toBeLessThan(USUALLY_MS);
     await expectLinearizable();
@@ -71,14 +71,14 @@ describe('clients of HAProxy with the articles’ configuration, in tcp and in h
 
   it('when the leader is stopped for a while, and reads arrive as it goes on', async () => {
     load = new RecordedLoad(cluster, [4, 5, 6]);
-    const fall = await leaderFall(cluster, load, (leader) => {
+    const fall = await measureFailover(cluster, load, (leader) => {
       cluster.pause(leader);
     });
     followedAfter(fall);
     for (let reader = 0; reader < 5; reader += 1) load.readFrom(fall.from);
     await sleep(100);
     cluster.resume(fall.from);
-    await cluster.complete();
+    await cluster.waitUntilHealthy();
     await expectLinearizable();
   });
 });
@@ -94,13 +94,13 @@ it('clients of HAProxy lose nothing when the leader is cut off from the others (
   // Comes before the other.
   test.onTestFinished(() => separated.stop());
   load = new RecordedLoad(separated, [1, 2, 3]);
-  const fall = await leaderFall(separated, load, (leader) => {
+  const fall = await measureFailover(separated, load, (leader) => {
     network.isolate(leader);
     // HAProxy and clients still reach it.
     load.readFrom(leader);
   });
   followedAfter(fall);
   network.rejoin(fall.from);
-  await separated.complete();
+  await separated.waitUntilHealthy();
   await expectLinearizable();
 });

@@ -35,7 +35,7 @@ describe('lockstep controller', () => {
     const client = new WebClient(folder);
     const leading = async (): Promise<unknown> => {
       for (;;) {
-        const answer = await client.ask(webPort, LEADER, { anonymous: true });
+        const answer = await client.send(webPort, LEADER, { anonymous: true });
         if (answer?.status === 200) return answer.json;
         await sleep(100);
       }
@@ -48,7 +48,7 @@ describe('lockstep controller', () => {
 
     const second = started('controller', '--config', configuration);
     expect(await leading()).toMatchObject({ raft });
-    expect(await client.ask(webPort, '/elsewhere')).toMatchObject({ status: 404, json: null });
+    expect(await client.send(webPort, '/elsewhere')).toMatchObject({ status: 404, json: null });
     second.signal('SIGHUP');
     await vi.waitFor(
       () => {
@@ -75,10 +75,10 @@ describe('lockstep cluster', () => {
     const [, directory = '', port = ''] =
       /curl --cacert (.*)\/ca.pem https:\/\/localhost:(\d+)/.exec(cluster.output) ?? [];
     const client = new WebClient(directory);
-    expect([200, 429]).toContain((await client.ask(Number(port), LEADER))?.status);
+    expect([200, 429]).toContain((await client.send(Number(port), LEADER))?.status);
     expect(await cluster.end('SIGHUP')).toBe(0);
     expect(existsSync(directory)).toBe(false);
-    expect(await client.ask(Number(port), LEADER)).toBeNull();
+    expect(await client.send(Number(port), LEADER)).toBeNull();
   });
 
   it('exits with 2 and keeps the files once all controllers have stopped', async () => {

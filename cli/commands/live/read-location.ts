@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import type { ControllerPlace, HostAndPort } from '../../../live/index.ts';
+import type { LiveControllerConfig, HostAndPort } from '../../../live/index.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
 import { readController } from '../../../runner/built-in/default-system.ts';
 import type { ControllerFile } from '../../../runner/built-in/default-system.ts';
@@ -15,7 +15,7 @@ const FABRIC = 'fabric';
  *
  * @throws {CommandError} of kind `configuration` if it cannot run with that file
  */
-export function readLocation(path: string, { directory, environment }: CommandHost): ControllerPlace {
+export function readLocation(path: string, { directory, environment }: CommandHost): LiveControllerConfig {
   const text = textOf('configuration', path, resolve(directory, path));
   const reading = readController(path, text, environment);
   if (!('value' in reading)) throw refusal('configuration', path, reading.mistakes);

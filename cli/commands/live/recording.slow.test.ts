@@ -45,7 +45,7 @@ it(
     const written = async (value: number): Promise<string> => {
       for (;;) {
         for (const { id, webPort } of controllers) {
-          const answer = await client.ask(webPort, '/store/7', { method: 'PUT', body: String(value) });
+          const answer = await client.send(webPort, '/store/7', { method: 'PUT', body: String(value) });
           if (answer?.status === 200) return id;
         }
         await sleep(100);
@@ -57,7 +57,7 @@ it(
     await written(2);
     start(leader);
     const { webPort = 0 } = controllers.find(({ id }) => id === leader) ?? {};
-    while ((await client.ask(webPort, '/members')) === null) await sleep(100);
+    while ((await client.send(webPort, '/members')) === null) await sleep(100);
     for (const controller of running.values()) await controller.end('SIGTERM');
 
     const host = sandbox.host();

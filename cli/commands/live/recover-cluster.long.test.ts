@@ -48,7 +48,7 @@ it('controllers are recovered and restored as the manual says', async () => {
   const served = (method: string, path: string, body = ''): Promise<Record<string, unknown>> =>
     soon(async () => {
       for (const { webPort } of controllers.filter(({ id }) => running.has(id))) {
-        const answer = await client.ask(webPort, path, { method, body });
+        const answer = await client.send(webPort, path, { method, body });
         if (answer?.status === 200) return (answer.json as { data: Record<string, unknown> }).data;
       }
       throw new Error('no leader yet');

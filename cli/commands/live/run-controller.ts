@@ -21,7 +21,7 @@ export interface ControllerRequest extends Request {
 /** Runs one controller until Ctrl-C or SIGTERM. SIGHUP makes it read its certificates. */
 export function runController({ config, record }: ControllerRequest, host: CommandHost): Promise<ExitCode> {
   let running: RunningController | undefined;
-  const stopListening = host.onHangUp?.(() => void running?.hangUp());
+  const stopListening = host.onHangUp?.(() => void running?.onSighup());
   return interruptible(host, async (interrupt) => {
     const place = {
       ...readLocation(config, host),

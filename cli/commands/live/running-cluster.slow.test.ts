@@ -39,7 +39,7 @@ it('a running cluster lets members join and go, and its leader hands over before
   };
   const portOf = (id: string): number => controllers.find((each) => each.id === id)?.webPort ?? 0;
   const members = async (asked: string): Promise<readonly Member[]> => {
-    const answer = await client.ask(portOf(asked), '/members');
+    const answer = await client.send(portOf(asked), '/members');
     return ((answer?.json ?? {}) as { data?: readonly Member[] }).data ?? [];
   };
   const leader = async (asked: string): Promise<string | undefined> =>
@@ -62,7 +62,7 @@ it('a running cluster lets members join and go, and its leader hands over before
   running.delete(first);
 
   const other = first === 'ctrl1' ? 'ctrl2' : 'ctrl1';
-  expect(await client.ask(portOf(other), `/members/${first}`, { method: 'DELETE' })).toMatchObject({
+  expect(await client.send(portOf(other), `/members/${first}`, { method: 'DELETE' })).toMatchObject({
     status: 200,
   });
   // For a moment it may be listed as connected, but no longer as a member.

@@ -1,6 +1,6 @@
 import { BalancedCluster } from '../../../live/testing/balanced-cluster.ts';
 import { MODES } from '../../../live/testing/haproxy-files.ts';
-import { leaderFalls } from '../../../live/testing/leader-fall.ts';
+import { measureFailovers } from '../../../live/testing/leader-fall.ts';
 import type { ProcessFault } from '../../../live/testing/leader-fall.ts';
 import { RecordedLoad } from '../../../live/testing/recorded-load.ts';
 import { checkLinearizability, compareAndSetRegister } from '../../../sim/index.ts';
@@ -36,7 +36,7 @@ export async function failoverSamples(
     for (const fault of ['kill', 'stop'] as const) {
       told(`${times} × ${fault}`);
       const load = new RecordedLoad(cluster, KEYS[fault]);
-      const falls = await leaderFalls(cluster, load, fault, times, REST_MS);
+      const falls = await measureFailovers(cluster, load, fault, times, REST_MS);
       await load.stop();
       const { verdict } = checkLinearizability(compareAndSetRegister, load.history);
       if (verdict !== 'linearizable') throw new Error(`the history of the clients is ${verdict}`);

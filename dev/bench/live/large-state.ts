@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { FOUNDERS, NEW_MEMBER, StoreCluster } from '../../../live/testing/store-cluster.ts';
+import { INITIAL_MEMBERS, NEW_MEMBER, StoreCluster } from '../../../live/testing/store-cluster.ts';
 import { grouped } from '../performance-budget.ts';
 import { httpWriters } from './http-writer.ts';
 import { FEW_KEYS, figuresOf, fill, keyOf, servedBy } from './write-load.ts';
@@ -129,7 +129,7 @@ async function join(cluster: StoreCluster): Promise<Joining> {
       cluster.serving.includes(NEW_MEMBER) &&
       (await cluster.status(NEW_MEMBER)).metrics.appliedIndex >= commitIndex;
     const appliedSeconds = await secondsUntil(hasApplied, 'has not applied the log');
-    const all = await Promise.all([...FOUNDERS, NEW_MEMBER].map((name) => cluster.status(name)));
+    const all = await Promise.all([...INITIAL_MEMBERS, NEW_MEMBER].map((name) => cluster.status(name)));
     return {
       voterSeconds,
       appliedSeconds,

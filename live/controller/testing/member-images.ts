@@ -22,14 +22,14 @@ export function* memberImages(writes: number, from: ControllerDurable | null): G
   };
   const settings = { ...RAFT_DEFAULTS, snapshotThreshold: 30, trailingLogs: 10 };
   const process = raft(settings, replicatedMachine);
-  const founded =
+  const initial =
     from?.raft ?? initialDurable([{ id: 0, incarnation: 1, suffrage: 'voter' }], 1, replicatedMachine);
   const membership = {
     founding: { promised: NO_BALLOT, accepted: null, decided: null, untold: [] },
     joining: blankJoinDurable(1),
   };
-  if (from === null) yield { raft: founded, membership, settled: 0 };
-  let state = process.start(0, { kind: 'durable', durable: founded }, 1, 0, out);
+  if (from === null) yield { raft: initial, membership, settled: 0 };
+  let state = process.start(0, { kind: 'durable', durable: initial }, 1, 0, out);
   const later = 3 * settings.heartbeatTimeout;
   state = process.step(state, { kind: 'timer', timer: 0 }, later, out);
   for (let write = 1; write <= writes; write += 1) {

@@ -2,8 +2,8 @@ import { rm } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { controllerSettings } from '../../../scenarios/configuration/controller-settings.ts';
 import type { NodeStatus } from '../../metrics/controller-monitor.ts';
-import { OwnClock } from '../../process/own-clock.ts';
-import { askOwnController } from '../../web/local-request.ts';
+import { LocalClock } from '../../process/own-clock.ts';
+import { requestLocalController } from '../../web/local-request.ts';
 import { RunningController } from '../running-controller.ts';
 
 /*
@@ -16,11 +16,11 @@ const identity = { cert: 'own.pem', key: 'own.key', ca: 'ca.pem' };
 const web = { host: '0.0.0.0', port: 1280 };
 const printed: string[] = [];
 let status: () => NodeStatus | null = () => null;
-let daysWrong = 0;
+let offsetDays = 0;
 
 // The clock is patched here because no fault can set the wall clock of a simulated machine.
-const openClock = OwnClock.open.bind(OwnClock);
-OwnClock.open = (path) => openClock(path, () => (Date.now() + daysWrong * 86_400_000) * 1000);
+const openClock = LocalClock.open.bind(LocalClock);
+LocalClock.open = (path) => openClock(path, () => (Date.now() + offsetDays * 86_400_000) * 1000);
 
 /** Starts the controller. */
 export async function start(): Promise<void> {
@@ -38,8 +38,8 @@ export async function start(): Promise<void> {
     (line) => printed.push(line),
     {
       watch: (watched) => (status = watched),
-      saved: () => undefined,
-      answered: () => undefined,
+      onSave: () => undefined,
+      onResponse: () => undefined,
       report: () => Promise.reject(new Error('the script calls metrics() instead')),
     },
   );
@@ -47,7 +47,7 @@ export async function start(): Promise<void> {
 
 /** Offsets the wall clock that the controller's clock reads by this number of days, from now on. */
 export function shiftTimeOfDay(days: number): void {
-  daysWrong = days;
+  offsetDays = days;
 }
 
 /** Deletes the file in which the controller persists its clock. */
@@ -55,7 +55,7 @@ export const loseClock = (): Promise<void> => rm('/data/clock');
 
 /** Sends a GET request to this controller, and returns the response. */
 export const get = (path: string): Promise<unknown> =>
-  askOwnController(identity, web, { method: 'GET', path });
+  requestLocalController(identity, web, { method: 'GET', path });
 
 /** Returns the status from which the controller's metrics are computed. */
 export const metrics = (): unknown => status();

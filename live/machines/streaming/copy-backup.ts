@@ -67,7 +67,7 @@ export async function restoreCopy(records: AsyncIterator<Buffer>, folder: string
  * Preserves the files of a member's streaming machine in a second folder, named after the time `at`. Existing
  * content never changes, so hard links suffice.
  */
-export async function keepMachine(folder: string, at: number): Promise<void> {
+export async function preserveMachineFiles(folder: string, at: number): Promise<void> {
   const source = join(folder, MACHINE_FOLDER);
   for (const id of await unlessAbsent(readdir(source), [])) {
     const kept = join(keptName(source, at), id);

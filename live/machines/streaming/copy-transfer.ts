@@ -4,13 +4,13 @@ import { SYNC_BYTES, makeDurableFolder, readRange, syncFolder } from '../../stor
 import { PART_BYTES } from '../machine-host.ts';
 import { batchesIn } from './journal.ts';
 import type { Batches } from './journal.ts';
-import { snapshotName, snapshotNamed } from './snapshot-file.ts';
+import { snapshotName, parseSnapshotName } from './snapshot-file.ts';
 import type { SnapshotFile } from './snapshot-file.ts';
 import type { StateCopy } from './state-copy.ts';
 import type { StreamingMachineTypes } from './streaming-machine.ts';
 
 /** A fetch request for part of another member's copy of a streaming machine's state. */
-export type CopyQuestion =
+export type CopyRequest =
   /** Requests the description of the snapshot from which a position can be reached. */
   | { readonly what: 'snapshot'; readonly position: number }
   | { readonly what: 'part'; readonly position: number; readonly id: string; readonly offset: number }
@@ -18,18 +18,18 @@ export type CopyQuestion =
   | { readonly what: 'batches'; readonly position: number };
 
 /** Sends a fetch request to one particular member. See `Fetch` for the results. */
-export type Ask = (question: CopyQuestion) => Promise<unknown>;
+export type FetchFromPeer = (request: CopyRequest) => Promise<unknown>;
 
 /** Returns the response to a fetch request, or null if this state copy does not have the requested data. */
-export async function answerOf<M extends StreamingMachineTypes>(
+export async function serveCopyRequest<M extends StreamingMachineTypes>(
   copy: StateCopy<M>,
-  question: CopyQuestion,
+  request: CopyRequest,
 ): Promise<SnapshotFile | string | Batches | null> {
-  if (question.what === 'batches') return copy.journal.read(question.position);
-  const snapshot = copy.snapshotFor(question.position) ?? null;
-  if (question.what === 'snapshot') return snapshot;
-  if (snapshot?.id !== question.id) return null;
-  const part = await readRange(join(copy.folder, snapshotName(snapshot)), question.offset, PART_BYTES);
+  if (request.what === 'batches') return copy.journal.read(request.position);
+  const snapshot = copy.snapshotFor(request.position) ?? null;
+  if (request.what === 'snapshot') return snapshot;
+  if (snapshot?.id !== request.id) return null;
+  const part = await readRange(join(copy.folder, snapshotName(snapshot)), request.offset, PART_BYTES);
   return part.length === 0 ? null : part.toString('base64');
 }
 
@@ -38,12 +38,14 @@ export async function answerOf<M extends StreamingMachineTypes>(
  * has none, and with undefined if it did not respond.
  */
 export async function fetchSnapshotFile(
-  ask: Ask,
+  fetchFromPeer: FetchFromPeer,
   position: number,
 ): Promise<SnapshotFile | null | undefined> {
-  const file = (await ask({ what: 'snapshot', position })) as SnapshotFile | null | undefined;
+  const file = (await fetchFromPeer({ what: 'snapshot', position })) as SnapshotFile | null | undefined;
   // The description is validated because its id becomes a folder name on this member.
-  return file === undefined || (file !== null && snapshotNamed(snapshotName(file)) !== null) ? file : null;
+  return file === undefined || (file !== null && parseSnapshotName(snapshotName(file)) !== null)
+    ? file
+    : null;
 }
 
 /**
@@ -51,7 +53,7 @@ export async function fetchSnapshotFile(
  * whether the snapshot is complete and durable.
  */
 export async function download(
-  ask: Ask,
+  fetchFromPeer: FetchFromPeer,
   snapshot: SnapshotFile,
   folder: string,
   isOver: () => boolean,
@@ -65,7 +67,7 @@ export async function download(
     let { size: offset } = await file.stat();
     let synced = offset;
     while (offset < bytes) {
-      const text = isOver() ? null : await ask({ what: 'part', position, id, offset });
+      const text = isOver() ? null : await fetchFromPeer({ what: 'part', position, id, offset });
       if (typeof text !== 'string') return false;
       const part = Buffer.from(text, 'base64');
       await file.appendFile(part);
@@ -87,12 +89,15 @@ export async function download(
  * Returns false if the other member lacks the commands.
  */
 export async function fetchCommands<M extends StreamingMachineTypes>(
-  ask: Ask,
+  fetchFromPeer: FetchFromPeer,
   copy: StateCopy<M>,
   target: number,
   isOver: () => boolean,
 ): Promise<boolean> {
-  const found = (await ask({ what: 'batches', position: copy.position })) as Batches | null | undefined;
+  const found = (await fetchFromPeer({ what: 'batches', position: copy.position })) as
+    | Batches
+    | null
+    | undefined;
   if (found === null) return false;
   if (found === undefined || isOver()) return true;
   // Raft may have applied some of the fetched batches in the meantime.

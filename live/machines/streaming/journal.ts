@@ -15,7 +15,7 @@ export interface Batches {
 }
 
 /** The location of a journal record in its segment file, and the range of positions that it covers. */
-interface Place {
+interface RecordLocation {
   readonly first: number;
   readonly end: number;
   /** The position at which the record's segment file begins. */
@@ -40,7 +40,7 @@ export class Journal {
   /** The position after the last batch. */
   position: number;
   private readonly folder: string;
-  private places: Place[] = [];
+  private locations: RecordLocation[] = [];
   private unwritten: string[] = [];
   private unwrittenSize = 0;
   private segment: { readonly first: number; readonly file: FileHandle; size: number } | null = null;
@@ -87,7 +87,7 @@ export class Journal {
 
   /** Returns the number of bytes written for the batches after a position. */
   bytesSince(position: number): number {
-    return this.places.reduce((sum, { first, bytes }) => (first >= position ? sum + bytes : sum), 0);
+    return this.locations.reduce((sum, { first, bytes }) => (first >= position ? sum + bytes : sum), 0);
   }
 
   /** Resolves when all queued writes are done. Up to one record of added batches may still be buffered. */
@@ -118,13 +118,13 @@ export class Journal {
    * that batch is not written yet, or has been deleted.
    */
   async read(position: number): Promise<Batches | null> {
-    const place = this.places.find(({ end }) => end > position);
-    if (place === undefined || place.first > position) return null;
-    const { first, segment, offset } = place;
-    const last = this.places.findLast(
+    const location = this.locations.find(({ end }) => end > position);
+    if (location === undefined || location.first > position) return null;
+    const { first, segment, offset } = location;
+    const last = this.locations.findLast(
       (each) => each.segment === segment && each.offset < offset + PART_BYTES,
     );
-    const { end, isCut, offset: lastOffset, bytes } = last ?? place;
+    const { end, isCut, offset: lastOffset, bytes } = last ?? location;
     const length = lastOffset + bytes - offset;
     const { texts, ends } = readRecords(await readRange(this.pathOf(segment), offset, length));
     if (ends.at(-1) !== length) throw damagedFile(this.pathOf(segment), offset + (ends.at(-1) ?? 0));
@@ -134,9 +134,9 @@ export class Journal {
 
   /** Deletes the segments that end at or before a position. */
   async dropBefore(position: number): Promise<void> {
-    const kept = this.places.find(({ end }) => end > position)?.segment ?? this.segment?.first ?? Infinity;
-    const dropped = new Set(this.places.map(({ segment }) => segment).filter((first) => first < kept));
-    this.places = this.places.filter(({ segment }) => segment >= kept);
+    const kept = this.locations.find(({ end }) => end > position)?.segment ?? this.segment?.first ?? Infinity;
+    const dropped = new Set(this.locations.map(({ segment }) => segment).filter((first) => first < kept));
+    this.locations = this.locations.filter(({ segment }) => segment >= kept);
     for (const first of dropped) await rm(this.pathOf(first));
   }
 
@@ -156,7 +156,7 @@ export class Journal {
       for (const batch of batches.slice(0, end - first)) apply(batch);
       this.position = Math.min(end, first + batches.length);
       const isCut = first + batches.length > end;
-      this.places.push({ first, end: this.position, segment, offset, bytes: record.length, isCut });
+      this.locations.push({ first, end: this.position, segment, offset, bytes: record.length, isCut });
       if (this.position === end) return;
       offset += record.length;
     }
@@ -178,7 +178,7 @@ export class Journal {
       const { segment } = this;
       await segment.file.appendFile(record);
       const bytes = record.length;
-      this.places.push({ first, end, segment: segment.first, offset: segment.size, bytes, isCut: false });
+      this.locations.push({ first, end, segment: segment.first, offset: segment.size, bytes, isCut: false });
       segment.size += bytes;
     });
   }

@@ -33,7 +33,7 @@ export function snapshotName({ position, id }: Omit<SnapshotFile, 'bytes'>): str
 }
 
 /** Parses a snapshot's position and id from its file name, or returns null for any other name. */
-export function snapshotNamed(name: string): Omit<SnapshotFile, 'bytes'> | null {
+export function parseSnapshotName(name: string): Omit<SnapshotFile, 'bytes'> | null {
   const [, position, id] = /^snapshot-(\d+)-([0-9a-f]+)$/.exec(name) ?? [];
   return id === undefined ? null : { position: Number(position), id };
 }
@@ -50,7 +50,7 @@ export async function writeSnapshot(
 ): Promise<SnapshotFile> {
   const id = newId();
   const path = join(folder, snapshotName({ position, id }));
-  await writeNewFile(`${path}.new`, recordsOf(begun(items), signal));
+  await writeNewFile(`${path}.new`, recordsOf(captureItems(items), signal));
   await rename(`${path}.new`, path);
   await syncFolder(folder);
   return { position, id, bytes: (await stat(path)).size };
@@ -92,10 +92,10 @@ export async function readSnapshot<Item, State>(
  * Captures as much of a snapshot's items as possible before further commands change the state. A synchronous
  * iterable is copied whole, and an async iterable is started.
  */
-function begun(
+function captureItems(
   items: Iterable<unknown> | AsyncIterable<unknown>,
 ): Iterable<unknown> | AsyncIterable<unknown> {
-  if (Symbol.iterator in items) return copied(items);
+  if (Symbol.iterator in items) return copyItems(items);
   if (!(Symbol.asyncIterator in items)) throw new TypeError('it has to return an iterable, such as an array');
   const iterator = items[Symbol.asyncIterator]();
   let first: Promise<IteratorResult<unknown>> | null = iterator.next();
@@ -116,7 +116,7 @@ function begun(
  * their length and elements. The member is blocked during the copy, and a million small arrays would spend
  * most of that time in the garbage collector.
  */
-function copied(items: Iterable<unknown>): Iterable<unknown> {
+function copyItems(items: Iterable<unknown>): Iterable<unknown> {
   const flat: unknown[] = [];
   for (const item of items) {
     flat.push(Array.isArray(item) ? item.length : -1);

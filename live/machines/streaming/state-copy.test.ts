@@ -23,7 +23,7 @@ afterEach(() => rm(root, { recursive: true }));
 async function saved(copy: StateCopy<List>): Promise<number> {
   const { position } = copy;
   await copy.journal.flush();
-  await copy.keepUp(() => position);
+  await copy.runMaintenance(() => position);
   return position;
 }
 
@@ -40,7 +40,7 @@ it('resumes from the saved position, whatever was written beyond it', async () =
       for (const [at, step] of [...all, 'reopen'].entries()) {
         if (step === 'apply') expect(copy.apply([String(at)])).toEqual([{ value: model.push(String(at)) }]);
         if (step === 'save') position = await saved(copy);
-        if (step === 'beyond') await Promise.all([copy.journal.flush(), copy.keepUp(() => position)]);
+        if (step === 'beyond') await Promise.all([copy.journal.flush(), copy.runMaintenance(() => position)]);
         if (step !== 'reopen') continue;
         await copy.close();
         copy = await StateCopy.open(machine, copy.folder, position);
@@ -75,7 +75,7 @@ it.each<StreamingMachine<List>['snapshot']>([
     const copy = await StateCopy.create({ ...machine, snapshot }, newFolder());
     copy.apply([`0 ${'x'.repeat(100)}`]);
     await copy.journal.flush();
-    const writing = copy.keepUp(() => 1);
+    const writing = copy.runMaintenance(() => 1);
     copy.apply(['1']);
     await writing;
     await copy.journal.flush();
@@ -124,7 +124,7 @@ it('shares no mutable objects between the state and commands, results or snapsho
   const command = [1, 2, 3, 4];
   const seen = [command, copy.apply([command]), copy.query(null)];
   await copy.journal.flush();
-  const writing = copy.keepUp(() => 1);
+  const writing = copy.runMaintenance(() => 1);
   copy.apply([[2]]);
   await writing;
   await copy.close();

@@ -6,7 +6,7 @@ import { missingFile } from '../../storage/state-file-error.ts';
 import { outcomeOf } from '../packed-machine.ts';
 import type { Outcome } from '../packed-machine.ts';
 import { Journal } from './journal.ts';
-import { readSnapshot, snapshotName, snapshotNamed, writeSnapshot } from './snapshot-file.ts';
+import { readSnapshot, snapshotName, parseSnapshotName, writeSnapshot } from './snapshot-file.ts';
 import type { SnapshotFile } from './snapshot-file.ts';
 import type { StreamingMachine, StreamingMachineTypes } from './streaming-machine.ts';
 
@@ -28,8 +28,8 @@ export class StateCopy<M extends StreamingMachineTypes> {
    * A random factor for the journal size that triggers a snapshot. Members apply the same commands, and
    * should not all write a snapshot at the same moment.
    */
-  private readonly delay = 1 + Math.random() / 4;
-  private upkeep: Promise<void> | null = null;
+  private readonly snapshotJitter = 1 + Math.random() / 4;
+  private maintenance: Promise<void> | null = null;
 
   private constructor(
     machine: StreamingMachine<M>,
@@ -67,7 +67,7 @@ export class StateCopy<M extends StreamingMachineTypes> {
       throw missingFile(folder, error);
     });
     const [found] = names
-      .flatMap((name) => snapshotNamed(name) ?? [])
+      .flatMap((name) => parseSnapshotName(name) ?? [])
       .filter((each) => each.position <= position)
       .sort((a, b) => b.position - a.position);
     if (found === undefined) throw missingFile(`the snapshot in ${folder}`);
@@ -96,7 +96,7 @@ export class StateCopy<M extends StreamingMachineTypes> {
     // The machine gets copies, because it may keep and later mutate parts of a command, which must not change
     // the log.
     return (JSON.parse(text) as M['Command'][]).map((command) =>
-      outcomeOf(() => detached(this.machine.apply(this.state, command), 'apply')),
+      outcomeOf(() => copyResult(this.machine.apply(this.state, command), 'apply')),
     );
   }
 
@@ -107,7 +107,7 @@ export class StateCopy<M extends StreamingMachineTypes> {
   }
 
   query(query: M['Query']): M['Answer'] {
-    return detached(this.machine.query(this.state, query), 'query');
+    return copyResult(this.machine.query(this.state, query), 'query');
   }
 
   /** Returns the latest snapshot at or before a position, from which the journal can reach that position. */
@@ -119,16 +119,16 @@ export class StateCopy<M extends StreamingMachineTypes> {
    * Writes a snapshot if one is due, and deletes the files that are needed only for positions before
    * `needed()`. Calls made while this is in progress share its promise.
    */
-  keepUp(needed: () => number): Promise<void> {
-    this.upkeep ??= this.renew(needed).finally(() => {
-      this.upkeep = null;
+  runMaintenance(needed: () => number): Promise<void> {
+    this.maintenance ??= this.renew(needed).finally(() => {
+      this.maintenance = null;
     });
-    return this.upkeep;
+    return this.maintenance;
   }
 
   async close(): Promise<void> {
     this.closing.abort();
-    await this.upkeep?.catch(() => undefined);
+    await this.maintenance?.catch(() => undefined);
     await this.journal.close();
   }
 
@@ -136,7 +136,7 @@ export class StateCopy<M extends StreamingMachineTypes> {
     const { signal } = this.closing;
     if (signal.aborted) return;
     const last = this.snapshots.at(-1);
-    if (last !== undefined && this.journal.bytesSince(last.position) >= this.delay * last.bytes) {
+    if (last !== undefined && this.journal.bytesSince(last.position) >= this.snapshotJitter * last.bytes) {
       this.journal.rotate();
       const write = async (): Promise<SnapshotFile> =>
         writeSnapshot(this.folder, this.position, this.machine.snapshot(this.state), signal);
@@ -161,7 +161,7 @@ export class StateCopy<M extends StreamingMachineTypes> {
  * Returns a deep copy of a value that the machine returned, so that later changes of the state do not affect
  * it.
  */
-function detached<Value>(value: Value, of: string): Value {
+function copyResult<Value>(value: Value, of: string): Value {
   const copy = outcomeOf(() => plainCopy(value));
   if ('error' in copy) throw new TypeError(`${of}() has run, but its result cannot be sent: ${copy.error}`);
   return copy.value;

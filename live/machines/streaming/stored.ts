@@ -5,7 +5,7 @@ import { randomBytes } from 'node:crypto';
  * batches that the machine has applied since the cluster began, so it identifies the same state on every
  * member.
  */
-export interface Stored {
+export interface StoredStateRef {
   readonly $lockstepPosition: number;
   /**
    * The id of the state copy that has reached this position, which is the name of its folder within
@@ -18,7 +18,7 @@ export interface Stored {
 export const MACHINE_FOLDER = 'machine';
 
 /** Returns whether the machine state in Raft is a reference to a streaming machine's stored state. */
-export function isStored(state: unknown): state is Stored {
+export function isStoredStateRef(state: unknown): state is StoredStateRef {
   return typeof state === 'object' && state !== null && '$lockstepPosition' in state;
 }
 

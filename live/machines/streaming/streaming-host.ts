@@ -5,15 +5,15 @@ import type { NodeIndex } from '../../../sim/index.ts';
 import { DamagedStateFile, StateFileError } from '../../storage/state-file-error.ts';
 import { CatchUp } from '../catch-up.ts';
 import { HOLD_MS, MIXED_MACHINES } from '../machine-host.ts';
-import type { HostPort, MachineHost, Offer } from '../machine-host.ts';
+import type { HostPort, MachineHost, SnapshotOffer } from '../machine-host.ts';
 import { outcomeOf } from '../packed-machine.ts';
-import type { Packed } from '../packed-machine.ts';
+import type { Batched } from '../packed-machine.ts';
 import { backupRecords, moveMachineAside } from './copy-backup.ts';
-import { answerOf, download, fetchCommands, fetchSnapshotFile } from './copy-transfer.ts';
-import type { Ask, CopyQuestion } from './copy-transfer.ts';
+import { serveCopyRequest, download, fetchCommands, fetchSnapshotFile } from './copy-transfer.ts';
+import type { FetchFromPeer, CopyRequest } from './copy-transfer.ts';
 import { StateCopy } from './state-copy.ts';
-import { MACHINE_FOLDER, isStored, newId } from './stored.ts';
-import type { Stored } from './stored.ts';
+import { MACHINE_FOLDER, isStoredStateRef, newId } from './stored.ts';
+import type { StoredStateRef } from './stored.ts';
 import type { StreamingMachine, StreamingMachineTypes } from './streaming-machine.ts';
 
 /**
@@ -27,7 +27,7 @@ import type { StreamingMachine, StreamingMachineTypes } from './streaming-machin
  * installs the offer.
  */
 export class StreamingHost<M extends StreamingMachineTypes> implements MachineHost<M> {
-  readonly machine: Machine<Packed<M>>;
+  readonly machine: Machine<Batched<M>>;
   readonly logBytes = 8 * 1024 * 1024;
   private readonly own: StreamingMachine<M>;
   private readonly port: HostPort<M>;
@@ -40,28 +40,28 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
    */
   private second: { readonly copy: StateCopy<M>; readonly isOver: () => boolean } | null = null;
   /** The state reference in Raft's last saved snapshot. */
-  private saved: Stored | null = null;
+  private saved: StoredStateRef | null = null;
   /**
    * The positions from which followers and backups are still reading, each with the time until which it is
    * retained.
    */
   private readonly readers = new Map<unknown, { readonly position: number; readonly until: number }>();
   /** The queue of cleanup tasks, so that state copies are closed and deleted one at a time. */
-  private tidying: Promise<void> = Promise.resolve();
+  private cleanupQueue: Promise<void> = Promise.resolve();
 
   constructor(machine: StreamingMachine<M>, port: HostPort<M>) {
     this.own = machine;
     this.port = port;
     this.catchUp = new CatchUp(port, (from, offer, isOver) => this.advance(from, offer, isOver));
-    const initial = (): Stored => ({ $lockstepPosition: 0, copy: this.live.id });
+    const initial = (): StoredStateRef => ({ $lockstepPosition: 0, copy: this.live.id });
     this.machine = {
       get initial() {
         return initial();
       },
       apply: (state, commands) => {
-        const { $lockstepPosition: position, copy } = state as Stored;
+        const { $lockstepPosition: position, copy } = state as StoredStateRef;
         const result = position < this.live.position ? null : this.live.apply(commands);
-        return { state: { $lockstepPosition: position + 1, copy } satisfies Stored, result };
+        return { state: { $lockstepPosition: position + 1, copy } satisfies StoredStateRef, result };
       },
       query: (_state, queries) => queries.map((query) => outcomeOf(() => this.live.query(query))),
     };
@@ -72,7 +72,7 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
     if (saved === null) {
       await moveMachineAside(folder);
       this.opened = await StateCopy.create(this.own, join(this.folder, newId()));
-    } else if (isStored(saved.state)) {
+    } else if (isStoredStateRef(saved.state)) {
       this.saved = saved.state;
       const { copy, $lockstepPosition: position } = saved.state;
       this.opened = await StateCopy.open(this.own, join(this.folder, copy), position);
@@ -86,29 +86,29 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
     if (state === this.saved) return write();
     await this.live.journal.flush();
     await write();
-    this.saved = state as Stored;
-    this.inBackground(this.live.keepUp(() => this.oldestNeeded()));
-    if (!this.catchUp.isRunning) this.inBackground(this.tidy(null));
+    this.saved = state as StoredStateRef;
+    this.inBackground(this.live.runMaintenance(() => this.oldestNeeded()));
+    if (!this.catchUp.isRunning) this.inBackground(this.cleanUp(null));
   }
 
-  answer(_state: unknown, query: M['Query']): M['Answer'] {
+  query(_state: unknown, query: M['Query']): M['Answer'] {
     return this.live.query(query);
   }
 
-  offer(to: NodeIndex, offer: Offer<M>): void {
+  offer(to: NodeIndex, offer: SnapshotOffer<M>): void {
     // A peer of an older version gets no offer, because it would mistake the position for the state.
     if (this.port.fetches(to)) this.port.send(to, offer);
   }
 
-  offered(from: NodeIndex, offer: Offer<M>): void {
-    if (isStored(offer.snapshot.machine)) this.catchUp.offered(from, offer);
+  onOffer(from: NodeIndex, offer: SnapshotOffer<M>): void {
+    if (isStoredStateRef(offer.snapshot.machine)) this.catchUp.onOffer(from, offer);
     else this.port.halt(MIXED_MACHINES);
   }
 
-  serve(from: NodeIndex, question: unknown): Promise<unknown> {
-    const asked = question as CopyQuestion;
-    this.readers.set(from, { position: asked.position, until: performance.now() + HOLD_MS });
-    return answerOf(this.live, asked).catch((error: unknown) => {
+  serve(from: NodeIndex, request: unknown): Promise<unknown> {
+    const copyRequest = request as CopyRequest;
+    this.readers.set(from, { position: copyRequest.position, until: performance.now() + HOLD_MS });
+    return serveCopyRequest(this.live, copyRequest).catch((error: unknown) => {
       // This member could not restart from the damaged file either. It halts, so that another leader can
       // serve the follower.
       if (error instanceof DamagedStateFile) this.port.halt(`${error.message}: ${error.advice}`);
@@ -118,7 +118,7 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
   }
 
   async *backup(head: Buffer, state: unknown): AsyncGenerator<Buffer> {
-    const { $lockstepPosition: position } = state as Stored;
+    const { $lockstepPosition: position } = state as StoredStateRef;
     const reader = Symbol();
     this.readers.set(reader, { position, until: Infinity });
     try {
@@ -135,7 +135,7 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
 
   async close(): Promise<void> {
     await this.catchUp.stop();
-    await this.tidying;
+    await this.cleanupQueue;
     await Promise.all([this.opened?.close(), this.second?.copy.close()]);
   }
 
@@ -147,15 +147,15 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
   /** Performs one fetch towards the position of a snapshot offer. See {@link CatchUpStep} for the result. */
   private async advance(
     from: NodeIndex,
-    { snapshot }: Offer<M>,
+    { snapshot }: SnapshotOffer<M>,
     isOver: () => boolean,
-  ): Promise<(() => Stored) | null> {
-    const { $lockstepPosition: target } = snapshot.machine as Stored;
-    const ask: Ask = (question) => this.port.fetch(from, question);
+  ): Promise<(() => StoredStateRef) | null> {
+    const { $lockstepPosition: target } = snapshot.machine as StoredStateRef;
+    const fetchFromPeer: FetchFromPeer = (request) => this.port.fetch(from, request);
     const copy = this.copyFor(target);
     if (copy !== null && copy.position >= target) return () => this.adopt(copy, target);
-    if (copy === null || !(await fetchCommands(ask, copy, target, isOver)))
-      await this.fetchCopy(ask, target, isOver);
+    if (copy === null || !(await fetchCommands(fetchFromPeer, copy, target, isOver)))
+      await this.fetchCopy(fetchFromPeer, target, isOver);
     return null;
   }
 
@@ -171,15 +171,19 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
     return other !== null && this.live.position < Math.min(other.position, target) ? other : this.live;
   }
 
-  private async fetchCopy(ask: Ask, target: number, isOver: () => boolean): Promise<void> {
-    const snapshot = await fetchSnapshotFile(ask, target);
+  private async fetchCopy(
+    fetchFromPeer: FetchFromPeer,
+    target: number,
+    isOver: () => boolean,
+  ): Promise<void> {
+    const snapshot = await fetchSnapshotFile(fetchFromPeer, target);
     // The other member no longer has a usable snapshot for this position. Its next offer will name a newer
     // one.
     if (snapshot === null || snapshot?.id === this.live.id) void this.catchUp.stop();
     if (snapshot === null || snapshot === undefined || isOver()) return;
-    await this.tidy(snapshot.id);
+    await this.cleanUp(snapshot.id);
     const folder = join(this.folder, snapshot.id);
-    if (!(await download(ask, snapshot, folder, isOver))) return;
+    if (!(await download(fetchFromPeer, snapshot, folder, isOver))) return;
     try {
       this.second = { copy: await StateCopy.open(this.own, folder, snapshot.position), isOver };
     } catch (error) {
@@ -193,21 +197,21 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
    * Makes a state copy the live one, just before Raft installs a snapshot at this position. Returns the
    * reference for Raft.
    */
-  private adopt(copy: StateCopy<M>, position: number): Stored {
+  private adopt(copy: StateCopy<M>, position: number): StoredStateRef {
     const before = this.live;
     if (copy !== before) {
       this.opened = copy;
       this.second = null;
-      this.inTurn(() => before.close()).catch(() => undefined);
+      this.enqueueCleanup(() => before.close()).catch(() => undefined);
     }
     return { $lockstepPosition: position, copy: copy.id };
   }
 
   /** Drops the second state copy, and deletes the folders of all unused copies except `spared`. */
-  private tidy(spared: string | null): Promise<void> {
+  private cleanUp(spared: string | null): Promise<void> {
     const { second } = this;
     this.second = null;
-    return this.inTurn(async () => {
+    return this.enqueueCleanup(async () => {
       await second?.copy.close();
       for (const name of await readdir(this.folder))
         if (![spared, this.live.id, this.saved?.copy].includes(name))
@@ -215,9 +219,9 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
     });
   }
 
-  private inTurn(task: () => Promise<void>): Promise<void> {
-    const done = this.tidying.then(task);
-    this.tidying = done.catch(() => undefined);
+  private enqueueCleanup(task: () => Promise<void>): Promise<void> {
+    const done = this.cleanupQueue.then(task);
+    this.cleanupQueue = done.catch(() => undefined);
     return done;
   }
 

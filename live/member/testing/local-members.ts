@@ -10,7 +10,7 @@ import type { MemberSettings, RaftMember } from '../raft-member.ts';
 import { startMember } from '../start-member.ts';
 
 /** The types of a test machine that keeps a list of words. */
-export interface Words {
+export interface WordList {
   readonly State: readonly string[];
   readonly Command: string;
   readonly Result: null;
@@ -18,7 +18,7 @@ export interface Words {
   readonly Answer: readonly string[] | number;
 }
 
-const words: Machine<Words> = {
+const wordListMachine: Machine<WordList> = {
   initial: [],
   apply: (state, word) => ({ state: [...state, word], result: null }),
   query: (state, query) => (query === 'all' ? state : state.length),
@@ -33,7 +33,7 @@ const QUICK = {
 };
 
 /** Polls a check until it no longer throws, for up to a minute. */
-export const soon = (check: () => unknown): Promise<unknown> =>
+export const eventually = (check: () => unknown): Promise<unknown> =>
   vi.waitFor(check, { timeout: 60_000, interval: 10 });
 
 /**
@@ -45,7 +45,7 @@ export class LocalMembers {
   /** The lines that the members have logged. */
   readonly lines: string[] = [];
   private readonly members: Readonly<Record<string, string>>;
-  private readonly running: Pick<RaftMember<Words>, 'stop'>[] = [];
+  private readonly running: Pick<RaftMember<WordList>, 'stop'>[] = [];
 
   private constructor(folder: string, members: Readonly<Record<string, string>>) {
     this.folder = folder;
@@ -69,9 +69,9 @@ export class LocalMembers {
     return join(this.folder, name);
   }
 
-  settings(name: string): MemberSettings<Words> {
+  settings(name: string): MemberSettings<WordList> {
     return {
-      machine: words,
+      machine: wordListMachine,
       folder: this.path(name),
       identity: { cert: this.path(`${name}.pem`), key: this.path(`${name}.key`), ca: this.path('ca.pem') },
       members: this.members,
@@ -90,7 +90,7 @@ export class LocalMembers {
     return this.kept(await startMember({ ...this.settings(name), ...others, machine }));
   }
 
-  async start(name: string, others: Partial<MemberSettings<Words>> = {}): Promise<RaftMember<Words>> {
+  async start(name: string, others: Partial<MemberSettings<WordList>> = {}): Promise<RaftMember<WordList>> {
     return this.kept(await startMember({ ...this.settings(name), ...others }));
   }
 

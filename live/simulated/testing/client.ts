@@ -44,7 +44,7 @@ class User {
 
   private async read(key: number): Promise<void> {
     const read = operation({ kind: 'read', key });
-    const outcome = await this.client.ask('GET', `/store/${key}`);
+    const outcome = await this.client.send('GET', `/store/${key}`);
     if (outcome.kind !== 'done') {
       read.fail();
       return;
@@ -84,7 +84,7 @@ class User {
     const path = `/store/${key}?session=${this.session}&sequence=${this.sequence}${condition}`;
     let isCertain = true;
     for (let attempt = 0; attempt < ATTEMPTS; attempt += 1) {
-      const outcome = await this.client.ask('PUT', path, String(value));
+      const outcome = await this.client.send('PUT', path, String(value));
       if (outcome.kind === 'done') return outcome;
       if (outcome.kind === 'unknown') isCertain = false;
       await wait(random(MAX_PAUSE_MS));
@@ -94,7 +94,7 @@ class User {
   }
 
   private async open(): Promise<boolean> {
-    const outcome = await this.client.ask('POST', '/sessions');
+    const outcome = await this.client.send('POST', '/sessions');
     if (outcome.kind !== 'done') return false;
     this.session = Number(outcome.data['session']);
     this.sequence = 0;

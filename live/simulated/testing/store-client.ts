@@ -10,7 +10,7 @@ export type Outcome =
   | { readonly kind: 'unknown' };
 
 /** The JSON body of a controller's response. */
-interface Answer {
+interface ResponseBody {
   readonly data?: Readonly<Record<string, unknown>>;
   readonly error?: { readonly code: string };
 }
@@ -32,36 +32,36 @@ export class StoreClient {
     keepAlive: true,
     maxSockets: 1,
   });
-  private asked = Math.floor(Math.random() * CONTROLLERS.length);
+  private controllerIndex = Math.floor(Math.random() * CONTROLLERS.length);
 
   /** Sends one request, without retries. */
-  async ask(method: string, path: string, body?: string): Promise<Outcome> {
-    const host = CONTROLLERS[this.asked % CONTROLLERS.length] ?? '';
-    const answer = await this.answerOf({ host, method, path }, body);
+  async send(method: string, path: string, body?: string): Promise<Outcome> {
+    const host = CONTROLLERS[this.controllerIndex % CONTROLLERS.length] ?? '';
+    const answer = await this.fetchBody({ host, method, path }, body);
     if (answer?.data !== undefined) return { kind: 'done', data: answer.data };
-    this.asked += 1;
+    this.controllerIndex += 1;
     return { kind: answer === null || UNCERTAIN.has(answer.error?.code) ? 'unknown' : 'refused' };
   }
 
   /** Sends an HTTPS request, and resolves with its JSON body, or with null if there is no response. */
-  private answerOf(target: object, body: string | undefined): Promise<Answer | null> {
+  private fetchBody(target: object, body: string | undefined): Promise<ResponseBody | null> {
     return new Promise((resolve) => {
       const options = { ...target, port: 1280, agent: this.agent, timeout: 2000 };
-      const asked = request(options, (response) => {
+      const outgoing = request(options, (response) => {
         let text = '';
         response.setEncoding('utf8').on('data', (piece: string) => (text += piece));
         response.on('end', () => {
-          resolve(JSON.parse(text) as Answer);
+          resolve(JSON.parse(text) as ResponseBody);
         });
         response.on('error', () => {
           resolve(null);
         });
       });
-      asked.on('timeout', () => asked.destroy());
-      asked.on('error', () => {
+      outgoing.on('timeout', () => outgoing.destroy());
+      outgoing.on('error', () => {
         resolve(null);
       });
-      asked.end(body);
+      outgoing.end(body);
     });
   }
 }
