@@ -6,6 +6,6 @@ import { durableChanges } from './durable-changes.ts';
 export const CONTROLLER_STATE: StateKind<ControllerDurable> = {
   file: 'controller.state',
   changes: durableChanges,
-  isBlank: ({ raft, membership: { founding, joining } }) =>
-    raft.snapshot.index === 0 && joining.cluster === 0 && (founding?.accepted ?? null) === null,
+  isBlank: ({ raft, membership: { founding: bootstrap, joining } }) =>
+    raft.snapshot.index === 0 && joining.cluster === 0 && (bootstrap?.accepted ?? null) === null,
 };

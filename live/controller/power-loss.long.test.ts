@@ -95,14 +95,14 @@ describe('the state file of a controller', () => {
       const starts = new Map<number, Moment>();
       for (const moment of await momentsOf(seed, 1000, faults)) starts.set(moment.starts, moment);
       expect(starts.size).toBeGreaterThan(20);
-      let told = 0;
+      let done = 0;
       for (const { found, acknowledged } of starts.values()) {
         // A process that crashed soon after its start has acknowledged nothing.
         if (acknowledged === 0) continue;
-        expect(found).toBeGreaterThanOrEqual(told);
-        told = acknowledged;
+        expect(found).toBeGreaterThanOrEqual(done);
+        done = acknowledged;
       }
-      expect(told).toBeGreaterThan(300);
+      expect(done).toBeGreaterThan(300);
     }
   });
 });

@@ -35,7 +35,7 @@ export async function recoverController(
       nameOf: (other) => known.nameOf(other),
       imageOf(alone, { at }) {
         const { incarnation, term } = alone;
-        const founder = { node, incarnation, address: settings.address };
+        const initialMember = { node, incarnation, address: settings.address };
         const { applied, machine, sessions } = replicaOf(alone, node, settings.raft);
         // Session ids are log indexes, and clients may still use the ids of lost entries, so the new log
         // starts far above them.
@@ -44,13 +44,16 @@ export async function recoverController(
           index,
           term,
           configuration: { ...alone.snapshot.configuration, index },
-          machine: replicatedMachine.apply(machine, { kind: 'bound', ...founder }).state,
+          machine: replicatedMachine.apply(machine, { kind: 'bound', ...initialMember }).state,
           sessions,
         };
         return {
           raft: { ...alone, snapshot, log: { baseIndex: index, baseTerm: term, entries: [], length: 0 } },
           membership: {
-            founding: { ...EMPTY_BOOTSTRAP_DURABLE, decided: { cluster: incarnation, founders: [founder] } },
+            founding: {
+              ...EMPTY_BOOTSTRAP_DURABLE,
+              decided: { cluster: incarnation, founders: [initialMember] },
+            },
             joining: blankJoinDurable(incarnation),
           },
           settled: 0,

@@ -182,9 +182,9 @@ export class RunningController {
           }),
       {
         save: async (image) => {
-          const begun = performance.now();
+          const startedAt = performance.now();
           await this.folder?.state.save(image);
-          monitor?.onSave((performance.now() - begun) / 1000);
+          monitor?.onSave((performance.now() - startedAt) / 1000);
         },
         clock: () => this.folder?.clock.now() ?? 0,
         send: (to, message) => {
@@ -311,8 +311,8 @@ export class RunningController {
     );
     if (state === null) return null;
     if (!isLeader(state.raft)) return heard(state.raft.durable.term);
-    const answer = await this.request({ kind: 'read', tag: 0, query: { kind: 'get', key: 0 } }, closed);
-    return answer.kind === 'answer' ? answer.index : null;
+    const response = await this.request({ kind: 'read', tag: 0, query: { kind: 'get', key: 0 } }, closed);
+    return response.kind === 'answer' ? response.index : null;
   }
 
   /**

@@ -25,7 +25,7 @@ const MAX_TIMEOUT_MS = 16_000;
 export class FetchChannel {
   private readonly send: (to: NodeIndex, message: FetchMessage) => void;
   private readonly serve: (from: NodeIndex, request: unknown) => Promise<unknown>;
-  private readonly waiting = new Map<number, { readonly from: NodeIndex; end(answer: unknown): void }>();
+  private readonly waiting = new Map<number, { readonly from: NodeIndex; end(response: unknown): void }>();
   /**
    * The last request id. It starts at random, so that a response to the previous process is not mistaken for
    * a response to this one.
@@ -42,13 +42,13 @@ export class FetchChannel {
     new Promise((resolve) => {
       this.count += 1;
       const id = this.count;
-      const begun = performance.now();
-      const end = (answer: unknown): void => {
+      const startedAt = performance.now();
+      const end = (response: unknown): void => {
         clearTimeout(late);
         this.waiting.delete(id);
-        const next = (answer === undefined ? 2 : 4) * (performance.now() - begun);
+        const next = (response === undefined ? 2 : 4) * (performance.now() - startedAt);
         this.timeout = Math.min(Math.max(next, INITIAL_TIMEOUT_MS), MAX_TIMEOUT_MS);
-        resolve(answer);
+        resolve(response);
       };
       const late = setTimeout(end, this.timeout);
       this.waiting.set(id, { from, end });
@@ -60,8 +60,8 @@ export class FetchChannel {
       this.waiting.get(message.id)?.end(message.answer);
       return;
     }
-    void this.serve(from, message.question).then((answer) => {
-      this.send(from, { kind: 'fetched', id: message.id, answer });
+    void this.serve(from, message.question).then((response) => {
+      this.send(from, { kind: 'fetched', id: message.id, answer: response });
     });
   }
 

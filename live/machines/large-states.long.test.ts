@@ -23,7 +23,7 @@ async function fill(
 /** Waits until a member's local state has these numbers. */
 async function hasNumbers(member: RaftMember<List>, count: number): Promise<void> {
   let own: readonly string[] = [];
-  const end = member.watch(null, (answer) => (own = answer));
+  const end = member.watch(null, (response) => (own = response));
   await eventually(() => {
     expect(own).toEqual(numbersBelow(count));
   });
@@ -31,7 +31,7 @@ async function hasNumbers(member: RaftMember<List>, count: number): Promise<void
 }
 
 /** Records the fetch requests between members, and drops those for which `isLost` returns true. */
-function watchFetches(isLost: (question: { offset?: number }) => boolean): void {
+function watchFetches(isLost: (request: { offset?: number }) => boolean): void {
   const receive = Object.getOwnPropertyDescriptor(FetchChannel.prototype, 'receive')
     ?.value as FetchChannel['receive'];
   const spy = vi.spyOn(FetchChannel.prototype, 'receive').mockImplementation(function (
@@ -83,7 +83,7 @@ it('a follower that needs compacted entries fetches only the commands that it la
   await b.stop();
   await fill(a, 20, 60, '');
   const questions: unknown[] = [];
-  watchFetches((question) => questions.push(question) < 0);
+  watchFetches((request) => questions.push(request) < 0);
   const again = await local.startStreaming('b', listMachine(), settings);
   await hasNumbers(again, 60);
   expect(new Set(questions.map((each) => (each as { what: string }).what))).toEqual(new Set(['batches']));

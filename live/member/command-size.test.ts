@@ -51,7 +51,7 @@ it('a large append is sent in parts, each after the previous one is acknowledged
     appends.send(1, { kind: 'append', ...common, to: 1, prevIndex, prevTerm: 1, commit: 0, entries });
     return sent.splice(0);
   };
-  const answer = (index: number): unknown => {
+  const response = (index: number): unknown => {
     appends.onResponse(1, {
       kind: 'append-response',
       ...common,
@@ -64,11 +64,11 @@ it('a large append is sent in parts, each after the previous one is acknowledged
     return sent.splice(0);
   };
   expect(send(10, 0.25, 0.5, 1, 0.5)).toEqual([[10, 1, 2]]);
-  expect([send(14, 0.25), send(10), answer(10)]).toEqual([[], [[10, 1, 0]], []]);
-  expect(answer(12)).toEqual([[12, 2, 1]]);
+  expect([send(14, 0.25), send(10), response(10)]).toEqual([[], [[10, 1, 0]], []]);
+  expect(response(12)).toEqual([[12, 2, 1]]);
   // That part is lost, so the leader starts again.
   expect(send(12, 1, 0.5, 0.25)).toEqual([[12, 1, 1]]);
-  expect([answer(13), answer(15)]).toEqual([[[13, 2, 2]], []]);
+  expect([response(13), response(15)]).toEqual([[[13, 2, 2]], []]);
   unsent = 3 * MAX_COMMAND_BYTES;
   expect([send(15, 0.25), send(15)]).toEqual([[], [[15, 1, 0]]]);
 });

@@ -14,11 +14,11 @@ it("ignores a response that the leader sent to the member's previous process, be
         send: (_to, { id }) => ids.push(id),
       }),
   );
-  const answers = [before, after].map(async (requests) =>
+  const responses = [before, after].map(async (requests) =>
     requests?.request({ kind: 'open-session', tag: 0 }, { isOver: () => false, sent() {} }),
   );
   for (const requests of [before, after])
     for (const [session, id] of ids.entries())
       requests?.receive(2, { kind: 'answer', id, response: { kind: 'session', tag: 0, session } });
-  expect(await Promise.all(answers)).toMatchObject([{ session: 0 }, { session: 1 }]);
+  expect(await Promise.all(responses)).toMatchObject([{ session: 0 }, { session: 1 }]);
 });

@@ -22,13 +22,13 @@ export class LostEntryDetector {
    */
   recordResponse<M extends MachineTypes>(
     from: NodeIndex,
-    answer: AppendResponse,
+    response: AppendResponse,
     { role, durable }: RaftState<M>,
   ): boolean {
-    const peer = role.kind === 'leader' && answer.term === durable.term ? role.progress[from] : undefined;
+    const peer = role.kind === 'leader' && response.term === durable.term ? role.progress[from] : undefined;
     // A rejection without a conflicting term carries the index after the end of the follower's log.
-    const isShort = !answer.success && answer.conflictTerm === 0 && answer.conflictIndex > 0;
-    if (!isShort || peer?.incarnation !== answer.incarnation || answer.conflictIndex > peer.match) {
+    const isShort = !response.success && response.conflictTerm === 0 && response.conflictIndex > 0;
+    if (!isShort || peer?.incarnation !== response.incarnation || response.conflictIndex > peer.match) {
       this.refusals.delete(from);
       return false;
     }

@@ -16,13 +16,16 @@ interface MemberChange extends RaftChange {
  */
 export function memberChanges<M extends MachineTypes>(): ImageChanges<MemberDurable<M>> {
   return {
-    between(before, { raft, founding }): MemberChange {
-      return { ...raftChange(before?.raft, raft), ...(founding === before?.founding ? {} : { founding }) };
+    between(before, { raft, founding: bootstrap }): MemberChange {
+      return {
+        ...raftChange(before?.raft, raft),
+        ...(bootstrap === before?.founding ? {} : { founding: bootstrap }),
+      };
     },
     apply(before, change) {
-      const { founding = before?.founding, ...raft } = change as MemberChange;
-      if (founding === undefined) throw new TypeError('an image lacks some of its parts');
-      return { raft: applyRaftChange(before?.raft, raft), founding };
+      const { founding: bootstrap = before?.founding, ...raft } = change as MemberChange;
+      if (bootstrap === undefined) throw new TypeError('an image lacks some of its parts');
+      return { raft: applyRaftChange(before?.raft, raft), founding: bootstrap };
     },
     versionOf: ({ raft }) => (isStoredStateRef(raft.snapshot.machine) ? 3 : 1),
   };

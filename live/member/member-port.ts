@@ -48,9 +48,9 @@ export class MemberPort<M extends MachineTypes> implements RaftOutbox<M>, Bootst
     this.out.save(this.image);
   }
 
-  saveBootstrap(founding: BootstrapDurable): void {
+  saveBootstrap(bootstrap: BootstrapDurable): void {
     if (this.image === null) throw new Error('Raft starts before the founding');
-    this.image = { raft: this.image.raft, founding };
+    this.image = { raft: this.image.raft, founding: bootstrap };
     this.out.save(this.image);
   }
 
@@ -58,8 +58,8 @@ export class MemberPort<M extends MachineTypes> implements RaftOutbox<M>, Bootst
     this.out.setTimer(this.bootstrapTimer, min, max);
   }
 
-  initializeCluster(charter: InitialConfiguration): void {
-    this.initialConfig = charter;
+  initializeCluster(initialConfig: InitialConfiguration): void {
+    this.initialConfig = initialConfig;
   }
 
   /** Does nothing. A blank member announces itself periodically, and the leader then adds it. */

@@ -20,7 +20,7 @@ const system = defineSystem({
   properties: [
     always<State>('no two members found clusters of their own', (world) => {
       const clusters = new Set(
-        world.nodes.flatMap((name) => world.state(name)?.founding.durable.decided?.cluster ?? []),
+        world.nodes.flatMap((name) => world.state(name)?.bootstrap.durable.decided?.cluster ?? []),
       );
       return clusters.size <= 1;
     }),

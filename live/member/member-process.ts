@@ -76,7 +76,7 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
     const started = this.raft.start(self, own, incarnation, now, port);
     const blank: MemberState<M> = {
       raft: started,
-      founding: startBootstrap(found?.founding ?? null, this.contextOf(started, []), port),
+      bootstrap: startBootstrap(found?.founding ?? null, this.contextOf(started, []), port),
       blank: [],
     };
     if (isBlank(blank)) this.announceBlank(blank, out);
@@ -86,11 +86,11 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
   step(state: MemberState<M>, input: Input<MemberTypes<M>>, now: Micros, out: Out<M>): MemberState<M> {
     const port = new MemberPort(out, this.bootstrapTimer, {
       raft: state.raft.durable,
-      founding: state.founding.durable,
+      founding: state.bootstrap.durable,
     });
     if (input.kind === 'timer' && input.timer === this.bootstrapTimer) {
-      const founding = onBootstrapTimer(state.founding, this.contextOf(state.raft, state.blank), port);
-      return this.applyBootstrap({ ...state, founding }, port, now);
+      const bootstrap = onBootstrapTimer(state.bootstrap, this.contextOf(state.raft, state.blank), port);
+      return this.applyBootstrap({ ...state, bootstrap }, port, now);
     }
     if (input.kind === 'timer' && input.timer === this.presenceTimer) {
       if (isBlank(state)) this.announceBlank(state, out);
@@ -106,8 +106,8 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
     if (message.kind === 'blank') return this.onBlank(state, message, from, now, port);
     if (isBootstrapMessage(message)) {
       const context = this.contextOf(state.raft, state.blank);
-      const founding = onBootstrapMessage(state.founding, from, message, context, port);
-      return this.applyBootstrap({ ...state, founding }, port, now);
+      const bootstrap = onBootstrapMessage(state.bootstrap, from, message, context, port);
+      return this.applyBootstrap({ ...state, bootstrap }, port, now);
     }
     return withRaft(state, this.raft.step(state.raft, { kind: 'receive', from, message }, now, port));
   }
@@ -129,8 +129,8 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
     const heard = { ...state, blank };
     const contact = { node, incarnation, address: '', cluster: 0 };
     const context = this.contextOf(heard.raft, heard.blank);
-    const founding = onContactSeen(heard.founding, contact, context, port);
-    const next = this.applyBootstrap({ ...heard, founding }, port, now);
+    const bootstrap = onContactSeen(heard.bootstrap, contact, context, port);
+    const next = this.applyBootstrap({ ...heard, bootstrap }, port, now);
     if (!isLeader(next.raft)) {
       const { leader } = next.raft;
       // The announcement is forwarded because its sender may know only the initial members, none of which
@@ -149,10 +149,10 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
    * Initializes the Raft state if bootstrap has just chosen this member as an initial member of a cluster.
    */
   private applyBootstrap(state: MemberState<M>, port: MemberPort<M>, now: Micros): MemberState<M> {
-    const charter = port.takeInitialConfiguration();
+    const initialConfig = port.takeInitialConfiguration();
     const { durable } = state.raft;
-    if (charter === null || !isBlank(state)) return state;
-    const first = initialDurable(votersOf(charter), durable.incarnation, this.machine);
+    if (initialConfig === null || !isBlank(state)) return state;
+    const first = initialDurable(votersOf(initialConfig), durable.incarnation, this.machine);
     // The term and vote are kept, because this member may already have voted for another initial member.
     const voted = durable.term >= first.term ? { ...first, term: durable.term, vote: durable.vote } : first;
     port.save(voted);
@@ -200,11 +200,11 @@ function withRaft<M extends MachineTypes>(
   state: MemberState<M>,
   raft: MemberState<M>['raft'],
 ): MemberState<M> {
-  return raft === state.raft ? state : { raft, founding: state.founding, blank: state.blank };
+  return raft === state.raft ? state : { raft, bootstrap: state.bootstrap, blank: state.blank };
 }
 
-function votersOf({ founders }: InitialConfiguration): Parameters<typeof initialDurable>[0] {
-  return founders.map(({ node, incarnation }) => ({ id: node, incarnation, suffrage: 'voter' }));
+function votersOf({ founders: initialMembers }: InitialConfiguration): Parameters<typeof initialDurable>[0] {
+  return initialMembers.map(({ node, incarnation }) => ({ id: node, incarnation, suffrage: 'voter' }));
 }
 
 /**

@@ -8,6 +8,6 @@ export function memberState<M extends MachineTypes>(): StateKind<MemberDurable<M
   return {
     file: 'member.state',
     changes: memberChanges<M>(),
-    isBlank: ({ raft, founding }) => raft.snapshot.index === 0 && founding.accepted === null,
+    isBlank: ({ raft, founding: bootstrap }) => raft.snapshot.index === 0 && bootstrap.accepted === null,
   };
 }

@@ -57,7 +57,7 @@ export interface MemberDurable<M extends MachineTypes> {
 /** The in-memory state of a member process. */
 export interface MemberState<M extends MachineTypes> {
   readonly raft: RaftState<M>;
-  readonly founding: BootstrapState;
+  readonly bootstrap: BootstrapState;
   /** The other nodes that have announced themselves as blank, except learners. */
   readonly blank: readonly InitialMember[];
 }

@@ -26,12 +26,12 @@ export function proposalExecutor<M extends MachineTypes>(
         sequence = 0;
       }
       sequence += 1;
-      const answer = await requestLeader({ kind: 'command', tag: 0, session, sequence, command }, progress);
-      if (answer === null) return unknownOutcomeError();
-      if (answer.kind === 'result') return answer.result ?? unknownOutcomeError();
+      const response = await requestLeader({ kind: 'command', tag: 0, session, sequence, command }, progress);
+      if (response === null) return unknownOutcomeError();
+      if (response.kind === 'result') return response.result ?? unknownOutcomeError();
       // An expired session is reopened. The cluster evicts the least recently used session when there are too
       // many.
-      if (answer.kind !== 'refused' || answer.reason !== 'SESSION_EXPIRED') return unknownOutcomeError();
+      if (response.kind !== 'refused' || response.reason !== 'SESSION_EXPIRED') return unknownOutcomeError();
       session = 0;
     }
   };
@@ -42,8 +42,8 @@ export function readExecutor<M extends MachineTypes>(
   requestLeader: RequestLeader<M>,
 ): Execute<M['Query'], M['Answer']> {
   return async (query, progress) => {
-    const answer = await requestLeader({ kind: 'read', tag: 0, query }, progress);
-    return answer?.kind === 'answer' ? answer.answer : noLeaderError();
+    const response = await requestLeader({ kind: 'read', tag: 0, query }, progress);
+    return response?.kind === 'answer' ? response.answer : noLeaderError();
   };
 }
 
@@ -52,8 +52,8 @@ export function readIndexExecutor<M extends MachineTypes>(
   requestLeader: RequestLeader<M>,
 ): Execute<null, number> {
   return async (callers, progress) => {
-    const answer = await requestLeader({ kind: 'read', tag: 0, query: [] }, progress);
-    return answer?.kind === 'answer' ? callers.map(() => ({ value: answer.index })) : noLeaderError();
+    const response = await requestLeader({ kind: 'read', tag: 0, query: [] }, progress);
+    return response?.kind === 'answer' ? callers.map(() => ({ value: response.index })) : noLeaderError();
   };
 }
 

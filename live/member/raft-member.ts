@@ -93,7 +93,7 @@ export interface RaftMember<M extends MachineTypes> {
    * The first result is linearizable. Later ones come from this member's state: they never go back, they pause while it
    * is partitioned, and a batch of commands gives one result.
    */
-  watch(query: M['Query'], onChange: (answer: M['Answer']) => void): () => void;
+  watch(query: M['Query'], onChange: (response: M['Answer']) => void): () => void;
   /** Returns the current metrics. */
   metrics(): MemberMetrics;
   /**

@@ -60,12 +60,12 @@ async function recover(
         kind: memberState(),
         nameOf: (node) => Object.keys(members).find((name) => nodeNumber(name) === node) ?? `node ${node}`,
         imageOf(raft) {
-          const founder = { node: nodeNumber(identity.id), incarnation: raft.incarnation, address: '' };
+          const initialMember = { node: nodeNumber(identity.id), incarnation: raft.incarnation, address: '' };
           return {
             raft,
             founding: {
               ...EMPTY_BOOTSTRAP_DURABLE,
-              decided: { cluster: raft.incarnation, founders: [founder] },
+              decided: { cluster: raft.incarnation, founders: [initialMember] },
             },
           };
         },

@@ -127,7 +127,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       (to, message) => {
         this.network.send(to, message);
       },
-      (from, question) => this.host.serve(from, question),
+      (from, request) => this.host.serve(from, request),
     );
     const { machine } = settings;
     const port = this.hostPort(log);
@@ -149,11 +149,11 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     this.runtime = new ProcessRuntime(new MemberProcess(options, this.host.machine, deployment), {
       clock: () => this.folder?.clock.now() ?? 0,
       save: async (image) => {
-        const begun = performance.now();
+        const startedAt = performance.now();
         this.saving = this.host.save(image.raft.snapshot.machine, async () => this.folder?.state.save(image));
         await this.saving;
         this.saved.saves += 1;
-        this.saved.saveSeconds += (performance.now() - begun) / 1000;
+        this.saved.saveSeconds += (performance.now() - startedAt) / 1000;
       },
       send: (to, message) => {
         if (message.kind === 'append') this.appends.send(to, message);
@@ -271,7 +271,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     return this.queries.add(...toWireValue(query, 'query', this.settings));
   }
 
-  watch(query: M['Query'], onChange: (answer: M['Answer']) => void): () => void {
+  watch(query: M['Query'], onChange: (response: M['Answer']) => void): () => void {
     if (this.end !== null) throw this.end;
     const [own] = toWireValue(query, 'query', this.settings);
     const { log = () => {} } = this.settings;
@@ -317,31 +317,31 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       target === null ? leader >= 0 && leader !== first : leader === target;
     // Retries stop once leadership has moved, so that the new leader does not transfer it again.
     const isOver = (): boolean => isDone(this.raft) || isLate();
-    const answer = await this.requests.request({ kind: 'transfer', tag: 0, target }, { isOver, sent() {} });
-    if (answer?.kind === 'transferred') await this.runtime.when(({ raft }) => isDone(raft), this.timeout);
+    const response = await this.requests.request({ kind: 'transfer', tag: 0, target }, { isOver, sent() {} });
+    if (response?.kind === 'transferred') await this.runtime.when(({ raft }) => isDone(raft), this.timeout);
     if (isDone(this.raft)) return;
-    if (answer?.kind !== 'refused') throw unknownOutcomeError();
+    if (response?.kind !== 'refused') throw unknownOutcomeError();
     const invalid = name === undefined ? 'there is no other voter' : 'it is not a voter';
-    const why = answer.reason === 'INVALID_CHANGE' ? invalid : 'it has not taken over in time';
+    const why = response.reason === 'INVALID_CHANGE' ? invalid : 'it has not taken over in time';
     throw new RaftError('COMMAND_FAILED', `${name ?? 'another member'} cannot become the leader: ${why}`);
   }
 
   private async change(kind: keyof typeof DONE, name: string): Promise<void> {
     if (this.end !== null) throw this.end;
     const change = { kind, id: nodeNumber(name) };
-    const answer = await this.requests.request(
+    const response = await this.requests.request(
       { kind: 'change', tag: 0, change },
       { isOver: this.deadline(), sent() {} },
     );
-    if (answer === null) throw unknownOutcomeError();
-    if (answer.kind === 'changed') return;
+    if (response === null) throw unknownOutcomeError();
+    if (response.kind === 'changed') return;
     const invalid =
       kind === 'remove' || this.voters.includes(name) ? 'it is the last voter' : 'it is not a member';
     const lagging =
       kind === 'promote'
         ? 'it has not caught up yet, and gets its vote when it has'
         : 'no majority of the remaining voters responds: start them, or remove a lost one first';
-    const why = answer.kind === 'refused' && answer.reason === 'NOT_CAUGHT_UP' ? lagging : invalid;
+    const why = response.kind === 'refused' && response.reason === 'NOT_CAUGHT_UP' ? lagging : invalid;
     throw new RaftError('COMMAND_FAILED', `${name} cannot be ${DONE[kind]}: ${why}`);
   }
 

@@ -23,7 +23,7 @@ export interface WatchPort<M extends MachineTypes> {
  */
 export function watch<M extends MachineTypes>(
   port: WatchPort<M>,
-  onChange: (answer: M['Answer']) => void,
+  onChange: (response: M['Answer']) => void,
 ): () => void {
   let isOver = false;
   let unobserve = (): void => {};

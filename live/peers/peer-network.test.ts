@@ -130,7 +130,7 @@ it("closes at once, even while a connection's TLS handshake is incomplete", asyn
   const socket = connect({ host: 'localhost', port });
   await once(socket, 'connect');
   // The server accepts the connection asynchronously.
-  await new Promise((told) => setTimeout(told, 50));
+  await new Promise((done) => setTimeout(done, 50));
   const ended = once(socket, 'close');
   await Promise.all([network.close(), ended]);
   expect(socket.destroyed).toBe(true);

@@ -61,7 +61,7 @@ describe('a process on a real machine', () => {
         out.save(2);
         out.respond(1, 'after');
       },
-      (answer) => done.push(`answers ${answer}`),
+      (response) => done.push(`answers ${response}`),
     );
     runtime.receive(2, 'more');
     await settled();

@@ -95,11 +95,11 @@ export class StoreClients {
 async function sendOperation(port: number, input: KeyValueInput): Promise<Scalar | undefined> {
   const options = input.kind === 'get' ? {} : { method: 'PUT', body: String(input.value) };
   try {
-    const answer = await fetch(`http://127.0.0.1:${port}/${input.key}`, options);
-    const text = await answer.text();
-    if (input.kind !== 'get') return answer.status === 204 ? null : undefined;
-    if (answer.status === 404) return null;
-    return answer.status === 200 ? text : undefined;
+    const response = await fetch(`http://127.0.0.1:${port}/${input.key}`, options);
+    const text = await response.text();
+    if (input.kind !== 'get') return response.status === 204 ? null : undefined;
+    if (response.status === 404) return null;
+    return response.status === 200 ? text : undefined;
   } catch {
     return undefined;
   }

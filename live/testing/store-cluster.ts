@@ -126,8 +126,8 @@ export class StoreCluster {
   }
 
   async status(name: string): Promise<StoreStatus> {
-    const answer = await fetch(`http://127.0.0.1:${this.port(name)}/`);
-    return (await answer.json()) as StoreStatus;
+    const response = await fetch(`http://127.0.0.1:${this.port(name)}/`);
+    return (await response.json()) as StoreStatus;
   }
 
   /** Waits for a member that names itself as the leader. */

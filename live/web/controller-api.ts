@@ -89,10 +89,10 @@ export function controllerApi(api: ControllerApi): WebHandler {
   };
   if (monitor === undefined) return handler;
   return async (message, closed) => {
-    const begun = performance.now();
-    const answer = await handler(message, closed);
-    monitor.onResponse(message.method ?? '', answer.status, (performance.now() - begun) / 1000);
-    return answer;
+    const startedAt = performance.now();
+    const response = await handler(message, closed);
+    monitor.onResponse(message.method ?? '', response.status, (performance.now() - startedAt) / 1000);
+    return response;
   };
 }
 
@@ -165,8 +165,8 @@ function toWebResponse(response: ControllerResponse, { nameOf, epoch, hears }: C
       const { outcome } = response;
       if (outcome.kind === 'done') return found({ index: outcome.index, unchanged: outcome.unchanged });
       if (outcome.kind === 'joined') return found({ index: outcome.index, unchanged: outcome.repeated });
-      const { code, found: reason, remedy } = outcome.refusal;
-      return errorResponse(409, code, `${reason}: ${remedy}`);
+      const { code, found: reason, remedy: hint } = outcome.refusal;
+      return errorResponse(409, code, `${reason}: ${hint}`);
     }
     case 'init-done':
       return found({ cluster: response.cluster });

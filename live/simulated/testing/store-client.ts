@@ -37,10 +37,10 @@ export class StoreClient {
   /** Sends one request, without retries. */
   async send(method: string, path: string, body?: string): Promise<Outcome> {
     const host = CONTROLLERS[this.controllerIndex % CONTROLLERS.length] ?? '';
-    const answer = await this.fetchBody({ host, method, path }, body);
-    if (answer?.data !== undefined) return { kind: 'done', data: answer.data };
+    const response = await this.fetchBody({ host, method, path }, body);
+    if (response?.data !== undefined) return { kind: 'done', data: response.data };
     this.controllerIndex += 1;
-    return { kind: answer === null || UNCERTAIN.has(answer.error?.code) ? 'unknown' : 'refused' };
+    return { kind: response === null || UNCERTAIN.has(response.error?.code) ? 'unknown' : 'refused' };
   }
 
   /** Sends an HTTPS request, and resolves with its JSON body, or with null if there is no response. */
