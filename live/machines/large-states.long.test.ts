@@ -197,7 +197,7 @@ it("a plain state larger than a connection's send buffer limit reaches a new mem
   const a = await local.start('a', settings);
   for (let count = 0; count < 72; count += 1) await a.propose(MEGABYTE);
   const b = await local.start('b', settings);
-  expect(await new Promise((answered) => b.watch('count', answered))).toBe(72);
+  expect(await new Promise((resolve) => b.watch('count', resolve))).toBe(72);
   expect((await stat(local.path('b/member.state'))).size).toBeGreaterThan(64 * 1024 * 1024);
   expect(local.lines).toEqual([]);
 });

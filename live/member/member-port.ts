@@ -49,7 +49,7 @@ export class MemberPort<M extends MachineTypes> implements RaftOutbox<M>, Bootst
   }
 
   saveBootstrap(bootstrap: BootstrapDurable): void {
-    if (this.image === null) throw new Error('Raft starts before the founding');
+    if (this.image === null) throw new Error('Raft must start before bootstrap');
     this.image = { raft: this.image.raft, founding: bootstrap };
     this.out.save(this.image);
   }

@@ -34,7 +34,7 @@ async function saved(words: Words, shortest?: number): Promise<void> {
   await file.close();
 }
 
-async function found(): Promise<Words | null> {
+async function readBack(): Promise<Words | null> {
   const file = await opened();
   await file.close();
   return file.image;
@@ -42,11 +42,11 @@ async function found(): Promise<Words | null> {
 
 describe('a state file', () => {
   it('returns the last saved state when it is reopened, and accepts further saves', async () => {
-    expect(await found()).toBeNull();
+    expect(await readBack()).toBeNull();
     await saved(['one', 'two']);
-    expect(await found()).toEqual(['one', 'two']);
+    expect(await readBack()).toEqual(['one', 'two']);
     await saved(['three']);
-    expect(await found()).toEqual(['one', 'two', 'three']);
+    expect(await readBack()).toEqual(['one', 'two', 'three']);
   });
 
   it('is rewritten when it has grown too large', async () => {
@@ -55,7 +55,7 @@ describe('a state file', () => {
     const { length } = await readFile(path);
     expect(length).toBeLessThan(4 * JSON.stringify(words).length);
     expect(await readdir(join(folder, 'a/b'))).toEqual(['words.state']);
-    expect(await found()).toEqual(words);
+    expect(await readBack()).toEqual(words);
   });
 
   it('loses a torn record at its end, and nothing else', async () => {
@@ -64,14 +64,14 @@ describe('a state file', () => {
     const last = whole.lastIndexOf(Buffer.from([0xff]));
     for (const end of [whole.length - 1, last + 13, last + 3]) {
       await writeFile(path, whole.subarray(0, end));
-      expect(await found()).toEqual(['one', 'two']);
+      expect(await readBack()).toEqual(['one', 'two']);
       await saved(['four']);
-      expect(await found()).toEqual(['one', 'two', 'four']);
+      expect(await readBack()).toEqual(['one', 'two', 'four']);
     }
     // This simulates space that the file system allocated to the file but never filled.
     await writeFile(path, whole);
     await appendFile(path, Buffer.alloc(5000));
-    expect(await found()).toEqual(['one', 'two', 'three']);
+    expect(await readBack()).toEqual(['one', 'two', 'three']);
   });
 
   it('is refused with advice when it is damaged before its end', async () => {
@@ -83,10 +83,10 @@ describe('a state file', () => {
       damaged[at] = (damaged[at] ?? 0) ^ 0x10;
       await writeFile(path, damaged);
       const advice = expect.stringContaining('another name') as string;
-      await expect(found(), `byte ${at}`).rejects.toMatchObject({ name: 'StateFileError', advice });
+      await expect(readBack(), `byte ${at}`).rejects.toMatchObject({ name: 'StateFileError', advice });
     }
     await writeFile(path, '');
-    await expect(found()).rejects.toThrow(/is damaged at byte 0/);
+    await expect(readBack()).rejects.toThrow(/is damaged at byte 0/);
   });
 
   it('is rejected if it has another owner, or a newer format than the program can read', async () => {
@@ -95,6 +95,6 @@ describe('a state file', () => {
     const { recordOf } = await import('./records.ts');
     const title = { format: 'lockstep-state', version: 4, owner: 'ann' };
     await writeFile(path, Buffer.concat([title, ['one']].map((part) => recordOf(JSON.stringify(part)))));
-    await expect(found()).rejects.toThrow(/has version 4 of its format, .* versions up to 3/);
+    await expect(readBack()).rejects.toThrow(/has version 4 of its format, .* versions up to 3/);
   });
 });

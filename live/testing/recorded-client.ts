@@ -35,7 +35,7 @@ export interface ClientProfile {
   readonly onlyReads?: true;
 }
 
-type Connection = Pick<ClientConnection, 'ask' | 'close'>;
+type Connection = Pick<ClientConnection, 'send' | 'close'>;
 
 /**
  * The delay between a successful response and the next request, in milliseconds. `BACKOFF_MS` is the range of

@@ -55,7 +55,7 @@ const MAX_BODY_LENGTH = 1024;
  * runs in the simulation.
  */
 export function controllerApi(api: ControllerApi): WebHandler {
-  const { request: ask, isComplete, monitor } = api;
+  const { request: requestController, isComplete, monitor } = api;
   const handler: WebHandler = async (message, closed) => {
     const { method = 'GET', url: target = '/' } = message;
     const path = target.split('?')[0] ?? '';
@@ -83,9 +83,9 @@ export function controllerApi(api: ControllerApi): WebHandler {
         return errorResponse(400, 'COMMAND_TOO_LARGE', `a body has at most ${MAX_BODY_LENGTH} bytes`);
       const request = requestFor(method, target, body);
       if ('status' in request) return errorResponse(request.status, request.code, request.message);
-      return toWebResponse(await ask(request, closed), api);
+      return toWebResponse(await requestController(request, closed), api);
     }
-    return toWebResponse(await ask({ kind: 'http', tag: 0, method, target }, closed), api);
+    return toWebResponse(await requestController({ kind: 'http', tag: 0, method, target }, closed), api);
   };
   if (monitor === undefined) return handler;
   return async (message, closed) => {
@@ -144,15 +144,15 @@ function toWebResponse(response: ControllerResponse, { nameOf, epoch, hears }: C
       return { status, ...(allow === null ? {} : { headers: { allow } }), ...json };
     }
     case 'controllers':
-      return found(heardLeader(response.controllers).map((each) => ({ ...each, id: nameOf(each.id) })));
+      return okResponse(heardLeader(response.controllers).map((each) => ({ ...each, id: nameOf(each.id) })));
     case 'members':
-      return found(JSON.parse(memberListJson(heardLeader(response.members), nameOf)));
+      return okResponse(JSON.parse(memberListJson(heardLeader(response.members), nameOf)));
     case 'session':
-      return found({ session: response.session });
+      return okResponse({ session: response.session });
     case 'result':
-      return found({ index: response.index, ...response.result });
+      return okResponse({ index: response.index, ...response.result });
     case 'answer':
-      return found({ index: response.index, value: response.answer });
+      return okResponse({ index: response.index, value: response.answer });
     case 'refused': {
       const { reason, leader } = response;
       const isFinal = reason === 'SESSION_EXPIRED' || reason === 'STALE_SEQUENCE';
@@ -163,13 +163,13 @@ function toWebResponse(response: ControllerResponse, { nameOf, epoch, hears }: C
     case 'operated':
     case 'joined': {
       const { outcome } = response;
-      if (outcome.kind === 'done') return found({ index: outcome.index, unchanged: outcome.unchanged });
-      if (outcome.kind === 'joined') return found({ index: outcome.index, unchanged: outcome.repeated });
+      if (outcome.kind === 'done') return okResponse({ index: outcome.index, unchanged: outcome.unchanged });
+      if (outcome.kind === 'joined') return okResponse({ index: outcome.index, unchanged: outcome.repeated });
       const { code, found: reason, remedy: hint } = outcome.refusal;
       return errorResponse(409, code, `${reason}: ${hint}`);
     }
     case 'init-done':
-      return found({ cluster: response.cluster });
+      return okResponse({ cluster: response.cluster });
     case 'init-refused':
       return errorResponse(409, response.code, response.message);
     case 'connected':
@@ -179,7 +179,7 @@ function toWebResponse(response: ControllerResponse, { nameOf, epoch, hears }: C
   }
 }
 
-function found(data: unknown): WebResponse {
+function okResponse(data: unknown): WebResponse {
   return { status: 200, json: JSON.stringify({ data, meta: {} }) };
 }
 

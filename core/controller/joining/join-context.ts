@@ -347,7 +347,7 @@ export interface JoinContext extends ForwardingContext {
   readonly cluster: ClusterId;
   readonly incarnation: number;
   /** Whether this node takes part in an undecided bootstrap. */
-  readonly bootstrap: boolean;
+  readonly isBootstrapping: boolean;
   /** A cluster known from discovery or gossip; 0 for none. */
   readonly clusterInView: ClusterId;
   /** Whether this node is the Raft leader. */

@@ -277,7 +277,7 @@ export class ControllerJoinContext extends RequestContext implements JoinContext
     return this.raft.durable.incarnation;
   }
 
-  get bootstrap(): boolean {
+  get isBootstrapping(): boolean {
     return isUndecided(this.state.bootstrap);
   }
 

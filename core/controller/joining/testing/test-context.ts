@@ -59,7 +59,7 @@ export function contextOf(
     apiReady: traits.apiReady ?? true,
     cluster: raft?.cluster ?? 0,
     incarnation: raft?.incarnation ?? 0,
-    bootstrap: traits.bootstrap ?? false,
+    isBootstrapping: traits.bootstrap ?? false,
     clusterInView: traits.clusterInView ?? 0,
     leader: raft?.leader ?? -1,
     term: raft?.term ?? 0,
