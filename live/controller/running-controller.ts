@@ -16,7 +16,7 @@ import { loadIdentity } from '../identity/identity-files.ts';
 import type { IdentityFiles, LoadedIdentity } from '../identity/identity-files.ts';
 import { KnownControllers } from '../identity/known-controllers.ts';
 import { nodeNumber } from '../identity/node-number.ts';
-import { IdentityWatcher } from '../identity/watched-identity.ts';
+import { IdentityWatcher } from '../identity/identity-watcher.ts';
 import { PeerNetwork } from '../peers/peer-network.ts';
 import type { ConnectedPeer } from '../peers/peer-network.ts';
 import { ProcessRuntime } from '../process/process-runtime.ts';

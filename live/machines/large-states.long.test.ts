@@ -4,7 +4,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import type { RaftMember } from '../member/raft-member.ts';
 import { recoverMember, restoreMember } from '../member/recover-member.ts';
 import { LocalMembers, eventually } from '../member/testing/local-members.ts';
-import { FetchChannel } from './fetches.ts';
+import { FetchChannel } from './fetch-channel.ts';
 import { listMachine, numbersBelow } from './testing/list-machine.ts';
 import type { List } from './testing/list-machine.ts';
 

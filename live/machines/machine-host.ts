@@ -1,7 +1,7 @@
 import type { Machine, MachineTypes, RaftState, SnapshotRequest } from '../../core/raft/index.ts';
 import type { NodeIndex } from '../../sim/index.ts';
-import type { Fetch } from './fetches.ts';
-import type { Batched } from './packed-machine.ts';
+import type { Fetch } from './fetch-channel.ts';
+import type { Batched } from './batch-machine.ts';
 
 /**
  * Raft's InstallSnapshot request. In place of the state, it may carry a reference to data that the follower

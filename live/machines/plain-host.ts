@@ -6,9 +6,9 @@ import { StateFileError } from '../storage/state-file-error.ts';
 import { CatchUp } from './catch-up.ts';
 import { HOLD_MS, MIXED_MACHINES, PART_BYTES } from './machine-host.ts';
 import type { HostPort, MachineHost, SnapshotOffer } from './machine-host.ts';
-import { batchMachine } from './packed-machine.ts';
-import type { Batched } from './packed-machine.ts';
-import { isStoredStateRef } from './streaming/stored.ts';
+import { batchMachine } from './batch-machine.ts';
+import type { Batched } from './batch-machine.ts';
+import { isStoredStateRef } from './streaming/stored-state-ref.ts';
 
 /**
  * The placeholder for a large state in a snapshot offer. It names the transfer from which the follower

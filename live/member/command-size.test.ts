@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { MachineTypes } from '../../core/raft/index.ts';
-import { Batcher } from './batches.ts';
+import { Batcher } from './batcher.ts';
 import { MAX_COMMAND_BYTES } from './command-size.ts';
 import { PacedAppends } from './paced-appends.ts';
 import { noLeaderError } from './proposals.ts';

@@ -1,7 +1,7 @@
 import type { MachineTypes, RaftRequest, RaftResponse, Refusal } from '../../core/raft/index.ts';
 import type { NodeIndex } from '../../sim/index.ts';
 
-import type { BatchProgress } from './batches.ts';
+import type { BatchProgress } from './batcher.ts';
 
 /** The messages with which a member forwards a client request to the leader, and receives the response. */
 export type ClientMessage<M extends MachineTypes> =

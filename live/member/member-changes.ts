@@ -1,5 +1,5 @@
 import type { MachineTypes } from '../../core/raft/index.ts';
-import { isStoredStateRef } from '../machines/streaming/stored.ts';
+import { isStoredStateRef } from '../machines/streaming/stored-state-ref.ts';
 import { applyRaftChange, raftChange } from '../storage/raft-change.ts';
 import type { RaftChange } from '../storage/raft-change.ts';
 import type { ImageChanges } from '../storage/state-format.ts';

@@ -1,6 +1,6 @@
 import type { MachineTypes, RaftRequest, RaftResponse } from '../../core/raft/index.ts';
-import type { Execute, BatchProgress } from './batches.ts';
-import type { Batched } from '../machines/packed-machine.ts';
+import type { Execute, BatchProgress } from './batcher.ts';
+import type { Batched } from '../machines/batch-machine.ts';
 import { RaftError } from './raft-error.ts';
 
 type RequestLeader<M extends MachineTypes> = (

@@ -1,6 +1,6 @@
 import type { Input, Micros, Outbox, Process, ProcessTypes } from '../../sim/index.ts';
 import type { ImageChanges } from '../storage/state-format.ts';
-import { EffectRecorder } from './effect-list.ts';
+import { EffectRecorder } from './effect-recorder.ts';
 import { RECORDING_VERSION } from './recorded-step.ts';
 import type { RecordedStart, RecordedStep } from './recorded-step.ts';
 

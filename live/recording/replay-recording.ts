@@ -4,7 +4,7 @@ import type { Disk, Input, Process } from '../../sim/index.ts';
 import { durableChanges } from '../controller/durable-changes.ts';
 import type { ControllerTypes } from '../controller/controller-types.ts';
 import { fromExactJson, toExactJson } from '../encoding/exact-json.ts';
-import { EffectRecorder } from './effect-list.ts';
+import { EffectRecorder } from './effect-recorder.ts';
 import type { NumberedStep } from './read-recording.ts';
 import type { RecordedStart, RecordedStep } from './recorded-step.ts';
 

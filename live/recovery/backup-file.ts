@@ -2,7 +2,7 @@ import type { Durable, MachineTypes, RaftState } from '../../core/raft/index.ts'
 import { fromExactJson, toExactJson } from '../encoding/exact-json.ts';
 import type { PeerIdentity, Role } from '../identity/peer-identity.ts';
 import { isCompleteBackup, restoreCopy } from '../machines/streaming/copy-backup.ts';
-import { isStoredStateRef, newId } from '../machines/streaming/stored.ts';
+import { isStoredStateRef, newId } from '../machines/streaming/stored-state-ref.ts';
 import { applyRaftChange, raftChange } from '../storage/raft-change.ts';
 import type { RaftChange } from '../storage/raft-change.ts';
 import { recordOf, recordsIn, textOf } from '../storage/records.ts';

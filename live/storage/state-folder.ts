@@ -1,6 +1,6 @@
 import { rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { LocalClock } from '../process/own-clock.ts';
+import { LocalClock } from '../process/local-clock.ts';
 import { compareGenerations, generationText } from '../recovery/generation.ts';
 import type { Generation } from '../recovery/generation.ts';
 import { StartError } from '../start-error.ts';

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { BalancedCluster, CONTROLLERS } from '../../../live/testing/balanced-cluster.ts';
-import { measureFailover, measureFailovers } from '../../../live/testing/leader-fall.ts';
-import type { Failover } from '../../../live/testing/leader-fall.ts';
+import { measureFailover, measureFailovers } from '../../../live/testing/failover.ts';
+import type { Failover } from '../../../live/testing/failover.ts';
 import { PrivateNetwork } from '../../../live/testing/private-network.ts';
 import type { StoreEvent } from '../../../live/testing/recorded-client.ts';
 import { RecordedLoad } from '../../../live/testing/recorded-load.ts';

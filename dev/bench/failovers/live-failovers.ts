@@ -1,7 +1,7 @@
 import { BalancedCluster } from '../../../live/testing/balanced-cluster.ts';
 import { MODES } from '../../../live/testing/haproxy-files.ts';
-import { measureFailovers } from '../../../live/testing/leader-fall.ts';
-import type { ProcessFault } from '../../../live/testing/leader-fall.ts';
+import { measureFailovers } from '../../../live/testing/failover.ts';
+import type { ProcessFault } from '../../../live/testing/failover.ts';
 import { RecordedLoad } from '../../../live/testing/recorded-load.ts';
 import { checkLinearizability, compareAndSetRegister } from '../../../sim/index.ts';
 import { HAPROXY_LINES, RAFT } from './failover-settings.ts';

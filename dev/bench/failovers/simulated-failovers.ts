@@ -3,7 +3,7 @@ import { generateRun } from '../../../scenarios/generate/generate-run.ts';
 import { prepare } from '../../../scenarios/system/prepare.ts';
 import { createWorld } from '../../../sim/index.ts';
 import type { BalancerMode } from '../../../live/testing/haproxy-files.ts';
-import type { ProcessFault } from '../../../live/testing/leader-fall.ts';
+import type { ProcessFault } from '../../../live/testing/failover.ts';
 import { ClientWaits } from './client-waits.ts';
 import { CHECKS, RAFT } from './failover-settings.ts';
 

@@ -2,7 +2,7 @@ import { rm } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { controllerSettings } from '../../../scenarios/configuration/controller-settings.ts';
 import type { NodeStatus } from '../../metrics/controller-monitor.ts';
-import { LocalClock } from '../../process/own-clock.ts';
+import { LocalClock } from '../../process/local-clock.ts';
 import { requestLocalController } from '../../web/local-request.ts';
 import { RunningController } from '../running-controller.ts';
 

@@ -6,7 +6,7 @@ import { damagedFile } from '../../storage/state-file-error.ts';
 import { segmentName } from './journal.ts';
 import { END, snapshotName } from './snapshot-file.ts';
 import type { StateCopy } from './state-copy.ts';
-import { MACHINE_FOLDER, newId } from './stored.ts';
+import { MACHINE_FOLDER, newId } from './stored-state-ref.ts';
 import type { StreamingMachineTypes } from './streaming-machine.ts';
 
 /**

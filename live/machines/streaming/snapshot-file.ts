@@ -5,7 +5,7 @@ import { StartError } from '../../start-error.ts';
 import { syncFolder, writeNewFile } from '../../storage/durable-folder.ts';
 import { recordOf, recordsIn, textOf } from '../../storage/records.ts';
 import { damagedFile } from '../../storage/state-file-error.ts';
-import { newId } from './stored.ts';
+import { newId } from './stored-state-ref.ts';
 
 /**
  * Describes an immutable snapshot file of a streaming machine. The file holds records with arrays of state

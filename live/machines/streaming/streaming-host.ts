@@ -6,14 +6,14 @@ import { DamagedStateFile, StateFileError } from '../../storage/state-file-error
 import { CatchUp } from '../catch-up.ts';
 import { HOLD_MS, MIXED_MACHINES } from '../machine-host.ts';
 import type { HostPort, MachineHost, SnapshotOffer } from '../machine-host.ts';
-import { outcomeOf } from '../packed-machine.ts';
-import type { Batched } from '../packed-machine.ts';
+import { outcomeOf } from '../batch-machine.ts';
+import type { Batched } from '../batch-machine.ts';
 import { backupRecords, moveMachineAside } from './copy-backup.ts';
 import { serveCopyRequest, download, fetchCommands, fetchSnapshotFile } from './copy-transfer.ts';
 import type { FetchFromPeer, CopyRequest } from './copy-transfer.ts';
 import { StateCopy } from './state-copy.ts';
-import { MACHINE_FOLDER, isStoredStateRef, newId } from './stored.ts';
-import type { StoredStateRef } from './stored.ts';
+import { MACHINE_FOLDER, isStoredStateRef, newId } from './stored-state-ref.ts';
+import type { StoredStateRef } from './stored-state-ref.ts';
 import type { StreamingMachine, StreamingMachineTypes } from './streaming-machine.ts';
 
 /**

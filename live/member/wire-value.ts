@@ -1,5 +1,5 @@
 import { plainCopy } from '../encoding/plain-copy.ts';
-import { outcomeOf } from '../machines/packed-machine.ts';
+import { outcomeOf } from '../machines/batch-machine.ts';
 import { CommandTooLargeError, MAX_COMMAND_BYTES } from './command-size.ts';
 import { RaftError } from './raft-error.ts';
 

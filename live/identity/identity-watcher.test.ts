@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { issueCertificate } from '../certificates/issue-certificate.ts';
 import type { Authority, IssuedCertificate } from '../certificates/issue-certificate.ts';
 import { loadIdentity } from './identity-files.ts';
-import { IdentityWatcher } from './watched-identity.ts';
+import { IdentityWatcher } from './identity-watcher.ts';
 
 const DAY_MS = 24 * 60 * 60 * 1000;
 const days = (from: number, to: number): { from: Date; to: Date } => ({

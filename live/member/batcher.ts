@@ -1,5 +1,5 @@
 import { MAX_COMMAND_BYTES } from './command-size.ts';
-import type { Outcome } from '../machines/packed-machine.ts';
+import type { Outcome } from '../machines/batch-machine.ts';
 import { RaftError } from './raft-error.ts';
 
 /** A submitted item that is waiting for its result. */

@@ -2,7 +2,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { LocalClock } from './own-clock.ts';
+import { LocalClock } from './local-clock.ts';
 
 const HOUR = 3_600_000_000;
 const noon = Date.parse('2026-12-21T12:00:00Z') * 1000;
