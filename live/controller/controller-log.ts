@@ -5,7 +5,7 @@ import type { Micros, NodeIndex } from '../../sim/index.ts';
 /** The functions that convert node ids and local times for the log. */
 interface LogFormatters {
   readonly nameOf: (node: NodeIndex) => string;
-  /** See {@link OwnClock.epoch}. */
+  /** Returns the wall-clock time at which the local clock read 0, in microseconds since 1970. */
   readonly epoch: () => Micros;
 }
 

@@ -9,7 +9,7 @@ const SERVED: Reply = { status: 200, json: { data: { value: 7 } }, isSent: true 
 /** Stops a client during its first read, which is served at the third attempt. */
 async function stoppedWhileAsking(repeats: boolean) {
   const replies = [CLOSED, CLOSED];
-  const connection = { ask: () => Promise.resolve(replies.shift() ?? SERVED), close: () => undefined };
+  const connection = { send: () => Promise.resolve(replies.shift() ?? SERVED), close: () => undefined };
   const record: ClientRecord = { keys: [1], history: [], attempts: [] };
   const client = new RecordedClient(connection, { name: 'client', repeats }, record);
   client.work(1);

@@ -92,7 +92,7 @@ export interface DiscoveryContext {
 /** The outbox through which discovery emits its effects. */
 export interface DiscoveryOutbox {
   send(to: NodeId, message: DiscoveryMessage): void;
-  /** Sets the timer for `discoveryDue` to a random delay in `[min, max]`, replacing the previous one. */
+  /** Sets the timer for `onDiscoveryTimer` to a random delay in `[min, max]`, replacing the previous one. */
   discoverAfter(min: Micros, max: Micros): void;
   /** Called for every valid hello or hello response; the new state's contacts include the sender. */
   contacted(contact: Contact): void;

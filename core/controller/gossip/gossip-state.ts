@@ -171,7 +171,7 @@ export interface GossipContext {
 /** The outbox through which gossip emits its effects. Gossip changes neither the disk nor Raft. */
 export interface GossipOutbox {
   send(to: NodeId, message: GossipMessage): void;
-  /** Sets the timer for `gossipDue` to a random delay in `[min, max]`, replacing the previous one. */
+  /** Sets the timer for `onGossipTimer` to a random delay in `[min, max]`, replacing the previous one. */
   gossipAfter(min: Micros, max: Micros): void;
   note(observation: GossipNote): void;
 }
