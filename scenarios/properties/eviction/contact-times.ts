@@ -2,6 +2,22 @@ import type { Micros } from '../../../sim/index.ts';
 import { asImage } from '../../raft-cluster/types.ts';
 import type { Member, View } from '../cluster.ts';
 
+/** The last message that a node has received from one disk of another node. */
+interface Contact {
+  /** The number of the sender's disk. */
+  readonly disk: number;
+  /** The time of the delivery, by the receiver's clock. */
+  local: Micros;
+  /** The true time of the delivery. */
+  at: Micros;
+}
+
+/** A node's contacts with the two most recent disks of one sender. */
+interface PairContacts {
+  latest: Contact | undefined;
+  previous: Contact | undefined;
+}
+
 /**
  * Tracks when each node last received a message from each other node, from the simulator's deliveries. A node
  * with a new disk is a new member, so its messages do not count for the old one. Each node's disks are
@@ -17,14 +33,8 @@ export class ContactTimes {
    * joins.
    */
   private readonly disks: Map<number, number>[] = [];
-  /** By pair, receiver first: the disk that sent what arrived last, and when that was, by the receiver's clock and in truth. */
-  private readonly disk: number[] = [];
-  private readonly local: Micros[] = [];
-  private readonly at: Micros[] = [];
-  /** The same of the disk that was heard before that one. */
-  private readonly formerDisk: number[] = [];
-  private readonly formerLocal: Micros[] = [];
-  private readonly formerAt: Micros[] = [];
+  /** One record per ordered pair, at the index `receiver * nodeCount + sender`. */
+  private readonly pairs: PairContacts[] = [];
 
   constructor(view: View) {
     this.view = view;
@@ -34,12 +44,7 @@ export class ContactTimes {
       this.disks.push(new Map());
     }
     for (let pair = 0; pair < this.count * this.count; pair += 1) {
-      this.disk.push(-1);
-      this.local.push(-1);
-      this.at.push(-1);
-      this.formerDisk.push(-1);
-      this.formerLocal.push(-1);
-      this.formerAt.push(-1);
+      this.pairs.push({ latest: undefined, previous: undefined });
     }
   }
 
@@ -57,18 +62,18 @@ export class ContactTimes {
 
   /** Records the delivery of a message. */
   onDeliver(from: number, to: number, sentAt: Micros): void {
-    const pair = to * this.count + from;
+    const pair = this.pairs[to * this.count + from];
+    if (pair === undefined) return;
     const disk = this.diskAt(from, sentAt);
-    const latest = this.disk[pair] ?? -1;
-    if (disk < latest) return;
-    if (disk > latest) {
-      this.formerDisk[pair] = latest;
-      this.formerLocal[pair] = this.local[pair] ?? -1;
-      this.formerAt[pair] = this.at[pair] ?? -1;
+    const local = this.view.localClock(to);
+    const { latest } = pair;
+    if (latest === undefined || disk > latest.disk) {
+      pair.previous = latest;
+      pair.latest = { disk, local, at: this.view.now };
+    } else if (disk === latest.disk) {
+      latest.local = local;
+      latest.at = this.view.now;
     }
-    this.disk[pair] = disk;
-    this.local[pair] = this.view.localClock(to);
-    this.at[pair] = this.view.now;
   }
 
   /** Returns whether the member's node has ever run as this incarnation. */
@@ -79,21 +84,19 @@ export class ContactTimes {
   }
 
   /** Returns the receiver's local time when it last heard from the member, or -1 if it never has. */
-  localOf(receiver: number, { id, incarnation }: Member): Micros {
-    const pair = receiver * this.count + id;
-    const disk = this.disks[id]?.get(incarnation);
-    if (disk === undefined) return -1;
-    if (disk === this.disk[pair]) return this.local[pair] ?? -1;
-    return disk === this.formerDisk[pair] ? (this.formerLocal[pair] ?? -1) : -1;
+  localOf(receiver: number, member: Member): Micros {
+    return this.contactOf(receiver, member)?.local ?? -1;
   }
 
   /** Returns the true time when the receiver last heard from the member, or -1 if it never has. */
-  timeOf(receiver: number, { id, incarnation }: Member): Micros {
-    const pair = receiver * this.count + id;
+  timeOf(receiver: number, member: Member): Micros {
+    return this.contactOf(receiver, member)?.at ?? -1;
+  }
+
+  private contactOf(receiver: number, { id, incarnation }: Member): Contact | undefined {
+    const pair = this.pairs[receiver * this.count + id];
     const disk = this.disks[id]?.get(incarnation);
-    if (disk === undefined) return -1;
-    if (disk === this.disk[pair]) return this.at[pair] ?? -1;
-    return disk === this.formerDisk[pair] ? (this.formerAt[pair] ?? -1) : -1;
+    return [pair?.latest, pair?.previous].find((contact) => contact?.disk === disk);
   }
 
   /**

@@ -152,7 +152,7 @@ describe('recovers', () => {
       })(),
     ).toContain('there is no leader');
     expect(says(() => undefined, false)).toContain('ctrl1 leads without a lease');
-    expect(says((b) => elect(b, 1, [2]))).toContain('several lead: ctrl1, ctrl2');
+    expect(says((b) => elect(b, 1, [2]))).toContain('several leaders: ctrl1, ctrl2');
   });
 
   it('reports which member lags, and in what', () => {

@@ -22,7 +22,7 @@ export function whyUnsettled(view: View, connectivity: Connectivity, growth: Log
   const [leader] = leaders;
   if (leader === undefined) return 'there is no leader';
   if (leaders.length > 1)
-    return `there are several leaders:  ${leaders.map((node) => view.name(node)).join(', ')}`;
+    return `there are several leaders: ${leaders.map((node) => view.name(node)).join(', ')}`;
   const state = asMember(view.state(leader));
   if (state === undefined || state.role.kind !== 'leader') return 'there is no leader';
   if (view.localClock(leader) >= leaseUntil(state)) return `${view.name(leader)} leads without a lease`;

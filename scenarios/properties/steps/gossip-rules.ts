@@ -22,7 +22,7 @@ export const GOSSIP_RULES: readonly Rule<ControllerStep>[] = [
       for (const { update, since } of is.membership.gossip.entries) {
         const held = entryIn(was, update.node);
         if (since !== (held?.update.standing === update.standing ? held.since : now))
-          return `records the wrong time since which ${step.name(update.node)} is ${update.standing}`;
+          return `records the wrong time since which ${step.name(update.node)} has been ${update.standing}`;
       }
       if (cause !== 'gossip timer') return null;
       const { gossip, discovery } = was.fixed.settings;

@@ -7,6 +7,14 @@ import type { SafetyContext } from '../safety-context.ts';
 
 type Leader = Extract<MemberState['role'], { kind: 'leader' }>;
 
+/** A leader's ongoing notification of a removed peer. */
+interface Notification {
+  /** The index of the configuration that removed the peer. */
+  readonly removal: number;
+  /** The leader's local time at which the monitor first saw the notification. */
+  readonly since: number;
+}
+
 /**
  * Checks departed-are-left: a leader notifies a removed peer of its removal, but for at most two election
  * timeouts by its own clock. It must give up eventually, because most removed members are dead.
@@ -15,19 +23,14 @@ export class Departures {
   private readonly safety: SafetyContext;
   private readonly timeout: number;
   private readonly nodes: number;
-  /** By pair: the index of the removal about which the leader is still notifying the peer, or -1. */
-  private readonly removal: number[] = [];
-  /** By pair: the leader's local time at which the monitor first saw that notification. */
-  private readonly since: number[] = [];
+  /** By ordered pair: the removal about which the leader is still notifying the peer, if any. */
+  private readonly notifications: (Notification | undefined)[];
 
   constructor(safety: SafetyContext, options: RaftOptions) {
     this.safety = safety;
     this.timeout = 2 * options.electionTimeout;
     this.nodes = safety.isMember.length;
-    for (let pair = 0; pair < this.nodes * this.nodes; pair += 1) {
-      this.removal.push(-1);
-      this.since.push(0);
-    }
+    this.notifications = Array.from({ length: this.nodes * this.nodes }, () => undefined);
   }
 
   /** Checks the heartbeats of a leader that has taken a step and still leads. */
@@ -39,24 +42,24 @@ export class Departures {
       const pair = node * this.nodes + peer;
       if (membershipChange?.kind === 'leaving')
         this.checkNotification(node, peer, pair, membershipChange.index);
-      else this.removal[pair] = -1;
+      else this.notifications[pair] = undefined;
     }
   }
 
   /** Forgets the notifications of a member that no longer leads. */
   onLeadershipLost(node: number): void {
-    for (let peer = 0; peer < this.nodes; peer += 1) this.removal[node * this.nodes + peer] = -1;
+    for (let peer = 0; peer < this.nodes; peer += 1) this.notifications[node * this.nodes + peer] = undefined;
   }
 
   private checkNotification(node: number, peer: number, pair: number, removal: number): void {
     const clock = this.safety.view.localClock(node);
-    if (this.removal[pair] !== removal) {
-      this.removal[pair] = removal;
-      this.since[pair] = clock;
+    const known = this.notifications[pair];
+    if (known?.removal !== removal) {
+      this.notifications[pair] = { removal, since: clock };
       this.safety.exercised['departed-are-left'].add();
       return;
     }
-    const elapsed = clock - (this.since[pair] ?? clock);
+    const elapsed = clock - known.since;
     if (elapsed <= this.timeout) return;
     this.safety.violate(
       'departed-are-left',

@@ -17,10 +17,8 @@ export class Voting {
    */
   private readonly grantedAt: number[] = [];
   private readonly nodes: number;
-  /** By pair: the term of the last pre-vote request. */
-  private readonly requestedTerm: number[] = [];
-  /** By pair: the most up-to-date last log entry among the pre-vote requests of that term. */
-  private readonly requestedLast: { index: number; term: number }[] = [];
+  /** By ordered pair: the most up-to-date pre-vote request among those of the last requested term. */
+  private readonly preVoteRequests: (VoteRequest | undefined)[] = [];
 
   /**
    * Creates the checker. `timeout` is the shortest local time without a leader after which a follower starts
@@ -70,23 +68,22 @@ export class Voting {
     if (!response.preVote || !response.granted) return;
     const pair = to * this.nodes + node;
     const state = this.safety.stateOf(node);
-    const requested = this.requestedLast[pair];
-    if (state === undefined || requested === undefined || this.requestedTerm[pair] !== response.term) return;
-    this.checkUpToDate(node, to, 'grants a pre-vote to', requested.index, requested.term, state);
+    const requested = this.preVoteRequests[pair];
+    if (state === undefined || requested?.term !== response.term) return;
+    this.checkUpToDate(node, to, 'grants a pre-vote to', requested.lastIndex, requested.lastTerm, state);
   }
 
   /**
    * Remembers the most up-to-date pre-vote request of a term, because a response can belong to any of them.
    */
-  private remember(pair: number, { term, lastIndex, lastTerm }: VoteRequest): void {
-    const requested = this.requestedLast[pair];
-    const better =
-      requested === undefined ||
-      lastTerm > requested.term ||
-      (lastTerm === requested.term && lastIndex > requested.index);
-    if (this.requestedTerm[pair] === term && !better) return;
-    this.requestedTerm[pair] = term;
-    this.requestedLast[pair] = { index: lastIndex, term: lastTerm };
+  private remember(pair: number, request: VoteRequest): void {
+    const { term, lastIndex, lastTerm } = request;
+    const requested = this.preVoteRequests[pair];
+    const replaces =
+      requested?.term !== term ||
+      lastTerm > requested.lastTerm ||
+      (lastTerm === requested.lastTerm && lastIndex > requested.lastIndex);
+    if (replaces) this.preVoteRequests[pair] = request;
   }
 
   private checkUpToDate(

@@ -88,6 +88,16 @@ interface Content {
   readonly member: number;
 }
 
+/** The latest series of sends of the same content from one node to another. */
+interface SendSeries {
+  readonly content: Content;
+  /** The true times of the first and the last send. */
+  readonly firstAt: number;
+  lastAt: number;
+  /** The number of different instants at which the content was sent. */
+  count: number;
+}
+
 /**
  * Counts, for each ordered pair of nodes, consecutive sends of the same content. The count restarts when its
  * window has passed.
@@ -95,36 +105,32 @@ interface Content {
 class SendCounter {
   readonly limit: number;
   readonly window: number;
-  private readonly index: number[] = [];
-  private readonly term: number[] = [];
-  private readonly member: number[] = [];
-  private readonly since: number[] = [];
-  private readonly latest: number[] = [];
-  private readonly times: number[] = [];
+  /** One record per ordered pair, at the index `sender * nodeCount + receiver`. */
+  private readonly series: (SendSeries | undefined)[];
 
   constructor(nodes: number, limit: number, window: number) {
     this.limit = limit;
     this.window = window;
-    for (let pair = 0; pair < nodes * nodes; pair += 1) {
-      for (const each of [this.index, this.term, this.member, this.since, this.latest, this.times])
-        each.push(0);
-    }
+    this.series = Array.from({ length: nodes * nodes }, () => undefined);
   }
 
   /** Records a send, and returns the number of sends of this content in the current window. */
-  record(pair: number, { index, term, member }: Content, now: number): number {
-    const known = this.index[pair] === index && this.term[pair] === term && this.member[pair] === member;
-    if (!known || now - (this.since[pair] ?? 0) > this.window) {
-      this.index[pair] = index;
-      this.term[pair] = term;
-      this.member[pair] = member;
-      this.since[pair] = now;
-      this.latest[pair] = now;
-      this.times[pair] = 1;
+  record(pair: number, content: Content, now: number): number {
+    const series = this.series[pair];
+    if (
+      series === undefined ||
+      !isSameContent(series.content, content) ||
+      now - series.firstAt > this.window
+    ) {
+      this.series[pair] = { content, firstAt: now, lastAt: now, count: 1 };
       return 1;
     }
-    if (this.latest[pair] !== now) this.times[pair] = (this.times[pair] ?? 0) + 1;
-    this.latest[pair] = now;
-    return this.times[pair] ?? 0;
+    if (series.lastAt !== now) series.count += 1;
+    series.lastAt = now;
+    return series.count;
   }
+}
+
+function isSameContent(a: Content, b: Content): boolean {
+  return a.index === b.index && a.term === b.term && a.member === b.member;
 }
