@@ -61,7 +61,7 @@ describe('S2.1 to S2.4: the layers of validation, in their order', () => {
     ['another address', { address: 'tls:elsewhere.example:1280' }, 'the node says that its address is'],
     ['an incompatible version', { version: 'v2.0.0' }, 'version v2.0.0 does not fit v1.6.2'],
     ['another deployment', { deployment: 'test' }, 'deployment test, not prod'],
-    ['an undecided bootstrap', { isBootstrapping: true }, 'the node is about to found a cluster'],
+    ['an undecided bootstrap', { bootstrap: true }, 'the node is about to found a cluster'],
     ['a cluster of its own in view', { clusterInView: 999 }, 'the node knows of a cluster of its own, 999'],
   ] as const;
   for (const [what, traits, found] of conflicts) {
