@@ -38,7 +38,7 @@ export const DEFAULT_SYSTEM = {
 };
 
 // What tells of running controllers.
-export { clusterWords } from '../../scenarios/labels/cluster-labels.ts';
+export { clusterFormatters } from '../../scenarios/labels/cluster-labels.ts';
 
 // What `npm run compare` compares.
 export { compareInSlices } from '../../scenarios/compare/compare.ts';

@@ -2,7 +2,7 @@ import { vocabularyOf } from '../../reports/index.ts';
 import type { Trace } from '../../sim/index.ts';
 import type { OpenTrace, PreparedRun } from '../backend/simulation-backend.ts';
 import { CommandError } from '../host/command-error.ts';
-import { clusterWords } from '../built-in/default-system.ts';
+import { clusterFormatters } from '../built-in/default-system.ts';
 import { expectUneditedHeader } from '../run/replayed-run.ts';
 
 /** The system of traces that were made from recordings. */
@@ -39,7 +39,7 @@ export function openRecordedTrace(trace: Trace, { nodes }: RecordedConfiguration
     clients: 0,
     plan,
     properties: [],
-    vocabulary: vocabularyOf(clusterWords(names)),
+    vocabulary: vocabularyOf(clusterFormatters(names)),
     system: { kind: 'built-in' },
     experiments: null,
     run: refuse,

@@ -78,7 +78,7 @@ function raftShape(form: ValueSchemas) {
       ),
       optional(
         'preferredLeader',
-        form.truth,
+        form.boolean,
         'Whether this controller is a preferred leader. Default false.',
       ),
       optional(
@@ -124,7 +124,7 @@ function controllerShape(form: ValueSchemas): Schema<ControllerConfig> {
           timeout,
           'A controller is offline after this long (plus twice the average delay) without proof of life. Default 2s.',
         ),
-        optional('dynamic_adjustment', form.truth, 'Whether the average delay counts. Default true.'),
+        optional('dynamic_adjustment', form.boolean, 'Whether the average delay counts. Default true.'),
         optional('interval', timeout, 'Time between two heartbeats to the same controller. Default 250ms.'),
         syncInterval,
       ]),

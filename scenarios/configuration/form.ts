@@ -25,7 +25,7 @@ export interface ValueSchemas {
   /** Returns the schema of an integer within inclusive bounds. */
   count(min: number, max: number): Schema<Range>;
   /** The schema of a boolean. */
-  readonly truth: Schema<boolean>;
+  readonly boolean: Schema<boolean>;
   /**
    * Returns the fields for keys without an effect, with the validation that this kind of file applies to
    * them.
@@ -37,7 +37,7 @@ export interface ValueSchemas {
 export const RANGE_VALUES: ValueSchemas = {
   duration: durationRange,
   count: countRange,
-  truth: booleanSchema,
+  boolean: booleanSchema,
   unused: (keys) => keys,
 };
 
@@ -45,7 +45,7 @@ export const RANGE_VALUES: ValueSchemas = {
 export const SINGLE_VALUES: ValueSchemas = {
   duration: (min, max) => asRange(single(durations, [min, max])),
   count: (min, max) => asRange(count(min, max)),
-  truth: {
+  boolean: {
     ...booleanSchema,
     /** OpenZiti compares the text case-insensitively, so `True`, `yes` and `"true"` are also true. */
     read(node, place) {

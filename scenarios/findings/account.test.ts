@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { accountOf, countsOf } from './account.ts';
-import type { Found } from './account.ts';
+import type { ClusterFindings } from './account.ts';
 import type { NonMember, RefusedRequest } from './attention.ts';
 
 const refusal = (node: number, code: string, fields: Partial<RefusedRequest> = {}): RefusedRequest => ({
@@ -16,12 +16,12 @@ const refusal = (node: number, code: string, fields: Partial<RefusedRequest> = {
 const outsider = (node: string): NonMember => {
   return { node, status: 'removed', found: 'removed from the cluster', remedy: 'Stop it.' };
 };
-const nothing: Found = { refused: [], nonMembers: [], unserved: null, findings: [] };
-const textsOf = (found: Partial<Found>): readonly string[] =>
+const nothing: ClusterFindings = { refused: [], nonMembers: [], unserved: null, findings: [] };
+const textsOf = (found: Partial<ClusterFindings>): readonly string[] =>
   accountOf({ ...nothing, ...found }, {}).summary.map(({ text }) => text);
 
 describe('the summary of a run of the cluster', () => {
-  it('has what can be repaired before the rest', () => {
+  it('lists actionable findings first', () => {
     const findings = [
       { kind: 'leaderless', subjects: ['ctrl2'], text: 'ctrl2 logged a warning' },
       { kind: 'disk-full', subjects: ['ctrl1'], text: 'ctrl1 stopped', remedy: 'Free space.' },
@@ -29,7 +29,7 @@ describe('the summary of a run of the cluster', () => {
     expect(textsOf({ findings })).toEqual(['ctrl1 stopped', 'ctrl2 logged a warning']);
   });
 
-  it('names nodes and requests of which the same is true together', () => {
+  it('groups nodes and requests that have the same finding', () => {
     expect(textsOf({ nonMembers: ['a', 'b', 'c', 'd', 'e'].map(outsider) })).toEqual([
       'a, b, c, d and 1 more run, but are not members: removed from the cluster',
     ]);
@@ -41,7 +41,7 @@ describe('the summary of a run of the cluster', () => {
   });
 });
 
-it('everything stands in sections, in fields of the document, and in what campaigns add up', () => {
+it('all findings appear in the sections, in the JSON fields, and in the campaign counts', () => {
   const refused = [refusal(3, 'X'), refusal(4, 'TIMEOUT'), refusal(5, 'X', { times: 12 })];
   const unserved = { asked: 58_681, unserved: 55_880, reason: 'OVERLOADED', times: 41_002 };
   const found = { ...nothing, refused, nonMembers: [outsider('ctrl3')], unserved };

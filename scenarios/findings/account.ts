@@ -5,24 +5,24 @@ import { formatList } from '../../sim/format/text/enumeration.ts';
 import { formatNames } from './names-in-words.ts';
 import type { NonMember, RefusedRequest, UnservedOperations } from './attention.ts';
 
-/** What an operator has to look at after a run, whatever its verdict is. */
-export interface Found {
-  /** Operators' requests that were refused, in the order in which they first were. */
+/** The findings of a run that need an operator's attention, whatever its verdict is. */
+export interface ClusterFindings {
+  /** The operators' requests that were refused, in the order of their first refusal. */
   readonly refused: readonly RefusedRequest[];
-  /** Nodes that run at the end and are members of no cluster. */
+  /** The nodes that are running at the end without being a member of any cluster. */
   readonly nonMembers: readonly NonMember[];
-  /** What clients asked for in vain; null: nothing. */
+  /** The clients' operations that were not served, or null if there were none. */
   readonly unserved: UnservedOperations | null;
-  /** What else there is. */
+  /** All other findings. */
   readonly findings: readonly Finding[];
 }
 
-/** Most nodes, and most requests, that are named where the same is true of several. */
+/** The maximum numbers of nodes and of requests that one grouped finding names. */
 const NODES_NAMED = 4;
 const REQUESTS_NAMED = 3;
 
-/** What the report of a run says of the cluster. */
-export function accountOf(found: Found, facts: RunFacts): RunAccount {
+/** Builds the cluster's own part of a run's report. */
+export function accountOf(found: ClusterFindings, facts: RunFacts): RunAccount {
   const { refused, nonMembers, unserved } = found;
   const { down, absences, paused, cutOff } = facts;
   return {
@@ -45,14 +45,14 @@ export function accountOf(found: Found, facts: RunFacts): RunAccount {
   };
 }
 
-/** What campaigns add up of it. */
-export function countsOf({ refused, nonMembers }: Found): RunCounts {
+/** Returns the counts that a campaign sums over its runs. */
+export function countsOf({ refused, nonMembers }: ClusterFindings): RunCounts {
   return {
-    refused: grouped(refused, refusalKey).map((group) => {
+    refused: groupBy(refused, refusalKey).map((group) => {
       const [{ verb, code }] = group;
       return { verb, code, times: timesOf(group) };
     }),
-    nonMembers: grouped(nonMembers, ({ status }) => status).map((group) => {
+    nonMembers: groupBy(nonMembers, ({ status }) => status).map((group) => {
       return { status: group[0].status, nodes: group.length };
     }),
   };
@@ -66,19 +66,19 @@ function refusalDocument({ request, code, found, remedy, at, times }: RefusedReq
   return { request, reason: code, found, remedy, atMs: at / 1000, times };
 }
 
-/** What can be repaired comes before what was only observed: the last ones are left out where there are many. */
-function summaryOf({ refused, nonMembers, findings }: Found): readonly Finding[] {
+/** Returns the findings for the summary. Actionable ones come first, because a long list is truncated. */
+function summaryOf({ refused, nonMembers, findings }: ClusterFindings): readonly Finding[] {
   const finding = { kind: '', subjects: [] };
   return [
     ...findings.filter(({ remedy }) => remedy !== undefined),
-    ...grouped(nonMembers, ({ found, remedy }) => `${found}/${remedy}`).map((group) => {
+    ...groupBy(nonMembers, ({ found, remedy }) => `${found}/${remedy}`).map((group) => {
       const [{ found, remedy }] = group;
       const names = group.slice(0, NODES_NAMED).map(({ node }) => node);
       const nodes = andMore(names.join(', '), group.length - names.length);
       const what = group.length === 1 ? 'runs, but is not a member' : 'run, but are not members';
       return { ...finding, text: `${nodes} ${what}: ${found}`, remedy };
     }),
-    ...grouped(refused, refusalKey)
+    ...groupBy(refused, refusalKey)
       .sort((a, b) => timesOf(b) - timesOf(a))
       .map((group) => {
         const [{ verb, code, found, remedy }] = group;
@@ -90,7 +90,7 @@ function summaryOf({ refused, nonMembers, findings }: Found): readonly Finding[]
   ];
 }
 
-function sectionsOf({ refused, nonMembers, findings }: Found): readonly FindingSection[] {
+function sectionsOf({ refused, nonMembers, findings }: ClusterFindings): readonly FindingSection[] {
   const sections: FindingSection[] = [];
   const add = (title: string, inShort: string, entries: FindingSection['entries']): void => {
     if (entries.length > 0) sections.push({ title, inShort, entries });
@@ -103,7 +103,7 @@ function sectionsOf({ refused, nonMembers, findings }: Found): readonly FindingS
   add(
     'Refused operator requests',
     formatCount(timesOf(refused), 'refused request'),
-    grouped(refused, ({ code, found, remedy }) => `${code}/${found}/${remedy}`).map((group) => {
+    groupBy(refused, ({ code, found, remedy }) => `${code}/${found}/${remedy}`).map((group) => {
       const [{ code, found, remedy, at }] = group;
       const named = group
         .slice(0, REQUESTS_NAMED)
@@ -132,8 +132,8 @@ function timesOf(refused: readonly RefusedRequest[]): number {
   return refused.reduce((sum, { times }) => sum + times, 0);
 }
 
-/** What has the same key, in the order of the first of each group. */
-function grouped<T>(all: readonly T[], keyOf: (each: T) => string): (readonly [T, ...T[]])[] {
+/** Groups items by key, in the order of each group's first item. */
+function groupBy<T>(all: readonly T[], keyOf: (each: T) => string): (readonly [T, ...T[]])[] {
   const groups = new Map<string, [T, ...T[]]>();
   for (const each of all) {
     const group = groups.get(keyOf(each));
@@ -143,29 +143,30 @@ function grouped<T>(all: readonly T[], keyOf: (each: T) => string): (readonly [T
   return [...groups.values()];
 }
 
-/** So many absences are named one by one: the longest. */
-const NAMED = 2;
+/** The number of absences of each kind that are named, the longest first. */
+const MAX_NAMED_ABSENCES = 2;
 
-/** The servers that were down when the plan ended, and how long all were away. */
+/** Formats the servers that were down when the plan ended, and how long servers were unavailable. */
 export function serverLines({ down, absences, paused, cutOff }: RunFacts): readonly (readonly string[])[] {
   const majority = down?.hasMajority === false ? ': no majority' : '';
   return [
     ...(down === undefined ? [] : [[`${formatNames(down.servers)} down at the end of the plan${majority}`]]),
-    ...listed('down', absences, ({ times }) => (times === 1 ? '' : ` (${count(times)} ×)`)),
-    ...listed('paused', paused),
-    ...listed('cut off', cutOff),
+    ...formatAbsences('down', absences, ({ times }) => (times === 1 ? '' : ` (${count(times)} ×)`)),
+    ...formatAbsences('paused', paused),
+    ...formatAbsences('cut off', cutOff),
   ];
 }
 
-function listed(
+function formatAbsences(
   what: string,
   absences: readonly Absence[] = [],
-  often: (absence: Absence) => string = () => '',
+  formatRepeats: (absence: Absence) => string = () => '',
 ): string[][] {
   if (absences.length === 0) return [];
-  const inWords = absences
-    .slice(0, NAMED)
-    .map((absence) => `${absence.server} for ${durationOfMicros(absence.length)}${often(absence)}`);
-  const more = absences.length > NAMED ? [`${count(absences.length - NAMED)} more`] : [];
-  return [[`${what}: ${formatList([...inWords, ...more])}`]];
+  const descriptions = absences
+    .slice(0, MAX_NAMED_ABSENCES)
+    .map((absence) => `${absence.server} for ${durationOfMicros(absence.length)}${formatRepeats(absence)}`);
+  const more =
+    absences.length > MAX_NAMED_ABSENCES ? [`${count(absences.length - MAX_NAMED_ABSENCES)} more`] : [];
+  return [[`${what}: ${formatList([...descriptions, ...more])}`]];
 }

@@ -1,53 +1,56 @@
 import type { Micros, Outage } from '../../sim/index.ts';
 
-/** What an operator has to look at after a run of the cluster. */
+/** The findings that need an operator's attention after a run of the cluster. */
 export interface Attention {
-  /** In the order in which they were first refused; the same refusal of the same request is listed once. */
+  /**
+   * The refused requests, in the order of their first refusal. Identical refusals of a request are listed
+   * once.
+   */
   readonly refused: readonly RefusedRequest[];
-  /** Nodes that run at the end and are members of no cluster. */
+  /** The nodes that are running at the end without being a member of any cluster. */
   readonly nonMembers: readonly NonMember[];
-  /** What clients asked for in vain; absent: nothing. */
+  /** The clients' operations that were not served. Absent if there were none. */
   readonly unserved?: UnservedOperations;
-  /** The longest time of a second or more in which clients asked and none was served; absent: there was none. */
+  /** The longest outage of at least one second, if there was one. */
   readonly outage?: Outage;
-  /** What else an operator would notice; absent: nothing. */
+  /** Other observations for the operator. Absent if there are none. */
   readonly remarks?: readonly Remark[];
 }
 
-/** Something that an operator would notice, in a sentence. */
+/** An observation for the operator, in one sentence. */
 export interface Remark {
-  /** What it is about, in the same word for every run, such as `single-voter`. */
+  /** The category, which is the same in every run, such as `single-voter`. */
   readonly kind: string;
   readonly text: string;
-  /** What to do about it; absent where the text says it, or where nothing needs doing. */
+  /** A hint for the fix. Absent if the text already contains it, or if no action is needed. */
   readonly remedy?: string;
-  /** How often it happened, where a campaign is to name the run in which that was most often; absent: it names the first. */
+  /** The number of occurrences. If it is set, a campaign cites the run with the most; otherwise the first. */
   readonly times?: number;
 }
 
 /** Clients' operations that were refused, or whose outcome is unknown. */
 export interface UnservedOperations {
-  /** All operations of the clients. */
+  /** The total number of the clients' operations. */
   readonly asked: number;
   readonly unserved: number;
   /** The most frequent reason, such as `OVERLOADED`, and how often it was given. */
   readonly reason: string;
   readonly times: number;
-  /** Writes among them whose clients do not know the outcome: they may have taken effect. */
+  /** The number of unserved writes whose outcome is unknown, so that they may have taken effect. */
   readonly unknownWrites?: number;
 }
 
 /** An operator's request that was refused, or whose outcome is unknown. */
 export interface RefusedRequest {
-  /** What was asked for, without its node: `join`, `remove`. */
+  /** The kind of request, such as `join` or `remove`. */
   readonly verb: string;
-  /** What was asked for: `join ctrl4 as learner`. */
+  /** A description of the request, such as `join ctrl4 as learner`. */
   readonly request: string;
-  /** Such as `ALREADY_INITIALIZED`. */
+  /** The error code, such as `ALREADY_INITIALIZED`. */
   readonly code: string;
   readonly found: string;
   readonly remedy: string;
-  /** When it was first refused. */
+  /** The time of the first refusal. */
   readonly at: Micros;
   readonly times: number;
 }

@@ -10,47 +10,48 @@ import type { BalancerState } from '../balancer/balancer-state.ts';
 import { isUp } from '../balancer/server-health.ts';
 import { asMember } from '../raft-cluster/types.ts';
 
-/** How often a load balancer is looked at. */
-const LOOKS_EVERY = SECOND;
+/** The interval at which the load balancer's state is sampled. */
+const SAMPLE_INTERVAL = SECOND;
 
-/** How long a client stayed connected to a server that was marked down. */
-interface Stay {
+/** The time for which a client stayed connected to a server that was marked down. */
+interface StaleConnection {
   readonly client: NodeIndex;
   readonly server: NodeIndex;
   length: Micros;
 }
 
 /**
- * Tells of settings of a load balancer that cannot work: health checks that time out before an answer can arrive, those that say
- * nothing of the leader, and connections that stay at a server after it was marked down; and how long its rotation
- * lagged behind the servers.
+ * Reports load balancer settings that cannot work: health checks that time out before a response can arrive,
+ * checks that do not detect the leader, and connections that stay at a server after it is marked down. It
+ * also reports how long the rotation lagged behind the servers.
  */
 export function watchBalancer(facts: FindingContext, report: Pick<Reporter, 'wakeAt'>): FindingWatcher {
   const { balancer } = facts.context;
   if (balancer === undefined) return { findings: () => [] };
-  const stays = new Map<string, Stay>();
+  const stays = new Map<string, StaleConnection>();
   const lags = new RotationLags(facts);
-  const lookLater = (): void => {
-    report.wakeAt(facts.view.now + LOOKS_EVERY);
+  const scheduleSample = (): void => {
+    report.wakeAt(facts.view.now + SAMPLE_INTERVAL);
   };
-  lookLater();
+  scheduleSample();
   return {
-    onStop: (node) => lags.stopped(node),
+    onStop: (node) => lags.onStop(node),
     onWake() {
       const state = balancerOf(facts.view);
-      if (state !== undefined && facts.generated.through === 'balancer') lags.look(state);
+      if (state !== undefined && facts.generated.through === 'balancer') lags.sample(state);
       for (const { client, server } of state === undefined ? [] : heldClients(state)) {
         const stay = stays.get(`${client} ${server}`) ?? { client, server, length: 0 };
-        stay.length += LOOKS_EVERY;
+        stay.length += SAMPLE_INTERVAL;
         stays.set(`${client} ${server}`, stay);
       }
-      lookLater();
+      scheduleSample();
     },
     findings() {
       const byLength = [...stays.values()].sort((a, b) => b.length - a.length);
-      const keptBy = (server: NodeIndex): readonly Stay[] =>
+      const keptBy = (server: NodeIndex): readonly StaleConnection[] =>
         byLength.filter((stay) => stay.server === server);
-      const sumOf = (stays: readonly Stay[]): Micros => stays.reduce((sum, { length }) => sum + length, 0);
+      const sumOf = (stays: readonly StaleConnection[]): Micros =>
+        stays.reduce((sum, { length }) => sum + length, 0);
       const [worst] = byLength.map(({ server }) => keptBy(server)).sort((a, b) => sumOf(b) - sumOf(a));
       return [
         ...healthChecks(facts),
@@ -61,8 +62,11 @@ export function watchBalancer(facts: FindingContext, report: Pick<Reporter, 'wak
   };
 }
 
-/** `stays`: those at the server that kept its clients longest in all, the longest first. */
-function connectedToDown(stays: readonly Stay[], facts: FindingContext): Finding {
+/**
+ * Builds the finding for clients that stayed connected to a server that was marked down. `stays` are those of
+ * the server with the highest total, the longest first.
+ */
+function connectedToDown(stays: readonly StaleConnection[], facts: FindingContext): Finding {
   const nodes = stays.slice(0, 1).flatMap(({ client, server }) => [client, server]);
   const [client = '', server = ''] = nodes.map(facts.name);
   const [more, upTo] =
@@ -95,61 +99,67 @@ function healthChecks({ context: { balancer, profile }, generated }: FindingCont
   return found;
 }
 
-/** `down`: a server that is down is still in rotation. `leads`: the leader is not yet. */
+/**
+ * The kinds of lag. `down`: a server that is down is still in rotation. `leads`: the leader is not yet in
+ * rotation.
+ */
 type Lag = 'down' | 'leads';
 
-interface Stretch extends Span {
+interface LagPeriod extends Span {
   until: Micros;
   readonly lag: Lag;
   readonly server: NodeIndex;
 }
 
-/** Finds the server that stayed in rotation longest while it was down, and how long a new leader stayed out of it then. */
+/**
+ * Finds the server that stayed in rotation longest while it was down, and how long the new leader then stayed
+ * out of rotation.
+ */
 class RotationLags {
   private readonly facts: FindingContext;
   private readonly stoppedAt = new Map<NodeIndex, Micros>();
-  private readonly going = new Map<NodeIndex, Stretch>();
-  private readonly all: Stretch[] = [];
-  private lookedAt: Micros = 0;
+  private readonly ongoing = new Map<NodeIndex, LagPeriod>();
+  private readonly all: LagPeriod[] = [];
+  private sampledAt: Micros = 0;
 
   constructor(facts: FindingContext) {
     this.facts = facts;
   }
 
-  /** A node goes down. */
-  stopped(node: NodeIndex): void {
+  /** Records the time at which a node goes down. */
+  onStop(node: NodeIndex): void {
     this.stoppedAt.set(node, this.facts.view.now);
   }
 
-  /** To be called at every whole second, which is as exact as the times are told. */
-  look({ fixed, backends }: BalancerState): void {
+  /** Samples the rotation. It is called once a second, which is the precision of the reported times. */
+  sample({ fixed, backends }: BalancerState): void {
     const { now } = this.facts.view;
     for (const [position, server] of fixed.servers.entries()) {
       const lag = this.lagOf(server, isUp(backends[position]?.health ?? 0, fixed.settings));
-      const before = this.going.get(server);
+      const before = this.ongoing.get(server);
       if (before?.lag === lag) {
         before.until = now;
         continue;
       }
-      this.going.delete(server);
+      this.ongoing.delete(server);
       if (lag === null) continue;
-      const from = lag === 'down' ? (this.stoppedAt.get(server) ?? 0) : this.lookedAt;
-      const stretch = { lag, server, from, until: now };
-      this.going.set(server, stretch);
-      this.all.push(stretch);
+      const from = lag === 'down' ? (this.stoppedAt.get(server) ?? 0) : this.sampledAt;
+      const period = { lag, server, from, until: now };
+      this.ongoing.set(server, period);
+      this.all.push(period);
     }
-    this.lookedAt = now;
+    this.sampledAt = now;
   }
 
-  /** One for the run, with both lags. */
+  /** Returns at most one finding, which describes both lags. */
   findings(): readonly Finding[] {
     const { facts } = this;
     const { balancer } = facts.context;
     const [down] = this.all.filter(({ lag }) => lag === 'down').sort((a, b) => lengthOf(b) - lengthOf(a));
     if (balancer === undefined || down === undefined) return [];
     const next = this.all.find(({ lag, from }) => lag === 'leads' && from >= down.from && from <= down.until);
-    const stretches = next === undefined ? [down] : [down, next];
-    const texts = stretches.map(({ lag, server, ...span }) => {
+    const periods = next === undefined ? [down] : [down, next];
+    const texts = periods.map(({ lag, server, ...span }) => {
       const [name, from, until] = [
         facts.name(server),
         minuteAndSecond(span.from),
@@ -159,7 +169,7 @@ class RotationLags {
         ? `${name}, down from ${from}, was in rotation until ${until} (\`fall\`: ${balancer.fall})`
         : `${name}, leader from ${from}, was out of it until ${until} (\`rise\`: ${balancer.rise})`;
     });
-    const servers = new Set(stretches.map(({ server }) => server));
+    const servers = new Set(periods.map(({ server }) => server));
     return [facts.finding('rotation-lag', [...servers], texts.join('; '))];
   }
 

@@ -8,7 +8,7 @@ const [timeout, full]: readonly ClientOutcome[] = [
   { kind: 'outcome', status: 'failed', reason: 'OVERLOADED' },
 ];
 
-/** What becomes of writes of one client; null: there is no answer. */
+/** Runs writes of one client with the given outcomes. Null stands for no response. */
 function attemptsWith(...outcomes: readonly (ClientOutcome | null | undefined)[]): ClientAttempts {
   const attempts = new ClientAttempts();
   outcomes.forEach((outcome, id) => {
@@ -19,7 +19,7 @@ function attemptsWith(...outcomes: readonly (ClientOutcome | null | undefined)[]
 }
 
 describe('operations that were not served', () => {
-  it('have the most frequent reason, and count the writes that may have taken effect', () => {
+  it('report the most frequent reason, and count the writes that may have taken effect', () => {
     const attempts = attemptsWith(read, timeout, full, full);
     expect(attempts.unserved(true)).toEqual({
       ...{ asked: 4, unserved: 3, reason: 'CLIENT_QUEUE_FULL', times: 2 },
@@ -29,18 +29,18 @@ describe('operations that were not served', () => {
     expect(attemptsWith(read).unserved(true)).toBeNull();
   });
 
-  it('include those without an answer, unless a violation has ended the run', () => {
+  it('include those without a response, unless a violation ended the run', () => {
     expect(attemptsWith(read, null).unserved(true)).toMatchObject({ asked: 2, reason: 'NO_ANSWER' });
     expect(attemptsWith(read, null).unserved(false)).toBeNull();
   });
 
-  it('leave out those of a client that goes down', () => {
+  it('exclude those of a client that goes down', () => {
     const attempts = attemptsWith(null);
     attempts.onStop(9);
     expect(attempts.unserved(true)).toBeNull();
   });
 
-  it('are no operator’s', () => {
+  it('exclude an operator’s requests', () => {
     const attempts = new ClientAttempts();
     attempts.onRequest(1, 1, { kind: 'operation', op: 'transfer', target: null }, -1);
     expect([attempts.unserved(true), attempts.attempts]).toEqual([null, null]);

@@ -5,13 +5,13 @@ import { clientTerms } from '../raft-cluster/client-terms.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
 import type { UnservedOperations } from './attention.ts';
 
-/** Why an operation was not served whose client still waited as the run ended. */
-const OPEN = 'NO_ANSWER';
+/** The reason for an operation that was still pending at the end of the run. */
+const PENDING_REASON = 'NO_ANSWER';
 
-/** Counts what clients have asked for, and why it came to nothing. */
+/** Counts the clients' operations, and the reasons why they were not served. */
 export class ClientAttempts implements ClusterMonitor {
   private readonly open = new Map<number, { readonly client: NodeIndex; readonly what: string }>();
-  /** How often each reason was given for not serving an operation. */
+  /** The number of unserved operations for each reason. */
   private readonly reasons = new Map<string, number>();
   private served = 0;
   private unknownWrites = 0;
@@ -31,17 +31,17 @@ export class ClientAttempts implements ClusterMonitor {
       return;
     }
     if (body.status === 'unknown' && operation.what === 'write') this.unknownWrites += 1;
-    // Clients alone refuse with this reason, and readers would look for servers with too much to do.
+    // Only clients refuse with this reason. Rename it, so that readers do not suspect overloaded servers.
     const reason = body.reason === 'OVERLOADED' ? 'CLIENT_QUEUE_FULL' : body.reason;
     this.reasons.set(reason, (this.reasons.get(reason) ?? 0) + 1);
   }
 
-  /** Who goes down waits no longer. */
+  /** Discards the pending operations of a client that goes down. */
   onStop(node: NodeIndex): void {
     for (const [id, { client }] of this.open) if (client === node) this.open.delete(id);
   }
 
-  /** All that came to an end, and what came of it; null: nothing. */
+  /** The completed operations with their outcomes, or null if there were none. */
   get attempts(): Attempts | null {
     const counter = new AttemptCounter('operations');
     counter.succeed(this.served);
@@ -49,11 +49,14 @@ export class ClientAttempts implements ClusterMonitor {
     return counter.attempts;
   }
 
-  /** What was not served; null: nothing. `passed`: a violation ends a run in the middle of everything, and what is open then is no news. */
+  /**
+   * Returns the unserved operations, or null if there were none. Pending ones count only if the run `passed`,
+   * because a violation ends it abruptly.
+   */
   unserved(passed: boolean): UnservedOperations | null {
     const { open, served, unknownWrites } = this;
     const reasons = new Map(this.reasons);
-    if (passed && open.size > 0) reasons.set(OPEN, (reasons.get(OPEN) ?? 0) + open.size);
+    if (passed && open.size > 0) reasons.set(PENDING_REASON, (reasons.get(PENDING_REASON) ?? 0) + open.size);
     const [first, ...others] = [...reasons].sort(([, a], [, b]) => b - a);
     if (first === undefined) return null;
     const [reason, times] = first;

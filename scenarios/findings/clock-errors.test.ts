@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { attentionAfter } from './testing/attention-after.ts';
 
-describe('the remark about clock errors', () => {
-  it('advises what helps against the clock errors that there were', () => {
+describe('the finding about clock errors', () => {
+  it('gives the advice that fits the clock errors of the run', () => {
     const remedyOf = (fault: string, reads = 'read-index', system = 'controllers'): string | undefined => {
       const cluster = `{ nodes: 3, config: { raft: { reads: ${reads} } } }`;
       return attentionAfter(system, cluster, [fault])?.remarks?.[0]?.remedy;

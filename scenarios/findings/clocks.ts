@@ -3,13 +3,13 @@ import { capitalize, count, durationOfMicros } from '../../sim/format/text/numbe
 import type { Micros, NodeIndex } from '../../sim/index.ts';
 import type { FindingContext, FindingWatcher } from '../facts/facts.ts';
 
-/** Tells of clocks that leases could not count on: what rests on leases is not guaranteed then. */
+/** Reports clock errors that exceed what leases tolerate, and so void the guarantees that rest on leases. */
 export function watchClocks(facts: FindingContext): FindingWatcher {
   const { view } = facts;
   const { options, controller } = facts.context;
-  /** By member: its largest drift beyond the bound, in parts per million. */
+  /** The largest drift beyond the bound of each member, in parts per million. */
   const drifts = new Map<NodeIndex, number>();
-  /** By name of the member: the longest time for which its clock stood still. */
+  /** The longest clock stop of each member, keyed by its name. */
   const stops = new Map<string, Micros>();
   return {
     onFault(fault, ended) {
@@ -38,7 +38,7 @@ export function watchClocks(facts: FindingContext): FindingWatcher {
         ...[...stops].map(([name, length]) => `the clock of ${name} stopped for ${durationOfMicros(length)}`),
       ];
       const text = `${formatList(errors)}: a lease does not hold then, and ${formatList(lost)}`;
-      // A clock that stands still is one of a suspended machine: no setting of clocks helps.
+      // A stopped clock means a suspended machine, which no clock setting can fix.
       const running = controller === undefined ? 'member' : 'controller';
       const steps = [
         ...(stops.size === 0 ? [] : [`do not suspend a running ${running}`]),

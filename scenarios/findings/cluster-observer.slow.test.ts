@@ -3,8 +3,8 @@ import { SECOND } from '../../sim/index.ts';
 import { attentionAfter } from './testing/attention-after.ts';
 import type { Remark } from './attention.ts';
 
-describe('what needs attention although a run has passed', () => {
-  it('is a controller that is removed and refused when it is added back', () => {
+describe('the findings of a passed run', () => {
+  it('include a controller that is removed, and refused when it is added back', () => {
     const faults = ['{ at: 20s, remove: ctrl3 }', '{ at: 30s, join: { node: ctrl3 } }'];
     const attention = attentionAfter('controllers', '{ nodes: 3 }', faults);
     expect(attention?.refused).toEqual([
@@ -28,7 +28,7 @@ describe('what needs attention although a run has passed', () => {
     ]);
   });
 
-  it('is a controller that comes back after its eviction', () => {
+  it('include a controller that comes back after its eviction', () => {
     const cluster = '{ nodes: 4, config: { eviction: { after: 10s } } }';
     const attention = attentionAfter('controllers', cluster, ['{ at: 15s, crash: ctrl1, for: 30s }']);
     expect(attention?.refused).toEqual([]);
@@ -36,7 +36,7 @@ describe('what needs attention although a run has passed', () => {
     expect(attention?.nonMembers[0]?.found).toMatch(/^evicted at 0:2\d\.\d+ after 1\d(\.\d)? s of silence$/);
   });
 
-  it('is a request without a running controller, or whose controller stopped', () => {
+  it('include a request without a running controller, or whose controller stopped', () => {
     const faults = [
       '{ at: 10s, crash: ctrl1, for: 10s }',
       '{ at: 12s, join: { node: ctrl4, via: ctrl1 } }',
@@ -74,7 +74,7 @@ describe('what needs attention although a run has passed', () => {
       ['{ at: 10s, crash: ctrl1, for: 40s }', '{ at: 10s, crash: ctrl2, for: 40s }'],
       'ctrl3 logged CRITICAL: no leader for ',
     ],
-  ])('includes %s', (_, cluster, faults, text) => {
+  ])('include %s', (_, cluster, faults, text) => {
     const remarks = attentionAfter('controllers', cluster, faults)?.remarks ?? [];
     expect(remarks.some((remark) => remark.text.startsWith(text))).toBe(true);
   });
@@ -82,22 +82,19 @@ describe('what needs attention although a run has passed', () => {
   it.each([
     ['{ at: 10s, drift: { node: ctrl1, ppm: 600ppm } }', 'the clock of ctrl1 ran 600 ppm too fast'],
     ['{ at: 10s, suspend: { node: ctrl1, for: 5s } }', 'the clock of ctrl1 stopped for 5 s'],
-  ])(
-    'includes a clock that leases cannot rely on, only where something relies on leases: %s',
-    (fault, text) => {
-      const remarksOf = (system: string, reads: string): readonly Remark[] => {
-        const cluster = `{ nodes: 3, config: { raft: { reads: ${reads} } } }`;
-        return attentionAfter(system, cluster, [fault])?.remarks ?? [];
-      };
-      const [remark] = remarksOf('raft', 'lease');
-      expect(remark?.text.startsWith(text)).toBe(true);
-      expect(remark?.text).toMatch(/reads may be out of date$/);
-      expect(remarksOf('raft', 'read-index')).toEqual([]);
-      expect(remarksOf('controllers', 'read-index')[0]?.text).toMatch(/two leader endpoints may return 200$/);
-    },
-  );
+  ])('include a clock that leases cannot rely on, but only if leases are used: %s', (fault, text) => {
+    const remarksOf = (system: string, reads: string): readonly Remark[] => {
+      const cluster = `{ nodes: 3, config: { raft: { reads: ${reads} } } }`;
+      return attentionAfter(system, cluster, [fault])?.remarks ?? [];
+    };
+    const [remark] = remarksOf('raft', 'lease');
+    expect(remark?.text.startsWith(text)).toBe(true);
+    expect(remark?.text).toMatch(/reads may be out of date$/);
+    expect(remarksOf('raft', 'read-index')).toEqual([]);
+    expect(remarksOf('controllers', 'read-index')[0]?.text).toMatch(/two leader endpoints may return 200$/);
+  });
 
-  it('includes health checks that time out before an answer can arrive', () => {
+  it('include health checks that time out before a response can arrive', () => {
     const settings = (timeout: string): string =>
       `{ nodes: 3 }\nbalancer: { timeout: ${timeout} }\nnetwork: { latency: 1ms..30ms }`;
     const kinds = (timeout: string): readonly string[] =>
@@ -111,7 +108,7 @@ describe('what needs attention although a run has passed', () => {
     expect(kinds('100ms')).toEqual([]);
   });
 
-  it('reports plain Raft members, too', () => {
+  it('are also reported for plain Raft members', () => {
     const faults = [
       '{ at: 10s, join: { node: ctrl4 } }',
       '{ at: 20s, start: ctrl5 }',
@@ -131,7 +128,7 @@ describe('what needs attention although a run has passed', () => {
     expect(attention?.nonMembers).toMatchObject([{ node: 'ctrl5', status: 'never-joined' }]);
   });
 
-  it('is nothing where every request is granted', () => {
+  it('are empty if every request succeeds', () => {
     const faults = [
       '{ at: 10s, start: ctrl4 }',
       '{ at: 12s, join: { node: ctrl4 } }',

@@ -6,18 +6,18 @@ import { operatorReport } from '../operator/operator-report.ts';
 import { operatorWatch } from '../operator/operator-watch.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
 import { accountOf, countsOf } from './account.ts';
-import type { Found } from './account.ts';
+import type { ClusterFindings } from './account.ts';
 import { watchBalancer } from './balancer.ts';
 import { ClientAttempts } from './client-attempts.ts';
 import { watchClocks } from './clocks.ts';
-import { watchIdleFaults } from './idle-faults.ts';
+import { watchIneffectiveFaults } from './idle-faults.ts';
 import { severalClusters, watchFullDisks, watchLeaderlessReports, watchReturns } from './members.ts';
 import { NonMembers } from './non-members.ts';
 import { RefusedRequests } from './refused-requests.ts';
 
 /**
- * Observes a run for what there is to say of it. `whole`: also for what operators would have seen; only controllers have
- * operators.
+ * Returns the observer that collects a cluster run's findings. If `whole` is true and the members are
+ * controllers, it also records what operators would have seen.
  */
 export function clusterObserver(generated: GeneratedRun, whole: boolean): RunObserver<ClusterTypes> {
   const finding = findingsWatch(generated);
@@ -26,9 +26,9 @@ export function clusterObserver(generated: GeneratedRun, whole: boolean): RunObs
     watches: watching === null ? [finding.watch] : [finding.watch, watching.watch],
     findings(result) {
       const operator = watching?.seen(result) ?? null;
-      const made = finding.seen(result);
-      if (made === null) return {};
-      const { found, attempts, facts } = made;
+      const collected = finding.result(result);
+      if (collected === null) return {};
+      const { found, attempts, facts } = collected;
       return {
         ...(operator && { operator: (layout, measures) => operatorReport(operator, measures, layout) }),
         ...(attempts && { attempts: [attempts] }),
@@ -41,24 +41,24 @@ export function clusterObserver(generated: GeneratedRun, whole: boolean): RunObs
   };
 }
 
-/** What is known of a run that is over. */
-interface Seen {
-  readonly found: Found;
+/** The findings and facts of a completed run. */
+interface FindingsResult {
+  readonly found: ClusterFindings;
   readonly attempts: Attempts | null;
   readonly facts: RunFacts;
 }
 
-/** A watch of any run, those of campaigns too. It costs next to nothing. */
+/** A watch that collects findings. It is cheap enough for every run of a campaign. */
 interface FindingsWatch {
-  /** To be given to the run. */
+  /** The watch to attach to the run. */
   readonly watch: Watch<ClusterTypes>;
-  /** Asked once, when the run is over; null if it never began. */
-  seen(result: RunResult): Seen | null;
+  /** Returns the results, once after the run. Returns null if the run never started. */
+  result(result: RunResult): FindingsResult | null;
 }
 
-/** Watches a run that was generated like this. */
+/** Creates the watch that collects the findings of a generated run. */
 export function findingsWatch(generated: GeneratedRun): FindingsWatch {
-  let seenBy: ((result: RunResult) => Seen) | null = null;
+  let resultOf: ((result: RunResult) => FindingsResult) | null = null;
   return {
     watch(view, report) {
       const facts = new FindingContext(view, generated);
@@ -67,15 +67,15 @@ export function findingsWatch(generated: GeneratedRun): FindingsWatch {
       const nonMembers = new NonMembers(facts);
       const balancer = watchBalancer(facts, report);
       const watchers: readonly FindingWatcher[] = [
-        watchIdleFaults(facts),
+        watchIneffectiveFaults(facts),
         watchFullDisks(facts),
         watchLeaderlessReports(facts),
         watchClocks(facts),
         watchReturns(facts),
         balancer,
       ];
-      seenBy = ({ violation }) => {
-        // A violation ends a run in the middle of everything: who is a member by then says nothing.
+      resultOf = ({ violation }) => {
+        // A violation ends the run abruptly, so the membership at that time is meaningless.
         const passed = violation === null;
         return {
           found: {
@@ -96,6 +96,6 @@ export function findingsWatch(generated: GeneratedRun): FindingsWatch {
         onWake: () => balancer.onWake?.(),
       };
     },
-    seen: (result) => seenBy?.(result) ?? null,
+    result: (result) => resultOf?.(result) ?? null,
   };
 }

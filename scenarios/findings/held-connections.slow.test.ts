@@ -9,7 +9,7 @@ const remarksWith = (settings: string): readonly Remark[] => {
   return (attention?.remarks ?? []).filter(({ kind }) => kind === 'connected-to-down');
 };
 
-it('clients that stay connected to the old leader are reported, with the line that HAProxy lacks', () => {
+it('reports clients that stay connected to the old leader, with the missing HAProxy option', () => {
   const [remark, ...others] = remarksWith('mode: tcp');
   expect(remark?.text).toMatch(
     /^client\d( and 1 other)? stayed connected to ctrl\d for (up to )?[\d.]+ s after it was marked down, for lack of `on-marked-down shutdown-sessions`$/,
@@ -20,7 +20,7 @@ it('clients that stay connected to the old leader are reported, with the line th
   expect(remarksWith('mode: http')).toEqual([]);
 });
 
-it('the server is named that kept its clients longest, and not one that a client has left long ago', () => {
+it('names the server that kept its clients longest, and not one that a client left long ago', () => {
   const balancer = '{ nodes: 3 }\nbalancer: { profile: standard, mode: tcp }\nnetwork: { latency: 1ms..5ms }';
   const faults = ["{ at: 60s, isolate: '@leader', for: 90s }"];
   const workload = '{ clients: 4, through: balancer, rate: 5/s }';
@@ -30,7 +30,7 @@ it('the server is named that kept its clients longest, and not one that a client
   ]);
 });
 
-it('tells how long a dead server stayed in rotation, and its successor out of it', () => {
+it('reports how long a dead server stayed in rotation, and its successor stayed out of it', () => {
   const cluster = '{ nodes: 3 }\nbalancer: { inter: 2s, fall: 5, rise: 2 }';
   const lagsAfter = (faults: readonly string[]): readonly string[] =>
     (

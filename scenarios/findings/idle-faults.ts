@@ -2,21 +2,26 @@ import { formatFault } from '../../sim/format/text/fault.ts';
 import type { Fault } from '../../sim/index.ts';
 import type { FindingContext, FindingWatcher } from '../facts/facts.ts';
 
-/** Most faults that are named. */
-const NAMED = 3;
+/** The maximum number of faults that the finding names. */
+const MAX_NAMED = 3;
 
-/** Finds planned faults that never strike: a reader of a passed run takes them for tested. */
-export function watchIdleFaults({ generated: { plan, stated = [] } }: FindingContext): FindingWatcher {
+/**
+ * Reports planned faults that were never injected, because the reader of a passed run would assume that they
+ * were tested.
+ */
+export function watchIneffectiveFaults({ generated: { plan, stated = [] } }: FindingContext): FindingWatcher {
   const planned = plan.faults.length;
-  /** Those that the scenario's file states: some of what a seed draws always finds no node. */
+  /**
+   * Only the faults that the scenario's file states are reported, because some generated faults always miss.
+   */
   const inFile = new Set(stated.map((position) => plan.faults[position]?.fault));
   const skipped: Fault[] = [];
-  /** By the fault that waits for its moment: the planned one. */
+  /** Maps each armed fault to the planned fault that it was resolved from. */
   const waiting = new Map<Fault, Fault>();
-  let hasStruck = false;
+  let hasInjected = false;
   return {
     onFault(fault) {
-      hasStruck = true;
+      hasInjected = true;
       waiting.delete(fault);
     },
     onArmed(fault, from) {
@@ -26,13 +31,13 @@ export function watchIdleFaults({ generated: { plan, stated = [] } }: FindingCon
       skipped.push(fault);
     },
     findings() {
-      const idle = [...skipped, ...waiting.values()].filter((fault) => inFile.has(fault));
-      if (planned === 0 || (hasStruck && idle.length === 0)) return [];
-      const named = idle.slice(0, NAMED).map(formatFault);
-      const more = idle.length > NAMED ? [`and ${idle.length - NAMED} more`] : [];
+      const ineffective = [...skipped, ...waiting.values()].filter((fault) => inFile.has(fault));
+      if (planned === 0 || (hasInjected && ineffective.length === 0)) return [];
+      const named = ineffective.slice(0, MAX_NAMED).map(formatFault);
+      const more = ineffective.length > MAX_NAMED ? [`and ${ineffective.length - MAX_NAMED} more`] : [];
       const which = named.length === 0 ? '' : `: ${[...named, ...more].join('; ')}`;
-      const text = hasStruck
-        ? `${idle.length} of ${inFile.size} planned faults did not take effect${which}`
+      const text = hasInjected
+        ? `${ineffective.length} of ${inFile.size} planned faults did not take effect${which}`
         : `none of the planned faults (${planned}) took effect${which}`;
       return [{ kind: 'faults-without-effect', subjects: [], text }];
     },

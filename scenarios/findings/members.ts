@@ -5,7 +5,7 @@ import { clusterConfigurations } from '../facts/members.ts';
 import type { ClusterRequest } from '../raft-cluster/system.ts';
 import { asController, asMember } from '../raft-cluster/types.ts';
 
-/** Tells which members stopped because their disks were full. */
+/** Reports the members that stopped because their disks were full. */
 export function watchFullDisks(facts: FindingContext): FindingWatcher {
   const stops = new Map<NodeIndex, number>();
   return {
@@ -21,9 +21,9 @@ export function watchFullDisks(facts: FindingContext): FindingWatcher {
   };
 }
 
-/** Tells which controllers have logged that they had no leader. */
+/** Reports the controllers that logged that they had no leader. */
 export function watchLeaderlessReports(facts: FindingContext): FindingWatcher {
-  /** What each has logged: its most severe level, and the longest time without a leader. */
+  /** For each controller, the most severe level that it logged, and its longest time without a leader. */
   const logged = new Map<NodeIndex, { readonly level: 'warning' | 'critical'; readonly longest: Micros }>();
   return {
     onNote(node, note) {
@@ -36,12 +36,12 @@ export function watchLeaderlessReports(facts: FindingContext): FindingWatcher {
     },
     findings() {
       const texts = (['critical', 'warning'] as const).flatMap((level) => {
-        const those = [...logged].filter(([, each]) => each.level === level).sort(([a], [b]) => a - b);
-        if (those.length === 0) return [];
-        const longest = duration(Math.max(...those.map(([, each]) => each.longest)) / 1000);
-        const word = level === 'critical' ? 'CRITICAL' : 'a warning';
+        const group = [...logged].filter(([, each]) => each.level === level).sort(([a], [b]) => a - b);
+        if (group.length === 0) return [];
+        const longest = duration(Math.max(...group.map(([, each]) => each.longest)) / 1000);
+        const label = level === 'critical' ? 'CRITICAL' : 'a warning';
         return [
-          `${facts.names(those.map(([node]) => node))} logged ${word}: no leader for ${those.length > 1 ? 'up to ' : ''}${longest}`,
+          `${facts.names(group.map(([node]) => node))} logged ${label}: no leader for ${group.length > 1 ? 'up to ' : ''}${longest}`,
         ];
       });
       return texts.length === 0 ? [] : [facts.finding('leaderless', [...logged.keys()], texts.join('; '))];
@@ -49,7 +49,7 @@ export function watchLeaderlessReports(facts: FindingContext): FindingWatcher {
   };
 }
 
-/** Tells of clusters that know nothing of each other, each with data of its own. */
+/** Reports separate clusters that do not know of each other, each with its own data. */
 export function severalClusters(facts: FindingContext): readonly Finding[] {
   const { view } = facts;
   const clusters = [...clusterConfigurations(view)]
@@ -62,25 +62,26 @@ export function severalClusters(facts: FindingContext): readonly Finding[] {
     .filter(({ length }) => length > 0)
     .sort((a, b) => b.length - a.length);
   if (clusters.length < 2) return [];
-  const those = clusters.map((members, i) => `${facts.names(members)} in ${i === 0 ? 'one' : 'another'}`);
-  const text = `${clusters.length} clusters exist, each with its own data: ${those.join(', ')}`;
+  const group = clusters.map((members, i) => `${facts.names(members)} in ${i === 0 ? 'one' : 'another'}`);
+  const text = `${clusters.length} clusters exist, each with its own data: ${group.join(', ')}`;
   const remedy = `Keep one of them. To keep the first, wipe and restart ${facts.names(clusters.slice(1).flat())}: a blank controller joins it.`;
   return [facts.finding('several-clusters', clusters.flat(), text, remedy)];
 }
 
 /**
- * Tells of controllers that an operator removed and did not stop: a removed learner is blank again, and joins the cluster that it
- * finds. One that was stopped meanwhile is being replaced.
+ * Reports controllers that rejoined after an operator removed them without stopping them. A removed learner
+ * becomes blank, and joins any cluster that it finds. One that was stopped in between is being replaced, and
+ * is not reported.
  */
 export function watchReturns(facts: FindingContext): FindingWatcher {
   const { view } = facts;
   let members: ReadonlySet<NodeIndex> = new Set();
-  /** Index of the configuration with these members. */
+  /** The log index of the configuration with these members. */
   let index = 0;
-  /** By node: when it was removed. */
+  /** The time of each node's removal. */
   const removed = new Map<NodeIndex, Micros>();
   const found: Finding[] = [];
-  /** Whether operators have last asked for the removal of this node. */
+  /** Whether the operators' latest request for this node was its removal. */
   const isUnwanted = (node: NodeIndex): boolean => {
     const requests = facts.generated.plan.requests.filter(({ at }) => at <= view.now);
     const last = requests

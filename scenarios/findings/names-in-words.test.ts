@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { formatNames } from './names-in-words.ts';
 
-it('the names of many nodes are short', () => {
+it('abbreviates a long list of node names', () => {
   expect(formatNames(['a1', 'a2', 'a3'])).toBe('a1, a2 and a3');
   expect(formatNames(['a8', 'a9', 'a10', 'a11'])).toBe('a8 to a11');
   expect(formatNames(['a1', 'a2', 'a3', 'a5'])).toBe('a1, a2, a3 and 1 more');

@@ -8,15 +8,15 @@ import { majorityOf, isActiveAs } from '../properties/log-reading.ts';
 import { asController, asMember } from '../raft-cluster/types.ts';
 import type { NonMember } from './attention.ts';
 
-type Refused = Extract<ControllerNote, { readonly kind: 'join-ended' }>;
+type JoinEndedNote = Extract<ControllerNote, { readonly kind: 'join-ended' }>;
 
-/** Finds the nodes that run at the end of a run without being members, and reports why. */
+/** Finds the nodes that are running at the end of a run without being members, and reports why. */
 export class NonMembers implements ClusterMonitor {
   private readonly facts: FindingContext;
-  /** By node and incarnation: how it was evicted. */
+  /** A description of each eviction, keyed by node and incarnation. */
   private readonly evicted = new Map<string, string>();
-  /** By node: why it was last refused. */
-  private readonly refused = new Map<NodeIndex, Refused>();
+  /** The last refusal of each node's join. */
+  private readonly refused = new Map<NodeIndex, JoinEndedNote>();
 
   constructor(facts: FindingContext) {
     this.facts = facts;
@@ -40,7 +40,7 @@ export class NonMembers implements ClusterMonitor {
       const state = view.isMember(node) && view.isUp(node) ? asMember(view.state(node)) : undefined;
       if (state === undefined) continue;
       const { incarnation } = state.durable;
-      // What an operator has switched off needs no attention, unless the cluster has given it up since.
+      // A node that an operator switched off needs no attention, unless the cluster has since evicted it.
       if (absences.isStartedByRecovery(node) && !this.evicted.has(`${node}/${incarnation}`)) continue;
       const isMember = ({ members }: Configuration): boolean =>
         members.some((member) => member.id === node && member.incarnation === incarnation);
@@ -51,7 +51,10 @@ export class NonMembers implements ClusterMonitor {
     return found;
   }
 
-  /** `listing`: the configuration that has a member in its place, whose disk was lost; absent: there is none. */
+  /**
+   * Explains why a node is not a member. `listing` is the configuration that still contains its incarnation
+   * from before a disk loss, if there is one.
+   */
   private describe(
     node: NodeIndex,
     state: MemberState,
@@ -70,17 +73,22 @@ export class NonMembers implements ClusterMonitor {
     const status = 'never-joined';
     if (listing !== undefined) {
       const joins = controller === undefined ? 'join it' : 'let it join';
-      const remedy = this.hasQuorum(listing) ? `Remove ${name}, then ${joins} again.` : this.foundAnew();
+      const remedy = this.hasQuorum(listing)
+        ? `Remove ${name}, then ${joins} again.`
+        : this.rebootstrapHint();
       return { status, found: `${name} has lost its disk`, remedy };
     }
     const refused = this.refused.get(node);
     if (refused !== undefined) return { status, found: refused.found, remedy: refused.remedy };
-    const remedy = controller === undefined ? 'Join it, or stop it.' : this.blankRemedy(controller);
+    const remedy = controller === undefined ? 'Join it, or stop it.' : this.blankHint(controller);
     return { status, found: 'blank, and not joined', remedy };
   }
 
-  /** What to do where too many voters have lost their disks: other members, learners too, may hold the only copies. */
-  private foundAnew(): string {
+  /**
+   * Returns the advice for a cluster in which too many voters have lost their disks. The other members,
+   * including learners, may hold the only copies of the data.
+   */
+  private rebootstrapHint(): string {
     const { view } = this.facts;
     const members = [...clusterConfigurations(view).values()].flatMap((each) => each.members);
     const holders = members.filter((member) => isActiveAs(asMember(view.state(member.id)), member));
@@ -98,8 +106,11 @@ export class NonMembers implements ClusterMonitor {
     return votersOf(members).length - lost.length >= majorityOf(members);
   }
 
-  /** No cluster can be founded where there are fewer controllers than that takes. */
-  private blankRemedy({ fixed }: ControllerState): string {
+  /**
+   * Returns the advice for a blank controller. No cluster can be bootstrapped if there are fewer controllers
+   * than `bootstrapExpect`.
+   */
+  private blankHint({ fixed }: ControllerState): string {
     const { view } = this.facts;
     const { bootstrapExpect } = fixed.settings.discovery;
     const controllers = memberNodes(view).length;

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { attentionAfter } from './testing/attention-after.ts';
 
-it('is a join in the moment in which the node is started', () => {
+it('reports a join that is requested at the moment at which the node starts', () => {
   const faults = ['{ at: 10s, start: ctrl4 }', '{ at: 10s, join: { node: ctrl4 } }'];
   const refused = attentionAfter('raft', '{ nodes: 3, spares: 1 }', faults)?.refused ?? [];
   expect(refused).toMatchObject([{ code: 'NOT_RUNNING', found: 'ctrl4 was not running' }]);
 });
 
-it('is a request that a busy client could not send, which no controller has refused', () => {
+it('reports a request that a busy client could not send, and that no controller refused', () => {
   const faults = [
     '{ at: 20s, crash: ctrl1, for: 20s }',
     '{ at: 20s, crash: ctrl2, for: 20s }',
@@ -22,13 +22,13 @@ it('is a request that a busy client could not send, which no controller has refu
   ]);
 });
 
-it('says so where the member that is to lead leads already', () => {
+it('reports a leadership transfer to the member that already leads', () => {
   const faults = ['{ at: 20s, transfer: { to: ctrl2 } }', '{ at: 30s, transfer: { to: ctrl2 } }'];
   const refused = attentionAfter('raft', '{ nodes: 3 }', faults)?.refused ?? [];
   expect(refused.at(-1)).toMatchObject({ code: 'INVALID_CHANGE', found: 'ctrl2 is already the leader' });
 });
 
-it('tells the moment and the reason of the first refusal', () => {
+it('reports the time and the reason of the first refusal', () => {
   const faults = [
     '{ at: 10s, crash: ctrl1, for: 10s }',
     '{ at: 12s, join: { node: ctrl4, via: ctrl1 } }',

@@ -5,7 +5,7 @@ import type { OperatorAction } from '../raft-cluster/operator-action.ts';
 import type { ClusterRequest } from '../raft-cluster/system.ts';
 import { asMember } from '../raft-cluster/types.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
-import { formatAction, joining } from '../labels/cluster-labels.ts';
+import { formatAction, formatJoin } from '../labels/cluster-labels.ts';
 import type { MembershipChange } from '../../core/raft/index.ts';
 import { nodesOfAction, actionOf } from '../file/scenario.ts';
 import type { RefusedRequest } from './attention.ts';
@@ -13,11 +13,11 @@ import type { RefusedRequest } from './attention.ts';
 type Outcome = Extract<ClientOutcome, { readonly status: 'failed' | 'unknown' }>;
 type Refusal = Pick<RefusedRequest, 'code' | 'found' | 'remedy'>;
 
-const UNKNOWN = 'The outcome is unknown: list the members, or retry; retrying is safe.';
+const UNKNOWN_OUTCOME_HINT = 'The outcome is unknown: list the members, or retry; retrying is safe.';
 
-/** Refusals that come as a code alone: those of plain Raft members. */
+/** The explanations for refusals that consist of only a code, as those of plain Raft members do. */
 const REASONS: Readonly<Partial<Record<Outcome['reason'], Omit<Refusal, 'code'>>>> = {
-  TIMEOUT: { found: 'no response came in time', remedy: UNKNOWN },
+  TIMEOUT: { found: 'no response came in time', remedy: UNKNOWN_OUTCOME_HINT },
   TRANSFER_FAILED: {
     found: 'the voter did not become leader in time',
     remedy: 'Check that the voter is reachable and has caught up, then retry.',
@@ -32,22 +32,22 @@ const REASONS: Readonly<Partial<Record<Outcome['reason'], Omit<Refusal, 'code'>>
   },
 };
 
-/** An operator's request that has no answer yet. */
-interface OpenRequest extends RequestWords {
+/** An operator's request that has no response yet. */
+interface PendingRequest extends RequestDescription {
   readonly node: number;
   readonly at: Micros;
 }
 
-/** Collects the operators' requests of a plan that came to nothing, with the reason and the remedy. */
+/** Collects the operators' requests that failed, each with its reason and a hint for the fix. */
 export class RefusedRequests implements ClusterMonitor {
   readonly deliversOf = ['joined', 'operated'];
   private readonly view: View;
-  private readonly open = new Map<number, OpenRequest>();
-  /** By client: the last refusal that a controller has sent it. */
-  private readonly told = new Map<number, Refusal>();
-  /** By request and code. */
+  private readonly open = new Map<number, PendingRequest>();
+  /** The last refusal that a controller has sent to each client. */
+  private readonly lastRefusals = new Map<number, Refusal>();
+  /** The refusals, keyed by request and error code. */
   private readonly refused = new Map<string, RefusedRequest>();
-  /** The operators' requests of the plan that have not been asked yet, in order of time. */
+  /** The operators' requests of the plan that have not been delivered yet, in order of time. */
   private readonly planned: { readonly at: Micros; readonly action: OperatorAction }[];
 
   constructor(view: View, { requests }: FaultPlan) {
@@ -58,56 +58,56 @@ export class RefusedRequests implements ClusterMonitor {
     });
   }
 
-  /** The plan asks a client or a controller for something. */
+  /** Records an operator's request that the plan delivers to a client or a controller. */
   onRequest(node: number, id: number, body: ClusterTypes['Request'], origin: number, at: Micros): void {
-    // An outage has no response: it only comes to nothing if the controller does not run.
-    if (body.kind === 'api-outage') this.arrived('apiDown', at);
-    const words = formatRequest(body, (each) => this.view.name(each));
-    if (origin >= 0 || words === undefined) return;
-    this.open.set(id, { ...words, node, at });
-    this.arrived(words.verb, at);
+    // An API outage has no response. It fails only if the controller is not running.
+    if (body.kind === 'api-outage') this.markDelivered('apiDown', at);
+    const description = formatRequest(body, (each) => this.view.name(each));
+    if (origin >= 0 || description === undefined) return;
+    this.open.set(id, { ...description, node, at });
+    this.markDelivered(description.verb, at);
   }
 
-  private arrived(verb: OperatorAction['kind'], at: Micros): void {
+  private markDelivered(verb: OperatorAction['kind'], at: Micros): void {
     const position = this.planned.findIndex((each) => each.at === at && each.action.kind === verb);
     if (position >= 0) this.planned.splice(position, 1);
   }
 
-  /** A controller answers a client. */
+  /** Records a controller's refusal that is delivered to a client. */
   onDeliver(_from: number, to: number, payload: ClusterTypes['Message'] | ClusterTypes['Response']): void {
     if (payload.kind !== 'joined' && payload.kind !== 'operated') return;
     const { outcome } = payload;
-    if (outcome.kind === 'refused') this.told.set(to, outcome.refusal);
+    if (outcome.kind === 'refused') this.lastRefusals.set(to, outcome.refusal);
   }
 
-  /** A client or a controller answers the plan. */
+  /** Checks the response of a client or a controller to a request of the plan. */
   onRespond(node: number, id: number, body: ClusterTypes['Response']): void {
     const request = this.open.get(id);
     if (request === undefined) return;
     this.open.delete(id);
     const refusal = this.refusalIn(node, body, request);
-    if (refusal !== undefined) this.refuse(request, refusal, this.view.now);
+    if (refusal !== undefined) this.recordRefusal(request, refusal, this.view.now);
   }
 
-  /** A controller stops: what it was asked for itself gets no answer any more. */
+  /** Fails the pending requests of a node that stops. */
   onStop(node: number): void {
     for (const [id, request] of this.open) {
       if (request.node !== node) continue;
       this.open.delete(id);
-      this.unanswered(request, `${this.view.name(node)} stopped before it responded`);
+      this.recordNoResponse(request, `${this.view.name(node)} stopped before it responded`);
     }
   }
 
-  /** Everything that has come to nothing; asked once, when the run is over. */
+  /** Returns all failed requests. It is called once, after the run. */
   list(passed: boolean): readonly RefusedRequest[] {
     const { view } = this;
-    // A violation ends a run in the middle of everything: what is open then is no news.
+    // A violation ends the run abruptly, so pending requests are reported only for a passed run.
     if (passed) {
       for (const request of this.open.values())
-        this.unanswered(request, 'there was no response before the run ended');
+        this.recordNoResponse(request, 'there was no response before the run ended');
     }
     for (const { at, action } of this.planned) {
-      if (at < view.now && !isSymbolic(action)) this.neverAsked(at, action);
+      if (at < view.now && !isSymbolic(action)) this.recordNotDelivered(at, action);
     }
     return [...this.refused.values()].sort((a, b) => a.at - b.at);
   }
@@ -115,43 +115,46 @@ export class RefusedRequests implements ClusterMonitor {
   private refusalIn(
     node: number,
     body: ClusterTypes['Response'],
-    { target }: RequestWords,
+    { target }: RequestDescription,
   ): Refusal | undefined {
     if (body.kind === 'joined') return body.outcome.kind === 'refused' ? body.outcome.refusal : undefined;
     if (body.kind === 'init-refused')
       return { code: body.code, found: 'this controller may not bootstrap a cluster', remedy: body.message };
     if (body.kind !== 'outcome' || (body.status !== 'failed' && body.status !== 'unknown')) return undefined;
     const { reason } = body;
-    // Clients alone refuse with this reason: no controller has seen the request.
+    // Only clients refuse with this reason, so no controller has seen the request.
     if (reason === 'OVERLOADED') return notSent(this.view.name(node));
-    if (reason === 'INVALID_CHANGE' && target !== undefined && this.leads(target))
+    if (reason === 'INVALID_CHANGE' && target !== undefined && this.isLeader(target))
       return {
         code: reason,
         found: `${this.view.name(target)} is already the leader`,
         remedy: 'No action is needed.',
       };
-    const told = this.told.get(node);
-    if (told?.code === reason) return told;
-    return { code: reason, ...(REASONS[reason] ?? { found: 'no member executed it', remedy: UNKNOWN }) };
+    const lastRefusal = this.lastRefusals.get(node);
+    if (lastRefusal?.code === reason) return lastRefusal;
+    return {
+      code: reason,
+      ...(REASONS[reason] ?? { found: 'no member executed it', remedy: UNKNOWN_OUTCOME_HINT }),
+    };
   }
 
-  private leads(node: number): boolean {
+  private isLeader(node: number): boolean {
     return asMember(this.view.state(node))?.role.kind === 'leader';
   }
 
-  private unanswered(request: OpenRequest, found: string): void {
-    this.refuse(request, { code: 'NO_ANSWER', found, remedy: UNKNOWN }, this.view.now);
+  private recordNoResponse(request: PendingRequest, found: string): void {
+    this.recordRefusal(request, { code: 'NO_ANSWER', found, remedy: UNKNOWN_OUTCOME_HINT }, this.view.now);
   }
 
-  private neverAsked(at: Micros, action: OperatorAction): void {
+  private recordNotDelivered(at: Micros, action: OperatorAction): void {
     const via = action.kind === 'join' ? action.via : undefined;
     const node = via ?? ('node' in action ? action.node : 'the node');
     const request = { verb: action.kind, request: formatAction(action) };
     const refusal = { found: `${node} was not running`, remedy: `Start ${node}, then retry.` };
-    this.refuse(request, { code: 'NOT_RUNNING', ...refusal }, at);
+    this.recordRefusal(request, { code: 'NOT_RUNNING', ...refusal }, at);
   }
 
-  private refuse({ verb, request }: RequestWords, refusal: Refusal, at: Micros): void {
+  private recordRefusal({ verb, request }: RequestDescription, refusal: Refusal, at: Micros): void {
     const key = `${request}/${refusal.code}`;
     const before = this.refused.get(key);
     // The reason and the time are those of the first refusal.
@@ -161,7 +164,10 @@ export class RefusedRequests implements ClusterMonitor {
   }
 }
 
-/** What a client could not send, because it still waits for answers to what it asked before. */
+/**
+ * Returns the refusal for a request that a client could not send, because too many of its earlier requests
+ * were pending.
+ */
 function notSent(client: string): Refusal {
   return {
     code: 'CLIENT_QUEUE_FULL',
@@ -170,26 +176,26 @@ function notSent(client: string): Refusal {
   };
 }
 
-/** Whether it names no node, but whichever fits: that there is none is nothing to fix. */
+/** Whether an action names a role, or no node at all. It is not worth reporting if no node fits. */
 function isSymbolic(action: OperatorAction): boolean {
   const named = nodesOfAction(action);
   return named.length === 0 || named.some((node) => node.startsWith('@'));
 }
 
-/** What an operator asks for, in words. */
-interface RequestWords {
-  /** As a plan calls it. */
+/** A description of an operator's request. */
+interface RequestDescription {
+  /** The kind of the action in a plan. */
   readonly verb: OperatorAction['kind'];
   readonly request: string;
-  /** The voter that a transfer names; absent: it names none, or this is no transfer. */
+  /** The target of a leadership transfer, if the request is one and names a target. */
   readonly target?: number;
 }
 
-/** An operator's request in words; undefined for what only clients ask for. */
+/** Describes an operator's request, or returns undefined for a client's operation. */
 function formatRequest(
   body: ClusterTypes['Request'],
   name: (node: number) => string,
-): RequestWords | undefined {
+): RequestDescription | undefined {
   if (body.kind === 'init') return { verb: 'init', request: 'bootstrap a cluster' };
   if (body.kind === 'join') return formatVerb(body, name);
   if (body.kind !== 'operation') return undefined;
@@ -207,14 +213,14 @@ function formatRequest(
   }
 }
 
-function formatChange(change: MembershipChange, name: (node: number) => string): RequestWords {
+function formatChange(change: MembershipChange, name: (node: number) => string): RequestDescription {
   const node = name(change.id);
   if (change.kind !== 'add') return { verb: change.kind, request: `${change.kind} ${node}` };
-  return { verb: 'join', request: joining(node, change.as === 'learner' ? 'learner' : 'voter') };
+  return { verb: 'join', request: formatJoin(node, change.as === 'learner' ? 'learner' : 'voter') };
 }
 
-function formatVerb(verb: Verb, name: (node: number) => string): RequestWords {
-  if (verb.kind === 'join') return { verb: 'join', request: joining(name(verb.node), verb.suffrage) };
+function formatVerb(verb: Verb, name: (node: number) => string): RequestDescription {
+  if (verb.kind === 'join') return { verb: 'join', request: formatJoin(name(verb.node), verb.suffrage) };
   const { wish: operation } = verb;
   switch (operation.verb) {
     case 'transfer-leadership':
@@ -228,7 +234,7 @@ function formatVerb(verb: Verb, name: (node: number) => string): RequestWords {
   }
 }
 
-function transferTo(target: number | null, name: (node: number) => string): RequestWords {
+function transferTo(target: number | null, name: (node: number) => string): RequestDescription {
   return {
     verb: 'transfer',
     request: `transfer leadership to ${target === null ? 'any voter' : name(target)}`,

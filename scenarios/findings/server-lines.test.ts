@@ -3,7 +3,7 @@ import { serverLines } from './account.ts';
 
 const absence = (server: string, times = 1) => ({ server, times, length: times * 55_000_000 });
 
-it('names the servers that were down when the plan ended, and whether that was too many', () => {
+it('names the servers that were down when the plan ended, and whether a majority was lost', () => {
   expect(serverLines({})).toEqual([]);
   expect(serverLines({ down: { servers: ['ctrl5'], hasMajority: true } })).toEqual([
     ['ctrl5 down at the end of the plan'],
@@ -13,7 +13,7 @@ it('names the servers that were down when the plan ended, and whether that was t
   ]);
 });
 
-it('tells how long servers were away, and how often; of two of each kind', () => {
+it('reports how long and how often servers were unavailable, for two of each kind', () => {
   expect(serverLines({ absences: [absence('ctrl2', 3), absence('ctrl1')] })).toEqual([
     ['down: ctrl2 for 2 min 45 s (3 ×) and ctrl1 for 55 s'],
   ]);

@@ -12,8 +12,8 @@ const balanced: Scenario = {
   balancer: {},
 };
 
-describe('drawing a load balancer (S3.3, S3.4)', () => {
-  it('gives both profiles as they are, and both modes', () => {
+describe('generating a load balancer (S3.3, S3.4)', () => {
+  it('draws both profiles unchanged, and both modes', () => {
     const generated = SEEDS.map((seed) => generateRun(balanced, seed).balancer);
     const { standard, fast } = BALANCER_PROFILES;
     const all = new Set(generated.map((each) => JSON.stringify(each)));
@@ -23,7 +23,7 @@ describe('drawing a load balancer (S3.3, S3.4)', () => {
     expect([...all].sort()).toEqual(expected.sort());
   });
 
-  it('keeps to what the file says, and lets a check take longer than the interval', () => {
+  it("respects the file's settings, and lets a check take longer than the interval", () => {
     const stated = {
       ...balanced,
       balancer: { profile: 'fast', fall: [4, 4], timeout: [600_000, 900_000], mode: 'http' },
@@ -36,14 +36,14 @@ describe('drawing a load balancer (S3.3, S3.4)', () => {
     }
   });
 
-  it('leaves all else of a seed where it was', () => {
+  it("does not shift the seed's other draws", () => {
     const { balancer, ...without } = balanced;
     const { balancer: generated, ...others } = generateRun(balanced, 7);
     expect([balancer, generated]).not.toContain(undefined);
     expect(others).toEqual(generateRun(without, 7));
   });
 
-  it('has other clients send members all sorts of requests, at about the rate that the file says', () => {
+  it("sends members a variety of HTTP requests, at about the file's rate", () => {
     const { plan } = generateRun({ ...balanced, workload: { rate: [0, 0], visits: [2, 2] } }, 7);
     const visits = plan.requests.filter(({ node }) => node.startsWith('ctrl'));
     expect(visits.length).toBeGreaterThan(500);

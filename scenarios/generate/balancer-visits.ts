@@ -11,40 +11,42 @@ import type { BalanceAlgorithm, BalancerSettings } from '../balancer/balancer-se
 import { BALANCER_PROFILE_NAMES } from '../file/scenario-words.ts';
 import type { Scenario } from '../file/scenario.ts';
 import { memberName } from '../raft-cluster/system.ts';
-import { valueOf, intIn, shareIn, times } from './random-values.ts';
+import { statedOr, intIn, shareIn, drawMultiple } from './random-values.ts';
 
-/** Draws the settings of the load balancer; undefined where there is none. */
+/** Draws the settings of the load balancer, or returns undefined if the scenario has none. */
 export function generateBalancer({ balancer }: Scenario, streams: Streams): BalancerSettings | undefined {
   if (balancer === undefined) return undefined;
   const stream = streams.stream('draw/balancer');
-  const word = stream.pick(BALANCER_PROFILE_NAMES);
-  const profile = BALANCER_PROFILES[balancer.profile ?? word];
+  const drawnProfile = stream.pick(BALANCER_PROFILE_NAMES);
+  const profile = BALANCER_PROFILES[balancer.profile ?? drawnProfile];
   const mode = balancer.mode ?? stream.pick(BALANCER_MODES);
   const { timeout, connectTimeout, fastinter, downinter, check, balance } = balancer;
   return {
-    inter: valueOf(stream, balancer.inter, () => profile.inter),
-    fall: valueOf(stream, balancer.fall, () => profile.fall),
-    rise: valueOf(stream, balancer.rise, () => profile.rise),
+    inter: statedOr(stream, balancer.inter, () => profile.inter),
+    fall: statedOr(stream, balancer.fall, () => profile.fall),
+    rise: statedOr(stream, balancer.rise, () => profile.rise),
     ...(timeout === undefined ? {} : { timeout: intIn(stream, timeout) }),
     ...(connectTimeout === undefined ? {} : { connectTimeout: intIn(stream, connectTimeout) }),
     ...(fastinter === undefined ? {} : { fastinter: intIn(stream, fastinter) }),
     ...(downinter === undefined ? {} : { downinter: intIn(stream, downinter) }),
     ...(check === 'tcp' ? { check } : {}),
-    ...choiceBy(balance),
+    ...balanceSettingsOf(balance),
     mode,
     ...(balancer.shutdownSessions === true ? { shutdownSessions: true } : {}),
   };
 }
 
-/** HAProxy's `balance`, as the simulated one has it. */
-function choiceBy(word: BalanceAlgorithm = 'roundrobin'): Pick<BalancerSettings, 'balance' | 'draws'> {
-  const draws = drawsOf(word);
+/** Converts HAProxy's `balance` to the settings of the simulated balancer. */
+function balanceSettingsOf(
+  algorithm: BalanceAlgorithm = 'roundrobin',
+): Pick<BalancerSettings, 'balance' | 'draws'> {
+  const draws = drawsOf(algorithm);
   if (draws !== null) return { balance: 'random', ...(draws === RANDOM_DRAWS ? {} : { draws }) };
-  const balance = BALANCE_ALGORITHMS.find((each) => each === word);
+  const balance = BALANCE_ALGORITHMS.find((each) => each === algorithm);
   return balance === undefined || balance === 'roundrobin' || balance === 'static-rr' ? {} : { balance };
 }
 
-/** Targets of requests to a web listener: mostly valid ones. */
+/** The targets of requests to a web listener. Most are valid. */
 const TARGETS = [
   '/health-checks/controller/raft',
   '/health-checks/controller/raft',
@@ -60,7 +62,7 @@ const TARGETS = [
 ];
 const METHODS = ['GET', 'GET', 'GET', 'GET', 'HEAD', 'HEAD', 'POST', 'PUT', 'get', 'OPTIONS'];
 
-/** Draws the HTTP requests of all sorts that members get beside the checks of a balancer. */
+/** Draws miscellaneous HTTP requests to the members, in addition to a balancer's health checks. */
 export function generateVisits(
   scenario: Scenario,
   streams: Streams,
@@ -74,7 +76,11 @@ export function generateVisits(
   const visits: TimedRequest[] = [];
   if (rate <= 0) return visits;
   const pause = SECOND / rate;
-  for (let at = times(stream, pause, 0, 2); at < span.chaos; at += times(stream, pause, 0.1, 1.9)) {
+  for (
+    let at = drawMultiple(stream, pause, 0, 2);
+    at < span.chaos;
+    at += drawMultiple(stream, pause, 0.1, 1.9)
+  ) {
     const body = {
       kind: 'http',
       tag: visits.length + 1,

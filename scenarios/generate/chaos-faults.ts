@@ -3,32 +3,32 @@ import type { Micros, Stream, Streams } from '../../sim/index.ts';
 import type { ScenarioAction } from '../file/scenario.ts';
 import type { ChaosKind } from '../file/scenario-words.ts';
 import type { Range } from '../../sim/format/yaml/quantity.ts';
-import { generateAftermath, operationsAmong, isOperation } from './aftermath-faults.ts';
+import { generateFollowUps, operationsAmong, isOperation } from './aftermath-faults.ts';
 import { generateMissedRemovals, generateMissedPromotions } from './missed-changes.ts';
-import { times, wordFrom } from './random-values.ts';
+import { drawMultiple, pickWeighted } from './random-values.ts';
 import { generateFault } from './single-fault.ts';
 import type { FaultContext } from './fault-context.ts';
 import { generateJoinTrial } from './join-trial.ts';
-import type { Kinds } from './fault-kinds.ts';
+import type { RunFaultKinds } from './fault-kinds.ts';
 import { generateLoss, generateOperation } from './membership-actions.ts';
-import type { Allowance } from './membership-actions.ts';
+import type { RemovalBudget } from './membership-actions.ts';
 import { generateAmbush, generateFigureEight } from './fault-sequences.ts';
 import { generateSituationActions } from './situations.ts';
 import type { Situation } from './situations.ts';
 
 /**
- * Draws the time from one fault to the next of a swarm: from now and then to all the time. `end`: when the faults end; a short run
- * is to have several, too.
+ * Draws a swarm's range for the time between faults, from rare to constant. `end` is the end of the chaos
+ * phase, so that even a short run gets several faults.
  */
 export function swarmEvery(streams: Streams, scale: Micros, end: Micros): Range {
   const stream = streams.stream('draw/every');
-  const pace = wordFrom(stream, [
+  const pace = pickWeighted(stream, [
     ['calm', 1],
     ['brisk', 5],
     ['wild', 2],
   ]);
   const [low, high] = pace === 'calm' ? [4, 20] : pace === 'brisk' ? [1, 6] : [0.2, 2];
-  // Slow clusters are not spared, and fast ones not worn out.
+  // Cap the range, so that slow clusters still get faults and fast ones are not overwhelmed.
   const longest = Math.round(
     pace === 'calm' ? Math.min(40 * SECOND, end / 6) : Math.min(15 * SECOND, end / 20),
   );
@@ -37,30 +37,30 @@ export function swarmEvery(streams: Streams, scale: Micros, end: Micros): Range 
 }
 
 /**
- * Draws chaos: for each kind that occurs, a train of its own in time, so that a kind more or less leaves the others as
- * they are. In no order.
+ * Draws the actions of the chaos phase, unsorted. Each kind has its own independent sequence in time, so that
+ * adding or removing a kind does not shift the others.
  */
 export function generateChaos(
   context: FaultContext,
-  kinds: Kinds,
+  kinds: RunFaultKinds,
   every: Range,
   situation: Situation,
 ): ScenarioAction[] {
   // Some seeds have no faults at all.
   const actions = kinds.present.length === 0 ? [] : generateSituationActions(context, situation);
-  const allowance: Allowance = { leaders: context.leadersExpendable };
+  const allowance: RemovalBudget = { leaders: context.leadersExpendable };
   for (const [kind, weight] of kinds.present) {
     const stream = context.streams.stream(`draw/plan/${kind}`);
     const stretch = kinds.total / weight;
-    for (let at = times(stream, every[1] * stretch, 0, 1); at < context.end;) {
+    for (let at = drawMultiple(stream, every[1] * stretch, 0, 1); at < context.end;) {
       actions.push(...generateKind(context, kind, at, stream, kinds, allowance));
-      at += times(stream, stretch, every[0], every[1]);
+      at += drawMultiple(stream, stretch, every[0], every[1]);
     }
   }
-  const aftermath = generateAftermath(context, actions, kinds, allowance);
+  const followUps = generateFollowUps(context, actions, kinds, allowance);
   return [
     ...actions,
-    ...aftermath,
+    ...followUps,
     ...generateMissedRemovals(context, actions, kinds),
     ...generateMissedPromotions(context, actions, kinds),
   ];
@@ -71,8 +71,8 @@ function generateKind(
   kind: ChaosKind,
   at: Micros,
   stream: Stream,
-  kinds: Kinds,
-  allowance: Allowance,
+  kinds: RunFaultKinds,
+  allowance: RemovalBudget,
 ): readonly ScenarioAction[] {
   if (isOperation(kind)) return generateOperation(context, kind, at, stream, allowance);
   if (kind === 'diskWipe' || kind === 'diskCorrupt') return generateLoss(context, kind, at, stream);
@@ -83,13 +83,13 @@ function generateKind(
   return generateFault(context, kind, at, stream);
 }
 
-/** Several faults of the kinds that occur, one upon the other. */
+/** Generates several faults in quick succession, from the kinds that occur in the run. */
 function generateBurst(
   context: FaultContext,
   at: Micros,
   stream: Stream,
-  kinds: Kinds,
-  allowance: Allowance,
+  kinds: RunFaultKinds,
+  allowance: RemovalBudget,
 ): readonly ScenarioAction[] {
   const others = kinds.present.filter(([kind]) => kind !== 'burst');
   if (others.length === 0) return [];
@@ -98,7 +98,7 @@ function generateBurst(
   let time = at;
   for (let i = 0; i < count; i++) {
     actions.push(...generateKind(context, stream.weighted(others), time, stream, kinds, allowance));
-    time += times(stream, context.scale, 0, 0.3);
+    time += drawMultiple(stream, context.scale, 0, 0.3);
   }
   return actions;
 }

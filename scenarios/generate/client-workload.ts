@@ -4,32 +4,43 @@ import { DEFAULTS } from '../file/defaults.ts';
 import type { Scenario } from '../file/scenario.ts';
 import type { ClientOperation } from '../raft-cluster/client-state.ts';
 import { clientName } from '../raft-cluster/system.ts';
-import { valueOf, intIn, shareIn, times, weighted, wordFrom, rangeFrom } from './random-values.ts';
+import {
+  statedOr,
+  intIn,
+  shareIn,
+  drawMultiple,
+  weightsOf,
+  pickWeighted,
+  pickRange,
+} from './random-values.ts';
 
-/** Each client numbers its values from its own multiple of this: a value shows who wrote it, and none is written twice. */
+/**
+ * Each client numbers its values from its own multiple of this, so a value identifies its writer and is never
+ * written twice.
+ */
 const VALUES_PER_CLIENT = 1_000_000;
 
 /**
- * After these shares of the recovery clients write, and read, once more: twice, since the network may lose what they say,
- * and apart, since an operation that waits for another loses patience as well.
+ * The fractions of the recovery after which each client writes and reads again. There are two rounds, because
+ * the network may lose a request. They are spaced out, because a queued operation can time out too.
  */
-const RECOVERED = [
+const RECOVERY_ROUNDS = [
   { write: 0.55, read: 0.65 },
   { write: 0.75, read: 0.85 },
 ];
 
-/** What the clients do, with everything settled. */
+/** The drawn behaviour of the clients. */
 interface ClientBehaviour {
-  /** Operations a second of one client. */
+  /** The operations per second of one client. */
   readonly rate: number;
   readonly keys: number;
   readonly mix: readonly (readonly [op: 'put' | 'cas' | 'get', weight: number])[];
   readonly bursts: number;
-  /** Spans without requests, in order. */
+  /** The periods without requests, in order. */
   readonly idle: readonly (readonly [from: Micros, to: Micros])[];
 }
 
-/** Draws what the clients ask for during the chaos, and at the end of the recovery. */
+/** Draws the clients' requests during the chaos phase and at the end of the recovery. */
 export function generateWorkload(
   scenario: Scenario,
   streams: Streams,
@@ -38,21 +49,23 @@ export function generateWorkload(
 ): TimedRequest[] {
   if (clients === 0) return [];
   const end = span.chaos;
-  const habits = generateHabits(scenario, streams, clients, end);
-  const requests = recoveryRequests(clients, habits.keys, span);
-  if (habits.rate <= 0) return requests;
+  const behaviour = generateBehaviour(scenario, streams, clients, end);
+  const requests = recoveryRequests(clients, behaviour.keys, span);
+  if (behaviour.rate <= 0) return requests;
   for (let client = 0; client < clients; client++) {
     const name = clientName(client);
-    generateOperations(habits, client, end, streams.stream(`draw/workload/${name}`), (at, body) => {
+    generateOperations(behaviour, client, end, streams.stream(`draw/workload/${name}`), (at, body) => {
       requests.push({ at, node: name, body });
     });
   }
   return requests;
 }
 
-/** When everything should work again, each client writes and reads once more: that shows that it does. */
+/**
+ * Returns a write and a read for each client late in the recovery, which show that the cluster works again.
+ */
 function recoveryRequests(clients: number, keys: number, { chaos, recovery }: RunSpan): TimedRequest[] {
-  return RECOVERED.flatMap(({ write, read }, round) => {
+  return RECOVERY_ROUNDS.flatMap(({ write, read }, round) => {
     const after = (share: number): Micros => chaos + Math.floor(recovery * share);
     return Array.from({ length: clients }, (_, client): TimedRequest[] => {
       const node = clientName(client);
@@ -69,38 +82,48 @@ function recoveryRequests(clients: number, keys: number, { chaos, recovery }: Ru
 }
 
 function generateOperations(
-  habits: ClientBehaviour,
+  behaviour: ClientBehaviour,
   client: number,
   end: Micros,
   stream: Stream,
-  ask: (at: Micros, operation: ClientOperation) => void,
+  addRequest: (at: Micros, operation: ClientOperation) => void,
 ): void {
-  const pause = SECOND / habits.rate;
+  const pause = SECOND / behaviour.rate;
   const last: (number | null)[] = [];
   let value = (client + 1) * VALUES_PER_CLIENT;
   let idle = 0;
-  for (let at = times(stream, pause, 0, 2); at < end; at += times(stream, pause, 0.1, 1.9)) {
-    while ((habits.idle[idle]?.[1] ?? Infinity) <= at) idle += 1;
-    const operations = stream.chance(habits.bursts) ? stream.int(2, 6) : 1;
-    if ((habits.idle[idle]?.[0] ?? Infinity) <= at) continue;
+  for (let at = drawMultiple(stream, pause, 0, 2); at < end; at += drawMultiple(stream, pause, 0.1, 1.9)) {
+    while ((behaviour.idle[idle]?.[1] ?? Infinity) <= at) idle += 1;
+    const operations = stream.chance(behaviour.bursts) ? stream.int(2, 6) : 1;
+    if ((behaviour.idle[idle]?.[0] ?? Infinity) <= at) continue;
     for (let i = 0; i < operations; i++) {
-      const op = stream.weighted(habits.mix);
-      const key = stream.int(0, habits.keys - 1);
+      const op = stream.weighted(behaviour.mix);
+      const key = stream.int(0, behaviour.keys - 1);
       if (op === 'get') {
-        ask(at, { kind: 'operation', op, key });
+        addRequest(at, { kind: 'operation', op, key });
         continue;
       }
       value += 1;
-      if (op === 'put') ask(at, { kind: 'operation', op, key, value });
-      else ask(at, { kind: 'operation', op, key, expected: expectation(stream, last[key], value), value });
+      if (op === 'put') addRequest(at, { kind: 'operation', op, key, value });
+      else
+        addRequest(at, {
+          kind: 'operation',
+          op,
+          key,
+          expected: expectation(stream, last[key], value),
+          value,
+        });
       last[key] = value;
     }
   }
 }
 
-/** Mostly what this client wrote last, which is true if no other client has written since; sometimes nothing, or nonsense. */
+/**
+ * Draws the expected value of a compare-and-set. It is usually this client's last write, which matches unless
+ * another client has written since, and sometimes null or a wrong value.
+ */
 function expectation(stream: Stream, last: number | null | undefined, value: number): number | null {
-  const kind = wordFrom(stream, [
+  const kind = pickWeighted(stream, [
     ['last', 7],
     ['nothing', 2],
     ['nonsense', 1],
@@ -108,7 +131,12 @@ function expectation(stream: Stream, last: number | null | undefined, value: num
   return kind === 'last' ? (last ?? null) : kind === 'nothing' ? null : value;
 }
 
-function generateHabits(scenario: Scenario, streams: Streams, clients: number, end: Micros): ClientBehaviour {
+function generateBehaviour(
+  scenario: Scenario,
+  streams: Streams,
+  clients: number,
+  end: Micros,
+): ClientBehaviour {
   const stated = scenario.workload;
   const swarm = scenario.chaos?.swarm === true;
   const pace = streams.stream('draw/workload/rate');
@@ -120,8 +148,8 @@ function generateHabits(scenario: Scenario, streams: Streams, clients: number, e
   const table = stated?.mix ?? (swarm ? mix.pick(SWARM_MIXES) : DEFAULTS.mix);
   return {
     rate: rate / clients,
-    keys: valueOf(keys, stated?.keys, () => (swarm ? intIn(keys, [1, 6]) : DEFAULTS.keys)),
-    mix: weighted(['put', 'cas', 'get'], table),
+    keys: statedOr(keys, stated?.keys, () => (swarm ? intIn(keys, [1, 6]) : DEFAULTS.keys)),
+    mix: weightsOf(['put', 'cas', 'get'], table),
     bursts: stated?.bursts ?? (swarm ? bursts.pick([0, 0, 0.1, 0.4]) : 0),
     idle: generateIdle(scenario, streams.stream('draw/workload/idle'), end),
   };
@@ -136,9 +164,9 @@ const SWARM_MIXES = [
   { put: 1, get: 8 },
 ];
 
-/** Operations a second. */
+/** Draws a swarm's request rate, in operations per second. */
 function swarmRate(stream: Stream): number {
-  const range = rangeFrom(stream, [
+  const range = pickRange(stream, [
     { range: [0.5, 3], weight: 3 },
     { range: [3, 10], weight: 5 },
     { range: [10, 25], weight: 2 },
@@ -156,11 +184,11 @@ function generateIdle(
     scenario.workload?.idle ?? (swarm && stream.chance(0.4) ? ([2 * SECOND, 30 * SECOND] as const) : null);
   if (length === null || length[1] === 0) return [];
   const spans: (readonly [Micros, Micros])[] = [];
-  let at = times(stream, length[1], 0.5, 4);
+  let at = drawMultiple(stream, length[1], 0.5, 4);
   while (at < end) {
     const until = at + intIn(stream, length);
     spans.push([at, until]);
-    at = until + times(stream, length[1], 0.5, 4);
+    at = until + drawMultiple(stream, length[1], 0.5, 4);
   }
   return spans;
 }

@@ -2,22 +2,22 @@ import type { Streams } from '../../sim/index.ts';
 import { DEFAULTS } from '../file/defaults.ts';
 import type { Scenario } from '../file/scenario.ts';
 import type { Overrides } from './generated-run.ts';
-import { valueOf, intIn } from './random-values.ts';
+import { statedOr, intIn } from './random-values.ts';
 
 /** The number of nodes by role. */
-export interface Size {
+export interface ClusterSize {
   readonly voters: number;
   readonly spares: number;
   readonly clients: number;
 }
 
-/** Draws the sizes. */
-export function generateSize(scenario: Scenario, streams: Streams, overrides: Overrides): Size {
+/** Draws the numbers of voters, spares and clients. */
+export function generateSize(scenario: Scenario, streams: Streams, overrides: Overrides): ClusterSize {
   const swarm = scenario.chaos?.swarm === true;
   const nodes = streams.stream('draw/nodes');
   const spares = streams.stream('draw/spares');
   const clients = streams.stream('draw/clients');
-  const drawn = valueOf(nodes, scenario.cluster?.nodes, () =>
+  const drawn = statedOr(nodes, scenario.cluster?.nodes, () =>
     swarm
       ? nodes.weighted([
           [1, 2],
@@ -33,17 +33,18 @@ export function generateSize(scenario: Scenario, streams: Streams, overrides: Ov
   );
   return {
     voters: overrides.nodes ?? drawn,
-    spares: valueOf(spares, scenario.cluster?.spares, () =>
+    spares: statedOr(spares, scenario.cluster?.spares, () =>
       swarm ? intIn(spares, [0, DEFAULTS.swarm.spares]) : DEFAULTS.spares,
     ),
-    clients: valueOf(clients, scenario.workload?.clients, () =>
+    clients: statedOr(clients, scenario.workload?.clients, () =>
       swarm
         ? clients.weighted([
             [1, 2],
             [2, 2],
             [3, 2],
             [4, 2],
-            // Each waits for its answer: only many clients make a long tail of uncommitted entries.
+            // Each client waits for its response, so only many clients produce a long tail of uncommitted
+            // entries.
             [DEFAULTS.swarm.clients, 3],
           ])
         : DEFAULTS.clients,

@@ -4,7 +4,9 @@ import type { Scenario } from '../file/scenario.ts';
 import { generateRun } from './generate-run.ts';
 import type { RaftSettings } from '../configuration/configuration-shape.ts';
 
-/** For how long a leader must stay to end a leaderless episode, where a scenario's controllers state this. */
+/**
+ * Returns how long a leader must stay to end a leaderless episode, for controllers with the given settings.
+ */
 function calmOf(raft: RaftSettings): number | undefined {
   const scenario: Scenario = {
     name: 'x',
@@ -15,7 +17,7 @@ function calmOf(raft: RaftSettings): number | undefined {
   return generateRun(scenario, 1).controller?.leaderless.settledAfter;
 }
 
-describe('the calm that ends a leaderless episode (S4.3, S4.5)', () => {
+describe('the stable period that ends a leaderless episode (S4.3, S4.5)', () => {
   it('is as stated, and otherwise one election timeout', () => {
     expect(calmOf({ leaderlessEndsAfter: [2 * SECOND, 2 * SECOND] })).toBe(2 * SECOND);
     expect(calmOf({ electionTimeout: [7 * SECOND, 7 * SECOND] })).toBe(7 * SECOND);

@@ -5,56 +5,60 @@ import { DEFAULTS } from '../file/defaults.ts';
 import type { JoinConfig } from '../configuration/settings.ts';
 import type { Scenario } from '../file/scenario.ts';
 import type { AboveRaft } from '../raft-cluster/system.ts';
-import { valueOf, intIn } from './random-values.ts';
-import type { Size } from './cluster-size.ts';
+import { statedOr, intIn } from './random-values.ts';
+import type { ClusterSize } from './cluster-size.ts';
 import type { Timing } from './raft-timing.ts';
 
-/** As many nodes as a cluster can have. */
-const EVERYBODY = 101;
+/** The maximum number of nodes in a cluster. */
+const MAX_NODES = 101;
 
-/** Draws what controllers do above Raft; undefined for plain Raft members. */
+/** Draws the controllers' settings above Raft, or returns undefined for plain Raft members. */
 export function generateController(
   scenario: Scenario,
   streams: Streams,
   timing: Timing,
-  { voters, spares }: Pick<Size, 'voters' | 'spares'>,
+  { voters, spares }: Pick<ClusterSize, 'voters' | 'spares'>,
 ): AboveRaft | undefined {
   if (!isOfControllers(scenario, streams)) return undefined;
   const defaults = {
     ...DEFAULTS.controller,
-    ...(scenario.chaos?.swarm === true ? generateSwarmed(streams, voters, voters + spares) : {}),
+    ...(scenario.chaos?.swarm === true ? generateSwarmSettings(streams, voters, voters + spares) : {}),
   };
   const config = scenario.cluster?.config;
   const heartbeat = config?.controller?.heartbeat;
   const stream = streams.stream('draw/controller');
-  const warnAfter = valueOf(stream, config?.raft?.warnWhenLeaderlessFor, () => defaults.leaderless.warnAfter);
-  const critical = valueOf(
+  const warnAfter = statedOr(
+    stream,
+    config?.raft?.warnWhenLeaderlessFor,
+    () => defaults.leaderless.warnAfter,
+  );
+  const critical = statedOr(
     stream,
     config?.raft?.criticalWhenLeaderlessFor,
     () => CRITICAL_FACTOR * warnAfter,
   );
   const { retry } = defaults;
-  const min = valueOf(stream, config?.discovery?.retry?.min, () => retry.min);
-  const max = valueOf(stream, config?.discovery?.retry?.max, () => retry.max);
+  const min = statedOr(stream, config?.discovery?.retry?.min, () => retry.min);
+  const max = statedOr(stream, config?.discovery?.retry?.max, () => retry.max);
   const sync = config?.controller?.state_sync_interval;
   return {
     heartbeat: {
-      interval: valueOf(stream, heartbeat?.interval, () => defaults.heartbeat.interval),
-      baseTimeout: valueOf(stream, heartbeat?.base_timeout, () => defaults.heartbeat.baseTimeout),
+      interval: statedOr(stream, heartbeat?.interval, () => defaults.heartbeat.interval),
+      baseTimeout: statedOr(stream, heartbeat?.base_timeout, () => defaults.heartbeat.baseTimeout),
       dynamicAdjustment: heartbeat?.dynamic_adjustment ?? defaults.heartbeat.dynamicAdjustment,
     },
-    stateSyncInterval: valueOf(stream, sync, () => defaults.stateSyncInterval),
+    stateSyncInterval: statedOr(stream, sync, () => defaults.stateSyncInterval),
     leaderless: {
       warnAfter,
       criticalAfter: Math.max(critical, warnAfter + SECOND),
-      settledAfter: valueOf(stream, config?.raft?.leaderlessEndsAfter, () => timing.electionTimeout),
+      settledAfter: statedOr(stream, config?.raft?.leaderlessEndsAfter, () => timing.electionTimeout),
     },
     gossip: defaults.gossip,
     joinAs: defaults.joinAs,
     join: generateJoinTimes(stream, config?.controller?.join),
     operate: defaults.operate,
-    preferredLeaders: valueOf(stream, scenario.cluster?.preferredLeaders, () =>
-      config?.raft?.preferredLeader === true ? EVERYBODY : defaults.preferredLeaders,
+    preferredLeaders: statedOr(stream, scenario.cluster?.preferredLeaders, () =>
+      config?.raft?.preferredLeader === true ? MAX_NODES : defaults.preferredLeaders,
     ),
     preference: defaults.preference,
     eviction: {
@@ -62,9 +66,9 @@ export function generateController(
         config?.eviction?.after === undefined
           ? defaults.eviction.after
           : intIn(stream, config.eviction.after),
-      minimumVoters: valueOf(stream, config?.eviction?.minVoters, () => defaults.eviction.minimumVoters),
+      minimumVoters: statedOr(stream, config?.eviction?.minVoters, () => defaults.eviction.minimumVoters),
     },
-    bootstrapExpect: valueOf(stream, config?.discovery?.bootstrapExpect, () => defaults.bootstrapExpect),
+    bootstrapExpect: statedOr(stream, config?.discovery?.bootstrapExpect, () => defaults.bootstrapExpect),
     retry: { min, max: Math.max(max, 2 * min) },
     version: defaults.version,
   };
@@ -73,36 +77,39 @@ export function generateController(
 function generateJoinTimes(stream: Stream, stated: JoinConfig | undefined): AboveRaft['join'] {
   const { join } = DEFAULTS.controller;
   return {
-    timeout: valueOf(stream, stated?.timeout, () => join.timeout),
+    timeout: statedOr(stream, stated?.timeout, () => join.timeout),
     retryInterval: join.retryInterval,
-    stepTimeout: valueOf(stream, stated?.stepTimeout, () => join.stepTimeout),
-    bindTimeout: valueOf(stream, stated?.bindTimeout, () => join.bindTimeout),
-    reservationTime: valueOf(stream, stated?.reservationTime, () => join.reservationTime),
+    stepTimeout: statedOr(stream, stated?.stepTimeout, () => join.stepTimeout),
+    bindTimeout: statedOr(stream, stated?.bindTimeout, () => join.bindTimeout),
+    reservationTime: statedOr(stream, stated?.reservationTime, () => join.reservationTime),
     standingInterval: join.standingInterval,
   };
 }
 
 /**
- * Whether this run's members are controllers: where either may be simulated, one seed in seven has them. Their runs take three
- * times as long, and find bugs of Raft no more often.
+ * Whether this run's members are controllers. With `system: either`, about one seed in seven has them,
+ * because their runs take three times as long and find Raft bugs no more often.
  */
 function isOfControllers({ system }: Scenario, streams: Streams): boolean {
   return system === 'either' ? !streams.stream('draw/system').chance(0.85) : system === 'controllers';
 }
 
-/** What a swarm varies of a controller where the file says nothing. */
-type Swarmed = Pick<
+/** The controller settings that a swarm varies if the file omits them. */
+type SwarmSettings = Pick<
   AboveRaft,
   'heartbeat' | 'stateSyncInterval' | 'leaderless' | 'preferredLeaders' | 'bootstrapExpect' | 'eviction'
 >;
 
 /**
- * Draws what a swarm varies of controllers. Most keep the articles' settings, for whose sake the bounds are promised; a few
- * runs begin with blank nodes that found the cluster themselves: more than half of all there are, spares included, since
- * one cluster is promised to no more than that, and never more than are started. Their leaders evict nobody: those evicted are
- * wiped, and could found another cluster.
+ * Draws the controller settings of a swarm. Most runs keep the articles' settings, for which the bounds are
+ * guaranteed.
+ *
+ * A few runs start with blank nodes that bootstrap the cluster themselves. `bootstrapExpect` is then a
+ * majority of all nodes including spares, because only that guarantees a single cluster, and at most the
+ * number that are started. Such runs have no eviction, because evicted nodes are wiped and could bootstrap a
+ * second cluster.
  */
-function generateSwarmed(streams: Streams, voters: number, nodes: number): Swarmed {
+function generateSwarmSettings(streams: Streams, voters: number, nodes: number): SwarmSettings {
   const stream = streams.stream('draw/controller/swarm');
   const { heartbeat, stateSyncInterval, leaderless, eviction } = DEFAULTS.controller;
   const documented = stream.chance(0.6);
@@ -114,17 +121,17 @@ function generateSwarmed(streams: Streams, voters: number, nodes: number): Swarm
   const prefers = stream.chance(0.3);
   const preferred = intIn(stream, [1, voters]);
   const majority = Math.floor(nodes / 2) + 1;
-  const founds = stream.chance(0.15) && majority <= voters;
+  const bootstraps = stream.chance(0.15) && majority <= voters;
   const expected = intIn(stream, [Math.min(majority, voters), voters]);
   const evicts = stream.chance(0.25);
   const after = intIn(stream, [10 * SECOND, 60 * SECOND]);
   const minimumVoters = intIn(stream, [1, Math.max(1, voters)]);
   return {
-    eviction: evicts && !founds ? { after, minimumVoters } : eviction,
+    eviction: evicts && !bootstraps ? { after, minimumVoters } : eviction,
     heartbeat: documented ? heartbeat : { interval, baseTimeout, dynamicAdjustment },
     stateSyncInterval: documented ? stateSyncInterval : sync,
     leaderless: { ...leaderless, warnAfter },
     preferredLeaders: prefers ? preferred : 0,
-    bootstrapExpect: founds ? expected : 0,
+    bootstrapExpect: bootstraps ? expected : 0,
   };
 }

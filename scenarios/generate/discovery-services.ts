@@ -6,31 +6,36 @@ import type { Scenario } from '../file/scenario.ts';
 import type { SeedMode } from '../file/scenario-words.ts';
 import { serviceNames } from '../raft-cluster/system.ts';
 import type { DiscoveryShape } from '../raft-cluster/system.ts';
-import { valueOf, intIn, shareIn } from './random-values.ts';
-import type { Size } from './cluster-size.ts';
+import { statedOr, intIn, shareIn } from './random-values.ts';
+import type { ClusterSize } from './cluster-size.ts';
 
-/** A service that lies does so for a time from this range, before it perhaps tells another lie. */
-const LASTS = [5 * SECOND, 60 * SECOND] as const;
+/** The range for the duration of one period of a discovery service's behaviour. */
+const PERIOD_LENGTH = [5 * SECOND, 60 * SECOND] as const;
 
-/** Where controllers look for each other, and what the services answer. */
+/**
+ * The generated seeds and services for discovery, and the requests that make the services respond wrongly.
+ */
 interface GeneratedDiscovery {
   readonly shape: DiscoveryShape;
   readonly lies: readonly TimedRequest[];
 }
 
-/** Draws the seeds of each node, the services, and their lies; undefined where the scenario says nothing of them. */
+/**
+ * Draws each node's seeds, the discovery services, and their periods of wrong responses. Returns undefined if
+ * the scenario has no `discovery`.
+ */
 export function generateDiscovery(
   scenario: Scenario,
   streams: Streams,
-  { voters, spares }: Size,
+  { voters, spares }: ClusterSize,
   end: Micros,
 ): GeneratedDiscovery | undefined {
   const { discovery } = scenario;
   if (discovery === undefined) return undefined;
   const nodes = voters + spares;
   const stream = streams.stream('draw/discovery');
-  const dns = valueOf(stream, discovery.dns, () => 0);
-  const registries = valueOf(stream, discovery.registries, () => 0);
+  const dns = statedOr(stream, discovery.dns, () => 0);
+  const registries = statedOr(stream, discovery.registries, () => 0);
   const services = [...many('dns', dns), ...many('registry', registries)];
   const seeds = generateSeeds(discovery.seeds ?? 'all', services.length, nodes, streams);
   const truth = discovery.truth === undefined ? end : Math.min(end, intIn(stream, discovery.truth));
@@ -45,7 +50,7 @@ function many(kind: ServiceKind, count: number): readonly ServiceKind[] {
 }
 
 function generateSeeds(
-  word: SeedMode,
+  mode: SeedMode,
   services: number,
   nodes: number,
   streams: Streams,
@@ -53,8 +58,8 @@ function generateSeeds(
   const stream = streams.stream('draw/discovery/seeds');
   const drawn = stream.pick(['all', 'some', 'none'] as const);
   // Without a service there must be seeds.
-  const settled = word !== 'any' ? word : services === 0 && drawn === 'none' ? 'some' : drawn;
-  // Some: a star around one node, or the previous node and random others.
+  const settled = mode !== 'any' ? mode : services === 0 && drawn === 'none' ? 'some' : drawn;
+  // For `some`, the seeds form either a star around one node, or the previous node plus random others.
   const center = services === 0 && stream.chance(0.5) ? stream.int(0, nodes - 1) : -1;
   return Array.from({ length: nodes }, (_, node) => {
     const others = Array.from({ length: nodes }, (__, other) => other).filter((other) => other !== node);
@@ -73,7 +78,7 @@ function generateSeeds(
   });
 }
 
-/** A service lies for so large a share of the time up to `truth`, now in one way, now in another. */
+/** Draws a service's periods of wrong responses, which cover about `share` of the time up to `truth`. */
 function generateLies(
   name: string,
   nodes: number,
@@ -85,7 +90,7 @@ function generateLies(
   const lies: TimedRequest[] = [];
   let at = 0;
   while (at < truth) {
-    const lasts = Math.min(intIn(stream, LASTS), truth - at);
+    const lasts = Math.min(intIn(stream, PERIOD_LENGTH), truth - at);
     const lie = stream.pick(LIES);
     const named = someOf(nodes, stream);
     if (stream.chance(share)) {

@@ -43,13 +43,13 @@ describe('the default scenario', () => {
     }
   });
 
-  it('varies sizes, times and targets with the seed', () => {
+  it('varies its sizes, times and targets with the seed', () => {
     const runs = Array.from({ length: 30 }, (_, seed) => generateRun(chaos, seed));
     expect(new Set(runs.map(({ voters }) => voters))).toEqual(new Set([3, 4, 5]));
     expect(new Set(runs.map(({ plan }) => plan.faults[3]?.at)).size).toBe(runs.length);
   });
 
-  it('lasts longer for a longer threshold of the warning, up to a limit, unless a duration is given', () => {
+  it('lasts longer for a higher warning threshold, up to a limit, unless a duration is given', () => {
     expect(generateRun(withThreshold(3 * MINUTE), 1).span.chaos).toBeGreaterThan(6 * MINUTE);
     expect(generateRun(withThreshold(60 * MINUTE), 1).span.chaos).toBe(15 * MINUTE);
     expect(generateRun(withThreshold(3 * MINUTE), 1, { duration: MINUTE }).span.chaos).toBe(MINUTE);

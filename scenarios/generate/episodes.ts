@@ -4,41 +4,44 @@ import type { ScenarioAction } from '../file/scenario.ts';
 import type { Episode } from '../file/scenario-words.ts';
 import { FOREIGN } from '../raft-cluster/foreign-controller.ts';
 import { memberName } from '../raft-cluster/system.ts';
-import type { Size } from './cluster-size.ts';
+import type { ClusterSize } from './cluster-size.ts';
 import type { Timing } from './raft-timing.ts';
-import { times } from './random-values.ts';
+import { drawMultiple } from './random-values.ts';
 
 /** The settings that episodes depend on. */
 interface EpisodeContext {
-  readonly size: Size;
+  readonly size: ClusterSize;
   readonly timing: Timing;
   /** The threshold of the leaderless warning. */
   readonly warnAfter: Micros;
 }
 
-/** The episodes of a run, as far as they do not depend on its duration. */
+/** The episodes of a run, before its duration is known. */
 export interface Episodes {
-  /** No other fault is generated before this time, so that the episodes up to there have their effect. */
+  /** No other fault is generated before this time, so that the initial episodes run undisturbed. */
   readonly quietUntil: Micros;
-  /** The shortest duration that has room for all of them. */
+  /** The shortest duration that has room for all episodes. */
   readonly minDuration: Micros;
-  /** The faults and requests of all episodes, in a run whose faults end at `end`. */
+  /** Returns the faults and requests of all episodes, for a run whose chaos phase ends at `end`. */
   actions(end: Micros): readonly ScenarioAction[];
 }
 
-/** Faults and requests, at times from their own start. */
+/** A sequence of faults and requests, with times relative to its start. */
 interface Sequence {
   readonly actions: readonly ScenarioAction[];
   readonly length: Micros;
 }
 
-/** `quiet` happens at the start of the run, undisturbed; `later` at any time after that, among the other faults. */
+/**
+ * The parts of an episode. `quiet` runs undisturbed at the start of the run. `later` runs at any time after
+ * that, among the other faults.
+ */
 interface EpisodeParts {
   readonly quiet?: Sequence;
   readonly later?: Sequence;
 }
 
-/** Episodes lengthen a run to no more than this, whatever the threshold of the warning is. */
+/** The maximum duration to which episodes lengthen a run, whatever the warning threshold is. */
 const MAX_DURATION: Micros = 15 * MINUTE;
 
 const GENERATORS: Readonly<Record<Episode, (context: EpisodeContext, stream: Stream) => EpisodeParts>> = {
@@ -58,10 +61,10 @@ export function generateEpisodes(
   const { heartbeatTimeout, electionTimeout } = context.timing;
   const parts = names.map((name) => GENERATORS[name](context, streams.stream(`draw/episodes/${name}`)));
   const quiet: ScenarioAction[] = [];
-  // The first election, and a second round if its votes are split.
+  // Leave time for the first election, and for a second round after a split vote.
   let quietUntil = names.length === 0 ? 0 : 2 * (heartbeatTimeout + electionTimeout);
   for (const { actions, length } of parts.flatMap((part) => part.quiet ?? [])) {
-    quiet.push(...delayed(actions, quietUntil));
+    quiet.push(...delayActions(actions, quietUntil));
     quietUntil += length;
   }
   const later = parts.flatMap((part) => part.later ?? []);
@@ -71,13 +74,13 @@ export function generateEpisodes(
     actions(end) {
       const stream = streams.stream('draw/episodes/times');
       const start = (length: Micros): Micros => stream.int(quietUntil, Math.max(quietUntil, end - length));
-      return [...quiet, ...later.flatMap(({ actions, length }) => delayed(actions, start(length)))];
+      return [...quiet, ...later.flatMap(({ actions, length }) => delayActions(actions, start(length)))];
     },
   };
 }
 
-/** The actions, each later by `delay`. */
-export function delayed(actions: readonly ScenarioAction[], delay: Micros): readonly ScenarioAction[] {
+/** Returns the actions with `delay` added to their times. */
+export function delayActions(actions: readonly ScenarioAction[], delay: Micros): readonly ScenarioAction[] {
   return actions.map((action) => ({ ...action, at: action.at + delay }));
 }
 
@@ -89,16 +92,17 @@ function joinBlank({ size }: EpisodeContext, stream: Stream): EpisodeParts {
   if (size.spares === 0) return {};
   const node = memberName(size.voters);
   const join = { kind: 'join', node, via: anyVoter(size, stream) } as const;
-  // Before the start: a blank node asks to be joined by itself, with its right address.
+  // This request precedes the start, because a running blank node would request its own join, with the
+  // correct address.
   const mistaken = stream.chance(0.5) ? [{ at: 0, operator: { ...join, address: UNUSED_ADDRESS } }] : [];
-  const start = times(stream, SECOND, 0.2, 1);
-  const requested = start + times(stream, SECOND, 0, 1) + mistaken.length * 3 * SECOND;
+  const start = drawMultiple(stream, SECOND, 0.2, 1);
+  const requested = start + drawMultiple(stream, SECOND, 0, 1) + mistaken.length * 3 * SECOND;
   const actions: readonly ScenarioAction[] = [
     ...mistaken,
     { at: start, fault: { kind: 'start', node } },
     { at: requested, operator: join },
   ];
-  return { quiet: { actions, length: requested + times(stream, SECOND, 3, 4) } };
+  return { quiet: { actions, length: requested + drawMultiple(stream, SECOND, 3, 4) } };
 }
 
 /**
@@ -108,7 +112,7 @@ function joinBlank({ size }: EpisodeContext, stream: Stream): EpisodeParts {
 function joinWithoutApi({ size }: EpisodeContext, stream: Stream): EpisodeParts {
   if (size.spares === 0) return {};
   const node = memberName(size.voters);
-  const requested = times(stream, SECOND, 0.1, 0.5);
+  const requested = drawMultiple(stream, SECOND, 0.1, 0.5);
   const length = requested + 2 * SECOND;
   const actions: readonly ScenarioAction[] = [
     { at: 0, fault: { kind: 'start', node } },
@@ -126,17 +130,17 @@ function joinWithoutApi({ size }: EpisodeContext, stream: Stream): EpisodeParts 
 function joinInitialized({ size }: EpisodeContext, stream: Stream): EpisodeParts {
   const join = (node: NodeRef) => ({ kind: 'join', node, via: anyVoter(size, stream) }) as const;
   const changed = stream.pick([{ as: 'learner' }, { address: UNUSED_ADDRESS }] as const);
-  const second = times(stream, SECOND, 2, 3);
+  const second = drawMultiple(stream, SECOND, 2, 3);
   const quiet = {
     actions: [
       { at: 0, operator: join(FOREIGN) },
       { at: second, operator: { ...join(anyVoter(size, stream)), ...changed } },
     ],
-    length: second + times(stream, SECOND, 2, 3),
+    length: second + drawMultiple(stream, SECOND, 2, 3),
   };
   if (size.spares === 0) return { quiet };
   const node = memberName(size.voters);
-  const requested = times(stream, SECOND, 2, 8);
+  const requested = drawMultiple(stream, SECOND, 2, 8);
   const actions: readonly ScenarioAction[] = [
     { at: 0, operator: { kind: 'remove', node } },
     { at: requested, operator: join(node) },
@@ -147,24 +151,28 @@ function joinInitialized({ size }: EpisodeContext, stream: Stream): EpisodeParts
 /** The leader is isolated until after its warning is due. It steps down when its lease ends. */
 function isolateLeader({ timing, warnAfter }: EpisodeContext, stream: Stream): EpisodeParts {
   const length = timing.leaderLeaseTimeout + timing.heartbeatInterval + warnAfter + 2 * SECOND;
-  const fault = { kind: 'isolate', node: '@leader', for: length + times(stream, SECOND, 0, 8) } as const;
+  const fault = {
+    kind: 'isolate',
+    node: '@leader',
+    for: length + drawMultiple(stream, SECOND, 0, 8),
+  } as const;
   return { quiet: { actions: [{ at: 0, fault }], length } };
 }
 
 /** The nodes are split into three groups of about equal size until after their warnings are due. */
 function loseQuorum({ size, timing, warnAfter }: EpisodeContext, stream: Stream): EpisodeParts {
   const names = Array.from({ length: size.voters + size.spares }, (_, index) => memberName(index));
-  // Voters are dealt first, so that no group has a majority of them.
+  // Distribute the voters first, so that no group has a majority of them.
   const dealt = [...stream.shuffle(names.slice(0, size.voters)), ...names.slice(size.voters)];
   const groups = [0, 1, 2]
     .map((group) => dealt.filter((_, index) => index % 3 === group))
     .filter((group) => group.length > 0);
   if (groups.length < 2) return {};
   // A follower notices within three heartbeat timeouts that its leader is gone.
-  const length = 3 * timing.heartbeatTimeout + warnAfter + times(stream, SECOND, 2, 10);
+  const length = 3 * timing.heartbeatTimeout + warnAfter + drawMultiple(stream, SECOND, 2, 10);
   return { later: { actions: [{ at: 0, fault: { kind: 'partition', groups, for: length } }], length } };
 }
 
-function anyVoter({ voters }: Size, stream: Stream): NodeRef {
+function anyVoter({ voters }: ClusterSize, stream: Stream): NodeRef {
   return memberName(stream.int(0, voters - 1));
 }

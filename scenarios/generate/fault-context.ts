@@ -1,29 +1,31 @@
 import type { Micros, NodeRef, Stream, Streams } from '../../sim/index.ts';
 import type { PartitionShape } from '../file/scenario-words.ts';
 import type { Range } from '../../sim/format/yaml/quantity.ts';
-import { wordFrom } from './random-values.ts';
+import { pickWeighted } from './random-values.ts';
 import type { Timing } from './raft-timing.ts';
 import type { ChaosSettings } from '../file/section-shapes.ts';
 
-/** What every generator of faults knows about the cluster it plagues. Microseconds. */
+/** The information about the cluster that all fault generators share. Times are in microseconds. */
 export interface FaultContext {
   readonly streams: Streams;
   readonly timing: Timing;
-  /** See {@link electionScale}: the unit of what chaos measures out. */
+  /** The time unit of the chaos: see {@link electionScale}. */
   readonly scale: Micros;
-  /** Nothing strikes at or after this time. */
+  /** The end of the chaos phase. No fault is injected at or after it. */
   readonly end: Micros;
-  /** `ctrl1` … */
+  /** The names of the initial voters: `ctrl1`, `ctrl2`, and so on. */
   readonly voters: readonly NodeRef[];
-  /** Nodes with blank disks, off at first. */
+  /** The nodes with blank disks, which are initially powered off. */
   readonly spares: readonly NodeRef[];
-  /** Voters whose disks may be lost: a minority, also if all of {@link expendable} have left. */
+  /**
+   * The voters whose disks may be lost. They remain a minority even if all of {@link expendable} have left.
+   */
   readonly losable: readonly NodeRef[];
   /** Voters that the operator may remove or demote. */
   readonly expendable: readonly NodeRef[];
-  /** Spares that the operator may remove or demote, whatever for. */
+  /** The spares that the operator may remove or demote for any reason. */
   readonly dismissible: readonly NodeRef[];
-  /** How often the operator may remove or demote the leader. */
+  /** The number of times that the operator may remove or demote the leader. */
   readonly leadersExpendable: number;
   readonly lasts: Range;
   readonly atLeader: number;
@@ -31,31 +33,36 @@ export interface FaultContext {
   readonly partitions: readonly (readonly [shape: PartitionShape, weight: number])[];
   /** The clock error that Raft allows for, in parts per million. */
   readonly driftBound: number;
-  /** Longest latency of disks without a fault. */
+  /** The maximum disk latency in the absence of faults. */
   readonly diskLatency: Micros;
 }
 
-/** How long a fault lasts: below and above the time of an election alike, where the range allows both. */
+/**
+ * Draws the duration of a fault. If the range allows it, durations below and above the time of an election
+ * are equally likely.
+ */
 export function faultDuration(context: FaultContext, stream: Stream): Micros {
   const [min, max] = context.lasts;
   if (min >= context.scale || max <= context.scale) return stream.int(min, max);
   return stream.chance(0.5) ? stream.int(min, context.scale) : stream.int(context.scale, max);
 }
 
-/** The node that a fault hits: the leader, now and then some follower, else a voter by name, rarely a spare. */
+/**
+ * Draws the target of a fault: the leader, sometimes a follower, otherwise a named voter, and rarely a spare.
+ */
 export function faultTarget(context: FaultContext, stream: Stream): NodeRef {
   if (stream.chance(context.atLeader)) return '@leader';
   if (stream.chance(0.15)) return '@follower';
   return anyMember(context, stream);
 }
 
-/** A member by name. */
+/** Draws the name of a voter, or occasionally of a spare. */
 function anyMember(context: FaultContext, stream: Stream): NodeRef {
   const spare = context.spares.length > 0 && stream.chance(0.15);
   return stream.pick(spare ? context.spares : context.voters);
 }
 
-/** Two different members, in either direction; null where there are no two. */
+/** Draws a link between two different members, or returns null if there is only one. */
 export function anyLink(context: FaultContext, stream: Stream): { from: NodeRef; to: NodeRef } | null {
   if (context.voters.length + context.spares.length < 2) return null;
   const one = stream.chance(context.atLeader) ? '@leader' : anyMember(context, stream);
@@ -65,39 +72,42 @@ export function anyLink(context: FaultContext, stream: Stream): { from: NodeRef;
 }
 
 /**
- * How few voters there may be without an operator, whether spares may be among them, and how many nodes may be blank at a
- * time.
+ * The limits for a fault budget: the fewest voters that can exist without an operator's action, whether
+ * spares can be among them, and the most nodes that may be blank at once.
  */
-interface Limits {
+interface BudgetLimits {
   readonly fewest: number;
   readonly withSpares: boolean;
-  readonly mostBlank: number;
+  readonly maxBlank: number;
 }
 
 /**
- * Which voters may lose their disks, and which may be removed or demoted: whatever of it comes to pass, and in
- * whichever order, those who lost their disks are a minority of the voters there are. `fewest`: there may be as
- * few voters without an operator, while the cluster is young or when leaders have evicted silent members. `withSpares`:
- * spares may be among the few, since they have helped to found the cluster, or are left after an eviction. `mostBlank`: a
- * node is blank after it has lost its disk, when it returns after its removal, and as a spare; more of them at a time could
- * found another cluster.
+ * Chooses which voters may lose their disks, and which may be removed or demoted. Whatever subset of this
+ * happens, in any order, the voters that lost their disks remain a minority.
+ *
+ * - `fewest`: the number of voters can drop this low without an operator, during the bootstrap or after
+ *   evictions.
+ * - `withSpares`: spares may be among those voters, because they took part in the bootstrap or remain after
+ *   an eviction.
+ * - `maxBlank`: more blank nodes at once could bootstrap a second cluster. A node is blank as a spare, after
+ *   losing its disk, and when it returns after its removal.
  */
 export function chooseFaultBudget(
   streams: Streams,
   { voters, spares }: Pick<FaultContext, 'voters' | 'spares'>,
   wipes: boolean,
   removals: boolean,
-  { fewest, withSpares, mostBlank }: Limits,
+  { fewest, withSpares, maxBlank }: BudgetLimits,
 ): Pick<FaultContext, 'losable' | 'expendable' | 'dismissible' | 'leadersExpendable'> {
   const stream = streams.stream('draw/sacrifices');
   const count = Math.min(voters.length, fewest);
   const order = stream.shuffle(voters);
-  const blank = Math.max(0, mostBlank - spares.length);
-  const mostLost = Math.min(blank, Math.floor((count - 1) / 2));
-  // A seed either loses disks or removes leaders: which node will lead is not known here.
-  const lost = wipes && (!removals || stream.chance(0.6)) ? stream.int(Math.min(1, mostLost), mostLost) : 0;
-  const mostLeaving = Math.min(blank - lost, count - 1 - 2 * lost, Math.max(1, count - 2));
-  const leaving = removals ? Math.max(0, mostLeaving) : 0;
+  const blank = Math.max(0, maxBlank - spares.length);
+  const maxLost = Math.min(blank, Math.floor((count - 1) / 2));
+  // A seed either loses disks or removes leaders, because it is not known here which node will lead.
+  const lost = wipes && (!removals || stream.chance(0.6)) ? stream.int(Math.min(1, maxLost), maxLost) : 0;
+  const maxLeaving = Math.min(blank - lost, count - 1 - 2 * lost, Math.max(1, count - 2));
+  const leaving = removals ? Math.max(0, maxLeaving) : 0;
   const safe = withSpares ? count - 1 - 2 * lost - leaving : spares.length;
   return {
     losable: order.slice(0, lost),
@@ -107,13 +117,13 @@ export function chooseFaultBudget(
   };
 }
 
-/** The settings of chaos that a swarm draws, where the file leaves them out. */
+/** Draws the chaos settings of a swarm, which apply if the file omits them. */
 export function swarmChaos(
   streams: Streams,
   scale: Micros,
 ): Required<Pick<ChaosSettings, 'lasts' | 'atLeader' | 'armed' | 'absent'>> {
   const stream = streams.stream('draw/chaos');
-  const reach = wordFrom(stream, [
+  const reach = pickWeighted(stream, [
     ['short', 2],
     ['mixed', 5],
     ['long', 2],

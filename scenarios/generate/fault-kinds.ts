@@ -2,7 +2,7 @@ import type { Streams } from '../../sim/index.ts';
 import { DEFAULTS } from '../file/defaults.ts';
 import { CHAOS_KINDS } from '../file/scenario-words.ts';
 import type { ChaosKind } from '../file/scenario-words.ts';
-import { weighted, wordFrom } from './random-values.ts';
+import { weightsOf, pickWeighted } from './random-values.ts';
 import type { ChaosSettings } from '../file/section-shapes.ts';
 
 /** The kinds that a swarm chooses from, with their weights. */
@@ -30,45 +30,48 @@ export const SWARM_KINDS: Readonly<Partial<Record<ChaosKind, number>>> = {
   figure8: 4,
   burst: 3,
   ambush: 6,
-  // Controllers alone are validated when they join.
+  // Only controllers validate joins.
   joinTrial: 0,
 };
 
 const SWARM_KINDS_OF_CONTROLLERS: typeof SWARM_KINDS = { ...SWARM_KINDS, joinTrial: 2 };
 
-/** The kinds of fault that occur in a run, with their weights; `total` counts those that were left to chance, too. */
-export interface Kinds {
+/**
+ * The kinds of fault that occur in a run, with their weights. `total` also includes the weights of the kinds
+ * that the seed omitted.
+ */
+export interface RunFaultKinds {
   readonly present: readonly (readonly [kind: ChaosKind, weight: number])[];
   readonly total: number;
 }
 
 /** Whether one of these kinds occurs in the run. */
-export function occurs({ present }: Kinds, ...any: readonly ChaosKind[]): boolean {
+export function occurs({ present }: RunFaultKinds, ...any: readonly ChaosKind[]): boolean {
   return present.some(([kind]) => any.includes(kind));
 }
 
-/** Decides which kinds of fault occur at all. */
+/** Draws which kinds of fault occur in a run. */
 export function generateKinds(
   chaos: ChaosSettings,
   absent: number,
   ofControllers: boolean,
   streams: Streams,
-): Kinds {
+): RunFaultKinds {
   const stream = streams.stream('draw/kinds');
   const swarm = ofControllers ? SWARM_KINDS_OF_CONTROLLERS : SWARM_KINDS;
   const table = chaos.kinds ?? (chaos.swarm === true ? swarm : DEFAULTS.kinds);
-  const possible = weighted(CHAOS_KINDS, table).filter(([, weight]) => weight > 0);
+  const possible = weightsOf(CHAOS_KINDS, table).filter(([, weight]) => weight > 0);
   const total = possible.reduce((sum, [, weight]) => sum + weight, 0);
   const present = possible.filter(() => !stream.chance(absent));
-  // What the file says of kinds holds; only a swarm that is left free has moods.
+  // The file's own settings always apply. Only an unconstrained swarm sometimes has no kind, or just one.
   if (chaos.swarm !== true || chaos.kinds !== undefined || chaos.absent !== undefined)
     return { present, total };
-  const mood = wordFrom(stream, [
+  const variant = pickWeighted(stream, [
     ['as drawn', 22],
     ['nothing', 1],
     ['one kind', 2],
   ]);
-  if (mood === 'nothing') return { present: [], total };
-  if (mood === 'one kind') return { present: [stream.pick(possible)], total: Math.round(total / 4) };
+  if (variant === 'nothing') return { present: [], total };
+  if (variant === 'one kind') return { present: [stream.pick(possible)], total: Math.round(total / 4) };
   return { present, total };
 }

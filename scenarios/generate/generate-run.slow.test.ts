@@ -21,8 +21,8 @@ const MANY = MANY_SEEDS.map((seed) => generateRun(chaos, seed));
 const faultsOf = (generated: GeneratedRun): readonly Fault[] =>
   generated.plan.faults.map(({ fault }) => fault);
 
-describe('drawing a scenario', () => {
-  it('gives the same for the same seed', () => {
+describe('generating a run from a scenario', () => {
+  it('gives the same run for the same seed', () => {
     fc.assert(
       fc.property(scenarios, seeds, (scenario, seed) => {
         expect(generateRun(scenario, seed)).toEqual(generateRun(scenario, seed));
@@ -31,18 +31,18 @@ describe('drawing a scenario', () => {
     );
   });
 
-  it('gives something else for another seed', () => {
+  it('gives a different run for another seed', () => {
     const plans = new Set(MANY.map((generated) => JSON.stringify(generated)));
     expect(plans.size).toBe(MANY.length);
   });
 
-  it('gives as many operations as a run may hold', () => {
+  it('can give the maximum number of operations', () => {
     const scenario: Scenario = { name: 'x', summary: 'y', workload: { rate: [1000, 1000] } };
     const { requests } = generateRun(scenario, 1, { duration: 500 * SECOND }).plan;
     expect(requests.length).toBeGreaterThan(490_000);
   });
 
-  it('gives what survives a trace: JSON, and nothing lost in it', () => {
+  it('gives plain JSON that survives a trace without loss', () => {
     fc.assert(
       fc.property(scenarios, seeds, (scenario, seed) => {
         const generated = generateRun(scenario, seed);
@@ -52,7 +52,7 @@ describe('drawing a scenario', () => {
     );
   });
 
-  it('gives settings that Raft accepts, times within the run and in order, and names that exist', () => {
+  it('gives valid Raft settings, sorted times within the run, and existing node names', () => {
     fc.assert(
       fc.property(scenarios, seeds, (scenario, seed) => {
         const generated = generateRun(scenario, seed);
@@ -76,13 +76,13 @@ describe('drawing a scenario', () => {
     );
   });
 
-  it('takes the number of nodes and the duration from the command line, if it names them', () => {
+  it('takes the number of nodes and the duration from the command line if it states them', () => {
     const generated = generateRun(chaos, 7, { nodes: 4, duration: MINUTE });
     expect([generated.voters, generated.span.chaos]).toEqual([4, MINUTE]);
     expect(generated.plan.faults.every(({ at }) => at < MINUTE)).toBe(true);
   });
 
-  it('gives single nodes what the file states for them, and leaves out nodes that the run does not have', () => {
+  it('applies per-node settings, and ignores those of nodes that the run does not have', () => {
     const scenario: Scenario = {
       name: 'x',
       summary: 'y',
@@ -107,7 +107,7 @@ describe('drawing a scenario', () => {
     expect({ ...generated, perNode: undefined }).toEqual({ ...alike, perNode: undefined });
   });
 
-  it('sets aside what names nodes that the run does not have, or comes too late, and says so', () => {
+  it('lists items as skipped if they name missing nodes or come too late', () => {
     const scenario: Scenario = {
       name: 'x',
       summary: 'y',
@@ -144,7 +144,7 @@ describe('drawing a scenario', () => {
     for (const each of MANY) expect(each.plan).not.toHaveProperty('skipped');
   });
 
-  it('keeps to what the file says, also in a swarm', () => {
+  it("respects the file's settings, even in a swarm", () => {
     const scenario: Scenario = {
       ...chaos,
       cluster: {
@@ -166,8 +166,8 @@ describe('drawing a scenario', () => {
   });
 });
 
-describe('who may lose a disk', () => {
-  it('is no node if the operator may remove a spare that an eviction has made one of the few voters', () => {
+describe('the set of nodes that may lose a disk', () => {
+  it('is empty if the operator may remove a spare that an eviction has left among the few voters', () => {
     const eviction = openScenario('eviction');
     let losses = 0;
     let dismissals = 0;
@@ -189,11 +189,11 @@ describe('who may lose a disk', () => {
   });
 });
 
-describe('the streams of a drawing are apart', () => {
+describe("the generator's random streams are independent", () => {
   const withWorkload = (workload: Scenario['workload']): Scenario =>
     workload === undefined ? chaos : { ...chaos, workload };
 
-  it('another rate of the clients leaves faults, settings and network alone', () => {
+  it('a different client rate does not change the faults, settings or network', () => {
     for (let seed = 0; seed < 30; seed++) {
       const slow = generateRun(withWorkload({ rate: [1, 1], clients: [2, 2] }), seed);
       const fast = generateRun(
@@ -207,7 +207,7 @@ describe('the streams of a drawing are apart', () => {
     }
   });
 
-  it('another client leaves what the others ask for alone', () => {
+  it("an additional client does not change the other clients' requests", () => {
     const of = (generated: GeneratedRun, name: string) =>
       generated.plan.requests.filter(({ node }) => node === name).slice(0, 20);
     const calm: Scenario = { name: 'x', summary: 'y', workload: { clients: [2, 2], rate: [2, 2] } };
@@ -215,7 +215,7 @@ describe('the streams of a drawing are apart', () => {
     expect(of(generateRun(busier, 3), 'client2')).toEqual(of(generateRun(calm, 3), 'client2'));
   });
 
-  it('other faults leave what the clients ask for alone', () => {
+  it("different faults do not change the clients' requests", () => {
     const asked = (generated: GeneratedRun) =>
       generated.plan.requests.filter(({ node }) => node.startsWith('client'));
     const faulty = (kinds: Partial<Record<ChaosKind, number>>): Scenario => ({
@@ -230,10 +230,10 @@ describe('the streams of a drawing are apart', () => {
     }
   });
 
-  it('another kind of fault leaves the others where they were', () => {
+  it('an additional kind of fault does not move the others', () => {
     const kinds = { isolate: 2, crash: 2, pause: 2 };
     const base: Scenario = { name: 'x', summary: 'y', chaos: { kinds } };
-    // The weights add up to the same: the pace of the others is the same.
+    // The total weight is the same, so the other kinds keep their pace.
     const other: Scenario = { name: 'x', summary: 'y', chaos: { kinds: { isolate: 2, crash: 2, clog: 2 } } };
     const ofKind = (generated: GeneratedRun, kind: string) =>
       generated.plan.faults.filter(({ fault }) => fault.kind === kind);
@@ -242,7 +242,7 @@ describe('the streams of a drawing are apart', () => {
     }
   });
 
-  it('other conditions leave the size of the cluster alone', () => {
+  it('different conditions do not change the size of the cluster', () => {
     for (let seed = 0; seed < 20; seed++) {
       expect(generateRun({ ...chaos, network: { loss: [0.5, 0.5] } }, seed).voters).toBe(
         generateRun(chaos, seed).voters,

@@ -20,9 +20,9 @@ import type { AboveRaft } from '../raft-cluster/system.ts';
 import { generateChaos, swarmEvery } from './chaos-faults.ts';
 import { generateBalancer, generateVisits } from './balancer-visits.ts';
 import { generateDiscovery } from './discovery-services.ts';
-import { delayed, generateEpisodes } from './episodes.ts';
+import { delayActions, generateEpisodes } from './episodes.ts';
 import { generateController } from './controller-settings.ts';
-import { intIn, times, weighted } from './random-values.ts';
+import { intIn, drawMultiple, weightsOf } from './random-values.ts';
 import type { ClientSettings, GeneratedRun, Overrides } from './generated-run.ts';
 import { chooseFaultBudget, swarmChaos } from './fault-context.ts';
 import type { FaultContext } from './fault-context.ts';
@@ -33,18 +33,18 @@ import type { Situation } from './situations.ts';
 import { generateShare, generateProfile } from './world-profile.ts';
 import { generateRaftOptions } from './raft-options.ts';
 import { generateSize } from './cluster-size.ts';
-import type { Size } from './cluster-size.ts';
+import type { ClusterSize } from './cluster-size.ts';
 import { generateTiming, generatesTimeouts, electionScale, leaderReturnsWithin } from './raft-timing.ts';
 import type { Timing } from './raft-timing.ts';
 import { generateWorkload } from './client-workload.ts';
 import { ifDefined } from '../../sim/format/yaml/given.ts';
 
-/** Where the network has no delay to speak of, clients still wait this long for an answer. */
+/** The minimum timeout of a client's attempt, even on a network without delay. */
 const MIN_ATTEMPT: Micros = SECOND / 10;
 
 /**
- * Settles everything in a scenario that the seed decides. Each concern draws from streams of its own: another rate of
- * the clients leaves every fault where it was.
+ * Generates everything in a scenario that the seed decides. Each concern has its own random streams, so that,
+ * for example, a different client rate does not move any fault.
  */
 export function generateRun(file: Scenario, seed: number | string, overrides: Overrides = {}): GeneratedRun {
   const streams = streamsOf(seed);
@@ -63,12 +63,12 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
   const chaos = overrides.duration ?? Math.max(generateDuration(scenario, streams), episodes.minDuration);
   const discovery = generateDiscovery(scenario, streams, size, chaos);
   const recovery = scenario.recovery ?? recoveryFor(timing);
-  const settled = { size, timing, options, controller, profile };
+  const settings = { size, timing, options, controller, profile };
   const drawn = [
     ...generateStarts(scenario, streams, size),
     ...episodes.actions(chaos),
-    ...delayed(
-      generateActions(scenario, situation, streams, settled, chaos - episodes.quietUntil),
+    ...delayActions(
+      generateActions(scenario, situation, streams, settings, chaos - episodes.quietUntil),
       episodes.quietUntil,
     ),
   ];
@@ -108,8 +108,12 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
   };
 }
 
-/** When each member is powered on for the first time. */
-function generateStarts(scenario: Scenario, streams: Streams, { voters }: Size): readonly ScenarioAction[] {
+/** Draws the time at which each member is first powered on. */
+function generateStarts(
+  scenario: Scenario,
+  streams: Streams,
+  { voters }: ClusterSize,
+): readonly ScenarioAction[] {
   const starts = scenario.cluster?.starts;
   if (starts === undefined) return [];
   const stream = streams.stream('draw/starts');
@@ -118,14 +122,17 @@ function generateStarts(scenario: Scenario, streams: Streams, { voters }: Size):
   });
 }
 
-/** A minute, or twice what *leader-returns* allows for with these timeouts: the second half shows that clients are served. */
+/**
+ * Returns the default recovery: a minute, or twice the bound of *leader-returns* for these timeouts. Its
+ * second half shows that clients are served again.
+ */
 function recoveryFor(timing: Timing): Micros {
   return Math.max(DEFAULTS.recovery, Math.ceil((leaderReturnsWithin(timing) * 2) / SECOND) * SECOND);
 }
 
-/** What is drawn before the faults, which depend on it. */
-interface Settled extends Pick<GeneratedRun, 'options' | 'profile'> {
-  readonly size: Size;
+/** The values that are drawn before the faults, which depend on them. */
+interface DrawnSettings extends Pick<GeneratedRun, 'options' | 'profile'> {
+  readonly size: ClusterSize;
   readonly timing: Timing;
   readonly controller: AboveRaft | undefined;
 }
@@ -134,17 +141,17 @@ function generateActions(
   scenario: Scenario,
   situation: Situation,
   streams: Streams,
-  { size, timing, options, controller, profile }: Settled,
+  { size, timing, options, controller, profile }: DrawnSettings,
   end: Micros,
 ): readonly ScenarioAction[] {
   const { chaos } = scenario;
   if (chaos === undefined || end <= 0) return [];
   const scale = electionScale(timing);
-  const swarmed =
+  const chaosDefaults =
     chaos.swarm === true
       ? swarmChaos(streams, scale)
       : { lasts: DEFAULTS.lasts, atLeader: DEFAULTS.atLeader, armed: 0, absent: 0 };
-  const kinds = generateKinds(chaos, chaos.absent ?? swarmed.absent, controller !== undefined, streams);
+  const kinds = generateKinds(chaos, chaos.absent ?? chaosDefaults.absent, controller !== undefined, streams);
   const voters = Array.from({ length: size.voters }, (_, index) => memberName(index));
   const spares = Array.from({ length: size.spares }, (_, index) => memberName(size.voters + index));
   const context: FaultContext = {
@@ -162,13 +169,13 @@ function generateActions(
       {
         fewest: fewestVoters(size, controller),
         withSpares: (controller?.eviction.after ?? null) !== null || (controller?.bootstrapExpect ?? 0) > 0,
-        mostBlank: mostBlank(controller),
+        maxBlank: maxBlankNodes(controller),
       },
     ),
-    lasts: chaos.lasts ?? swarmed.lasts,
-    atLeader: chaos.atLeader ?? swarmed.atLeader,
-    armed: chaos.armed ?? swarmed.armed,
-    partitions: weighted(PARTITION_SHAPES, chaos.partitions ?? DEFAULTS.partitions),
+    lasts: chaos.lasts ?? chaosDefaults.lasts,
+    atLeader: chaos.atLeader ?? chaosDefaults.atLeader,
+    armed: chaos.armed ?? chaosDefaults.armed,
+    partitions: weightsOf(PARTITION_SHAPES, chaos.partitions ?? DEFAULTS.partitions),
     driftBound: options.clockDriftPpm,
     diskLatency: profile.disk.latency[1],
   };
@@ -176,8 +183,11 @@ function generateActions(
   return generateChaos(context, kinds, every, situation);
 }
 
-/** As few voters as there may be without an operator: those that found the cluster, or that evictions leave. */
-function fewestVoters({ voters }: Size, controller: AboveRaft | undefined): number {
+/**
+ * Returns the fewest voters that can exist without an operator's action: those that bootstrap the cluster, or
+ * that evictions leave.
+ */
+function fewestVoters({ voters }: ClusterSize, controller: AboveRaft | undefined): number {
   if (controller === undefined) return voters;
   const { bootstrapExpect, eviction } = controller;
   return Math.min(
@@ -186,8 +196,11 @@ function fewestVoters({ voters }: Size, controller: AboveRaft | undefined): numb
   );
 }
 
-/** So many nodes may be blank at a time: `bootstrapExpect` of them found a cluster when they cannot reach the others. */
-function mostBlank(controller: AboveRaft | undefined): number {
+/**
+ * Returns how many nodes may be blank at once. `bootstrapExpect` blank nodes would bootstrap a new cluster if
+ * they could not reach the others.
+ */
+function maxBlankNodes(controller: AboveRaft | undefined): number {
   const expected = controller?.bootstrapExpect ?? 0;
   return expected > 0 ? expected - 1 : Infinity;
 }
@@ -208,7 +221,7 @@ function generateClientSettings(
       ? Math.max(roundTrips, attempt)
       : intIn(stream, stated.attemptTimeout);
   const drawn = swarm ? intIn(stream, [5 * SECOND, 40 * SECOND]) : DEFAULTS.patience;
-  // Most clients wait until they have asked all members, some of them twice; others give up early.
+  // Most clients wait long enough to try all members, some of them twice. The others give up early.
   const persistent = stream.chance(0.8);
   const patience = persistent ? Math.max(drawn, (members + 2) * attemptTimeout) : drawn;
   return {
@@ -219,15 +232,21 @@ function generateClientSettings(
   };
 }
 
-/** Clients that wait long for a leader who was cut off leave its successor little to commit. */
+/**
+ * Draws a swarm's attempt timeout. It is usually short, because clients that wait long for an isolated leader
+ * give its successor little to commit.
+ */
 function swarmAttempt(stream: Stream, timing: Timing): Micros {
   return stream.chance(0.7)
-    ? times(stream, timing.electionTimeout, 0.3, 1.5)
-    : times(stream, timing.electionTimeout, 2, 6);
+    ? drawMultiple(stream, timing.electionTimeout, 0.3, 1.5)
+    : drawMultiple(stream, timing.electionTimeout, 2, 6);
 }
 
-/** What is to happen. What is fixed stands in the scenario by name and time, whatever the seed draws. */
-interface Wanted {
+/**
+ * The items of a plan before they are validated. `fixed` are those that the scenario states, and `drawn`
+ * those that the seed generates.
+ */
+interface PlanItems {
   readonly fixed: readonly ScenarioAction[];
   readonly drawn: readonly ScenarioAction[];
   readonly requests: readonly TimedRequest[];
@@ -235,10 +254,15 @@ interface Wanted {
 }
 
 /**
- * Sorts everything by time. What names a node that this run does not have, or comes too late, cannot happen: it is set
- * aside, to be told of.
+ * Builds the plan, sorted by time. Items that name a missing node or come too late are listed as skipped, for
+ * the report.
  */
-function planOf(wanted: Wanted, size: Size, streams: Streams, { chaos, recovery }: RunSpan): FaultPlan {
+function planOf(
+  items: PlanItems,
+  size: ClusterSize,
+  streams: Streams,
+  { chaos, recovery }: RunSpan,
+): FaultPlan {
   const names = new Set<NodeRef>([OPERATOR, FOREIGN]);
   for (let i = 0; i < size.voters + size.spares; i++) names.add(memberName(i));
   for (let i = 0; i < size.clients; i++) names.add(clientName(i));
@@ -246,15 +270,15 @@ function planOf(wanted: Wanted, size: Size, streams: Streams, { chaos, recovery 
   const carriers = [OPERATOR, ...Array.from({ length: size.clients }, (_, index) => clientName(index))];
   const carrier = streams.stream('draw/plan/carrier');
   const faults: TimedFault[] = [];
-  const asked: TimedRequest[] = [];
+  const plannedRequests: TimedRequest[] = [];
   const skipped: SkippedItem[] = [];
-  for (const what of wanted.requests) {
+  for (const what of items.requests) {
     const why = what.at >= chaos + recovery ? 'late' : 'absent';
     if (why === 'late' || !known(what.node)) skipped.push({ what, why });
-    else asked.push(what);
+    else plannedRequests.push(what);
   }
-  for (const request of wanted.workload) asked.push(request);
-  for (const action of [...wanted.fixed, ...wanted.drawn.filter(({ at }) => at < chaos)]) {
+  for (const request of items.workload) plannedRequests.push(request);
+  for (const action of [...items.fixed, ...items.drawn.filter(({ at }) => at < chaos)]) {
     const why = action.at >= chaos ? 'late' : 'absent';
     if ('fault' in action) {
       const what = { at: action.at, fault: action.fault };
@@ -268,16 +292,16 @@ function planOf(wanted: Wanted, size: Size, streams: Streams, { chaos, recovery 
       continue;
     }
     if (operator.kind === 'apiDown') {
-      // No client sends it, and like a fault it ends when the recovery begins.
+      // No client sends this request. Like a fault, the outage ends when the recovery begins.
       const body = { ...operator, for: Math.min(operator.for, chaos - action.at) };
-      asked.push({ at: action.at, node: OPERATOR, body });
+      plannedRequests.push({ at: action.at, node: OPERATOR, body });
       continue;
     }
-    // Now and then another client asks, so that two changes can be pending at once.
+    // Sometimes another client sends the request, so that two changes can be pending at once.
     const node = by ?? (carrier.chance(0.3) ? carrier.pick(carriers) : OPERATOR);
-    asked.push({ at: action.at, node, body: operator });
+    plannedRequests.push({ at: action.at, node, body: operator });
   }
-  const plan = { faults: byTime(faults), requests: byTime(asked) };
+  const plan = { faults: byTime(faults), requests: byTime(plannedRequests) };
   return skipped.length === 0 ? plan : { ...plan, skipped };
 }
 
@@ -285,12 +309,13 @@ function byTime<A extends { readonly at: Micros }>(items: readonly A[]): readonl
   return items.toSorted((a, b) => a.at - b.at);
 }
 
-/** Lengths are drawn in steps of a millionth of what lies between the ends of the range. */
+/** Durations are drawn in a million steps between the ends of the range. */
 const MILLION = 1_000_000;
 
 /**
- * How long the faults go on. Of a range, lengths from one value to its double are drawn twice as often as those of the next
- * doubling, so that a campaign spends as much time on short runs as on long ones: most bugs show early, and some only late.
+ * Draws the duration of the chaos phase. Within a range, each doubling of the length is half as likely as the
+ * previous one, so that a campaign spends as much time on short runs as on long ones. Most bugs appear early,
+ * but some only late.
  */
 function generateDuration({ duration }: Scenario, streams: Streams): Micros {
   const [shortest, longest] = duration ?? [DEFAULTS.duration, DEFAULTS.duration];

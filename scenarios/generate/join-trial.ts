@@ -1,50 +1,53 @@
 import { MILLISECOND } from '../../sim/index.ts';
 import type { StrikePoint, Fault, Micros, NodeRef, Stream } from '../../sim/index.ts';
 import type { ScenarioAction, OperatorActionOf } from '../file/scenario.ts';
-import { times, wordFrom } from './random-values.ts';
+import { drawMultiple, pickWeighted } from './random-values.ts';
 import { faultDuration } from './fault-context.ts';
 import type { FaultContext } from './fault-context.ts';
-import { pointOf } from './single-fault.ts';
+import { triggerOf } from './single-fault.ts';
 
-/** What a run takes for a moment: a little longer than the longest round trip of the documented profile. */
-const MOMENT: Micros = 400 * MILLISECOND;
+/** The time unit of a join trial, which is about the longest round trip of the documented profile. */
+const ROUND_TRIP: Micros = 400 * MILLISECOND;
 
 /**
- * A join, and what may come in between: some node, blank or not, running or not, is asked to join, by whichever
- * controller, itself perhaps, under its own address or a wrong one; and something strikes at one step of it. Often the
- * operator asks once more.
+ * Generates a join that is interrupted by a fault at one of its steps. The node may be blank or not, and
+ * running or not. Any controller, including the node itself, may receive the request, with the correct
+ * address or a wrong one. The operator often retries.
  */
 export function generateJoinTrial(
   context: FaultContext,
   at: Micros,
   stream: Stream,
 ): readonly ScenarioAction[] {
-  const node = whoJoins(context, stream);
+  const node = drawJoiner(context, stream);
   if (node === null) return [];
   const spare = context.spares.includes(node);
   const returns = spare && stream.chance(0.5) && context.dismissible.includes(node);
   const prelude = returns ? generateReturn(node, at, stream) : [];
   const started = prelude.at(-1)?.at ?? at;
   const up = spare && stream.chance(0.85);
-  const asked = started + times(stream, MOMENT, 0, 4);
+  const requestedAt = started + drawMultiple(stream, ROUND_TRIP, 0, 4);
   const join = joinOf(context, node, stream);
   const actions: ScenarioAction[] = [...prelude];
   if (up) actions.push({ at: started, fault: { kind: 'start', node } });
-  actions.push({ at: asked, operator: join });
+  actions.push({ at: requestedAt, operator: join });
   if (stream.chance(0.7)) {
-    // An armed crash waits for its moment; anything else has to come in the middle of the join.
-    const fault = generateStrike(context, node, stream);
+    // An armed crash waits for its trigger. Any other fault must be timed to hit the join in progress.
+    const fault = generateJoinFault(context, node, stream);
     const armed = fault.kind === 'crash' && fault.when !== undefined;
-    actions.push({ at: armed ? started : asked + times(stream, MOMENT, 0, 6), fault });
+    actions.push({ at: armed ? started : requestedAt + drawMultiple(stream, ROUND_TRIP, 0, 6), fault });
   }
   if (stream.chance(0.5)) {
-    actions.push({ at: asked + times(stream, MOMENT, 0, 20), operator: joinOf(context, node, stream) });
+    actions.push({
+      at: requestedAt + drawMultiple(stream, ROUND_TRIP, 0, 20),
+      operator: joinOf(context, node, stream),
+    });
   }
   return actions;
 }
 
-function whoJoins(context: FaultContext, stream: Stream): NodeRef | null {
-  const who = wordFrom(stream, [
+function drawJoiner(context: FaultContext, stream: Stream): NodeRef | null {
+  const who = pickWeighted(stream, [
     ['spare', 8],
     ['member', 2],
     ['removed', 1],
@@ -54,10 +57,10 @@ function whoJoins(context: FaultContext, stream: Stream): NodeRef | null {
   return stream.pick(context.spares);
 }
 
-/** It is removed first, if it is a member, and loses its disk: it comes back with another incarnation. */
+/** Generates the removal of a node and the wipe of its disk, so that it returns with a new incarnation. */
 function generateReturn(node: NodeRef, at: Micros, stream: Stream): readonly ScenarioAction[] {
-  const wiped = at + times(stream, MOMENT, 1, 10);
-  const down = times(stream, MOMENT, 0, 3);
+  const wiped = at + drawMultiple(stream, ROUND_TRIP, 1, 10);
+  const down = drawMultiple(stream, ROUND_TRIP, 0, 3);
   return [
     { at, operator: { kind: 'remove', node } },
     { at: wiped, fault: { kind: 'diskWipe', node: '@removed', for: down } },
@@ -66,7 +69,7 @@ function generateReturn(node: NodeRef, at: Micros, stream: Stream): readonly Sce
 }
 
 function joinOf(context: FaultContext, node: NodeRef, stream: Stream): OperatorActionOf<'join'> {
-  const via = viaWhom(context, node, stream);
+  const via = drawReceiver(context, node, stream);
   return {
     kind: 'join',
     node,
@@ -76,7 +79,7 @@ function joinOf(context: FaultContext, node: NodeRef, stream: Stream): OperatorA
   };
 }
 
-/** An unused address, a member's, and invalid ones. */
+/** Wrong addresses for a join: an unused one, another member's, and two invalid ones. */
 const WRONG_ADDRESSES = [
   'tls:nowhere.lockstep:1280',
   'tls:ctrl1.lockstep:1280',
@@ -84,8 +87,8 @@ const WRONG_ADDRESSES = [
   'tls:ctrl1:0',
 ] as const;
 
-function viaWhom(context: FaultContext, node: NodeRef, stream: Stream): NodeRef | null {
-  const whom = wordFrom(stream, [
+function drawReceiver(context: FaultContext, node: NodeRef, stream: Stream): NodeRef | null {
+  const whom = pickWeighted(stream, [
     ['any', 3],
     ['leader', 1],
     ['follower', 2],
@@ -109,9 +112,12 @@ function viaWhom(context: FaultContext, node: NodeRef, stream: Stream): NodeRef 
   }
 }
 
-/** The fault: a node crashes between two effects, or the leader and the joiner lose each other. */
-function generateStrike(context: FaultContext, node: NodeRef, stream: Stream): Fault {
-  const strike = wordFrom(stream, [
+/**
+ * Draws the fault of a join trial: a crash between two effects, a pause, or a cut between the leader and the
+ * joining node.
+ */
+function generateJoinFault(context: FaultContext, node: NodeRef, stream: Stream): Fault {
+  const target = pickWeighted(stream, [
     ['leader', 4],
     ['joiner', 4],
     ['to', 1],
@@ -120,7 +126,7 @@ function generateStrike(context: FaultContext, node: NodeRef, stream: Stream): F
     ['pause', 1],
   ]);
   const duration = (): Micros => faultDuration(context, stream);
-  switch (strike) {
+  switch (target) {
     case 'leader':
       return { kind: 'crash', node: '@leader', when: leaderPoint(stream), for: duration() };
     case 'joiner':
@@ -137,7 +143,7 @@ function generateStrike(context: FaultContext, node: NodeRef, stream: Stream): F
 }
 
 function leaderPoint(stream: Stream): StrikePoint {
-  const moment = wordFrom(stream, [
+  const trigger = pickWeighted(stream, [
     ['join-check', 4],
     ['join-reserve', 2],
     ['join-bind', 3],
@@ -145,11 +151,11 @@ function leaderPoint(stream: Stream): StrikePoint {
     ['save', 1],
     ['saved', 1],
   ]);
-  return pointOf(moment, moment === 'join-check' ? stream.int(1, 3) : stream.int(1, 2));
+  return triggerOf(trigger, trigger === 'join-check' ? stream.int(1, 3) : stream.int(1, 2));
 }
 
 function joinerPoint(stream: Stream): StrikePoint {
-  const moment = wordFrom(stream, [
+  const trigger = pickWeighted(stream, [
     ['join-ask', 1],
     ['join-finding', 4],
     ['join-reserved', 3],
@@ -157,5 +163,5 @@ function joinerPoint(stream: Stream): StrikePoint {
     ['save', 3],
     ['saved', 3],
   ]);
-  return pointOf(moment, moment === 'join-finding' ? stream.int(1, 3) : stream.int(1, 2));
+  return triggerOf(trigger, trigger === 'join-finding' ? stream.int(1, 3) : stream.int(1, 2));
 }

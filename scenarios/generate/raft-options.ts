@@ -3,23 +3,23 @@ import type { Micros, Stream, Streams } from '../../sim/index.ts';
 import type { RaftOptions } from '../../core/raft/index.ts';
 import { DEFAULTS } from '../file/defaults.ts';
 import type { Scenario } from '../file/scenario.ts';
-import { valueOf, intIn, wordFrom, rangeFrom } from './random-values.ts';
+import { statedOr, intIn, pickWeighted, pickRange } from './random-values.ts';
 import type { Timing } from './raft-timing.ts';
 import type { RaftSettings } from '../configuration/configuration-shape.ts';
 import { exactRange } from '../configuration/defaults.ts';
 
-/** In a swarm, replication to one peer is never slower than this many entries a second. */
+/** The minimum replication rate to one peer in a swarm, in entries per second. */
 const SLOWEST_PER_SECOND = 25;
 
 /**
- * Nor applying than this many: well above what clients ask for, so that a node that replays its log after a restart
- * catches up within the recovery.
+ * The minimum apply rate in a swarm, in entries per second. It is well above the clients' rate, so that a
+ * node which replays its log catches up within the recovery.
  */
 const SLOWEST_APPLYING = 100;
 
 /**
- * A message lost is sent again only after a heartbeat timeout. Above this share of losses, batches of one would carry so
- * little that retries of clients pile up faster than they are committed.
+ * A lost message is resent only after a heartbeat timeout. Above this loss rate, batches of one entry would
+ * be so slow that clients' retries pile up faster than they are committed.
  */
 const SOME_LOSS = 0.01;
 const BATCH_DESPITE_LOSS = 8;
@@ -40,9 +40,9 @@ export function generateRaftOptions(
   const apply = streams.stream('draw/apply');
   const reading = streams.stream('draw/reads');
   const defaults = DEFAULTS.raft;
-  /** What the file states, or else what the swarm draws, or else the default. */
-  const setting = (key: Ranged, from: Stream, swarmed: (from: Stream) => number): number =>
-    valueOf(from, raft?.[key], () => (swarm ? swarmed(from) : defaults[key]));
+  /** Returns the file's value for a setting, or else the swarm's, or else the default. */
+  const setting = (key: Ranged, from: Stream, drawForSwarm: (from: Stream) => number): number =>
+    statedOr(from, raft?.[key], () => (swarm ? drawForSwarm(from) : defaults[key]));
   const maxAppendEntries = setting('maxAppendEntries', stream, () =>
     Math.max(swarmBatch(stream), loss > SOME_LOSS ? BATCH_DESPITE_LOSS : 1),
   );
@@ -67,9 +67,9 @@ export function generateRaftOptions(
   };
 }
 
-/** Batches of one show what a batch hides. */
+/** Draws a batch size. Batches of one expose bugs that larger batches hide. */
 function swarmBatch(stream: Stream): number {
-  const kind = wordFrom(stream, [
+  const kind = pickWeighted(stream, [
     ['one', 4],
     ['few', 3],
     ['many', 3],
@@ -77,20 +77,20 @@ function swarmBatch(stream: Stream): number {
   return kind === 'one' ? 1 : kind === 'few' ? intIn(stream, [2, 5]) : 64;
 }
 
-/** Enough for the pace that the slowest network must keep, from there to plenty. */
+/** Draws `maxInflight`, from the minimum that sustains the replication rate on this network upwards. */
 function swarmInflight(stream: Stream, batch: number, longest: Micros): number {
-  const least = Math.max(1, Math.ceil((SLOWEST_PER_SECOND * 2 * longest) / SECOND / batch));
+  const min = Math.max(1, Math.ceil((SLOWEST_PER_SECOND * 2 * longest) / SECOND / batch));
   const more = stream.weighted([
     [0, 3],
     [2, 3],
     [15, 3],
     [100, 1],
   ]);
-  return least + more;
+  return min + more;
 }
 
 function swarmThreshold(stream: Stream): number {
-  const range = rangeFrom(stream, [
+  const range = pickRange(stream, [
     { range: [1, 4], weight: 5 },
     { range: [5, 20], weight: 2 },
     { range: [21, 200], weight: 2 },
@@ -100,7 +100,7 @@ function swarmThreshold(stream: Stream): number {
 }
 
 function swarmTrailing(stream: Stream): number {
-  const range = rangeFrom(stream, [
+  const range = pickRange(stream, [
     { range: [0, 0], weight: 4 },
     { range: [1, 5], weight: 3 },
     { range: [6, 100], weight: 2 },
@@ -117,14 +117,17 @@ function swarmSessions(stream: Stream): number {
   return stream.chance(0.3) ? intIn(stream, [1, 4]) : DEFAULTS.raft.maxSessions;
 }
 
-/** Half of the seeds apply at once; the others lag, but never for good. */
+/** Draws the apply delay. Half of the seeds apply immediately; the others lag, but always catch up. */
 function swarmApplyDelay(stream: Stream, batch: number): Micros {
   if (stream.chance(0.5)) return 0;
   const longest = Math.min(Math.floor((batch * SECOND) / SLOWEST_APPLYING), 400 * MILLISECOND);
   return intIn(stream, [1, longest]);
 }
 
-/** Large bounds show an arithmetic of leases that small ones leave within a microsecond or two. */
+/**
+ * Draws the drift bound. Large bounds expose errors in the lease arithmetic that small ones keep within a
+ * microsecond or two.
+ */
 function swarmDriftBound(streams: Streams): number {
   return streams.stream('draw/drift-bound').weighted([
     [DEFAULTS.raft.clockDriftPpm, 4],

@@ -4,9 +4,9 @@ import { HEARTBEATS_PER_TIMEOUT } from '../configuration/defaults.ts';
 import { DEFAULTS } from '../file/defaults.ts';
 import type { Range } from '../../sim/format/yaml/quantity.ts';
 import type { Scenario } from '../file/scenario.ts';
-import { valueOf, intIn, times, wordFrom } from './random-values.ts';
+import { statedOr, intIn, drawMultiple, pickWeighted } from './random-values.ts';
 
-/** The delays of the network and Raft's timeouts, which only make sense together. Microseconds. */
+/** The network's latencies and Raft's timeouts, which must be drawn together. All are in microseconds. */
 export interface Timing {
   /** One-way delay between members. */
   readonly latency: Range;
@@ -17,17 +17,23 @@ export interface Timing {
   readonly heartbeatInterval: Micros;
 }
 
-/** About how long an election takes that goes well, from the last contact on: the scale by which chaos is measured out. */
+/**
+ * Returns the approximate duration of a successful election, from the last contact with the leader. It is the
+ * time unit of the chaos.
+ */
 export function electionScale(timing: Timing): Micros {
   return 2 * timing.heartbeatTimeout + timing.electionTimeout;
 }
 
-/** What *leader-returns* allows for with these timeouts. */
+/** Returns the bound of *leader-returns* for these timeouts. */
 export function leaderReturnsWithin({ heartbeatTimeout, electionTimeout, latency }: Timing): Micros {
   return 4 * heartbeatTimeout + 16 * electionTimeout + 20 * latency[1];
 }
 
-/** Draws timing: what the file states, and else the defaults, or in a swarm something fit for the network. */
+/**
+ * Draws the timing of a run. The file's values take precedence. The rest are the defaults or, in a swarm,
+ * values that suit the network.
+ */
 export function generateTiming(scenario: Scenario, streams: Streams, nodes: number): Timing {
   const raft = scenario.cluster?.config?.raft;
   const swarm = scenario.chaos?.swarm === true;
@@ -37,17 +43,17 @@ export function generateTiming(scenario: Scenario, streams: Streams, nodes: numb
   const clientLatency =
     scenario.network?.clientLatency ??
     (swarm ? swarmClientLatency(streams.stream('draw/clients/latency'), latency) : undefined);
-  const electionTimeout = valueOf(stream, raft?.electionTimeout, () =>
+  const electionTimeout = statedOr(stream, raft?.electionTimeout, () =>
     swarm ? swarmElectionTimeout(stream, latency[1]) : DEFAULTS.raft.electionTimeout,
   );
-  const heartbeatTimeout = valueOf(stream, raft?.heartbeatTimeout, () =>
+  const heartbeatTimeout = statedOr(stream, raft?.heartbeatTimeout, () =>
     swarm ? swarmHeartbeatTimeout(stream, electionTimeout) : DEFAULTS.raft.heartbeatTimeout,
   );
-  const leaseDrawn = valueOf(stream, raft?.leaderLeaseTimeout, () =>
+  const leaseDrawn = statedOr(stream, raft?.leaderLeaseTimeout, () =>
     swarm ? swarmLease(stream, heartbeatTimeout) : heartbeatTimeout,
   );
   const leaderLeaseTimeout = Math.min(leaseDrawn, heartbeatTimeout);
-  const intervalDrawn = valueOf(stream, raft?.heartbeatInterval, () =>
+  const intervalDrawn = statedOr(stream, raft?.heartbeatInterval, () =>
     swarm
       ? swarmInterval(stream, leaderLeaseTimeout, nodes)
       : Math.round(heartbeatTimeout / HEARTBEATS_PER_TIMEOUT),
@@ -56,16 +62,18 @@ export function generateTiming(scenario: Scenario, streams: Streams, nodes: numb
   return { latency, clientLatency, electionTimeout, heartbeatTimeout, leaderLeaseTimeout, heartbeatInterval };
 }
 
-/** Whether the seed decides on a timeout of Raft's, since a swarm leaves it open. */
+/** Whether the seed draws any of Raft's timeouts, because a swarm scenario omits it. */
 export function generatesTimeouts({ chaos, cluster }: Scenario): boolean {
   const raft = cluster?.config?.raft;
   const stated = [raft?.electionTimeout, raft?.heartbeatTimeout, raft?.leaderLeaseTimeout];
   return chaos?.swarm === true && stated.includes(undefined);
 }
 
-/** From a switch in the same rack to a satellite; a constant delay is an extreme of its own. */
+/**
+ * Draws a swarm's latency, from one rack to intercontinental links. A constant delay is an extreme case too.
+ */
 function swarmLatency(stream: Stream): Range {
-  const kind = wordFrom(stream, [
+  const kind = pickWeighted(stream, [
     ['rack', 3],
     ['country', 3],
     ['documented', 2],
@@ -88,18 +96,18 @@ function swarmLatency(stream: Stream): Range {
   }
 }
 
-/** Clients stand beside the cluster, or far from it. */
+/** Draws the clients' latency: either short, or undefined for the same as between members. */
 function swarmClientLatency(stream: Stream, latency: Range): Range | undefined {
   return stream.chance(0.5) ? [100, Math.max(2 * MILLISECOND, Math.floor(latency[1] / 4))] : undefined;
 }
 
 /**
- * Mostly well above ten round trips (else liveness is only reported, see *leader-returns*), sometimes so short that
- * elections collide, or shorter than a message's way.
+ * Draws an election timeout. It is usually above ten one-way delays (below that, *leader-returns* only
+ * reports liveness). Sometimes it is so short that elections collide, or even shorter than one delay.
  */
 function swarmElectionTimeout(stream: Stream, longest: Micros): Micros {
-  const least = Math.max(longest, 12 * MILLISECOND);
-  const kind = wordFrom(stream, [
+  const minDelay = Math.max(longest, 12 * MILLISECOND);
+  const kind = pickWeighted(stream, [
     ['ample', 8],
     ['default', 1],
     ['tight', 2],
@@ -107,26 +115,29 @@ function swarmElectionTimeout(stream: Stream, longest: Micros): Micros {
   ]);
   switch (kind) {
     case 'ample':
-      return times(stream, least, 11, 25);
+      return drawMultiple(stream, minDelay, 11, 25);
     case 'default':
       return DEFAULTS.raft.electionTimeout;
     case 'tight':
-      return times(stream, least, 3, 10);
+      return drawMultiple(stream, minDelay, 3, 10);
     case 'hopeless':
-      return Math.max(60 * MILLISECOND, times(stream, least, 0.7, 3));
+      return Math.max(60 * MILLISECOND, drawMultiple(stream, minDelay, 0.7, 3));
   }
 }
 
 function swarmHeartbeatTimeout(stream: Stream, electionTimeout: Micros): Micros {
-  const drawn = stream.chance(0.3) ? electionTimeout : times(stream, electionTimeout, 0.4, 1.6);
+  const drawn = stream.chance(0.3) ? electionTimeout : drawMultiple(stream, electionTimeout, 0.4, 1.6);
   return Math.max(40 * MILLISECOND, drawn);
 }
 
 function swarmLease(stream: Stream, heartbeatTimeout: Micros): Micros {
-  return stream.chance(0.6) ? heartbeatTimeout : times(stream, heartbeatTimeout, 0.5, 1);
+  return stream.chance(0.6) ? heartbeatTimeout : drawMultiple(stream, heartbeatTimeout, 0.5, 1);
 }
 
-/** From a half to a tenth of the lease, but not so often that heartbeats are all that a run consists of. */
+/**
+ * Draws the heartbeat interval, from a half to a tenth of the lease, but not so short that heartbeats
+ * dominate the run.
+ */
 function swarmInterval(stream: Stream, lease: Micros, nodes: number): Micros {
   const parts = stream.weighted([
     [2, 1],

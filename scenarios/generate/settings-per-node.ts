@@ -6,10 +6,10 @@ import type { NodeSettings } from '../raft-cluster/system.ts';
 import { intIn } from './random-values.ts';
 import { ifDefined } from '../../sim/format/yaml/given.ts';
 
-/** In the order in which they are drawn. */
+/** The Raft options that can differ between nodes, in the order in which they are drawn. */
 const OWN_OPTIONS = ['snapshotThreshold', 'trailingLogs', 'maxInflight', 'maxPending'] as const;
 
-/** Draws what single nodes have for themselves; of nodes that this run does not have, nothing is. */
+/** Draws the per-node settings of a run. Those of nodes that the run does not have are ignored. */
 export function generateNodeSettings(
   scenario: Scenario,
   streams: Streams,

@@ -2,14 +2,17 @@ import { MILLISECOND, drawFault } from '../../sim/index.ts';
 import type { StrikePoint, Fault, FieldDraws, LinkRef, Micros, NodeRef, Stream } from '../../sim/index.ts';
 import type { ChaosFault } from '../file/scenario-words.ts';
 import type { ScenarioAction } from '../file/scenario.ts';
-import { shareIn, times, wordFrom } from './random-values.ts';
+import { shareIn, drawMultiple, pickWeighted } from './random-values.ts';
 import { faultDuration, anyLink, faultTarget } from './fault-context.ts';
 import type { FaultContext } from './fault-context.ts';
 
-/** The faults that are drawn one by one, without a sequel. */
+/** The kinds of fault that are drawn on their own, without follow-up actions. */
 type PlainKind = Exclude<ChaosFault, 'diskWipe' | 'diskCorrupt'>;
 
-/** Draws a fault of a kind; several where it takes several, none where the cluster is too small for it. */
+/**
+ * Draws a fault of the given kind. The result has several faults if the kind needs them, and none if the
+ * cluster is too small.
+ */
 export function generateFault(
   context: FaultContext,
   kind: PlainKind,
@@ -26,7 +29,7 @@ function faultsOf(context: FaultContext, kind: PlainKind, stream: Stream): reado
   const draws = { ...fieldDraws(context, stream) };
   if (kind === 'duplicate') draws.share = () => shareIn(stream, [0.1, 1]);
   if (kind === 'diskSlow') {
-    const longest = Math.max(context.diskLatency, times(stream, context.scale, 0.02, 0.5));
+    const longest = Math.max(context.diskLatency, drawMultiple(stream, context.scale, 0.02, 0.5));
     draws.latency = () => [0, longest];
   }
   const fault = drawFault(kind, draws);
@@ -44,8 +47,8 @@ function fieldDraws(context: FaultContext, stream: Stream): FieldDraws {
       return members.length < 2 ? null : split(members, stream.int(1, members.length - 1));
     },
     duration: () => faultDuration(context, stream),
-    period: () => times(stream, context.scale, 0.02, 0.6),
-    latency: () => slowness(context, stream),
+    period: () => drawMultiple(stream, context.scale, 0.02, 0.6),
+    latency: () => drawSlowLatency(context, stream),
     share: () => shareIn(stream, [0.05, 0.9]),
     ppm: () => generateDrift(context, stream),
     // Flags are mostly off. Clients then still reach an isolated member, which is how stale responses are caught.
@@ -54,19 +57,19 @@ function fieldDraws(context: FaultContext, stream: Stream): FieldDraws {
   };
 }
 
-/** A crash at once, or armed for a moment between two effects. */
+/** Draws a crash that is either immediate, or armed for a point between two effects. */
 function generateCrash(context: FaultContext, stream: Stream): Fault {
   const node = faultTarget(context, stream);
-  // Some are back before any node has noticed: then only their lost state matters.
+  // Some nodes restart before any other has noticed, so that only their lost state matters.
   const time = stream.chance(0.25)
-    ? times(stream, context.timing.heartbeatTimeout, 0.02, 0.6)
+    ? drawMultiple(stream, context.timing.heartbeatTimeout, 0.02, 0.6)
     : faultDuration(context, stream);
   if (!stream.chance(context.armed)) return { kind: 'crash', node, for: time };
   return { kind: 'crash', node, when: crashPoint(stream), for: time };
 }
 
 function crashPoint(stream: Stream): StrikePoint {
-  const moment = wordFrom(stream, [
+  const event = pickWeighted(stream, [
     ['save', 4],
     ['saved', 3],
     ['append', 3],
@@ -77,16 +80,19 @@ function crashPoint(stream: Stream): StrikePoint {
     ['timeout-now', 1],
     ['any', 2],
   ]);
-  return pointOf(moment, stream.chance(0.6) ? 1 : stream.int(2, 12));
+  return triggerOf(event, stream.chance(0.6) ? 1 : stream.int(2, 12));
 }
 
-/** The n-th time that a node saves, has saved, or sends a message of a kind or `any`. */
-export function pointOf(moment: string, n: number): StrikePoint {
-  if (moment === 'save' || moment === 'saved') return { on: moment, n };
-  return moment === 'any' ? { on: 'send', n } : { on: 'send', n, message: moment };
+/**
+ * Returns the trigger for the n-th start of a save, completion of a save, or send of a message kind (or of
+ * `any` kind).
+ */
+export function triggerOf(event: string, n: number): StrikePoint {
+  if (event === 'save' || event === 'saved') return { on: event, n };
+  return event === 'any' ? { on: 'send', n } : { on: 'send', n, message: event };
 }
 
-/** At the bound as often as within it: the bound is where leases are decided. */
+/** Draws a drift that is exactly at the bound half of the time, because that is where lease bugs show. */
 function generateDrift(context: FaultContext, stream: Stream): number {
   const size = stream.chance(0.5) ? context.driftBound : stream.int(0, context.driftBound);
   return stream.chance(0.5) || size === 0 ? size : -size;
@@ -97,20 +103,28 @@ function linkOrNode(context: FaultContext, stream: Stream): NodeRef | LinkRef {
   return link !== null && stream.chance(0.4) ? link : faultTarget(context, stream);
 }
 
-/** A few times the usual delay, or so long that a message outlives an election. */
-function slowness(context: FaultContext, stream: Stream): readonly [Micros, Micros] {
+/**
+ * Draws the latency of a slow link: a few times the normal delay, or so long that a message outlives an
+ * election.
+ */
+function drawSlowLatency(context: FaultContext, stream: Stream): readonly [Micros, Micros] {
   const usual = Math.max(MILLISECOND, context.timing.latency[1]);
-  const longest = stream.chance(0.5) ? times(stream, usual, 2, 12) : times(stream, context.scale, 0.3, 2.5);
+  const longest = stream.chance(0.5)
+    ? drawMultiple(stream, usual, 2, 12)
+    : drawMultiple(stream, context.scale, 0.3, 2.5);
   return [stream.chance(0.5) ? 0 : Math.floor(longest / 2), longest];
 }
 
-/** A partition of one of the shapes, as the faults that make it; none where there are not enough members. */
+/**
+ * Draws a partition topology, as the list of faults that create it. The list is empty if there are too few
+ * members.
+ */
 function generatePartition(context: FaultContext, stream: Stream): readonly Fault[] {
   const members = stream.shuffle([...context.voters, ...context.spares]);
-  const shape = stream.weighted(context.partitions);
+  const topology = stream.weighted(context.partitions);
   const time = faultDuration(context, stream);
   if (members.length < 2) return [];
-  switch (shape) {
+  switch (topology) {
     case 'halves':
       return [groups(split(members, stream.int(1, members.length - 1)), time)];
     case 'minority':
@@ -138,15 +152,15 @@ function groups(parts: readonly (readonly NodeRef[])[], time: number): Fault {
   return { kind: 'partition', groups: parts, for: time };
 }
 
-/** Everyone keeps the links to two neighbours only: each member is cut off from those who are neither. */
+/** Returns the faults for a ring, in which each member reaches only its two neighbours. */
 function ring(members: readonly NodeRef[], time: number): readonly Fault[] {
   const count = members.length;
   const faults: Fault[] = [];
   for (let i = 0; i < count - 2; i++) {
     const one = members[i];
     // The first member's other neighbour is the last.
-    const strangers = members.slice(i + 2, i === 0 ? count - 1 : count);
-    if (one !== undefined && strangers.length > 0) faults.push(groups([[one], strangers], time));
+    const nonNeighbours = members.slice(i + 2, i === 0 ? count - 1 : count);
+    if (one !== undefined && nonNeighbours.length > 0) faults.push(groups([[one], nonNeighbours], time));
   }
   return faults;
 }

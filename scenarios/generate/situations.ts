@@ -4,7 +4,7 @@ import type { ScenarioAction, Scenario } from '../file/scenario.ts';
 import type { FaultContext } from './fault-context.ts';
 import { generateFigureEight } from './fault-sequences.ts';
 import type { Overrides } from './generated-run.ts';
-import { times, wordFrom } from './random-values.ts';
+import { drawMultiple, pickWeighted } from './random-values.ts';
 import type {
   ClusterSettings,
   NetworkSettings,
@@ -13,18 +13,21 @@ import type {
 } from '../file/section-shapes.ts';
 import type { RaftSettings } from '../configuration/configuration-shape.ts';
 
-/** Settings and faults that matter only together, and that independent draws seldom bring together. */
+/**
+ * A combination of settings and faults that matter only together, and that independent draws would rarely
+ * produce.
+ */
 export interface Situation {
-  /** These apply where the file says nothing. */
+  /** The situation's settings, which apply wherever the file states none. */
   readonly cluster?: Omit<ClusterSettings, 'config'>;
   readonly config?: ClusterSettings['config'];
   readonly raft?: RaftSettings;
   readonly network?: NetworkSettings;
   readonly workload?: WorkloadSettings;
   readonly chaos?: ChaosSettings;
-  /** Its actions remove members, so the budget of faults has to allow for that. */
+  /** Set if the actions remove members, so that the fault budget must allow for that. */
   readonly removes?: true;
-  /** What happens from a time on, beside the chaos. */
+  /** Generates the situation's own actions from a given time on, in addition to the chaos. */
   readonly actions?: (context: FaultContext, at: Micros, stream: Stream) => readonly ScenarioAction[];
 }
 
@@ -32,7 +35,10 @@ const WRITES = { put: 4, cas: 2, get: 1 };
 
 const SITUATIONS = {
   none: {},
-  /** Leaders fall while members still apply old entries: logs are long, applying is slow, and followers restart. */
+  /**
+   * Leaders fail while members are still applying old entries: logs are long, applying is slow, and followers
+   * restart.
+   */
   replay: {
     raft: {
       snapshotThreshold: [200, 1_000],
@@ -40,7 +46,7 @@ const SITUATIONS = {
       applyDelay: [6 * MILLISECOND, 10 * MILLISECOND],
     },
     workload: { rate: [15, 25], mix: WRITES },
-    actions: generateFallDuringReplay,
+    actions: generateFailuresDuringReplay,
   },
   /** A member is replaced while a third one is away; the others are still a majority. */
   replacement: { cluster: { nodes: [4, 5] }, removes: true, actions: generateUnseenReplacement },
@@ -56,9 +62,9 @@ const SITUATIONS = {
   },
 } as const satisfies Record<string, Situation>;
 
-/** What only controllers do. These bring a cluster and a chaos of their own. */
-const OF_CONTROLLERS = {
-  /** Blank controllers compete to found the cluster, and are cut off or crash meanwhile. */
+/** The situations for controllers only. Each defines its own cluster and chaos. */
+const CONTROLLER_SITUATIONS = {
+  /** Blank controllers compete to bootstrap the cluster, and are cut off or crash meanwhile. */
   founding: {
     cluster: { nodes: [3, 5], spares: [0, 0], starts: [0, 5 * SECOND] },
     config: {
@@ -101,7 +107,7 @@ const OF_CONTROLLERS = {
     actions: (context, at, stream) =>
       stream.pick([generateUnseenReplacement, generateStalledPromotion])(context, at, stream),
   },
-  /** Each leader falls before it counts as one that has stayed. */
+  /** Each leader fails before it counts as stable. */
   flapping: {
     cluster: { nodes: [3, 3] },
     raft: {
@@ -129,9 +135,9 @@ export function generateSituation(
   if (chaos?.swarm !== true || chaos.kinds !== undefined) return SITUATIONS.none;
   const stream = streams.stream('draw/swarm/situation-of-controllers');
   if (system === 'controllers' && cluster === undefined && nodes === undefined && stream.chance(0.6))
-    return stream.pick(Object.values(OF_CONTROLLERS));
+    return stream.pick(Object.values(CONTROLLER_SITUATIONS));
   return SITUATIONS[
-    wordFrom(streams.stream('draw/swarm/situation'), [
+    pickWeighted(streams.stream('draw/swarm/situation'), [
       ['none', 10],
       ['replay', 1],
       ['replacement', 1],
@@ -141,7 +147,10 @@ export function generateSituation(
   ];
 }
 
-/** The scenario with the situation's settings in its gaps. One with the swarm's chaos is dense, so it takes the short end of the duration. */
+/**
+ * Returns the scenario with the situation's settings as defaults. A situation that keeps the swarm's chaos is
+ * dense, so its duration is limited to the short end of the range.
+ */
 export function inSituation(scenario: Scenario, situation: Situation): Scenario {
   if (situation === SITUATIONS.none) return scenario;
   const { cluster, network, workload, duration } = scenario;
@@ -157,37 +166,43 @@ export function inSituation(scenario: Scenario, situation: Situation): Scenario 
   };
 }
 
-/** The actions of a situation, again and again while the faults last. */
+/** Generates a situation's actions repeatedly throughout the chaos phase. */
 export function generateSituationActions(context: FaultContext, { actions }: Situation): ScenarioAction[] {
   if (actions === undefined) return [];
   const stream = context.streams.stream('draw/plan/situation');
   const all: ScenarioAction[] = [];
   for (
-    let at = times(stream, context.end, 0.1, 0.4);
+    let at = drawMultiple(stream, context.end, 0.1, 0.4);
     at < context.end;
-    at += times(stream, context.scale, 8, 16)
+    at += drawMultiple(stream, context.scale, 8, 16)
   ) {
     all.push(...actions(context, at, stream));
   }
   return all;
 }
 
-/** Followers restart and apply their logs again from the snapshot on. Meanwhile one leader after the other falls. */
-function generateFallDuringReplay(
+/**
+ * Generates restarts of followers, which replay their logs from the snapshot, while one leader after another
+ * fails.
+ */
+function generateFailuresDuringReplay(
   context: FaultContext,
   at: Micros,
   stream: Stream,
 ): readonly ScenarioAction[] {
   const { heartbeatInterval, latency } = context.timing;
-  const down = times(stream, heartbeatInterval, 0.1, 1);
+  const down = drawMultiple(stream, heartbeatInterval, 0.1, 1);
   const restarts = context.voters.slice(1).map((_, i): ScenarioAction => {
     return { at: at + i, fault: { kind: 'crash', node: '@follower', for: down } };
   });
-  const told = at + down + times(stream, heartbeatInterval + latency[1], 1, 2);
-  return [...restarts, ...generateFigureEight(context, told, stream)];
+  const caughtUpAt = at + down + drawMultiple(stream, heartbeatInterval + latency[1], 1, 2);
+  return [...restarts, ...generateFigureEight(context, caughtUpAt, stream)];
 }
 
-/** A member misses both the removal of another and its return with a blank disk, under the same name. */
+/**
+ * Generates a replacement that a third member misses: another member is removed, and returns under the same
+ * name with a blank disk.
+ */
 function generateUnseenReplacement(
   context: FaultContext,
   at: Micros,
@@ -198,16 +213,16 @@ function generateUnseenReplacement(
   const node = stream.pick(candidates);
   const third = stream.pick(context.voters.filter((voter) => voter !== node));
   const kind = stream.pick(['isolate', 'crash', 'pause'] as const);
-  const step = times(stream, context.scale, 0.5, 1.2);
+  const step = drawMultiple(stream, context.scale, 0.5, 1.2);
   return [
-    { at, fault: { kind, node: third, for: times(stream, step, 4, 6) } },
+    { at, fault: { kind, node: third, for: drawMultiple(stream, step, 4, 6) } },
     { at: at + step, operator: { kind: 'remove', node } },
     { at: at + 2 * step, fault: { kind: 'diskWipe', node: '@removed', for: Math.round(step / 4) } },
     { at: at + 3 * step, operator: { kind: 'join', node } },
   ];
 }
 
-/** A learner is promoted while it is cut off, and so never catches up. */
+/** Generates the promotion of a learner that is cut off, and therefore never catches up. */
 function generateStalledPromotion(
   context: FaultContext,
   at: Micros,
@@ -219,7 +234,7 @@ function generateStalledPromotion(
     { at, fault: { kind: 'start', node } },
     { at: at + 1, operator: { kind: 'join', node, as: 'learner' } },
     { at: at + 4 * SECOND, operator: { kind: 'demote', node } },
-    { at: at + 6 * SECOND, fault: { kind: 'isolate', node, for: times(stream, SECOND, 5, 30) } },
+    { at: at + 6 * SECOND, fault: { kind: 'isolate', node, for: drawMultiple(stream, SECOND, 5, 30) } },
     { at: at + 8 * SECOND, operator: { kind: 'promote', node } },
   ];
 }

@@ -22,12 +22,12 @@ const hasKind = (kind: string) => (generated: GeneratedRun) =>
     ({ body }) => typeof body === 'object' && body !== null && 'kind' in body && body.kind === kind,
   );
 
-/** They are made of the other kinds, or, as a trial of joins, for controllers alone. */
+/** These are composed of the other kinds, or, like the join trial, exist only for controllers. */
 const SEQUENCES: readonly ChaosKind[] = ['figure8', 'ambush', 'burst', 'joinTrial'];
 
-describe('a swarm varies what hides bugs', () => {
+describe('a swarm varies the conditions that can hide bugs', () => {
   it.each(CHAOS_KINDS.filter((kind) => kind in SWARM_KINDS && !SEQUENCES.includes(kind)))(
-    '%s occurs in a good share of the seeds, and in a good share it does not',
+    '%s occurs in a good share of the seeds, and is absent from a good share',
     (kind) => {
       const occurs = share(hasKind(kind));
       expect(occurs).toBeGreaterThan(0.1);
@@ -74,7 +74,7 @@ describe('a swarm varies what hides bugs', () => {
     expect(found).toBeLessThan(most);
   });
 
-  it('has clocks err within their bound only, faults included', () => {
+  it('keeps clock drift within its bound, even with faults', () => {
     for (const generated of MANY) {
       expect(generated.profile.clocks.driftPpm).toBeLessThanOrEqual(generated.options.clockDriftPpm);
       for (const fault of faultsOf(generated)) {
@@ -84,7 +84,7 @@ describe('a swarm varies what hides bugs', () => {
     }
   });
 
-  it('founds a cluster with more than half of all nodes, so that there is only one in any start order', () => {
+  it('bootstraps with a majority of all nodes, so that there is only one cluster in any start order', () => {
     const more = Array.from({ length: 1_200 }, (_, seed) => generateRun(chaos, MANY.length + seed));
     const founding = [...MANY, ...more].filter(({ controller }) => (controller?.bootstrapExpect ?? 0) > 0);
     expect(founding.length).toBeGreaterThan(15);
@@ -97,7 +97,7 @@ describe('a swarm varies what hides bugs', () => {
   it('aims about half of the faults that name a node at the leader, and in some seeds none', () => {
     const aimed = MANY.map((generated) => {
       const crashes = faultsOf(generated).flatMap((fault) =>
-        // An ambush names every member, and strikes those that come to lead.
+        // An ambush arms every member, but hits only those that become leader.
         (fault.kind === 'crash' || fault.kind === 'isolate') && fault.when === undefined ? [fault.node] : [],
       );
       return { all: crashes.length, leaders: crashes.filter((node) => node === '@leader').length };
@@ -201,7 +201,7 @@ describe('a swarm varies what hides bugs', () => {
         points.add(fault.when.on === 'send' ? `send ${fault.when.message ?? 'any'}` : fault.when.on);
       }
     }
-    // And, for controllers, after every message of a join.
+    // For controllers, also after every message of a join.
     const ofJoins = [...points].filter((point) => point.startsWith('send join-'));
     expect(ofJoins.length).toBeGreaterThan(5);
     expect([...points].filter((point) => !ofJoins.includes(point)).sort()).toEqual([
@@ -219,8 +219,8 @@ describe('a swarm varies what hides bugs', () => {
 });
 
 /**
- * Voters that lose their disks, others, and spares, that an operator removes or demotes, and how often it does so with the
- * leader.
+ * Collects the voters that lose their disks, the voters and spares that an operator removes or demotes, and
+ * how often that hits the leader.
  */
 function votersGone(generated: GeneratedRun): {
   lost: Set<string>;
@@ -234,7 +234,7 @@ function votersGone(generated: GeneratedRun): {
   let leaders = 0;
   for (const fault of faultsOf(generated)) {
     if (fault.kind !== 'diskWipe' && fault.kind !== 'diskCorrupt') continue;
-    // No quorum counts on the disk of a member that was removed.
+    // No quorum depends on the disk of a removed member.
     if (fault.node !== '@removed') lost.add(fault.node);
   }
   for (const { body } of generated.plan.requests) {
@@ -250,31 +250,31 @@ function votersGone(generated: GeneratedRun): {
   return { lost, leaving, dismissed, leaders };
 }
 
-describe('what a plan never does', () => {
+describe('a generated plan never', () => {
   const plans = fc.tuple(
     fc.constantFrom(chaos, openScenario('membership')),
     fc.integer({ min: 0, max: 1_000_000 }),
   );
 
-  it('lose the disks of more than a minority, whatever removals come to pass', () => {
+  it('loses the disks of more than a minority, whichever removals take effect', () => {
     fc.assert(
       fc.property(plans, ([scenario, seed]) => {
         const generated = generateRun(scenario, seed);
         const { lost, leaving, leaders } = votersGone(generated);
-        // The others join once the cluster is founded, and one of its founders may have lost its disk by then.
+        // The other nodes join after the bootstrap, by when an initial member may have lost its disk.
         const founders = generated.controller?.bootstrapExpect ?? 0;
         expect(lost.size).toBeLessThanOrEqual(Math.floor(((founders || generated.voters) - 1) / 2));
         const left = generated.voters - leaving.size - leaders;
         expect(left).toBeGreaterThanOrEqual(1);
         expect(lost.size).toBeLessThanOrEqual(Math.floor((left - 1) / 2));
-        // Who leads is not known beforehand: it might be one who lost its disk and came back.
+        // The leader is not known in advance, so it might be a node that lost its disk and returned.
         if (lost.size > 0) expect(leaders).toBe(0);
       }),
       { numRuns: 400, seed: 1 },
     );
   });
 
-  it('remove so many of the few voters there may be, spares among them, that lost disks are no minority', () => {
+  it('removes so many of the remaining voters, including spares, that the lost disks are no longer a minority', () => {
     let seen = 0;
     for (let seed = 0; seed < 2_000; seed += 1) {
       const generated = generateRun(chaos, seed);
@@ -291,12 +291,12 @@ describe('what a plan never does', () => {
     expect(seen).toBeGreaterThan(5);
   });
 
-  it('leave enough nodes blank at a time to found another cluster', () => {
+  it('leaves enough nodes blank at once to bootstrap a second cluster', () => {
     for (const generated of MANY) {
       const { controller, spares } = generated;
       if (controller === undefined || controller.bootstrapExpect === 0) continue;
       const { lost, leaving, leaders } = votersGone(generated);
-      // Those that are removed are wiped before they return, evicted ones too.
+      // Removed and evicted nodes are wiped before they return.
       expect(lost.size + leaving.size + leaders + spares).toBeLessThan(controller.bootstrapExpect);
       expect(controller.eviction.after).toBeNull();
     }

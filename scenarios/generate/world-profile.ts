@@ -3,10 +3,10 @@ import type { Stream, Streams, WorldProfile } from '../../sim/index.ts';
 import { DEFAULTS } from '../file/defaults.ts';
 import type { Range } from '../../sim/format/yaml/quantity.ts';
 import type { Scenario } from '../file/scenario.ts';
-import { valueOf, intIn, shareIn, wordFrom, rangeFrom } from './random-values.ts';
+import { statedOr, intIn, shareIn, pickWeighted, pickRange } from './random-values.ts';
 import type { Timing } from './raft-timing.ts';
 
-/** Draws the share of messages that are lost, or arrive twice, where no fault says otherwise. */
+/** Draws the rate of lost or duplicated messages in the absence of faults. */
 export function generateShare(
   { network, chaos }: Scenario,
   key: 'loss' | 'duplicate',
@@ -17,7 +17,10 @@ export function generateShare(
   return chaos?.swarm === true ? swarmShare(stream) : 0;
 }
 
-/** Draws the conditions where no fault says otherwise. `driftBound` in parts per million is what Raft allows for. */
+/**
+ * Draws the world profile, which applies in the absence of faults. `driftBound` is the drift that Raft
+ * tolerates, in parts per million.
+ */
 export function generateProfile(
   scenario: Scenario,
   streams: Streams,
@@ -29,7 +32,7 @@ export function generateProfile(
   const stated = scenario.network;
 
   const drift = streams.stream('draw/drift');
-  const driftPpm = valueOf(drift, scenario.clocks?.drift, () => (swarm ? swarmDrift(drift, driftBound) : 0));
+  const driftPpm = statedOr(drift, scenario.clocks?.drift, () => (swarm ? swarmDrift(drift, driftBound) : 0));
   return {
     network: {
       latency: timing.latency,
@@ -48,9 +51,12 @@ export function generateProfile(
   };
 }
 
-/** Off in most seeds; else up to what still counts as a working link (5 %), sometimes more. */
+/**
+ * Draws a swarm's loss or duplication rate. It is usually 0, otherwise up to the 5 % of a working link, and
+ * sometimes more.
+ */
 function swarmShare(stream: Stream): number {
-  const range = rangeFrom(stream, [
+  const range = pickRange(stream, [
     { range: [0, 0], weight: 5 },
     { range: [0.001, 0.05], weight: 3 },
     { range: [0.05, 0.2], weight: 1 },
@@ -59,7 +65,7 @@ function swarmShare(stream: Stream): number {
 }
 
 function swarmDiskLatency(stream: Stream): Range {
-  const kind = wordFrom(stream, [
+  const kind = pickWeighted(stream, [
     ['none', 2],
     ['documented', 3],
     ['constant', 1],
@@ -79,9 +85,9 @@ function swarmDiskLatency(stream: Stream): Range {
   }
 }
 
-/** None, within the bound, or up to the bound itself. */
+/** Draws the maximum drift: none, a value within the bound, or the bound itself. */
 function swarmDrift(stream: Stream, bound: number): number {
-  const kind = wordFrom(stream, [
+  const kind = pickWeighted(stream, [
     ['none', 3],
     ['within', 3],
     ['bound', 4],

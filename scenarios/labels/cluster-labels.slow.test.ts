@@ -4,9 +4,9 @@ import { Sandbox } from '../../cli/testing/sandbox.ts';
 import { noInterrupt } from '../../cli/testing/no-interrupt.ts';
 import { plainVocabulary, vocabularyOf } from '../../reports/index.ts';
 import { payloadKinds } from '../raft-cluster/digest.ts';
-import { clusterWords } from './cluster-labels.ts';
+import { clusterFormatters } from './cluster-labels.ts';
 
-const words = vocabularyOf(clusterWords(['ctrl1', 'ctrl2', 'ctrl3']));
+const words = vocabularyOf(clusterFormatters(['ctrl1', 'ctrl2', 'ctrl3']));
 const at = { term: 7, to: 1, incarnation: 2, round: 3, sentAt: 4, tag: 5 };
 const noop = { kind: 'noop', term: 7 };
 const put = { kind: 'command', term: 6, session: 9, sequence: 1, command: { kind: 'put', key: 2, value: 5 } };
@@ -18,7 +18,7 @@ const cas = {
   command: { kind: 'cas', key: 2, expected: null, value: 5 },
 };
 
-describe('what members and clients send, in words', () => {
+describe('the labels of messages', () => {
   it.each<[object, string]>([
     [
       { kind: 'vote', ...at, preVote: false, transfer: false, lastIndex: 12, lastTerm: 6 },
@@ -100,13 +100,13 @@ describe('what members and clients send, in words', () => {
     expect(words.payload(payload)).toBe(text);
   });
 
-  it('are told as they are where they are unknown', () => {
+  it('fall back to the raw data for unknown kinds', () => {
     expect(words.payload({ kind: 'telegram', stop: 1 })).toBe('telegram (stop 1)');
     expect(words.note({ kind: 'yawn' })).toBe('notes: yawn');
   });
 });
 
-describe('what members observe, in words', () => {
+describe('the labels of notes', () => {
   it.each<[object, string]>([
     [{ kind: 'pre-candidate', term: 7 }, 'starts pre-vote for term 7'],
     [{ kind: 'candidate', term: 7, transfer: false }, 'starts election for term 7'],
@@ -144,7 +144,7 @@ describe('what members observe, in words', () => {
 });
 
 describe('in real runs', () => {
-  it('nothing that is sent, asked, answered or observed lacks its words', async () => {
+  it('every message, request, response and note has a label', async () => {
     const sandbox = new Sandbox();
     sandbox.remove();
     const bench = createBackend(sandbox.host());

@@ -10,20 +10,20 @@ import { MessageWords } from './message-labels.ts';
 import { operatorAnswers } from './operator-responses.ts';
 import { subsystemOf } from './subsystems/subsystem-of.ts';
 
-/** The words for everything that reports tell of the controller cluster. `names`: those of the nodes, by their index. */
-export function clusterWords(names: readonly string[]): SystemWords {
-  const words = new MessageWords(names);
+/** Returns the report formatters of the controller cluster. `names` lists the node names by index. */
+export function clusterFormatters(names: readonly string[]): SystemWords {
+  const formatter = new MessageWords(names);
   return {
     message: (message: Parameters<MessageWords['message']>[0] | OperatorAction) =>
-      isOperatorAction(message) ? formatAction(message) : words.message(message),
-    note: (note: ControllerNote) => words.note(note),
+      isOperatorAction(message) ? formatAction(message) : formatter.message(message),
+    note: (note: ControllerNote) => formatter.note(note),
     state: (state: ClusterTypes['State']) => formatState(state, names),
     subsystem: (violation) => subsystemOf(violation, new NodeNames(names)),
     operator: (state: ClusterTypes['State'], now) => operatorAnswers(state, now, names),
   };
 }
 
-/** How a member stands in Raft, as the columns of a table; undefined for clients, balancers and services. */
+/** Formats a member's Raft state as table columns. Returns undefined for clients, balancers and services. */
 function formatState(
   state: ClusterTypes['State'],
   names: readonly string[],
@@ -43,17 +43,20 @@ function formatState(
   };
 }
 
-/** Whether it is what a plan tells an operator to do. Some messages have the same kinds, but a tag, or a node by its index. */
+/**
+ * Whether a payload is an operator's action of a plan. Some messages have the same `kind`, but they have a
+ * tag or identify a node by index.
+ */
 function isOperatorAction(payload: { readonly kind: string }): payload is OperatorAction {
   if (payload.kind === 'transfer') return !('tag' in payload);
   return 'node' in payload && typeof payload.node === 'string';
 }
 
-/** What a plan tells an operator to do, in words. */
+/** Describes an operator's action of a plan. */
 export function formatAction(action: OperatorAction): string {
   switch (action.kind) {
     case 'join':
-      return joining(action.node, action.as ?? 'voter');
+      return formatJoin(action.node, action.as ?? 'voter');
     case 'init':
       return `bootstrap a cluster with ${action.node}`;
     case 'apiDown':
@@ -67,7 +70,7 @@ export function formatAction(action: OperatorAction): string {
   }
 }
 
-/** A request to add a node, in words. */
-export function joining(node: string, suffrage: 'voter' | 'learner'): string {
+/** Describes a request to add a node. */
+export function formatJoin(node: string, suffrage: 'voter' | 'learner'): string {
   return `join ${node} as ${suffrage}`;
 }

@@ -1,7 +1,7 @@
 import type { Configuration } from '../../core/raft/index.ts';
 import type { ClockFormat, Micros } from '../../sim/index.ts';
 
-/** The value of a field that is not set. States use -1, 0 or null for that. */
+/** The text for a field that is not set, which states represent as -1, 0 or null. */
 export const NONE = 'none';
 
 /** Ids with more digits than this are abbreviated. */
@@ -29,7 +29,7 @@ export function formatFlag(flag: boolean): string {
 }
 
 /** Joins items with commas. */
-export function formatList(items: readonly string[]): string {
+export function formatItems(items: readonly string[]): string {
   return items.length === 0 ? NONE : items.join(', ');
 }
 
@@ -41,7 +41,7 @@ export class NodeNames {
     this.names = names;
   }
 
-  /** The name of a node. A negative index stands for none. */
+  /** Returns the name of a node, or `none` for a negative index. */
   of(id: number): string {
     return id < 0 ? NONE : (this.names[id] ?? `node ${id}`);
   }
@@ -50,7 +50,7 @@ export class NodeNames {
     return ids.length === 0 ? NONE : ids.map((id) => this.of(id)).join(' ');
   }
 
-  /** The members of a configuration, with the suffrage of those that do not vote. */
+  /** Formats the members of a configuration, with the suffrage of those that do not vote. */
   members({ members }: Pick<Configuration, 'members'>): string {
     const listed = members.map(({ id, suffrage }) =>
       suffrage === 'voter' ? this.of(id) : `${this.of(id)} (${suffrage})`,
@@ -64,6 +64,6 @@ export class NodeNames {
       const ids = online.flatMap((each, id) => (each === status ? [id] : []));
       return ids.length === 0 ? [] : [`${this.list(ids)} ${status ? 'online' : 'offline'}`];
     };
-    return formatList([...group(true), ...group(false)]);
+    return formatItems([...group(true), ...group(false)]);
   }
 }

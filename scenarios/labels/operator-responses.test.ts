@@ -3,13 +3,13 @@ import { createWorld } from '../../sim/index.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import { openScenario } from '../generate/testing/open-scenario.ts';
 import { prepare } from '../system/prepare.ts';
-import { clusterWords } from './cluster-labels.ts';
+import { clusterFormatters } from './cluster-labels.ts';
 
 it('says what each controller lists, whether it leads, and what it warns of', () => {
   const world = createWorld(prepare(generateRun(openScenario('leaderless-warning'), 1)));
   const { view } = world;
   const nodes = Array.from({ length: view.nodeCount }, (_, node) => node);
-  const words = clusterWords(nodes.map((node) => view.name(node)));
+  const words = clusterFormatters(nodes.map((node) => view.name(node)));
   const levels = new Set<unknown>();
   let led = 0;
   while (world.step()) {

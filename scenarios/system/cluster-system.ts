@@ -3,7 +3,7 @@ import type { DefinedSystem, KnownBugs, PropertyFamily, ScenarioForm } from '../
 import type { Scenario } from '../file/scenario.ts';
 import { clusterObserver } from '../findings/cluster-observer.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
-import { clusterWords } from '../labels/cluster-labels.ts';
+import { clusterFormatters } from '../labels/cluster-labels.ts';
 import { clientTerms } from '../raft-cluster/client-terms.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
 import { variationsOf } from '../raft-cluster/variations.ts';
@@ -26,7 +26,7 @@ export function clusterSystem(
     ...parts,
     nodes: clusterOf,
     properties: (run) => [...familiesOf(run), ...own],
-    words: (run) => clusterWords(clusterOf(run).nodes.map(({ name }) => name)),
+    words: (run) => clusterFormatters(clusterOf(run).nodes.map(({ name }) => name)),
     clients: ({ clients }) => clients,
     nodeNoun: ({ controller }) => (controller === undefined ? 'node' : 'controller'),
     clientTerms,

@@ -10,7 +10,7 @@ import { HEADLINES } from '../properties/headlines.ts';
 import { FOREIGN } from '../raft-cluster/foreign-controller.ts';
 import type { OperatorAction } from '../raft-cluster/operator-action.ts';
 import { OPERATOR, memberName } from '../raft-cluster/system.ts';
-import { clusterWords } from '../labels/cluster-labels.ts';
+import { clusterFormatters } from '../labels/cluster-labels.ts';
 import { vocabularyOf } from '../../reports/index.ts';
 import { faultPlans, gate, schedules, seeds } from '../../gates/index.ts';
 
@@ -97,7 +97,7 @@ describe('single leader, status convergence, leaderless warning and join validat
       runs: RUNS,
       shrinkRuns: 150,
       exercise: HEADLINES.map(({ property }) => property),
-      vocabulary: vocabularyOf(clusterWords(namesOf(voters))),
+      vocabulary: vocabularyOf(clusterFormatters(namesOf(voters))),
     });
   });
 });

@@ -16,7 +16,7 @@ import { actionOf } from '../file/scenario.ts';
 import type { Scenario, ScenarioAction } from '../file/scenario.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
-import { clusterWords } from '../labels/cluster-labels.ts';
+import { clusterFormatters } from '../labels/cluster-labels.ts';
 import { HEADLINES } from '../properties/headlines.ts';
 import type { ClusterRequest } from '../raft-cluster/system.ts';
 import { asController } from '../raft-cluster/types.ts';
@@ -94,7 +94,7 @@ export function withOwnProperties(
       const input = plannedInput(base, run);
       return {
         ...system.build(input, true),
-        words: clusterWords(clusterOf(input).nodes.map(({ name }) => name)),
+        words: clusterFormatters(clusterOf(input).nodes.map(({ name }) => name)),
       };
     },
   });

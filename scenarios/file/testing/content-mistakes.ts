@@ -1,6 +1,6 @@
 import type { Mistake } from './mistake.ts';
 
-/** Wrong faults, names and combinations, and invalid YAML. */
+/** Test cases with invalid faults, names and combinations, and with invalid YAML. */
 export const CONTENT_MISTAKES: readonly Mistake[] = [
   // Faults.
   {
@@ -25,13 +25,13 @@ export const CONTENT_MISTAKES: readonly Mistake[] = [
     nearest: 'transfer',
   },
   {
-    what: 'a member that asks in the place of the operator',
+    what: 'a member as the sender of an operator request',
     lines: ['faults: [{ at: 1s, remove: ctrl2, by: ctrl1 }]'],
     at: [3, 39],
     found: 'ctrl1',
   },
   {
-    what: 'a cluster founded by a plain member',
+    what: 'a cluster bootstrapped by a plain member',
     lines: ['faults: [{ at: 1s, init: ctrl1 }]'],
     at: [3, 26],
     found: 'init',
@@ -79,26 +79,26 @@ export const CONTENT_MISTAKES: readonly Mistake[] = [
     found: 'warnWhenLeaderlessFor',
   },
   {
-    what: 'a cluster founded by an unknown node',
+    what: 'a cluster bootstrapped by an unknown node',
     lines: ['system: controllers', 'faults: [{ at: 1s, init: ctrl9 }]'],
     at: [4, 26],
     found: 'the unknown node ctrl9',
     nearest: 'ctrl1',
   },
   {
-    what: 'a join asked of a plain member',
+    what: 'a join via a plain member',
     lines: ['faults: [{ at: 1s, join: { node: ctrl2, via: ctrl1 } }]'],
     at: [3, 46],
     found: 'ctrl1',
   },
   {
-    what: 'a join asked of a client',
+    what: 'a join via a client',
     lines: ['system: controllers', 'faults: [{ at: 1s, join: { node: ctrl2, via: client1 } }]'],
     at: [4, 46],
     found: 'the unknown node client1',
   },
   {
-    what: 'an address that a plain member does not look at',
+    what: 'a join address, which a plain member ignores',
     lines: ['faults: [{ at: 1s, join: { node: ctrl2, address: nowhere } }]'],
     at: [3, 50],
     found: 'nowhere',
@@ -223,7 +223,7 @@ export const CONTENT_MISTAKES: readonly Mistake[] = [
     found: 'several triggers',
   },
   {
-    what: 'a crash after a message that there is not',
+    what: 'a crash after an unknown kind of message',
     lines: ['faults: [{ at: 1s, crash: ctrl1, afterSend: { message: apend } }]'],
     at: [3, 56],
     found: 'apend',
@@ -312,13 +312,13 @@ export const CONTENT_MISTAKES: readonly Mistake[] = [
   },
   { what: 'neither all nor a list of properties', lines: ['properties: al'], at: [3, 13], found: 'al' },
   {
-    what: 'exercise of what is not checked',
+    what: 'an exercised property that is not checked',
     lines: ['properties: [log-matching]', 'exercise: [leader-returns]'],
     at: [4, 12],
     found: 'leader-returns',
   },
-  { what: 'a requirement that is none', lines: ['requirements: [s1]'], at: [3, 16], found: 's1' },
-  // Settings that do not go together.
+  { what: 'an invalid requirement id', lines: ['requirements: [s1]'], at: [3, 16], found: 's1' },
+  // Conflicting settings.
   {
     what: 'a lease longer than the guard',
     lines: [
@@ -351,7 +351,7 @@ export const CONTENT_MISTAKES: readonly Mistake[] = [
     found: '500ms',
   },
   {
-    what: 'a load balancer before members that answer no HTTP',
+    what: 'a load balancer in front of members without HTTP',
     lines: ['balancer: { profile: fast }'],
     at: [3, 11],
     found: 'a load balancer',
@@ -363,7 +363,7 @@ export const CONTENT_MISTAKES: readonly Mistake[] = [
     found: 'balancer, but there is none',
   },
   {
-    what: 'a profile of load balancers that there is not',
+    what: 'an unknown balancer profile',
     lines: ['system: controllers', 'balancer: { profile: fats }'],
     at: [4, 22],
     found: 'fats',
@@ -388,7 +388,7 @@ export const CONTENT_MISTAKES: readonly Mistake[] = [
     found: 'about 1800000 operations in 100h',
   },
   {
-    what: 'more idle spells than a plan can hold',
+    what: 'more idle periods than a plan can hold',
     lines: ['workload: { idle: 1us }'],
     at: [3, 19],
     found: 'idle periods in 5m',

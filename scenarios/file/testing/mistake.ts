@@ -1,4 +1,7 @@
-/** A mistake: the line of the file from the third on, where it is found, what is found, and what was meant. */
+/**
+ * A test case of an invalid scenario file: its lines from the third on, the position of the problem, the
+ * found text, and the suggested correction.
+ */
 export interface Mistake {
   readonly what: string;
   readonly lines: readonly string[];

@@ -13,14 +13,14 @@ export const ARBITRARY_PROPERTIES = ['log-matching', 'one-leader-per-term', 'lea
 
 const DURATION = 300_000_000;
 
-const moment = fc.integer({ min: 0, max: DURATION - 1 });
+const time = fc.integer({ min: 0, max: DURATION - 1 });
 const span = fc.integer({ min: 1, max: 10_000_000_000 });
 const beat = fc.integer({ min: 1_000, max: 10_000_000_000 });
 const pause = fc.integer({ min: 10_000, max: 3_600_000_000 });
 const share = fc.integer({ min: 0, max: 10_000 }).map((parts) => parts / 10_000);
-const weights = <W extends string>(words: readonly W[]) =>
+const weights = <W extends string>(names: readonly W[]) =>
   fc
-    .dictionary(fc.constantFrom(...words), fc.integer({ min: 0, max: 1000 }))
+    .dictionary(fc.constantFrom(...names), fc.integer({ min: 0, max: 1000 }))
     .filter((table) => Object.values(table).some((weight) => weight > 0))
     .map((table) => ({ ...table }) as Partial<Record<W, number>>);
 
@@ -152,10 +152,10 @@ const operator: fc.Arbitrary<OperatorAction> = fc.oneof(
 );
 
 const action: fc.Arbitrary<ScenarioAction> = fc.oneof(
-  fc.tuple(moment, fault).map(([at, f]): ScenarioAction => ({ at, fault: f })),
+  fc.tuple(time, fault).map(([at, f]): ScenarioAction => ({ at, fault: f })),
   fc
     .tuple(
-      moment,
+      time,
       operator,
       fc.oneof(
         fc.constant({}),
@@ -164,7 +164,7 @@ const action: fc.Arbitrary<ScenarioAction> = fc.oneof(
     )
     .map(([at, o, by]): ScenarioAction => ({ at, operator: o, ...by })),
   fc
-    .tuple(moment, member, span)
+    .tuple(time, member, span)
     .map(([at, node, time]): ScenarioAction => ({ at, operator: { kind: 'apiDown', node, for: time } })),
 );
 
@@ -172,7 +172,7 @@ const key = fc.integer({ min: 0, max: 9 });
 const value = fc.integer({ min: 0, max: 1000 });
 const request: fc.Arbitrary<ScenarioRequest> = fc
   .tuple(
-    moment,
+    time,
     fc.oneof(
       fc.record({ kind: fc.constant('operation' as const), op: fc.constant('put' as const), key, value }),
       fc.record({
@@ -311,7 +311,7 @@ const settings: fc.Arbitrary<Scenario> = fc.record(
   { requiredKeys: ['name', 'summary', 'cluster', 'duration'] },
 );
 
-/** What only controllers can be asked for needs controllers. */
+/** Whether a scenario has settings or operator actions that only controllers support. */
 function needsControllers(scenario: Scenario): boolean {
   if (ignoredSettingsOf(scenario).length > 0) return true;
   return (scenario.faults ?? []).some((each) => {
@@ -324,7 +324,7 @@ function needsControllers(scenario: Scenario): boolean {
   });
 }
 
-/** Any sound scenario, as far as the format can say it. */
+/** A fast-check generator of valid scenarios, covering everything that the format can express. */
 export const scenarioArbitrary: fc.Arbitrary<Scenario> = settings
   .map(withObjectives)
   .map((scenario) => (needsControllers(scenario) ? { ...scenario, system: 'controllers' } : scenario));

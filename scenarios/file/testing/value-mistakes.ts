@@ -1,6 +1,6 @@
 import type { Mistake } from './mistake.ts';
 
-/** Wrong keys, types and units. */
+/** Test cases with invalid keys, types and units. */
 export const VALUE_MISTAKES: readonly Mistake[] = [
   // Keys.
   {
@@ -36,7 +36,12 @@ export const VALUE_MISTAKES: readonly Mistake[] = [
     at: [4, 36],
     found: '0',
   },
-  { what: 'a key like no other', lines: ['colour: blue'], at: [3, 1], found: 'the unknown key colour' },
+  {
+    what: 'an unknown key without a near match',
+    lines: ['colour: blue'],
+    at: [3, 1],
+    found: 'the unknown key colour',
+  },
   {
     what: 'a misspelt key in the network',
     lines: ['network: { latency: 1ms, los: 1% }'],
@@ -64,7 +69,7 @@ export const VALUE_MISTAKES: readonly Mistake[] = [
     found: 'controller for one node',
   },
   {
-    what: 'a node of its own that there is not',
+    what: 'per-node settings for an unknown node',
     lines: ['cluster: { nodes: 3, perNode: { ctrl4: {} } }'],
     at: [3, 33],
     found: 'the unknown node ctrl4',
@@ -77,13 +82,13 @@ export const VALUE_MISTAKES: readonly Mistake[] = [
     found: '@leader',
   },
   {
-    what: 'a node of its own twice',
+    what: 'per-node settings for the same node twice',
     lines: ['cluster:', '  perNode:', '    ctrl1: {}', '    ctrl1: {}'],
     at: [6, 5],
     found: 'the node ctrl1 a second time',
   },
   {
-    what: 'a list of nodes of their own',
+    what: 'a list as per-node settings',
     lines: ['cluster: { perNode: [ctrl1] }'],
     at: [3, 21],
     found: 'a list',
@@ -102,7 +107,7 @@ export const VALUE_MISTAKES: readonly Mistake[] = [
     found: 'initialMembers, which no longer exists',
   },
   {
-    what: 'the list of members of old',
+    what: 'the removed list of members',
     lines: ['cluster: { config: { raft: { initialMembers: [] } } }'],
     at: [3, 30],
     found: 'initialMembers, which no longer exists',
@@ -211,7 +216,7 @@ export const VALUE_MISTAKES: readonly Mistake[] = [
     found: '1us',
   },
   {
-    what: 'clients that ask again without a pause',
+    what: 'clients that retry without a pause',
     lines: ['workload: { backoff: 0.5ms..3ms }'],
     at: [3, 22],
     found: '0.5ms..3ms',
@@ -270,7 +275,7 @@ export const VALUE_MISTAKES: readonly Mistake[] = [
     found: '5',
     nearest: '5%',
   },
-  { what: 'a share above all', lines: ['network: { loss: 120% }'], at: [3, 18], found: '120%' },
+  { what: 'a share above 100%', lines: ['network: { loss: 120% }'], at: [3, 18], found: '120%' },
   { what: 'a negative share', lines: ['network: { loss: -1% }'], at: [3, 18], found: '-1%' },
   {
     what: 'a drift without its unit',

@@ -2,7 +2,10 @@ import { expect } from 'vitest';
 import { watchedScenario } from './watched-scenario.ts';
 import type { Attention } from '../attention.ts';
 
-/** What needs attention after a minute of a calm cluster in which operators do this. */
+/**
+ * Returns the findings after a minute of an otherwise fault-free cluster with the given faults and operator
+ * actions.
+ */
 export function attentionAfter(
   system: string,
   cluster: string,

@@ -8,19 +8,19 @@ import { prepare } from '../../system/prepare.ts';
 import { describeProblem } from '../../../sim/format/yaml/problem.ts';
 import { operatorWatch } from '../../operator/operator-watch.ts';
 import { findingsWatch } from '../cluster-observer.ts';
-import type { Found } from '../account.ts';
+import type { ClusterFindings } from '../account.ts';
 import type { Attention } from '../attention.ts';
 
-/** A run with what its operators see. */
+/** A run's result, with its findings and its operator view. */
 interface WatchedRun {
   readonly result: RunResult;
-  /** Null for plain Raft members. */
+  /** The operator view, or null for plain Raft members. */
   readonly view: OperatorView | null;
   readonly attention: Attention | null;
   readonly facts: RunFacts;
 }
 
-/** The run that a scenario's text and a seed make. */
+/** Runs a scenario's text with a seed, and collects its findings. */
 export function watchedScenario(text: string, seed: number): WatchedRun {
   const parsed = parseScenario('scenario.yaml', text, VOCABULARY);
   if (!parsed.ok) throw new Error(parsed.problems.map(describeProblem).join('\n'));
@@ -31,7 +31,7 @@ export function watchedScenario(text: string, seed: number): WatchedRun {
   const world = createWorld({ ...prepare(generated), watch: watches });
   while (world.step());
   const result = world.result();
-  const seen = attending.seen(result);
+  const seen = attending.result(result);
   return {
     result,
     view: watching?.seen(result) ?? null,
@@ -40,8 +40,8 @@ export function watchedScenario(text: string, seed: number): WatchedRun {
   };
 }
 
-/** What was found, without what is empty; null if all is. */
-function attentionIn(found: Found | null): Attention | null {
+/** Returns the non-empty findings, or null if there are none. */
+function attentionIn(found: ClusterFindings | null): Attention | null {
   if (found === null) return null;
   const { refused, nonMembers, findings } = found;
   const remarks = findings.map(({ subjects: _, ...remark }) => remark);

@@ -4,7 +4,7 @@ import { parseScenario } from '../../file/parse-scenario.ts';
 import { describeProblem } from '../../../sim/format/yaml/problem.ts';
 import type { Scenario } from '../../file/scenario.ts';
 
-/** A scenario that comes with Lockstep. */
+/** Parses one of the built-in scenarios. */
 export function openScenario(name: string): Scenario {
   const parsed = parseScenario(`${name}.yaml`, scenarioText(name), VOCABULARY);
   if (parsed.ok) return parsed.scenario;

@@ -1,6 +1,6 @@
 import type { ControllerState } from '../../../core/controller/index.ts';
 import type { ClockFormat, StateFields } from '../../../sim/index.ts';
-import { NONE, formatCluster, formatId, formatList, formatTime } from '../field-format.ts';
+import { NONE, formatCluster, formatId, formatItems, formatTime } from '../field-format.ts';
 import type { NodeNames } from '../field-format.ts';
 
 /** A controller's state in each of its roles in a join: the leader, the joining node, and the forwarder of a request. */
@@ -26,7 +26,7 @@ export function joinState(
     'bound by':
       target.durable.cluster === 0 ? NONE : `ticket ${formatId(ticket)}${voted ? ', has voted' : ''}`,
     members: names.members(raft.configuration),
-    'awaiting binding': formatList(awaited),
+    'awaiting binding': formatItems(awaited),
     'pending joins': names.list(forwarding.pending.map(({ payload }) => payload.node)),
     'recorded as bound': names.list(
       raft.replica.machine.bound.flatMap((record, id) => (record === undefined ? [] : [id])),
@@ -49,7 +49,7 @@ export function joinDetails(
   const deadlines = (name: string, waiting: readonly { readonly deadline: number }[]): StateFields =>
     waiting.length === 0
       ? {}
-      : { [name]: formatList(waiting.map(({ deadline }) => formatTime(deadline, time))) };
+      : { [name]: formatItems(waiting.map(({ deadline }) => formatTime(deadline, time))) };
   return {
     leader: names.of(raft.leader),
     term: String(raft.durable.term),
