@@ -212,7 +212,7 @@ describe('with one bug', { timeout: 0 }, () => {
       '--jobs',
       '2',
     ]);
-    await command.says('ready');
+    await command.waitForOutput('ready');
     command.signal('SIGINT');
     expect(await command.ended).toBe(130);
     expect(command.stdout).toContain('INTERRUPTED');

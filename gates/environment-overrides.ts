@@ -1,4 +1,4 @@
-import { partValue } from '../runner/backend/seed-share.ts';
+import { parseShardNumber } from '../runner/backend/seed-share.ts';
 import type { Shard } from '../runner/backend/seed-share.ts';
 import { parseSeed } from '../reports/index.ts';
 import { digestOfText } from '../sim/index.ts';
@@ -37,7 +37,7 @@ export function readOverrides(environment: Environment, chance: () => number): E
     replay: text('LOCKSTEP_REPLAY'),
     seed: seed === 'random' ? String(chance()) : seed,
     runs: runs === null ? null : Number(runs),
-    shard: shard === null ? null : partValue('LOCKSTEP_SHARD', shard),
+    shard: shard === null ? null : parseShardNumber('LOCKSTEP_SHARD', shard),
   };
 }
 

@@ -106,6 +106,6 @@ export { searchDocument } from './search/search-report.ts';
 export { searchSummary } from './search/search-summary.ts';
 export { substituteOf } from './text/scenario-title.ts';
 export { formatLeft } from './text/time-left.ts';
-export { fitted } from './text/fitted-line.ts';
+export { fitLine } from './text/fitted-line.ts';
 export { keptTestLines } from './terminal/kept-test.ts';
 export type { KeptTest } from './run/shrunk-report.ts';

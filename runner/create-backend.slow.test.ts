@@ -40,7 +40,7 @@ describe('a run of the Raft cluster', () => {
     }
   });
 
-  it('shows nothing, as a campaign, of a property that was requested and never exercised', async () => {
+  it('makes a campaign vacuous if a requested property is never exercised', async () => {
     const campaign = ['--scenario', 'calm', '--seeds', '1..2', ...short, '--properties'];
     expect(await run(...campaign, 'log-matching')).toBe(0);
     expect(await run(...campaign, 'log-matching,truncation-discipline')).toBe(4);
@@ -64,7 +64,7 @@ describe('a run of the Raft cluster', () => {
     expect(together).toEqual(hashes);
   });
 
-  it('is another one for every other seed', async () => {
+  it('differs for every seed', async () => {
     const bench = createBackend(sandbox.host());
     const scenario = bench.open('calm', {
       nodes: 3,
@@ -79,7 +79,7 @@ describe('a run of the Raft cluster', () => {
     expect(hashes.size).toBe(100);
   });
 
-  it('has as many nodes as were asked for, spares aside, and checks only what was asked for', async () => {
+  it('has the requested number of nodes, apart from spares, and checks only the requested properties', async () => {
     const document = await documentOf(
       '--seed',
       '1',

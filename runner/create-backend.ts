@@ -20,14 +20,15 @@ import type { SystemConfiguration } from './system/plain-form.ts';
 import { configurationIn, notesOf, scenarioNamed } from './files/scenario-loader.ts';
 import { backendFor, openSystem, openSystemTrace } from './system/system-backend.ts';
 
-/** The backend of Lockstep: the system that comes with it, and those that users define. */
+/** Creates the backend that runs both the built-in system and users' systems. */
 export function createBackend(host: Host): SimulationBackend {
   const { loaded, form, catalogue, properties } = DEFAULT_SYSTEM;
   const { knownBugs } = loaded.system;
-  const bench: SimulationBackend = {
-    backendFor: (nameOrPath, mutant, upgradeFrom) => backendFor(nameOrPath, mutant, bench, host, upgradeFrom),
+  const backend: SimulationBackend = {
+    backendFor: (nameOrPath, mutant, upgradeFrom) =>
+      backendFor(nameOrPath, mutant, backend, host, upgradeFrom),
     scenarios: () => catalogue.list(),
-    // With all that scenarios can promise clients.
+    // Include the service-level objectives that scenarios can declare.
     properties: () => [...properties, ...objectiveProperties()],
     mutants: () =>
       knownBugs === undefined
@@ -35,7 +36,8 @@ export function createBackend(host: Host): SimulationBackend {
         : readMutants(fileURLToPath(new URL(knownBugs.folder, PACKAGE_ROOT)), knownBugs.families),
     open(nameOrPath, changes) {
       const isDefault = nameOrPath === catalogue.standard;
-      const mutant = host.mutant === null ? undefined : bench.mutants().find(({ id }) => id === host.mutant);
+      const mutant =
+        host.mutant === null ? undefined : backend.mutants().find(({ id }) => id === host.mutant);
       const { scenario, notes, ...named } = isDefault
         ? defaultScenario(changes, mutant, fileURLToPath(PACKAGE_ROOT))
         : { scenario: scenarioNamed(nameOrPath, form, catalogue, host.directory), notes: [] };
@@ -45,7 +47,8 @@ export function createBackend(host: Host): SimulationBackend {
         configuration.applied(scenario, ...file),
       );
       const opened = openSystem({ loaded, scenario: value, ...named }, changes, host);
-      // The default guarantees what it exercises for its own settings; others may promise no bound, for instance.
+      // The default scenario's required properties apply only to its own settings. Another configuration may,
+      // for example, promise no bound.
       const required = isDefault ? (changes.properties ?? []) : opened.required;
       return { ...opened, required, notes: [...notes, ...notesOf(changes.config, ignored)] };
     },
@@ -66,10 +69,10 @@ export function createBackend(host: Host): SimulationBackend {
         : openSystemTrace(trace, loaded, path, host);
     },
   };
-  return bench;
+  return backend;
 }
 
-/** Opens the trace of a user's system: its module is loaded from where it was, as it is now. */
+/** Opens the trace of a user's system, loading the current version of its module from the recorded path. */
 async function openTraceOfModule(
   trace: Trace,
   { module, moduleDigest, upgradeFrom }: SystemConfiguration,

@@ -6,7 +6,7 @@ import { verdictOf } from '../../check/check-report.ts';
 import { CHECK_SUITE, checkSuite } from '../../check/report/check-suite.ts';
 import { checkSummary, checkVerdictLine } from '../../check/report/check-summary.ts';
 import { withActualCommand, emptySuite } from '../../reports/index.ts';
-import { partValue } from '../../runner/backend/seed-share.ts';
+import { parseShardNumber } from '../../runner/backend/seed-share.ts';
 import { durationValue } from '../../runner/host/option-values.ts';
 import { EXIT } from '../exit-code.ts';
 import type { JunitOptions } from '../options/command-request.ts';
@@ -43,7 +43,7 @@ Exit codes: 0 no new major finding, 1 a finding, 4 nothing could be checked.
     tests: words,
     forMs: raw.for === undefined ? DEFAULT_MS : durationValue('--for', raw.for) / 1000,
     jobs: jobsOf(raw),
-    shard: raw.shard === undefined ? null : partValue('--shard', raw.shard),
+    shard: raw.shard === undefined ? null : parseShardNumber('--shard', raw.shard),
     out: outOf(raw),
     junit: junitOf(raw),
     accepts: own['accept'] === true,

@@ -1,5 +1,5 @@
 import { SingleBar } from 'cli-progress';
-import { duration, fitted, formatLeft } from '../../reports/index.ts';
+import { duration, fitLine, formatLeft } from '../../reports/index.ts';
 import { NO_METER } from '../../runner/host/progress.ts';
 import type { Meter } from '../../runner/host/progress.ts';
 import type { RunPosition } from '../../runner/host/slices.ts';
@@ -28,7 +28,7 @@ export function runProgress(
       before = share;
       const elapsedMs = host.clock() - start;
       if (share > 0 && elapsedMs >= TIMEOUT_MS) {
-        const status = fitted(
+        const status = fitLine(
           [
             { text: what, rank: 1 },
             { text: `${duration(now / 1000)} of virtual time`, rank: 2 },

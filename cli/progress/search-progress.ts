@@ -1,5 +1,5 @@
 import { SingleBar } from 'cli-progress';
-import { count, fitted, formatLeft } from '../../reports/index.ts';
+import { count, fitLine, formatLeft } from '../../reports/index.ts';
 import type { Meter, SearchState } from '../../runner/host/progress.ts';
 import type { CommandHost } from '../command-host.ts';
 import type { ShowOptions } from '../options/command-request.ts';
@@ -28,7 +28,7 @@ export function searchProgress(
         `${count(walks)} walks`,
         `at most ${formatLeft(forMs - elapsedMs)}`,
       ];
-      const status = fitted(
+      const status = fitLine(
         texts.map((text, rank) => ({ text, rank })),
         stream === null ? Infinity : statusWidth(stream),
       );

@@ -1,5 +1,5 @@
 import { SingleBar } from 'cli-progress';
-import { count, formatCount, duration, fitted } from '../../reports/index.ts';
+import { count, formatCount, duration, fitLine } from '../../reports/index.ts';
 import { NO_METER } from '../../runner/host/progress.ts';
 import type { Meter, ShrinkState } from '../../runner/host/progress.ts';
 import type { CommandHost } from '../command-host.ts';
@@ -41,7 +41,7 @@ export function shrinkProgress(
     update({ best, attempts, elapsedMs }) {
       const left = duration(Math.max(0, Math.round((shrinkMs - elapsedMs) / 1000) * 1000));
       bar.update(Math.min(100, (elapsedMs / shrinkMs) * 100), {
-        status: fitted(
+        status: fitLine(
           [
             { text: best === null ? 'shrinking' : `shrunk to ${sizeOf(best)}`, rank: 1 },
             { text: `${count(attempts)} runs`, rank: 3 },

@@ -16,7 +16,7 @@ import type {
   Divergence,
   PreparedRun,
   ScenarioChanges,
-  Shrinking,
+  ShrinkSearch,
   ShrunkRun,
   SimulationBackend,
 } from '../../runner/backend/simulation-backend.ts';
@@ -158,13 +158,13 @@ export class FakeBackend implements SimulationBackend {
           next: null,
         };
       },
-      continued: () => Promise.resolve(false),
+      runBranch: () => Promise.resolve(false),
     };
   }
 }
 
 /** A search that takes this many steps. */
-class FakeShrinking implements Shrinking {
+class FakeShrinking implements ShrinkSearch {
   attempts = 0;
   private readonly steps: number;
   private readonly smallest: () => PreparedRun;

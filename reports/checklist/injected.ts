@@ -1,7 +1,7 @@
 import { FAULTS, isFaultKey } from '../../sim/index.ts';
 import type { MicrosRange } from '../../sim/index.ts';
 import { formatCount, durationOfMicros } from '../../sim/format/text/number-format.ts';
-import { faultsCounted } from '../text/fault-count.ts';
+import { formatFaultCounts } from '../text/fault-count.ts';
 
 /**
  * The faults and network conditions that the simulator injected into a run, or into all runs of a campaign.
@@ -66,7 +66,7 @@ export function formatInjected({ latency, faults }: Injected, maxKinds = MAX_KIN
   const others = all.reduce((sum, entry) => sum + (named.includes(entry) ? 0 : entry[1]), 0);
   return [
     ...(latency === undefined ? [] : [`latency ${formatRange(latency)}`]),
-    ...(all.length === 0 ? ['no faults'] : faultsCounted(Object.fromEntries(named))),
+    ...(all.length === 0 ? ['no faults'] : formatFaultCounts(Object.fromEntries(named))),
     ...(others === 0
       ? []
       : [named.length === 0 ? formatCount(others, 'fault') : formatCount(others, 'other')]),

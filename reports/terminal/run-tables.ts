@@ -15,7 +15,7 @@ import { requestTable } from './request-table.ts';
 import { untestedLines } from './summary-facts.ts';
 import { formatRunSpeed } from './speed.ts';
 import { violationTexts } from '../text/violation-texts.ts';
-import { faultsCounted } from '../text/fault-count.ts';
+import { formatFaultCounts } from '../text/fault-count.ts';
 import { formatSkipped } from '../text/skipped.ts';
 import { scenarioTitle } from '../text/scenario-title.ts';
 
@@ -110,7 +110,7 @@ function whatHappened(
   const sometimes = properties.filter(({ kind }) => kind === 'sometimes');
   const seen = sometimes.filter(({ exercised }) => exercised > 0);
   const unseen = sometimes.filter(({ exercised }) => exercised === 0);
-  const faults = faultsCounted(counts.faults);
+  const faults = formatFaultCounts(counts.faults);
   const skipped = formatSkipped(plan);
   const lost = `${count(counts.lost)} lost, ${count(counts.dropped)} dropped, ${count(counts.duplicated)} duplicated`;
   const sent = `${formatCount(counts.sent, 'message')} sent, ${count(counts.delivered)} delivered`;

@@ -2,7 +2,7 @@ import type { PropertyInfo, RunResult, TraceEvent, Violation } from '../../sim/i
 import type { FinalNodeState } from '../run/final-node-state.ts';
 import type { RunReport } from '../run/run-report.ts';
 
-/** Properties as a scenario might have them: one of each kind. */
+/** Sample properties for tests, covering every kind. */
 export const sampleProperties: readonly PropertyInfo[] = [
   {
     id: 'one-leader-per-term',
@@ -32,7 +32,7 @@ export const sampleProperties: readonly PropertyInfo[] = [
   },
 ];
 
-/** A run that violated nothing, and never came to exercise one property. */
+/** A sample result of a passing run in which some properties were never exercised. */
 export const passedResult: RunResult = {
   verdict: 'passed',
   virtualMicros: 330_000_000,
@@ -74,7 +74,7 @@ export const passedResult: RunResult = {
   waitingFor: null,
 };
 
-/** Two leaders in one term. */
+/** A sample violation: two leaders in one term. */
 export const sampleViolation: Violation = {
   property: 'one-leader-per-term',
   atMicros: 83_456_789,
@@ -99,7 +99,7 @@ export const violatedResult: RunResult = {
   violation: sampleViolation,
 };
 
-/** Everything about the passing run. */
+/** A sample report of the passing run. */
 export const passedReport: RunReport = {
   scenario: 'chaos',
   seed: 42,
@@ -113,7 +113,7 @@ export const passedReport: RunReport = {
   files: {},
 };
 
-/** Everything about the failing run. */
+/** A sample report of the failing run. */
 export const violatedReport: RunReport = {
   ...passedReport,
   seed: 'two words',
@@ -125,7 +125,7 @@ export const violatedReport: RunReport = {
   },
 };
 
-/** The end of the failing run. */
+/** Sample trace events from the end of the failing run. */
 export const sampleEvents: readonly TraceEvent[] = [
   { n: 1, t: 0, e: 'start', node: 'ctrl1', disk: 'durable', incarnation: 7 },
   { n: 90_000, t: 60_000_000, e: 'fault', position: 3, fault: { kind: 'isolate', node: 'ctrl1' } },

@@ -6,7 +6,7 @@ const bound = z.union([count, z.literal('any')]);
 const ids = z.array(z.string());
 const coverage = z.strictObject({ labels: ids, messages: ids, timers: ids });
 
-/** `--json` of a search. */
+/** The schema of the `--json` output of a search. */
 export const searchDocumentSchema = z.strictObject({
   schema: z.literal(1),
   verdict: z.enum(['violated', 'complete', 'incomplete']),

@@ -1,16 +1,21 @@
 /** The name of a scenario, which also names its files, and the scenario that ran under that name. */
 export interface NamedScenario {
   readonly scenario: string;
-  /** The scenario that ran instead, because the options do not fit the default; absent: the named one ran. */
+  /**
+   * The scenario that ran instead, because the options do not fit the default one. Absent if the named
+   * scenario ran.
+   */
   readonly substitute?: string;
 }
 
-/** What a heading calls the scenario that ran: `chaos`, or `swarm (instead of chaos)`. */
+/** Formats a scenario's name for a heading: `chaos`, or `swarm (instead of chaos)`. */
 export function scenarioTitle({ scenario, substitute }: NamedScenario): string {
   return substitute === undefined ? scenario : `${substitute} (instead of ${scenario})`;
 }
 
-/** The field `substitute`, to copy into another object; nothing if the named scenario ran. */
+/**
+ * Returns an object with only the `substitute` field, for spreading. It is empty if the named scenario ran.
+ */
 export function substituteOf({
   substitute,
 }: Pick<NamedScenario, 'substitute'>): Pick<NamedScenario, 'substitute'> {

@@ -2,10 +2,13 @@ import type { FaultPlan, SkippedItem } from '../../sim/index.ts';
 import { durationOfMicros } from '../../sim/format/text/number-format.ts';
 import { formatFault } from '../../sim/format/text/fault.ts';
 
-/** Skipped items that are listed. */
+/** The maximum number of skipped items that are listed. */
 const MAX_SHOWN = 4;
 
-/** What of a plan could not happen in its run, in words; null if everything could. */
+/**
+ * Describes the faults and requests of a plan that were skipped in its run, or returns null if there were
+ * none.
+ */
 export function formatSkipped({ skipped }: FaultPlan): string | null {
   if (skipped === undefined || skipped.length === 0) return null;
   const shown = skipped.slice(0, MAX_SHOWN).map(formatItem);

@@ -1,6 +1,6 @@
 import type { VersionState, Violation } from '../../sim/index.ts';
 
-const WORDS: readonly (readonly [VersionState, string])[] = [
+const LABELS: readonly (readonly [VersionState, string])[] = [
   ['old', 'old version'],
   ['next', 'next version'],
   ['migrated', 'migration done'],
@@ -8,12 +8,15 @@ const WORDS: readonly (readonly [VersionState, string])[] = [
   ['unmigrated', 'migration not started'],
 ];
 
-/** What the nodes ran when a property was violated: `old version: a; next version: b, c`. Null: they have one version. */
+/**
+ * Describes the versions that the nodes ran at a violation, such as `old version: a; next version: b, c`.
+ * Returns null if there is only one version.
+ */
 export function formatVersions({ versions }: Pick<Violation, 'versions'>): string | null {
   if (versions === undefined) return null;
-  const groups = WORDS.flatMap(([state, words]) => {
+  const groups = LABELS.flatMap(([state, label]) => {
     const nodes = Object.keys(versions).filter((node) => versions[node] === state);
-    return nodes.length === 0 ? [] : [`${words}: ${nodes.join(', ')}`];
+    return nodes.length === 0 ? [] : [`${label}: ${nodes.join(', ')}`];
   });
   return groups.join('; ');
 }

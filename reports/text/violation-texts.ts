@@ -3,14 +3,15 @@ import type { Micros, Violation } from '../../sim/index.ts';
 import { durationOfMicros } from '../../sim/format/text/number-format.ts';
 import { withRunTimes } from '../../sim/format/text/run-times.ts';
 
-/** What a property says of its violation. */
+/** The texts with which a property describes its violation. */
 type Texts = Pick<Violation, 'message' | 'expected' | 'seen'>;
 
 const MICROS = /(?<![\d.,])(\d+) µs/g;
 
 /**
- * What a property says of its violation, with durations as everywhere: `3 min 5 s` instead of `185000000 µs`. Those that
- * would read alike get all their digits, such as `10 s` and `10.002 s`: their difference may be what is wrong.
+ * Returns a violation's texts with readable durations: `3 min 5 s` instead of `185000000 µs`. Durations that
+ * would look equal keep all their digits, such as `10 s` and `10.002 s`, because their difference may be the
+ * bug.
  */
 export function violationTexts({ message, expected, seen }: Texts): Texts {
   const all = [message, expected, seen].flatMap((text) =>
@@ -21,9 +22,9 @@ export function violationTexts({ message, expected, seen }: Texts): Texts {
     const isAmbiguous = all.some((other) => other !== micros && durationOfMicros(other) === rounded);
     return isAmbiguous ? exactDuration(micros) : rounded;
   };
-  const inWords = (text: string): string =>
+  const withDurations = (text: string): string =>
     withRunTimes(text).replace(MICROS, (_, digits: string) => format(Number(digits)));
-  return { message: inWords(message), expected: inWords(expected), seen: inWords(seen) };
+  return { message: withDurations(message), expected: withDurations(expected), seen: withDurations(seen) };
 }
 
 /** A duration without rounding: `1 min 30.000001 s`. */

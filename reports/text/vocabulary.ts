@@ -5,7 +5,7 @@ import { withRunTimes } from '../../sim/format/text/run-times.ts';
 export interface Vocabulary {
   /** Formats a message, request or response: `append (term 7, 3 entries)`. */
   payload(payload: unknown): string;
-  /** What a node does with a workload request, following its name. Default: `receives request …`. */
+  /** Formats a workload request. The text follows the node's name. Default: `receives request …`. */
   readonly request?: (body: unknown) => string | undefined;
   /** Whether a message is routine, such as an acknowledgement. Reports omit it. Default: false. */
   readonly isRoutine?: (payload: unknown) => boolean;
@@ -23,35 +23,35 @@ export interface Vocabulary {
   readonly timer?: (name: string) => string | undefined;
 }
 
-/** Longest list of fields that is shown. */
+/** The maximum number of fields that are shown. */
 const FIELDS_SHOWN = 8;
 
-/** Knows no protocol: shows `kind` and the fields as they are. */
+/** The formatters for an unknown protocol, which show the `kind` and the fields of any value. */
 export const plainVocabulary: Vocabulary = {
-  payload: inWords,
-  note: (note) => `notes: ${inWords(note)}`,
+  payload: formatData,
+  note: (note) => `notes: ${formatData(note)}`,
 };
 
-/** The words of a system. Data without words is shown as it is. */
-export function vocabularyOf(words: SystemWords = {}): Vocabulary {
+/** Builds a vocabulary from a system's formatters. Data without a formatter is shown by its fields. */
+export function vocabularyOf(formatters: SystemWords = {}): Vocabulary {
   return {
-    payload: (payload) => withRunTimes(words.message?.(payload) ?? plainVocabulary.payload(payload)),
-    request: (body) => words.request?.(body),
-    isFault: (note) => words.isFault?.(note) === true,
-    isRoutine: (payload) => words.isRoutine?.(payload) === true,
-    isAnswer: (payload) => words.isAnswer?.(payload) === true,
-    note: (note) => withRunTimes(words.note?.(note) ?? plainVocabulary.note(note)),
+    payload: (payload) => withRunTimes(formatters.message?.(payload) ?? plainVocabulary.payload(payload)),
+    request: (body) => formatters.request?.(body),
+    isFault: (note) => formatters.isFault?.(note) === true,
+    isRoutine: (payload) => formatters.isRoutine?.(payload) === true,
+    isAnswer: (payload) => formatters.isAnswer?.(payload) === true,
+    note: (note) => withRunTimes(formatters.note?.(note) ?? plainVocabulary.note(note)),
     action(action) {
-      const did = words.action?.(action);
+      const did = formatters.action?.(action);
       return did === undefined ? undefined : withRunTimes(did);
     },
-    hasFailed: (action) => words.hasFailed?.(action) === true,
-    timer: (name) => words.timer?.(name),
+    hasFailed: (action) => formatters.hasFailed?.(action) === true,
+    timer: (name) => formatters.timer?.(name),
   };
 }
 
-/** Data in words: its `kind`, then its plain fields, lists by their length. */
-function inWords(data: unknown): string {
+/** Formats any value: its `kind`, then its scalar fields, and its lists by their length. */
+function formatData(data: unknown): string {
   if (Array.isArray(data)) return `${data.length} items`;
   if (typeof data !== 'object' || data === null) return isPlain(data) ? String(data) : 'nothing';
   const { kind, ...rest } = data as Readonly<Record<string, unknown>>;

@@ -7,10 +7,10 @@ import type { RunOptions } from './run-request.ts';
 import type { OpenTrace, SimulationBackend } from './simulation-backend.ts';
 
 /**
- * The known bugs that are named; all for null.
+ * Returns the known bugs with the given ids, or all of them if `ids` is null.
  *
- * @throws {CommandError} of kind `usage` if there is none of a name, or none at all: an installed package has no sources to
- *   put them into
+ * @throws {CommandError} of kind `usage` if an id is unknown, or if there are no known bugs, as in an
+ *   installed package
  */
 export function expectMutants<M extends Pick<Mutant, 'id'>>(
   ids: readonly string[] | null,
@@ -55,9 +55,11 @@ export async function openTrace(
 }
 
 /**
- * Sees that this very program has the bug in it that was asked for: what is bundled is decided before the options are read.
+ * Checks that this program was bundled with the requested known bug. The bundle is built before the options
+ * are parsed.
  *
- * @throws {CommandError} of kind `usage` if there is no such bug, `internal` if it is not in here
+ * @throws {CommandError} of kind `usage` if there is no such bug, or `internal` if the bundle does not
+ *   contain it
  */
 export function expectBundledWith(
   id: string | null,

@@ -1,16 +1,21 @@
 import type { NeededLoss, NeededSteps, SubsystemStates, Witness } from '../../reports/index.ts';
 import type { TraceEvent } from '../../sim/index.ts';
 
-/** What is found out about a violation by repeating its run. */
-export interface Explained {
-  /** The events that made the nodes what the violation says they are, the last one among them. */
+/** The analysis of a violation, obtained by repeating its run. */
+export interface FailureAnalysis {
+  /**
+   * The events that brought the nodes into the states that the violation describes, including the last event.
+   */
   readonly witnesses: readonly Witness[];
-  /** Of a shrunk run: the events of all steps that the violation needs. Null: they are not known. */
+  /** For a shrunk run, all steps that the violation depends on. Null if they are not known. */
   readonly steps: NeededSteps | null;
-  /** Of a shrunk run: the messages that had to be lost by chance. */
+  /** For a shrunk run, the randomly lost messages that the violation depends on. */
   readonly losses: readonly NeededLoss[];
-  /** What has come too late to keep the violation away; null: nothing is known to. */
+  /** The event that came too late to prevent the violation, or null if none is known. */
   readonly next: TraceEvent | null;
-  /** The subsystem that the property reads, with its state over the run. Absent or null: it reads the whole system. */
+  /**
+   * The subsystem that the property reads, with its state over the run. Absent or null if the property reads
+   * the whole system.
+   */
   readonly states?: SubsystemStates | null;
 }

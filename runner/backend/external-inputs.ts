@@ -1,22 +1,25 @@
 import { CommandError } from '../host/command-error.ts';
 
 /**
- * What the code of a user's system has read besides its own modules: a digest for each environment variable and file, by what
- * people call it, such as `the variable LIMIT`.
+ * The environment variables and files that a user's system has read besides its modules. It maps a
+ * description, such as `the variable LIMIT`, to a digest of the value.
  */
 export type ExternalInputs = Readonly<Record<string, string>>;
 
-/** What both have read and found different; null: nothing. */
+/** Returns the name of an input that both sets contain with different values, or null if there is none. */
 export function differingInput(one: ExternalInputs, other: ExternalInputs): string | null {
   return Object.keys(one).find((name) => name in other && one[name] !== other[name]) ?? null;
 }
 
-/** Gathers what the runs of a campaign have read: all must have found the same, or they are runs of different systems. */
-export class GatheredInputs {
+/**
+ * Collects the external inputs of a campaign's runs, and checks that they agree. Otherwise the runs would
+ * belong to different systems.
+ */
+export class InputCollector {
   private readonly system: string;
   private found: ExternalInputs;
 
-  /** `system`: what the user has named to be run. */
+  /** `system` is the name or path that the user gave, for error messages. */
   constructor(system: string, found: ExternalInputs = {}) {
     this.system = system;
     this.found = found;
@@ -26,7 +29,11 @@ export class GatheredInputs {
     return this.found;
   }
 
-  /** @throws {CommandError} of kind `scenario` if something is not what it was in an earlier run */
+  /**
+   * Adds the inputs of one run.
+   *
+   * @throws {CommandError} of kind `scenario` if an input differs from its value in an earlier run
+   */
   add(inputs: ExternalInputs | undefined): void {
     if (inputs === undefined) return;
     const name = differingInput(this.found, inputs);

@@ -3,28 +3,37 @@ import type { DefinedSystem } from '../../sim/index.ts';
 import type { ExternalInputs } from './external-inputs.ts';
 import type { StackOf } from '../host/stack-places.ts';
 
-/** A system of the user's own, as its module defines it. */
+/** A user's system, loaded from its module. */
 export interface LoadedSystem {
-  /** Path of its module, as given. */
+  /** The path of the module, as the user gave it. */
   readonly path: string;
-  /** What it is called: the name of its file. */
+  /** The system's name, which is the name of its file. */
   readonly name: string;
-  /** Digest of the module and of all that it imports but Lockstep. */
+  /** A digest of the module and of everything that it imports, except Lockstep. */
   readonly digest: string;
   readonly system: DefinedSystem;
-  /** What its module exports as `flow`, for `check`. */
+  /** The module's `flow` export, which the `check` command uses. */
   readonly flow?: Flow;
   /**
-   * Loads the same code again, without what earlier runs have left in variables of the module. Null where only a test has the
-   * system.
+   * Loads the same code again, with fresh module-level variables. Null if the system exists only inside a
+   * test.
    */
   readonly reload: (() => DefinedSystem) | null;
-  /** What its code has read so far besides its modules; absent where only a test has the system. */
+  /**
+   * Returns the external inputs that the code has read so far. Absent if the system exists only inside a
+   * test.
+   */
   readonly inputs?: () => ExternalInputs;
-  /** Finds the places of errors in the user's code. */
+  /** Finds the source locations of an error in the user's code. */
   readonly stackOf: StackOf;
-  /** The commit that its programs begin with, and a line that says which do. Absent: they begin with the working tree. */
+  /**
+   * The commit whose code the programs start with, and a note that names those programs. If absent, they
+   * start with the working tree.
+   */
   readonly upgrade?: { readonly commit: string; readonly note: string };
-  /** It comes with Lockstep, whose own tests hold it to what is looked for in the code of others. Absent: it does not. */
+  /**
+   * Set for a system that ships with Lockstep. Lockstep's own tests then replace the checks that users' code
+   * gets at run time.
+   */
   readonly isShipped?: true;
 }

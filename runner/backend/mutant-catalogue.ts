@@ -4,21 +4,30 @@ import { join } from 'node:path';
 /** A known bug: a small change of a system's sources, which it may be loaded with. */
 export interface Mutant {
   readonly id: string;
-  /** What the wrong code does, as a sentence. */
+  /** A one-sentence description of the bug. */
   readonly summary: string;
-  /** The scenario that is meant to find it, by name or by path; or the path of the system, whose seeds generate everything. */
+  /**
+   * The name or path of the scenario that should find the bug, or the path of a system whose seeds generate
+   * everything.
+   */
   readonly scenario: string;
-  /** Ids of the properties that it breaks; absent: `property` alone, or whatever there is. */
+  /**
+   * The ids of the properties that the bug may violate. If absent, only `property` counts, or any property if
+   * that is absent too.
+   */
   readonly family?: readonly string[];
-  /** The property that is meant to find it, where one was named. */
+  /** The id of the property that should find the bug, if one is named. */
   readonly property?: string;
-  /** Each text stands exactly once in its file, which is named from the folder of the system. */
+  /**
+   * The text replacements that introduce the bug. Each `find` must occur exactly once in its file, whose path
+   * is relative to the system's folder.
+   */
   readonly patches?: readonly { readonly file: string; readonly find: string; readonly replace: string }[];
 }
 
 /**
- * All known bugs of a folder, by id; none where there is no such folder, as in an installed package. `families`: the ids of the
- * properties that stand behind a word for what a bug breaks.
+ * Reads all known bugs in a folder, sorted by id. Returns none if the folder is missing, as in an installed
+ * package. `families` maps each family name to its property ids.
  */
 export function readMutants(
   folder: string,

@@ -1,15 +1,15 @@
 import { CommandError } from '../host/command-error.ts';
 
-/** A server that keeps a queue. */
+/** The address of the Redis or PostgreSQL server that holds a campaign queue. */
 export interface QueueAddress {
-  /** As given, with its password. */
+  /** The URL as given, including its password. */
   readonly url: string;
-  /** As it is shown: without user, password and options. */
+  /** The URL for messages, without user, password and options. */
   readonly shown: string;
   readonly engine: 'redis' | 'postgres';
 }
 
-/** The schemes that are understood, and what answers there. */
+/** The server engine for each supported URL scheme. */
 const ENGINES: Readonly<Record<string, QueueAddress['engine']>> = {
   'redis:': 'redis',
   'rediss:': 'redis',
@@ -17,7 +17,9 @@ const ENGINES: Readonly<Record<string, QueueAddress['engine']>> = {
   'postgresql:': 'postgres',
 };
 
-/** The value of `--queue`. What is wrong with it is said without repeating it: it may have a password in it. */
+/**
+ * Parses the value of `--queue`. The error message does not repeat the value, which may contain a password.
+ */
 export function queueAddress(text: string): QueueAddress {
   const url = URL.canParse(text.trim()) ? new URL(text.trim()) : null;
   const engine = ENGINES[url?.protocol ?? ''];
@@ -30,7 +32,7 @@ export function queueAddress(text: string): QueueAddress {
   return { url: url.href, shown: `${url.protocol}//${url.host}${path}`, engine };
 }
 
-/** A text in which no address has a user or a password. */
+/** Removes the user and password from every URL in a text. */
 export function withoutPasswords(text: string): string {
   return text.replace(/(\w:\/\/)\S*@/g, '$1');
 }

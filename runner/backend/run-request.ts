@@ -3,82 +3,89 @@ import type { Micros } from '../../sim/index.ts';
 import type { QueueAddress } from './queue-address.ts';
 import type { Shard } from './seed-share.ts';
 
-/** What single runs and campaigns have in common. */
+/** The options that single runs and campaigns share. */
 export interface RunOptions {
   /** Name of a scenario, path of its file, or path of a module that defines a system. */
   readonly scenario: string;
-  /** Size of the cluster, instead of the scenario's. */
+  /** The cluster size that overrides the scenario's, or null. */
   readonly nodes: number | null;
-  /** Length of the chaos, instead of the scenario's. */
+  /** The length of the fault phase that overrides the scenario's, or null. */
   readonly durationMicros: Micros | null;
-  /** Path of a controller's configuration that all nodes run with, instead of the scenario's. */
+  /** The path of a controller configuration for all nodes that overrides the scenario's, or null. */
   readonly config: string | null;
-  /** Ids of the properties to check, instead of the scenario's. */
+  /** The ids of the properties to check instead of the scenario's, or null. */
   readonly properties: readonly string[] | null;
-  /** The known bug that the code is to have in it, or null. */
+  /** The id of the known bug to patch into the code, or null. */
   readonly mutant: string | null;
-  /** The tag or commit of the project that the programs begin with; absent: they begin with the working tree. */
+  /** The tag or commit whose code the programs start with. If absent, they start with the working tree. */
   readonly upgradeFrom?: string;
   /** Directory for traces and reports. */
   readonly out: string;
-  /** Real time that the search for a smaller run of a failure may take, in milliseconds; 0: there is none. */
+  /** The time limit for shrinking a failure, in milliseconds. 0 disables shrinking. */
   readonly shrinkMs: number;
-  /** Whether that goes for what shrinking has left, too; absent: it does not. */
+  /** Whether to shrink a scenario that is already a result of shrinking. Default: false. */
   readonly shrinksAgain?: boolean;
   /** Whether each shrunk failure is stored as a regression test. Default: false. */
   readonly keeps?: boolean;
 }
 
 /**
- * How much is observed beside the verdict: nothing; what operators would have seen; also whether clients waited longer than without
- * faults; and that even if the faults were generated, so that waits are expected.
+ * How much a run observes beyond its verdict. `verdict`: nothing. `operators`: what operators would have
+ * seen. `unexpected-waits`: also whether clients waited longer than without faults. `all-waits`: the same
+ * even under generated faults, where waits are expected.
  */
 export type ReportDetail = 'verdict' | 'operators' | 'unexpected-waits' | 'all-waits';
 
-/** One run. */
+/** A request for a single run. */
 export interface RunRequest extends RunOptions {
-  /** Null: one is drawn. */
+  /** The seed, or null for a random one. */
   readonly seed: Seed | null;
   /** Write the trace even if nothing is violated. */
   readonly trace: boolean;
-  /** Write a page that shows it, and the trace, even if nothing is violated; absent: no. */
+  /** Whether to write the HTML report and the trace even if nothing is violated. Default: false. */
   readonly page?: boolean;
-  /** Real time that it may take to find out why clients waited, in milliseconds; absent: nobody asks. */
+  /**
+   * The time limit for explaining why clients waited, in milliseconds. If absent, waits are not explained.
+   */
   readonly explainMs?: number;
   /** How much the report says about what operators and clients would have seen, which takes time to find out. */
   readonly detail: ReportDetail;
 }
 
-/** Many runs. */
+/** A request for a campaign: one run for each seed of a range. */
 export interface CampaignRequest extends RunOptions {
   readonly from: number;
-  /** Null where only time bounds the campaign. */
+  /** The last seed, or null if only a time limit bounds the campaign. */
   readonly to: number | null;
-  /** Bound on real time, or null. */
+  /** The wall-clock time limit in milliseconds, or null. */
   readonly forMs: number | null;
-  /** Runs at a time; null: as many as there are processors. */
+  /** The number of parallel runs, or null for one per processor. */
   readonly jobs: number | null;
-  /** Go on where a campaign with the same options was stopped. */
+  /** Whether to resume an interrupted campaign with the same options. */
   readonly resume: boolean;
-  /** End as soon as all has been seen that the campaign should see. */
+  /** Whether to stop as soon as all coverage goals are reached. */
   readonly untilCovered: boolean;
-  /** End with the first run that fails; absent: no. */
+  /** Whether to stop at the first failed run. Default: false. */
   readonly untilFailure?: boolean;
-  /** Write a page of the whole campaign; absent: no. */
+  /** Whether to write an HTML report of the whole campaign. Default: false. */
   readonly page?: boolean;
-  /** The part of a larger campaign that these seeds are; absent: they are all of it. */
+  /** The shard of a larger campaign that these seeds form. Absent if they are the whole campaign. */
   readonly shard?: Shard;
-  /** Where workers on other machines take its seeds from; absent: this machine makes the runs. */
+  /**
+   * The queue from which workers on other machines take the seeds. If absent, this machine executes the runs.
+   */
   readonly queue?: QueueAddress;
-  /** The gate that makes the runs; absent: the command does. */
+  /** The test (gate) that runs the campaign. Absent if the command runs it. */
   readonly gate?: GateIdentity;
 }
 
-/** What distinguishes the gates of a project. */
+/** Identifies one gate among the tests of a project. */
 export interface GateIdentity {
   /** Its file and the names of its suites and test: `ring.test.ts > has one token`. */
   readonly name: string;
-  /** Two tests may have the same name: vitest's id of this one, which is the same on every machine. */
+  /**
+   * Vitest's id of the test, which is the same on every machine. It distinguishes tests with the same name.
+   */
   readonly id: string;
 }
 

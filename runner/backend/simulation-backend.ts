@@ -33,30 +33,31 @@ import type {
   Watch,
 } from '../../sim/index.ts';
 import type { YieldNow } from '../host/slices.ts';
-import type { Explained } from './explained.ts';
+import type { FailureAnalysis } from './explained.ts';
 import type { ExternalInputs } from './external-inputs.ts';
 import type { Mutant } from './mutant-catalogue.ts';
 
-/** What the command needs of scenarios and simulator; a test can stand in for them. */
+/** The runner's interface to scenarios and the simulator. Tests replace it with a fake. */
 export interface SimulationBackend {
   /**
-   * The backend for what is named: another one if that is a module which defines a system, or a scenario of such a system. It has
-   * the known bug in it that is named, of its own, and its programs begin with the release `upgradeFrom`.
+   * Returns the backend for a name or path. That is a new backend if the path is a module that defines a
+   * system, or a scenario of such a system. The system is loaded with its known bug `mutant`, and its
+   * programs start with the release `upgradeFrom`.
    *
-   * @throws {CommandError} of kind `system` if the module is wrong
+   * @throws {CommandError} of kind `system` if the module is invalid
    */
   backendFor(nameOrPath: string, mutant: string | null, upgradeFrom?: string): Promise<SimulationBackend>;
   /** The scenarios that come with Lockstep. */
   scenarios(): readonly CatalogueEntry[];
-  /** The known bugs that a bundle may be made with. */
+  /** Returns the known bugs that can be patched into the system. */
   mutants(): readonly Mutant[];
-  /** All properties that there are. */
+  /** Returns all properties of the system. */
   properties(): readonly PropertyInfo[];
   /**
    * Opens a scenario by name, or by path if it has a slash or ends in `.yaml`.
    *
-   * @throws {CommandError} of kind `scenario` if it does not exist or is wrong, `usage` if it does not go with the changes,
-   *   `configuration` if that is wrong
+   * @throws {CommandError} of kind `scenario` if it is missing or invalid, `usage` if it conflicts with the
+   *   changes, or `configuration` if the configuration is invalid
    */
   open(nameOrPath: string, changes: ScenarioChanges): OpenScenario;
   /**
@@ -66,10 +67,10 @@ export interface SimulationBackend {
    */
   checkConfiguration(path: string): CheckedConfiguration;
   /**
-   * Reads a trace; in pieces, with `yieldNow` between them, where that is asked for. `mutant`: a known bug, which a system of the
-   * user's own is loaded with.
+   * Reads a trace in slices, calling `yieldNow` between them. `mutant` is a known bug with which a user's
+   * system is loaded.
    *
-   * @throws {CommandError} of kind `trace` if it does not exist or is none
+   * @throws {CommandError} of kind `trace` if the file is missing or is not a trace
    */
   openTrace(
     path: string,
@@ -78,12 +79,12 @@ export interface SimulationBackend {
   ): OpenTrace | Promise<OpenTrace>;
 }
 
-/** The settings of a node, and what has no effect in its file; absent: nothing. */
+/** The settings that a configuration file gives a node, and the entries of the file that have no effect. */
 export interface CheckedConfiguration extends NodeSettings {
   readonly ignored?: readonly FileMistake[];
 }
 
-/** What the options change about a scenario. */
+/** The overrides that command-line options apply to a scenario. */
 export interface ScenarioChanges extends ScenarioChoices {
   /** Path of a configuration for the nodes. */
   readonly config: string | null;
@@ -92,92 +93,104 @@ export interface ScenarioChanges extends ScenarioChoices {
 /** A scenario that was read and checked. */
 export interface OpenScenario {
   readonly name: string;
-  /** The scenario that ran under that name instead; absent: none. */
+  /** The name of the scenario that runs in place of the requested one, if any. */
   readonly substitute?: string;
-  /** Digest of what it says, a configuration of the user's included. */
+  /** A digest of the scenario's content, including a user's configuration. */
   readonly digest: string;
-  /** What the code of a user's system has read so far besides its modules. */
+  /** Returns the external inputs that a user's system has read so far. */
   readonly inputs: () => ExternalInputs;
-  /** What the user has to know of the files that it was read from, as lines; absent: nothing. */
+  /** Notes for the user about the files that the scenario was read from, as lines. */
   readonly notes?: readonly string[];
   /** The properties that are checked. */
   readonly properties: readonly PropertyInfo[];
-  /** Ids of those that a campaign must have exercised. */
+  /** The ids of the properties that a campaign must exercise. */
   readonly required: readonly string[];
   /**
-   * The seeds that it asks for itself: its own, or all with which an older file can have failed that does not hold it. Absent:
-   * none.
+   * The seeds that the scenario file asks for: its own seed, or all candidates for an older file that does
+   * not store it.
    */
   readonly seeds?: readonly Seed[];
-  /** Present if another simulator has shrunk a failure to it. */
+  /** Present if the scenario was shrunk by a different version of the simulator. */
   readonly stale?: StaleScenario;
   /**
-   * Draws everything that the seed decides. `quick`: the run leaves out what only some runs need to check, such as whether the
-   * processes of a user's system are pure.
+   * Generates everything that the seed determines, and returns the run. With `quick`, the run skips checks
+   * that only some runs need, such as whether a user's processes are pure.
    */
   prepare(seed: Seed, quick?: boolean): PreparedRun;
   /**
-   * Begins to look for a smaller run that fails as the one of this seed did. `directory`: where its file will be, as an
-   * absolute path.
+   * Starts shrinking the failure of this seed. `directory` is the absolute path of the folder that will hold
+   * the shrunk scenario.
    */
-  shrink(seed: Seed, violation: Violation, directory: string): Shrinking;
+  shrink(seed: Seed, violation: Violation, directory: string): ShrinkSearch;
   /**
-   * The system for a search of every order, with the settings of this seed.
+   * Returns the system for a search of every order, with the settings of this seed.
    *
-   * @throws {CommandError} of kind `usage` if it cannot be searched
+   * @throws {CommandError} of kind `usage` if the system cannot be searched
    */
-  searchable(seed: Seed): Searchable;
+  searchable(seed: Seed): SearchableSystem;
 }
 
 /** A search for a smaller run that fails in the same way. */
-export interface Shrinking {
-  /** Runs made so far to that end. */
+export interface ShrinkSearch {
+  /** The number of runs that shrinking has made so far. */
   readonly attempts: number;
-  /** The smallest so far; null before the first step, and as long as it cannot be written as a scenario file. */
+  /**
+   * The smallest failing run so far. Null before the first step, and while the run cannot be written as a
+   * scenario file.
+   */
   readonly best: ShrunkRun | null;
-  /** Tries one more; false if there was nothing left to try. */
+  /** Tries one more reduction. Returns false if there was none left to try. */
   step(yieldNow: YieldNow): Promise<boolean>;
-  /** After the last step: measures how reliably the smallest run fails, and moves its times so that it does more often. */
+  /**
+   * Measures how reliably the smallest run fails, and moves its times so that it fails more often. Call it
+   * after the last step.
+   */
   makeRobust(yieldNow: YieldNow): Promise<void>;
-  /** Of the runs tried that pass, the one that is the same as the smallest for the longest time; null: there is none. */
+  /**
+   * Returns the passing run, among those tried, that matches the smallest run for the longest time, or null
+   * if there is none.
+   */
   nearestPass(yieldNow: YieldNow): Promise<NearestPass | null>;
 }
 
-/** What shrinking has left of a run. */
+/** The smallest failing run that shrinking has found. */
 export interface ShrunkRun {
-  /** The text of its scenario's file, which gives this very run with the seed of {@link ShrunkRun.prepared}. */
+  /**
+   * The content of the scenario file that reproduces this run with the seed of {@link ShrunkRun.prepared}.
+   */
   readonly file: string;
   readonly violation: Violation;
   readonly prepared: PreparedRun;
-  /** Absent: it was not measured. */
+  /** How reliably the run fails, if that was measured. */
   readonly robustness?: Robustness;
 }
 
-/** A run that only has to be started; started again, it is the same run. */
+/** A fully determined run that is ready to start. Every execution of it gives the same result. */
 export interface PreparedRun {
   readonly scenario: string;
-  /** The scenario that ran under that name instead; absent: none. */
+  /** The name of the scenario that runs in place of the requested one, if any. */
   readonly substitute?: string;
   readonly seed: Seed;
-  /** Members of the cluster, spares included. */
+  /** The number of cluster members, including spares. */
   readonly nodes: number;
-  /** How many of these do nothing but ask others, as `httpClient()` does; absent: none. */
+  /** The number of `nodes` that only send requests, as `httpClient()` does. Default: 0. */
   readonly clientNodes?: number;
   /** What reports call a member, in the singular. Default: `node`. */
   readonly nodeNoun?: string;
-  /** Clients and operators around it. */
+  /** The number of clients and operators. */
   readonly clients: number;
   readonly plan: FaultPlan;
   readonly properties: readonly PropertyInfo[];
-  /** The words for this run's messages and notes. */
+  /** The formatters for this run's messages and notes. */
   readonly vocabulary: Vocabulary;
   /** The kind of system, which decides how the determinism of the run is checked. */
   readonly system: BuiltInSystem | ProcessSystem | ProgramSystem;
-  /** `watched`: whether the outcome includes what operators would have seen. */
+  /** Executes the run. With `watched`, the outcome includes what operators would have seen. */
   run(yieldNow: YieldNow, watched?: boolean): Promise<Outcome>;
   /**
-   * Runs, and passes on every event and every line of the trace, header and footer included. `records`: whether all states are
-   * kept for a page; absent: they are not. `explainMs`: how long it may take to explain a violation; absent: half a minute.
+   * Executes the run, and reports every event and every line of the trace, including header and footer. With
+   * `records`, all states are kept for the HTML report. `explainMs` limits the time for analysing a
+   * violation, and defaults to 30 seconds.
    */
   trace(
     onLine: (line: string) => void,
@@ -186,9 +199,15 @@ export interface PreparedRun {
     records?: boolean,
     explainMs?: number,
   ): Promise<TracedOutcome>;
-  /** Runs, but goes another way from one of the events on. Returns whether that fails as the violation does. */
-  continued(branch: Branch, violation: Violation, yieldNow: YieldNow): Promise<boolean>;
-  /** Makes runs that differ from it, to find out why clients waited. Null if the run can only be replayed unchanged. */
+  /**
+   * Executes the run, but with new random choices from one of its events on. Returns whether it fails with
+   * the same violation.
+   */
+  runBranch(branch: Branch, violation: Violation, yieldNow: YieldNow): Promise<boolean>;
+  /**
+   * Runs variations of this run, to explain why clients waited. Null if the run can only be replayed
+   * unchanged.
+   */
   readonly experiments: Experiments | null;
 }
 
@@ -213,10 +232,10 @@ export interface ProgramSystem {
   causesOfDifference(): Promise<readonly string[]>;
 }
 
-/** What it takes to explain a run by others. */
+/** The means to run variations of a run, in order to explain its clients' waits. */
 export interface Experiments {
   readonly input: SystemInput;
-  /** Runs with other settings. */
+  /** The variations of the system's settings to try. */
   readonly variations: readonly Variation[];
   readonly terms: ClientTerms;
   /** The names of the nodes, by position. */
@@ -224,55 +243,58 @@ export interface Experiments {
   make(trial: Trial, yieldNow: YieldNow): Promise<TrialOutcome>;
 }
 
-/** A run that was made again to see whether it comes out the same. */
+/** The result of repeating a run to check that it is deterministic. */
 export interface RepeatedRun {
   readonly result: RunResult;
-  /** What can be the cause if it does not, in sentences. */
+  /** Sentences that name possible causes if the result differs. */
   readonly causes: readonly string[];
 }
 
-/** How a run came out. */
+/** The result of executing a run, with its observations. */
 export interface Outcome extends RunEvidence {
   readonly result: RunResult;
   /** Every single observation of each measure. */
   readonly observations: ReadonlyMap<string, readonly number[]>;
-  /** What operators would have seen; absent without operators, or where the run was not watched. */
+  /** What operators would have seen. Absent if the system has no operators, or if the run was not watched. */
   readonly operator?: ReportText;
-  /** What clients waited for; absent where they asked for nothing, or the run was not watched. */
+  /** The waits of clients. Absent if they made no requests, or if the run was not watched. */
   readonly waits?: readonly ClientWait[];
-  /** What the system says of the run in a form of its own. */
+  /** Returns the system's own presentation of the run's findings. */
   readonly account?: () => RunAccount;
 }
 
-/** How a run came out that was watched. */
-export interface TracedOutcome extends Outcome, Explained {
+/** The result of executing a run with a trace, including the analysis of its violation. */
+export interface TracedOutcome extends Outcome, FailureAnalysis {
   /** The state of each node at the end. */
   readonly nodeStates: readonly FinalNodeState[];
-  /** Everything for a page; absent: it was not recorded. */
+  /** The events and states for the HTML report, if they were recorded. */
   readonly recorded?: RecordedRun;
 }
 
 /** A trace that was read and checked. */
 export interface OpenTrace {
-  /** The run of its header. */
+  /** The run that the trace's header describes. */
   readonly prepared: PreparedRun;
-  /** Digest of the code that wrote it. */
+  /** The digest of the code that wrote the trace. */
   readonly codeDigest: string;
-  /** The known bug that the user's system was loaded with. Absent: none, or it is in this program. */
+  /**
+   * The known bug that the user's system was loaded with. Absent if there is none, or if it is bundled into
+   * this program.
+   */
   readonly mutant?: string;
-  /** The module of the user's system, if it says something else than when the trace was written. */
+  /** The path of the user's system module, if its code has changed since the trace was written. */
   readonly changed?: string;
-  /** False: the command can only show it. Absent: the run can be made again. */
+  /** Set to false if the command can only display the trace, and cannot repeat its run. */
   readonly isRepeatable?: false;
   /** Runs again and compares each event with its line. */
-  replay(yieldNow: YieldNow): Promise<Replayed>;
+  replay(yieldNow: YieldNow): Promise<ReplayOutcome>;
 }
 
-/** How a replay came out. */
-export interface Replayed extends RunEvidence {
+/** The result of replaying a trace. */
+export interface ReplayOutcome extends RunEvidence {
   /** The first difference; null if every line was reproduced. */
   readonly divergence: Divergence | null;
-  /** Today's outcome, whether it followed the trace or not. */
+  /** The result of the replayed run, whether or not it followed the trace. */
   readonly result: RunResult;
   /** See {@link Outcome.operator}. */
   readonly operator?: ReportText;
@@ -282,32 +304,37 @@ export interface Replayed extends RunEvidence {
 
 /** The first line of a trace that the run did not follow. */
 export interface Divergence {
-  /** Counted from 1. */
+  /** The line number, counted from 1. */
   readonly line: number;
   /** Number of the event on that line; null for header and footer. */
   readonly event: number | null;
-  /** What the trace says. */
+  /** The line as the trace has it. */
   readonly expected: string;
-  /** What happened. */
+  /** The line that the replay produced instead. */
   readonly seen: string;
 }
 
-/** A system with the settings of a search, and what the world makes of the orders that are found. */
-export interface Searchable {
+/**
+ * A system prepared for a search of every order, with the means to turn a found order into an ordinary run.
+ */
+export interface SearchableSystem {
   readonly subject: SearchSubject;
   /** The properties that only seeds can check. */
   readonly unchecked: readonly PropertyInfo[];
   /**
-   * Does work that runs the system's code.
+   * Calls `work`, which runs the system's code, and converts that code's errors for the user.
    *
-   * @throws {CommandError} for what is wrong with that code
+   * @throws {CommandError} if the system's code is faulty
    */
   guarded<R>(work: () => R): R;
-  /** Makes the ordinary run of the seed, without properties, for a watch. */
+  /** Executes the seed's ordinary run without properties, for an observer. */
   watchRun(watch: Watch<ProcessTypes>, yieldNow: YieldNow): Promise<void>;
-  /** An order that violates the same property, and has no step to spare. */
-  shortened(order: EventOrder): EventOrder;
-  /** The run of an order that violates a property, and the text of its file in a folder, given as an absolute path. */
+  /** Minimises an order: returns one that violates the same property and has no unnecessary step. */
+  minimize(order: EventOrder): EventOrder;
+  /**
+   * Returns the run of a violating order, and the content of its scenario file for the absolute path
+   * `folder`.
+   */
   failure(order: EventOrder, folder: string): { readonly prepared: PreparedRun; readonly file: string };
 }
 

@@ -15,7 +15,7 @@ if (form === undefined) throw new Error('the system that comes with Lockstep has
 const loaded: LoadedSystem = {
   path: `${scenarios}/index.ts`,
   name: 'controllers',
-  // It is part of the digest of Lockstep itself.
+  // The built-in system is covered by the digest of Lockstep itself.
   digest: '',
   system: controllerCluster,
   reload: null,
@@ -31,20 +31,20 @@ export const DEFAULT_SYSTEM = {
   catalogue: scenarioFolder(scenarios, DEFAULT_SCENARIO, form),
   fallback: FALLBACK_SCENARIO,
   obstacleToDefault,
-  /** Parts of it that are small enough for a search of every order, by name. */
+  /** The parts of the system that are small enough for a search of every order, by name. */
   searched: SEARCHED,
   /** The import path by which a user's module extends it, with its exports. */
   entryPoint: ['lockstep/controllers', controllers] as const,
 };
 
-// What tells of running controllers.
+// The formatters for reports about running controllers.
 export { clusterFormatters } from '../../scenarios/labels/cluster-labels.ts';
 
-// What `npm run compare` compares.
+// The comparison behind `npm run compare`.
 export { compareInSlices } from '../../scenarios/compare/compare.ts';
 export type { VariantResult } from '../../scenarios/compare/compare.ts';
 export { DETECTION_VARIANTS } from '../../scenarios/compare/ways.ts';
 
-// What `lockstep controller` runs with.
+// The configuration reader of `lockstep controller`.
 export { readController } from '../../scenarios/configuration/read-controller.ts';
 export type { ControllerFile } from '../../scenarios/configuration/read-controller.ts';

@@ -4,10 +4,13 @@ import { PACKAGE_ROOT } from '../host/package-root.ts';
 
 const ENDING = '.yaml';
 
-/** What a list says of a scenario. */
+/** The fields of a scenario that the `list` command shows. */
 type Listed = Omit<CatalogueEntry, 'id' | 'requirements'> & Partial<Pick<CatalogueEntry, 'requirements'>>;
 
-/** The scenarios whose files lie in a folder of the package. `standard`: the one that runs when none is named. */
+/**
+ * Returns the catalogue of the scenario files in a folder of the package. `standard` names the default
+ * scenario.
+ */
 export function scenarioFolder<S extends Listed>(
   folder: string,
   standard: string,

@@ -10,7 +10,7 @@ import type { CompletedRun } from './workers/worker-pool.ts';
 /** How many of the slowest seeds are shown. */
 const SLOWEST = 10;
 
-/** The longest runs of a campaign so far. */
+/** Keeps the slowest runs of a campaign so far. */
 export class SlowestSeeds {
   private seeds: readonly SlowSeed[] = [];
 
@@ -21,35 +21,38 @@ export class SlowestSeeds {
     this.seeds = [...this.seeds, run].sort((a, b) => b.realMs - a.realMs).slice(0, SLOWEST);
   }
 
-  /** The longest first. */
+  /** Returns the slowest runs, the slowest first. */
   list(): readonly SlowSeed[] {
     return this.seeds;
   }
 }
 
-/** Where the page of a campaign goes. */
-interface PagePlace {
+/**
+ * The output directory and name of a campaign's HTML report, and the input files that it must not replace.
+ */
+interface PageLocation {
   readonly out: string;
   readonly inputs: readonly string[];
   readonly name?: string;
 }
 
 /**
- * Writes the page of a campaign below its output directory. Returns its path from the current directory. `slowest`: the longest
- * runs first; `inputs`: files that must not be replaced; `name`: what the file is called after, instead of the scenario.
+ * Writes the HTML report of a campaign into the output directory, and returns its path relative to the
+ * current directory. `slowest` is sorted with the slowest run first. If `name` is given, the file is named
+ * after it instead of the scenario.
  */
 export function writeCampaignPage(
   summary: CampaignSummary,
   { properties }: Pick<OpenScenario, 'properties'>,
   slowest: readonly SlowSeed[],
   rerun: Rerun,
-  { out, inputs, name: called }: PagePlace,
+  { out, inputs, name: baseName }: PageLocation,
   { directory }: Host,
 ): string {
   const { scenario, seeds } = summary;
-  const name = `${runDirectory(called?.replace(/[^\p{L}\p{N}]+/gu, '-') ?? scenario, `${seeds.from}..${seeds.from + Math.max(0, seeds.done - 1)}`)}.html`;
+  const name = `${runDirectory(baseName?.replace(/[^\p{L}\p{N}]+/gu, '-') ?? scenario, `${seeds.from}..${seeds.from + Math.max(0, seeds.done - 1)}`)}.html`;
   const path = new ProtectedFiles(inputs, directory).spared(resolve(directory, out, name));
-  // A run's folder may have signs in its name that mean something else in an address.
+  // A run's folder name may contain characters that are special in a URL.
   const linkTo = (file: string): string =>
     relative(dirname(path), resolve(directory, file)).split(sep).map(encodeURIComponent).join('/');
   writeFileWhole(

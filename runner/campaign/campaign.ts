@@ -9,7 +9,7 @@ import {
   substituteOf,
 } from '../../reports/index.ts';
 import type { CampaignSettings, CampaignSummary, Rerun } from '../../reports/index.ts';
-import { GatheredInputs } from '../backend/external-inputs.ts';
+import { InputCollector } from '../backend/external-inputs.ts';
 import type { CampaignRequest } from '../backend/run-request.ts';
 import type { ScenarioChanges, SimulationBackend } from '../backend/simulation-backend.ts';
 import { inputsOfRun } from '../files/inputs.ts';
@@ -23,7 +23,7 @@ import { rerunOptions } from '../run/rerun-options.ts';
 import { writeCampaignPage } from './campaign-page-file.ts';
 import { CampaignRecord } from './record/campaign-record.ts';
 import type { CampaignProgressFile } from './record/progress-file.ts';
-import type { CampaignCourse, RunSource } from './run-source.ts';
+import type { RunningCampaign, RunSource } from './run-source.ts';
 import { identityOf, writeShard } from './shards/shard-file.ts';
 import { runsByThreads } from './workers/runs-by-threads.ts';
 import type { CampaignSetup } from './workers/worker-pool.ts';
@@ -53,26 +53,29 @@ export interface CampaignListener {
 }
 
 /**
- * One run for each seed of a range, or as many as the time allows. Ctrl-C ends it with what is known by then. Whatever makes the runs,
- * and however many there are at a time, what comes of it is the same.
+ * Runs a campaign: one run for each seed of a range, or as many as the time limit allows. Ctrl-C ends it with
+ * the results so far. The result does not depend on where the runs execute, or on how many run in parallel.
  */
 export function runCampaign(
   request: CampaignRequest,
   host: Host,
   backend: Pick<SimulationBackend, 'open'>,
   listener: CampaignListener = {},
-  sourceFor = (course: CampaignCourse): Promise<RunSource> => runsByThreads(course, backend),
+  sourceFor = (course: RunningCampaign): Promise<RunSource> => runsByThreads(course, backend),
 ): Promise<CampaignResult> {
-  // Listens from the start: a campaign that is stopped early still has a result, if an empty one.
-  return interruptible(host, (interrupt) => executed(request, host, backend, listener, sourceFor, interrupt));
+  // Listen for Ctrl-C from the start, so that a campaign that is stopped early still has a result, even an
+  // empty one.
+  return interruptible(host, (interrupt) =>
+    executeCampaign(request, host, backend, listener, sourceFor, interrupt),
+  );
 }
 
-async function executed(
+async function executeCampaign(
   request: CampaignRequest,
   host: Host,
   backend: Pick<SimulationBackend, 'open'>,
   listener: CampaignListener,
-  sourceFor: (course: CampaignCourse) => Promise<RunSource>,
+  sourceFor: (course: RunningCampaign) => Promise<RunSource>,
   interrupt: Interrupt,
 ): Promise<CampaignResult> {
   const scenario = backend.open(request.scenario, request);
@@ -86,7 +89,7 @@ async function executed(
     from,
     to,
     properties: scenario.properties,
-    // One part of a campaign need not have seen everything.
+    // A single shard need not exercise every required property.
     required: shard === undefined ? scenario.required : [],
     isPart: shard !== undefined,
     untilCovered: request.untilCovered,
@@ -94,19 +97,19 @@ async function executed(
   };
   expectSomethingToCover(request, new CampaignTally(frame));
   const record = new CampaignRecord(request, scenario, host);
-  const before = earlier(record, request, host);
+  const before = savedProgress(record, request, host);
   const tally = before === null ? new CampaignTally(frame) : CampaignTally.from(frame, before.state);
-  if (request.resume || tally.runs > 0) host.progress.notes([resumption(record, tally, from)]);
-  const inputs = new GatheredInputs(request.scenario, before?.inputs);
-  /** Of the runs so far, if the parts of the campaign are added up later. */
+  if (request.resume || tally.runs > 0) host.progress.notes([formatResumption(record, tally, from)]);
+  const inputs = new InputCollector(request.scenario, before?.inputs);
+  /** The hashes of the runs so far. Only a shard needs them, for merging. */
   const hashes = shard === undefined ? undefined : [...(before?.hashes ?? [])];
-  const also = (): Pick<CampaignProgressFile, 'hashes' | 'inputs'> => ({
+  const extraFields = (): Pick<CampaignProgressFile, 'hashes' | 'inputs'> => ({
     ...(hashes === undefined ? {} : { hashes }),
     inputs: inputs.all,
   });
   const start = host.clock() - (before?.elapsedMs ?? 0);
   const elapsed = (): number => host.clock() - start;
-  const enough = (): boolean =>
+  const isSatisfied = (): boolean =>
     (request.untilCovered && tally.coverage.missing.length === 0) ||
     (request.untilFailure === true && tally.failures > 0);
   const progress = host.progress.work({
@@ -126,32 +129,32 @@ async function executed(
     rerun,
   };
   const source = await sourceFor({
-    ...{ request, scenario, setup, tally, inputs, progress, host, interrupt, elapsed, enough },
+    ...{ request, scenario, setup, tally, inputs, progress, host, interrupt, elapsed, isSatisfied },
     ...{
       seeds: { from: from + tally.runs, to: to ?? MAX_SEED },
       ...(hashes === undefined ? {} : { hashes }),
     },
-    keep: () => record.keep(tally, elapsed(), also()),
+    saveIfDue: () => record.saveIfDue(tally, elapsed(), extraFields()),
     close: () => {
-      record.close(tally, elapsed(), also());
+      record.close(tally, elapsed(), extraFields());
     },
   });
   try {
     const slowest = await source.count().catch((error: unknown) => {
       progress.end();
-      // The error ends the campaign; what the runs before it have shown is not lost.
+      // The error ends the campaign, but the results of the earlier runs are still reported.
       listener.failed?.({ summary: tally.summary(elapsed(), 'broken-off'), rerun });
       throw error;
     });
     progress.end();
     // Ctrl-C during the very last run cuts nothing short.
-    const cut = interrupt.pressed() && !enough() && (to === null || tally.runs < to - from + 1);
+    const cut = interrupt.pressed() && !isSatisfied() && (to === null || tally.runs < to - from + 1);
     if (!cut) record.remove();
-    else if (tally.runs > 0) record.write(tally, elapsed(), also());
-    const made = tally.summary(elapsed(), cut ? 'interrupted' : 'ended');
-    listener.counted?.({ summary: made, rerun });
-    let summary = await source.explained(made).catch((error: unknown) => {
-      listener.failed?.({ summary: made, rerun });
+    else if (tally.runs > 0) record.write(tally, elapsed(), extraFields());
+    const counted = tally.summary(elapsed(), cut ? 'interrupted' : 'ended');
+    listener.counted?.({ summary: counted, rerun });
+    let summary = await source.explainFailures(counted).catch((error: unknown) => {
+      listener.failed?.({ summary: counted, rerun });
       throw error;
     });
     const inputFiles = inputsOfRun(request);
@@ -176,8 +179,11 @@ async function executed(
   }
 }
 
-/** How far this very campaign had come, if it is to go on; null if it begins anew. Workers keep what they have made, so theirs does. */
-function earlier(
+/**
+ * Returns the saved progress from which the campaign resumes, or null if it starts over. A queued campaign
+ * always resumes, because the queue keeps its workers' results.
+ */
+function savedProgress(
   record: CampaignRecord,
   { resume, queue }: CampaignRequest,
   host: Host,
@@ -198,7 +204,7 @@ function earlier(
   return null;
 }
 
-/** Without any state to see, a campaign for coverage would never end. */
+/** Rejects `--until-covered` for a scenario without coverage goals, since that campaign would never end. */
 function expectSomethingToCover(
   { untilCovered, scenario }: CampaignRequest,
   { coverage }: CampaignTally,
@@ -210,7 +216,7 @@ function expectSomethingToCover(
   );
 }
 
-function resumption(record: CampaignRecord, tally: CampaignTally, from: number): string {
+function formatResumption(record: CampaignRecord, tally: CampaignTally, from: number): string {
   return tally.runs === 0
     ? `nothing to resume at ${record.shown}: starting at seed ${from}`
     : `resuming after ${formatCount(tally.runs, 'run')} with seed ${from + tally.runs} (${record.shown})`;

@@ -24,7 +24,7 @@ const run = (...argv: string[]): Promise<number> => sandbox.run(createBackend(sa
 const write = (name: string, text: string): void => {
   writeFileSync(join(sandbox.directory, name), text);
 };
-/** The lock service, which has its bug unless an expression is true. */
+/** The lock service, which has its bug unless the given expression is true. */
 const lockUnless = (repaired: string, opening = ''): void => {
   write('lock.ts', `${opening}\n${LOCK.replace('saves: false', `saves: ${repaired}`)}`);
 };
@@ -34,7 +34,7 @@ const part = (number: number, ...options: string[]): Promise<number> =>
     ...['--shard', `${number}/2`, '--out', 'parts', ...options],
   );
 
-/** The command's own backend; Ctrl-C is pressed when the run of a seed begins. */
+/** The command's real backend, with Ctrl-C pressed when the run of a given seed begins. */
 function pressesCtrlC(atSeed: number): SimulationBackend {
   const backend = createBackend(sandbox.host());
   return {
@@ -56,14 +56,14 @@ function pressesCtrlC(atSeed: number): SimulationBackend {
   };
 }
 
-describe('what a system reads besides its modules', () => {
+describe('an environment variable or file that a system reads', () => {
   const readsFile = "import { readFileSync } from 'node:fs';";
   const besideModule = `${readsFile} const repaired = readFileSync(new URL('repaired.txt', import.meta.url), 'utf8');`;
 
   it.each([
     ['the variable REPAIRED', "process.env.REPAIRED === 'yes'", ''],
     ['the file repaired.txt', "repaired === 'yes'", besideModule],
-  ])('is the same for all parts of a campaign, or merge names it: %s', async (name, repaired, opening) => {
+  ])('must be the same in all shards, or merge names it: %s', async (name, repaired, opening) => {
     lockUnless(repaired, opening);
     expect(await part(1)).toBe(0);
     expect(await part(2)).toBe(0);
@@ -75,7 +75,7 @@ describe('what a system reads besides its modules', () => {
     expect(sandbox.stderr).toContain(`${name}, which the system reads, differed between them`);
   });
 
-  it('counts when it is read during a run, too', async () => {
+  it('is also tracked if it is read during a run', async () => {
     const lookedUp = LOCK.replace(/\n {4}step\(([^)]*)\) \{/, "$&\n      void process.env['REPAIRED'];");
     expect(lookedUp).not.toBe(LOCK);
     write('lock.ts', lookedUp);
@@ -86,7 +86,7 @@ describe('what a system reads besides its modules', () => {
     expect(sandbox.stderr).toContain('the variable REPAIRED, which the system reads');
   });
 
-  it('does not count when a package reads it', async () => {
+  it('is not tracked if a package reads it', async () => {
     const folder = join(sandbox.directory, 'node_modules/settings');
     mkdirSync(folder, { recursive: true });
     writeFileSync(join(folder, 'index.js'), 'module.exports = process.env.REPAIRED;');
@@ -97,7 +97,7 @@ describe('what a system reads besides its modules', () => {
     expect(await run('merge', 'parts')).toBe(0);
   });
 
-  it('is the same before and after --resume', async () => {
+  it('must be the same before and after --resume', async () => {
     lockUnless("process.env.REPAIRED === 'yes'");
     const campaign = ['--system', './lock.ts', '--seeds', '1..20', '--jobs', '1'];
     expect(await sandbox.run(pressesCtrlC(5), ...campaign)).toBe(130);

@@ -1,5 +1,5 @@
 import type { CampaignSummary, CampaignTally, SlowSeed } from '../../reports/index.ts';
-import type { GatheredInputs } from '../backend/external-inputs.ts';
+import type { InputCollector } from '../backend/external-inputs.ts';
 import type { Host } from '../host/host.ts';
 import type { Interrupt } from '../host/interrupt.ts';
 import type { CampaignRequest } from '../backend/run-request.ts';
@@ -7,40 +7,43 @@ import type { Progress } from '../host/progress.ts';
 import type { OpenScenario } from '../backend/simulation-backend.ts';
 import type { CampaignSetup, SeedRange } from './workers/worker-pool.ts';
 
-/** A campaign under way: what its runs follow from, and where that is counted which they show. */
-export interface CampaignCourse {
+/** The state of a running campaign, which a {@link RunSource} reads and updates. */
+export interface RunningCampaign {
   readonly request: CampaignRequest;
   readonly scenario: OpenScenario;
   readonly setup: CampaignSetup;
   /** The seeds that were not counted yet. */
   readonly seeds: SeedRange;
   readonly tally: CampaignTally;
-  readonly inputs: GatheredInputs;
-  /** Those of the runs, if the parts of the campaign are added up later. */
+  readonly inputs: InputCollector;
+  /** The hashes of the runs, if the campaign is a shard that will be merged. */
   readonly hashes?: string[];
   readonly progress: Progress;
   readonly host: Host;
   readonly interrupt: Interrupt;
-  /** Real time since it began, that before it was stopped included. */
+  /** Returns the wall-clock time since the campaign began, including the time before an interruption. */
   readonly elapsed: () => number;
-  /** Whether what was counted is all that is wanted. */
-  readonly enough: () => boolean;
-  /** Writes down how far it has come, if that is due. Returns whether it was. */
-  readonly keep: () => boolean;
-  /** Writes down how far it has come; what is counted from now on is not to be kept. */
+  /** Whether the runs counted so far meet the campaign's stop condition. */
+  readonly isSatisfied: () => boolean;
+  /** Saves the progress if the save interval has passed. Returns whether it did. */
+  readonly saveIfDue: () => boolean;
+  /** Saves the progress for the last time. Runs that are counted later are not saved. */
   readonly close: () => void;
 }
 
-/** Who makes the runs of a campaign: threads of this machine, or workers on others. What comes of them is the same. */
+/**
+ * Executes the runs of a campaign, either in local threads or on remote workers. Both give the same result.
+ */
 export interface RunSource {
   /**
-   * Has runs made, and counts them in the order of their seeds, until there are enough or Ctrl-C is pressed. Returns the slowest.
+   * Executes runs and counts them in seed order, until there are enough or Ctrl-C is pressed. Returns the
+   * slowest seeds.
    *
-   * @throws {CommandError} why a run came to no verdict
+   * @throws {CommandError} the error of a run that ended without a verdict
    */
   count(): Promise<readonly SlowSeed[]>;
-  /** The campaign with what is found out about its failures; that may take long. */
-  explained(made: CampaignSummary): Promise<CampaignSummary>;
-  /** To be called at the end. */
+  /** Adds the files and shrunk runs of the failures to a summary. This may take long. */
+  explainFailures(summary: CampaignSummary): Promise<CampaignSummary>;
+  /** Releases the source's resources. Call it at the end. */
   close(): Promise<void>;
 }

@@ -11,10 +11,13 @@ import type { ExecutedRun } from '../run/execute.ts';
 import { rerunOptions } from '../run/rerun-options.ts';
 import { explainWithProgress, isDisturbed } from './explain-waits.ts';
 
-/** Longer runs are not made again unasked. A bound on time would have the summary depend on the machine. */
+/**
+ * Runs with more events are not repeated unless the user asks. A time limit instead would make the summary
+ * depend on the machine.
+ */
 const MAX_EVENTS = 50_000;
 
-/** Adds why clients waited to the page of the run. */
+/** Adds the explanation of clients' waits to a run's HTML report. */
 export function showOnPage(
   page: string,
   explanation: Explanation,
@@ -25,8 +28,9 @@ export function showOnPage(
 }
 
 /**
- * What the report of a run says of its waits: their causes, if these are asked for; otherwise, for people, the command that finds
- * them, if clients waited longer than without faults in a run that passes or misses an objective.
+ * Returns the fields of a run's report about clients' waits. If an explanation was requested, it finds their
+ * causes. Otherwise it suggests the `explain` command if clients waited longer than without faults, in a run
+ * that passes or misses an objective.
  */
 export async function waitsAfterRun(
   { prepared, report, waits }: Pick<ExecutedRun, 'prepared' | 'report' | 'waits'>,

@@ -14,10 +14,13 @@ import { readTrace } from '../replay/trace-file.ts';
 import { sameRun, writeTracePage } from '../replay/trace-page.ts';
 import { isSystemConfiguration } from '../system/plain-form.ts';
 
-/** How long after the time of the violation a continuation may still fail: other delays can be longer. */
-const LATER = 10 * SECOND;
+/**
+ * How much virtual time after the original violation a rerun may still fail, because its delays can be
+ * longer.
+ */
+const GRACE_PERIOD = 10 * SECOND;
 
-/** Names the event of a failed run with which its failure became likely. */
+/** Finds the event after which a failed run's failure became likely. This is the `why` command. */
 export async function findDecisiveEvent(
   request: TraceAnalysis,
   host: Host,
@@ -40,8 +43,8 @@ export async function findDecisiveEvent(
     const run = await sameRun(file, trace, opened, yieldNow);
     const { prepared } = opened;
     const start = host.clock();
-    const inItsTime = limited(() => host.clock(), request.forMs, yieldNow);
-    const search = await searched(prepared, violation, inItsTime);
+    const yieldWithinLimit = limited(() => host.clock(), request.forMs, yieldNow);
+    const search = await runSearch(prepared, violation, yieldWithinLimit);
     const realMs = host.clock() - start;
     const [before, after] = search.rise;
     const describe = (n: number): DescribedEvent => describeEvent(eventOf(trace, n), prepared.vocabulary);
@@ -64,18 +67,19 @@ export async function findDecisiveEvent(
   });
 }
 
-async function searched(
+async function runSearch(
   prepared: PreparedRun,
   violation: Violation,
   yieldNow: YieldNow,
 ): Promise<DecisiveEventSearch> {
   const search = new DecisiveEventSearch(violation.event);
-  const until = violation.atMicros + LATER;
+  const until = violation.atMicros + GRACE_PERIOD;
   await inTime(async () => {
     for (let after = search.next; after !== null; after = search.next) {
-      // The same seeds after each event: then the shares differ by what the event changes, and less by chance.
+      // Use the same seeds after each event, so that the failure rates differ because of the event rather
+      // than by chance.
       const branch = { after, seed: `continuation ${search.runsAfterNext}`, until };
-      search.tell(await prepared.continued(branch, violation, yieldNow));
+      search.tell(await prepared.runBranch(branch, violation, yieldNow));
       await yieldNow({ now: 0, events: 0 });
     }
   }, undefined);

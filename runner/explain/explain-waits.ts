@@ -10,23 +10,25 @@ import { metered } from '../host/progress.ts';
 import type { YieldNow } from '../host/slices.ts';
 import { inTime, limited } from '../host/time-limit.ts';
 
-/** The command to explain a run is not worth a longer wait: most are looked at in a hundredth of this. */
-const LOOK_MS = 10_000;
+/** The time limit for deciding whether to suggest the `explain` command. Most runs need a hundredth of it. */
+const CHECK_MS = 10_000;
 
-/** How long the search may take, and what it is told meanwhile. */
-interface Course {
+/** The time limit of an explanation, and its hooks for interruption and progress. */
+interface ExplainOptions {
   readonly forMs: number;
   readonly host: Pick<Host, 'clock'>;
-  /** Ctrl-C ends the search, and what is known stays. */
+  /** Ctrl-C ends the search, and keeps the results so far. */
   readonly interrupt: Pick<Interrupt, 'pressed'>;
-  /** Is told how much of the time has passed. */
+  /** Receives the fraction of the time limit that has passed. */
   readonly yieldNow: YieldNow;
 }
 
-/** Makes runs that differ from this one until it is known why its clients waited, or time is up. */
-export async function explainWaits(prepared: PreparedRun, course: Course): Promise<Explanation> {
+/** Runs variations of a run until the causes of its clients' waits are known, or time runs out. */
+export async function explainWaits(prepared: PreparedRun, options: ExplainOptions): Promise<Explanation> {
   const { scenario, seed } = prepared;
-  const { explainer, runs, realMs, ending } = await searched(prepared, course, (each) => each.search());
+  const { explainer, runs, realMs, ending } = await runExperiments(prepared, options, (each) =>
+    each.search(),
+  );
   const { usual, disturbances, causes } = explainer;
   const names = disturbances.length > 0 ? (prepared.experiments?.names() ?? []) : [];
   const named = <W extends Disturbance>(wait: W): Omit<W, 'clients'> & OpenWait => {
@@ -60,22 +62,25 @@ export function explainWithProgress(
   return explainWaits(prepared, { forMs, host, interrupt, yieldNow }).finally(() => meter.end());
 }
 
-/** Whether clients waited longer than without faults. `known`: how the run came out; null: it has to be made again. */
+/**
+ * Whether clients waited longer than without faults. `known` is the run's outcome, or null if the run has to
+ * be repeated.
+ */
 export async function isDisturbed(
   prepared: PreparedRun,
   known: TrialOutcome | null,
-  course: Omit<Course, 'forMs'>,
+  options: Omit<ExplainOptions, 'forMs'>,
 ): Promise<boolean> {
-  let isSo = false;
-  await searched(prepared, { ...course, forMs: LOOK_MS }, function* (explainer) {
-    isSo = yield* explainer.look(known);
+  let result = false;
+  await runExperiments(prepared, { ...options, forMs: CHECK_MS }, function* (explainer) {
+    result = yield* explainer.look(known);
   });
-  return isSo;
+  return result;
 }
 
-async function searched(
+async function runExperiments(
   { experiments }: PreparedRun,
-  { forMs, host, interrupt, yieldNow }: Course,
+  { forMs, host, interrupt, yieldNow }: ExplainOptions,
   begin: (explainer: Explainer) => ReturnType<Explainer['search']>,
 ): Promise<Pick<Explanation, 'runs' | 'realMs' | 'ending'> & { readonly explainer: Explainer }> {
   if (experiments === null) throw new Error('this run cannot be varied');
@@ -92,7 +97,7 @@ async function searched(
   const isComplete = await inTime(async () => {
     let longestMs = 0;
     for (let round = search.next(); round.done !== true; runs += 1) {
-      // A short run gives nobody a turn. One that could not end in time is not begun.
+      // A short run never yields by itself. Do not start a run that could not finish in time.
       await turn({ now: 0, events: 0 });
       const begun = passed();
       if (begun + longestMs > forMs) return false;

@@ -3,7 +3,7 @@ import { scenarioCommand } from '../../reports/index.ts';
 import type { SearchReport, Seed } from '../../reports/index.ts';
 import { boundsOf, complaintAboutBounds, missedBy } from '../../sim/index.ts';
 import type { EventOrder, SearchBounds } from '../../sim/index.ts';
-import type { Searchable, SimulationBackend } from '../backend/simulation-backend.ts';
+import type { SearchableSystem, SimulationBackend } from '../backend/simulation-backend.ts';
 import { ProtectedFiles, inputsOfRun } from '../files/inputs.ts';
 import { writeFileWhole } from '../files/output-file.ts';
 import { CommandError } from '../host/command-error.ts';
@@ -15,13 +15,13 @@ import type { SearchOptions } from './run-search.ts';
 import { withTightHeaps } from './search-memory.ts';
 import { coverageOfSeeds, failedSeed } from './seed-checks.ts';
 
-/** A search of every order of events. */
+/** The options of the `explore` command, which searches every order of events. */
 export interface ExploreRequest extends Omit<SearchOptions, 'bounds'> {
   /** The path of a module or of a scenario's file, or the name of a system that ships. */
   readonly scenario: string;
-  /** Those that replace the system's own. */
+  /** The bounds that override the system's own. */
   readonly bounds: SearchBounds;
-  /** Decides the walks, and the settings that the scenario leaves open. */
+  /** The seed that determines the random walks, and the settings that the scenario leaves open. */
   readonly seed: Seed;
   readonly properties: readonly string[] | null;
   readonly mutant: string | null;
@@ -55,24 +55,24 @@ export async function explore(
     );
   const searched = { scenario, changes, mutant, seed, digest: opened.digest };
   const meter = host.progress.search(request.forMs);
-  const made = await interruptible(host, (interrupt) =>
+  const outcome = await interruptible(host, (interrupt) =>
     withTightHeaps(() => runSearch({ ...request, bounds }, { searchable, searched, host, interrupt, meter })),
   ).finally(() => meter.end());
-  const { found } = made.progress;
+  const { found } = outcome.progress;
   const checked = subject.invariants.map(({ id }) => id);
-  const isOver = found !== null || made.ending === 'interrupted';
+  const isOver = found !== null || outcome.ending === 'interrupted';
   const failed = isOver
     ? null
     : await failedSeed(backend.open(scenario, { ...changes, properties: checked }), request, host);
   return {
-    ...{ scenario: opened.name, seed, bounds, memoryBytes: request.memoryBytes, ...made },
+    ...{ scenario: opened.name, seed, bounds, memoryBytes: request.memoryBytes, ...outcome },
     isNarrowed: subject.defaults.within !== undefined,
     checked,
     failedSeed: failed,
     neverReached:
       isOver || failed !== null
         ? null
-        : missedBy(made.reached, await coverageOfSeeds(opened, subject, host), subject),
+        : missedBy(outcome.reached, await coverageOfSeeds(opened, subject, host), subject),
     unchecked: unchecked.map(({ id }) => id),
     failure:
       found === null
@@ -92,10 +92,10 @@ export function searchVerdict({
   return progress.neverExercised.length > 0 ? 'vacuous' : 'passed';
 }
 
-/** Has the world run an order, and writes its scenario file, trace, report and page. */
+/** Runs a violating order in the simulator, and writes its scenario file, trace, report and HTML page. */
 async function writeFailure(
   order: EventOrder,
-  searchable: Searchable,
+  searchable: SearchableSystem,
   { name, scenario, seed, mutant, out }: ExploreRequest & { readonly name: string },
   host: Host,
 ): Promise<SearchReport['failure']> {
@@ -113,9 +113,10 @@ async function writeFailure(
     wantsFiles: () => true,
   });
   if (context === null) throw new Error('the order of events that was found violates no property');
-  // The search has used the modules for a long time: what processes keep in them may be all that makes this order fail.
+  // The search has used the modules for a long time, so data that processes keep in module variables may be
+  // the only reason why this order fails.
   await expectSameWhenReloaded({ scenario: name, seed, rerun, host }, report.result, prepared);
-  // Only now: what an earlier search has left in the folder was set aside with the trace.
+  // Write the file only now, because writing the trace moves an earlier search's files aside.
   writeFileWhole(resolve(host.directory, file), text);
   return {
     report: host.gate === undefined ? { ...report, rerun: scenarioCommand(rerun) } : report,

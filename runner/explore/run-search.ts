@@ -1,38 +1,41 @@
 import type { SearchEnding, SearchReport } from '../../reports/index.ts';
 import { OrderSearch, SearchWorker } from '../../sim/index.ts';
 import type { SearchCourse, SearchSetup, SearchTask, TaskAnswer } from '../../sim/index.ts';
-import type { Searchable } from '../backend/simulation-backend.ts';
+import type { SearchableSystem } from '../backend/simulation-backend.ts';
 import type { Host } from '../host/host.ts';
 import type { Interrupt } from '../host/interrupt.ts';
 import type { Meter, SearchState } from '../host/progress.ts';
 import { startThreadPool } from '../threads/thread-pool.ts';
 import type { ThreadPool } from '../threads/thread-pool.ts';
-import { sharedOut } from './search-memory.ts';
+import { divideMemory } from './search-memory.ts';
 import { SEARCH_JOB } from './search-threads.ts';
 import type { SearchedScenario } from './search-threads.ts';
 
-/** How a search is made. */
+/** The options of a search of every order: its bounds, strategy and resource limits. */
 export interface SearchOptions
   extends Pick<SearchSetup, 'bounds' | 'reduces'>, Omit<SearchCourse, 'shortened'> {
   readonly forMs: number;
   readonly memoryBytes: number;
-  /** Null: as many as there are processors. */
+  /** The number of threads, or null for one per processor. */
   readonly jobs: number | null;
 }
 
-/** What a search works with. */
+/** The system under search, and the host services that the search uses. */
 interface SearchParts {
-  readonly searchable: Searchable;
+  readonly searchable: SearchableSystem;
   readonly searched: SearchedScenario;
   readonly host: Host;
   readonly interrupt: Pick<Interrupt, 'pressed'>;
   readonly meter: Meter<SearchState>;
 }
 
-/** Many searches are over before threads would have started. */
+/**
+ * The search runs without threads for this long, because many searches finish before threads would have
+ * started.
+ */
 const ALONE_MS = 1_000;
 
-/** Searches until there is an answer, or the time is over. */
+/** Searches until it finds a violation, completes, or reaches its time limit. */
 export async function runSearch(
   { bounds, reduces, strategy, depth, forMs, memoryBytes, jobs }: SearchOptions,
   { searchable, searched, host, interrupt, meter }: SearchParts,
@@ -42,13 +45,13 @@ export async function runSearch(
   const start = host.clock();
   const { startThreads } = host;
   const wanted = startThreads === null ? 1 : (jobs ?? host.processors);
-  const { threads, ...shares } = sharedOut(memoryBytes, wanted);
+  const { threads, ...shares } = divideMemory(memoryBytes, wanted);
   const setup: SearchSetup = { bounds, reduces, seed: searched.seed, ...shares };
   const { subject } = searchable;
   const search = new OrderSearch(subject, setup, {
     strategy,
     depth,
-    shortened: (order) => searchable.shortened(order),
+    shortened: (order) => searchable.minimize(order),
   });
   let worker: SearchWorker | null = null;
   let pool: ThreadPool<SearchTask, TaskAnswer> | undefined;
@@ -63,7 +66,7 @@ export async function runSearch(
   let ending: SearchEnding | null = null;
   try {
     for (let round = search.round(); round.length > 0 && ending === null; round = search.round()) {
-      const asked: Promise<TaskAnswer>[] = [];
+      const pending: Promise<TaskAnswer>[] = [];
       for (const [at, task] of round.entries()) {
         if (startThreads !== null && wantsThreads()) {
           // With two tasks for each thread, the next one is waiting while the main thread adds states.
@@ -72,12 +75,12 @@ export async function runSearch(
           worker = null;
         }
         if (pool !== undefined)
-          for (let next = Math.max(at, asked.length); next < round.length; next += 1)
-            asked[next] = unobserved(pool.run(round[next] ?? task, 'the search'));
-        const goesOn = search.take(task, await (asked[at] ?? here(task)));
+          for (let next = Math.max(at, pending.length); next < round.length; next += 1)
+            pending[next] = ignoreUnhandled(pool.run(round[next] ?? task, 'the search'));
+        const shouldContinue = search.take(task, await (pending[at] ?? here(task)));
         meter.update({ ...search.progress, elapsedMs: host.clock() - start });
         ending = stopped();
-        if (!goesOn || ending !== null) break;
+        if (!shouldContinue || ending !== null) break;
       }
     }
   } finally {
@@ -96,8 +99,8 @@ export async function runSearch(
   };
 }
 
-/** The rest of a round may not be wanted, and then nothing waits for its errors. */
-function unobserved<R>(promise: Promise<R>): Promise<R> {
+/** Suppresses a promise's unhandled rejection, because the rest of a round may be abandoned. */
+function ignoreUnhandled<R>(promise: Promise<R>): Promise<R> {
   promise.catch(() => undefined);
   return promise;
 }

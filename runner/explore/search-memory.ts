@@ -7,20 +7,28 @@ import { CommandError } from '../host/command-error.ts';
 const MB = 2 ** 20;
 const GB = 2 ** 30;
 
-/** What the process takes before it searches, and each further thread. */
+/**
+ * The memory that the process uses before the search begins. `THREAD_BYTES` is that of each further thread.
+ */
 const PROCESS_BYTES = 180 * MB;
 const THREAD_BYTES = 90 * MB;
 
 const MIN_BYTES = 256 * MB;
 const MAX_BYTES = 16 * GB;
 
-/** What the estimates leave out, and the garbage that {@link withTightHeaps} allows. */
+/**
+ * The ratio of heap size to estimated cache size. It covers what the estimates omit, and the garbage that
+ * {@link withTightHeaps} allows.
+ */
 const HEAP_PER_VALUE = 3;
 
-/** The heap of a thread has a limit of its own. */
+/** The maximum cache size of one thread, whose heap has its own limit. */
 const MAX_CACHE_BYTES = 512 * MB;
 
-/** By itself, V8 lets a heap grow to four times what lives in it before it collects. This holds for all threads. */
+/**
+ * Runs `work` with V8's heap growth limited to 30 % in all threads. By default, a heap grows to four times
+ * its live data before a collection.
+ */
 export async function withTightHeaps<R>(work: () => Promise<R>): Promise<R> {
   setFlagsFromString('--heap-growing-percent=30');
   try {
@@ -30,13 +38,16 @@ export async function withTightHeaps<R>(work: () => Promise<R>): Promise<R> {
   }
 }
 
-/** 4 GB, or half of what the machine or its container has. */
+/**
+ * Returns the default memory limit of a search: 4 GB, or half of the machine's or container's memory if that
+ * is less.
+ */
 export function defaultMemory(): number {
   return Math.max(MIN_BYTES, Math.min(4 * GB, totalmem() / 2, (process.constrainedMemory() || Infinity) / 2));
 }
 
 /**
- * An amount of memory such as `500MB`, in bytes.
+ * Parses an amount of memory such as `500MB` into bytes.
  *
  * @throws {CommandError} of kind `usage`
  */
@@ -48,22 +59,22 @@ export function memoryValue(option: string, text: string): number {
 }
 
 /**
- * Shares memory out: half of it for the states, and the rest for as many threads as it can hold, each with what it keeps of
- * steps. The number of states does not depend on that of the threads.
+ * Divides a memory limit: half for the visited states, and the rest for as many threads as fit, each with its
+ * step cache. The number of states does not depend on the number of threads.
  */
-export function sharedOut(
+export function divideMemory(
   bytes: number,
   jobs: number,
 ): Pick<SearchSetup, 'memory' | 'cacheBytes'> & { readonly threads: number } {
   const half = (bytes - PROCESS_BYTES) / 2;
   const fitting = Math.min(jobs, Math.floor(half / (2 * THREAD_BYTES)));
   const threads = fitting < 2 ? 0 : fitting;
-  const words = wordsWithin(half);
+  const sizes = wordsWithin(half);
   const shared = (length: number): Int32Array =>
     new Int32Array(new SharedArrayBuffer(length * Int32Array.BYTES_PER_ELEMENT));
   return {
     threads,
-    memory: { log: shared(words.log), table: shared(words.table) },
+    memory: { log: shared(sizes.log), table: shared(sizes.table) },
     cacheBytes: Math.min(
       MAX_CACHE_BYTES,
       (half - threads * THREAD_BYTES) / Math.max(1, threads) / HEAP_PER_VALUE,

@@ -10,10 +10,12 @@ import { isSystemPath } from '../files/system-path.ts';
 
 /* Runs of seeds after a search that has found nothing. They show what lies beyond its bounds, or what a search cannot see. */
 
-/** Seeds per check, and its time limit. */
+/** The number of seeds per check, and the check's time limit in milliseconds. */
 const [SEEDS, SEEDS_MS] = [10, 1000];
 
-/** The seeds of one check while there is time, with the `yieldNow` that ends a run at the limit. */
+/**
+ * Yields the seeds of one check until its time limit, each with a `yieldNow` that ends the run at the limit.
+ */
 function* seedsInTime(host: Host): Generator<readonly [number, YieldNow]> {
   const start = host.clock();
   const yieldNow = limited(
@@ -24,7 +26,7 @@ function* seedsInTime(host: Host): Generator<readonly [number, YieldNow]> {
   for (let seed = 1; seed <= SEEDS && host.clock() - start < SEEDS_MS; seed += 1) yield [seed, yieldNow];
 }
 
-/** The first seed that violates an invariant. */
+/** Runs a few seeds, and returns the first that violates an invariant, or null. */
 export async function failedSeed(
   opened: OpenScenario,
   { scenario, mutant }: { readonly scenario: string; readonly mutant: string | null },
@@ -48,7 +50,7 @@ export async function failedSeed(
   return null;
 }
 
-/** What occurs in the runs of seeds. */
+/** Returns the labels, messages and timers that occur in the runs of a few seeds. */
 export async function coverageOfSeeds(
   opened: OpenScenario,
   subject: SearchSubject,

@@ -12,7 +12,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { FakeBackend, resultOf } from '../../cli/testing/fake-backend.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
 
-/** Whatever file a scenario is read from, its name is chaos: so it is with what was shrunk from chaos. */
+/** The scenario is named chaos whichever file it is read from, as are the scenarios shrunk from chaos. */
 class NamedChaos extends FakeBackend {
   override open(_: string, changes: Parameters<FakeBackend['open']>[1]): ReturnType<FakeBackend['open']> {
     return super.open('chaos', changes);
@@ -44,7 +44,7 @@ function mark(directory: string, word: string): void {
     writeFileSync(path(`${directory}/${name}`), word);
 }
 
-describe('the evidence of a failure', () => {
+describe('the output of a failure', () => {
   it.each([[['--seed', '17']], [['--seeds', '17..17']]])(
     'is moved aside when the same run fails again, %j, and the newest has the documented path',
     async (argv) => {
@@ -98,7 +98,7 @@ describe('a shrunk scenario', () => {
   });
 });
 
-describe('--junit refuses to replace what the command reads, exit code 2:', () => {
+describe('--junit exits with code 2 instead of replacing an input file', () => {
   const ways: [string, (file: string) => string][] = [
     ['by the same path', (file) => file],
     ['by another spelling', (file) => `./sub/../${file}`],
@@ -132,7 +132,7 @@ describe('--junit refuses to replace what the command reads, exit code 2:', () =
     ['a trace', ['replay', 'in.yaml']],
   ];
   it.each(ways.flatMap(([way, to]) => commands.map(([what, argv]) => [what, way, argv, to] as const)))(
-    '%s, %s',
+    'for the input %s, %s',
     async (_what, _way, argv, to) => {
       mkdirSync(path('sub'));
       writeFileSync(path('in.yaml'), 'mine');

@@ -4,9 +4,9 @@ import { CommandError, reasonOf } from '../host/command-error.ts';
 import type { ProtectedFiles } from './inputs.ts';
 
 /**
- * Moves what an earlier run has left in a directory to another one beside it (`chaos-17.old`, then `.old2` and so on), so that
- * the newest evidence always has the same path and none is lost. An input stays where it is, and is copied. What is still
- * being written stays, too. `names`: these entries alone.
+ * Moves an earlier run's files to a sibling directory (`chaos-17.old`, then `.old2` and so on), so that the
+ * newest output always has the same path and nothing is lost. Inputs are copied instead of moved, and files
+ * that are still being written stay. If `names` is given, only those entries are moved.
  *
  * @throws {CommandError} of kind `output`
  */
@@ -30,11 +30,11 @@ function entriesOf(directory: string): string[] {
   try {
     return readdirSync(directory);
   } catch {
-    return []; // There is none; or the attempt to write there says why that cannot be.
+    return []; // The directory is missing, or the later attempt to write to it reports the error.
   }
 }
 
-/** Makes a directory of that name; if there is one, with the next number behind it. */
+/** Creates a directory at `path`, or with the next free number appended if that exists. */
 function newDirectory(path: string): string {
   for (let next = 2, free = path; ; next += 1) {
     try {

@@ -1,4 +1,4 @@
-/** Bytes of UTF-16 converted at a time: an even number. */
+/** The number of UTF-16 bytes that are converted at a time. It must be even. */
 const PIECE_BYTES = 1 << 20;
 
 /**

@@ -20,7 +20,7 @@ const written = (name: string, bytes: Buffer): string => {
   return `./${name}`;
 };
 
-/** A text as people save it. */
+/** A text in the encodings and line endings with which people save files. */
 const SAVED: readonly (readonly [how: string, save: (text: string) => Buffer])[] = [
   ['with CRLF line ends', (text) => Buffer.from(text.replaceAll('\n', '\r\n'))],
   ['with a byte order mark', (text) => Buffer.from(`\ufeff${text}`)],
@@ -45,13 +45,13 @@ const scenarioOf = (file: string): ReturnType<typeof scenarioNamed> =>
   scenarioNamed(file, DEFAULT_SYSTEM.form, DEFAULT_SYSTEM.catalogue, sandbox.directory);
 
 describe.each(SAVED)('a text that was saved %s', (_, save) => {
-  it('is the same scenario', () => {
+  it('is read as the same scenario', () => {
     const plain = scenarioOf(written('plain.yaml', Buffer.from(SCENARIO)));
     const saved = scenarioOf(written('saved.yaml', save(SCENARIO)));
     expect(saved).toEqual(plain);
   });
 
-  it('is the same history', async () => {
+  it('is read as the same history', async () => {
     const windowOf = async (file: string): Promise<unknown> => {
       const argv = ['check-history', file, '--model', 'register', '--json'];
       expect(await sandbox.run(new FakeBackend(), ...argv)).toBe(1);
@@ -64,7 +64,7 @@ describe.each(SAVED)('a text that was saved %s', (_, save) => {
 });
 
 describe('a scenario in Latin-1', () => {
-  it('is read: only its summary and its comments can have other letters than ASCII', () => {
+  it('is read, since only its summary and comments can contain non-ASCII letters', () => {
     const file = written('old.yaml', Buffer.from(`# für mich\n${SCENARIO}`, 'latin1'));
     const { summary, ...rest } = scenarioOf(file);
     expect(summary).toHaveLength(4);

@@ -4,14 +4,14 @@ const LINE_BREAK = 0x0a;
 const CARRIAGE_RETURN = 0x0d;
 
 /**
- * The lines of a text in UTF-8, without the carriage returns of some editors. Each is decoded when it is asked for: a file may
- * be longer than one text can be.
+ * Splits UTF-8 bytes into lines, without trailing carriage returns. Each line is decoded on demand, because a
+ * file can exceed the maximum length of a string.
  *
- * @param decoded what becomes of the bytes of a line; what is not UTF-8 is replaced if nothing else is said
+ * @param decode converts the bytes of a line. By default, invalid UTF-8 is replaced.
  */
 export function linesOf(
   bytes: Buffer,
-  decoded: (line: Buffer, index: number) => string = (line) => line.toString('utf8'),
+  decode: (line: Buffer, index: number) => string = (line) => line.toString('utf8'),
 ): TraceText {
   const starts = [0];
   for (let at = bytes.indexOf(LINE_BREAK); at >= 0; at = bytes.indexOf(LINE_BREAK, at + 1))
@@ -20,10 +20,7 @@ export function linesOf(
     lineCount: starts.length,
     line(index) {
       const end = (starts[index + 1] ?? bytes.length + 1) - 1;
-      return decoded(
-        bytes.subarray(starts[index], bytes[end - 1] === CARRIAGE_RETURN ? end - 1 : end),
-        index,
-      );
+      return decode(bytes.subarray(starts[index], bytes[end - 1] === CARRIAGE_RETURN ? end - 1 : end), index);
     },
   };
 }

@@ -1,7 +1,7 @@
 import {
   formatCount,
   duration,
-  fitted,
+  fitLine,
   formatLeft,
   formatStates,
   formatApproximate,
@@ -35,7 +35,7 @@ export function workStatus(work: WorkDone, share: number, words: WorkLabels, wid
   const failed = failures === 0 ? 'no failures' : failures === 1 ? '1 failure' : `${failures} failures`;
   const left = share > 0 ? formatLeft((elapsedMs * (1 - share)) / share) : '';
   const seen = statesSeen === undefined || statesSeen.states === 0 ? '' : formatStates(statesSeen);
-  return fitted(
+  return fitLine(
     [
       { text: total === null ? `${done} ${what}` : `${done} of ${total} ${what}`, rank: 1 },
       { text: `${formatApproximate(done / Math.max(elapsedMs / 1000, 0.001))}/s`, rank: 4 },

@@ -44,7 +44,7 @@ export function openRecordedTrace(trace: Trace, { nodes }: RecordedConfiguration
     experiments: null,
     run: refuse,
     trace: refuse,
-    continued: refuse,
+    runBranch: refuse,
   };
   return { prepared, codeDigest, isRepeatable: false, replay: refuse };
 }

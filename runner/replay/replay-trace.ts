@@ -11,7 +11,12 @@ import { SpecError, isShrunk } from '../../sim/index.ts';
 import type { RunResult } from '../../sim/index.ts';
 import { openTrace } from '../backend/expect-mutants.ts';
 import type { TraceRequest } from '../backend/run-request.ts';
-import type { Divergence, OpenTrace, Replayed, SimulationBackend } from '../backend/simulation-backend.ts';
+import type {
+  Divergence,
+  OpenTrace,
+  ReplayOutcome,
+  SimulationBackend,
+} from '../backend/simulation-backend.ts';
 import { CommandError, messageOf } from '../host/command-error.ts';
 import { UNKNOWN_CODE } from '../host/host.ts';
 import type { Host } from '../host/host.ts';
@@ -96,7 +101,7 @@ function isKnown({ codeDigest }: OpenTrace, ours: string): boolean {
   return codeDigest !== UNKNOWN_CODE && ours !== UNKNOWN_CODE;
 }
 
-function comparisonOf({ divergence }: Replayed, trace: OpenTrace, ours: string): string {
+function comparisonOf({ divergence }: ReplayOutcome, trace: OpenTrace, ours: string): string {
   const { codeDigest: theirs, changed } = trace;
   const known = isKnown(trace, ours);
   if (changed === undefined && (known ? theirs === ours : divergence === null))

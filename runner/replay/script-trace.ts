@@ -45,7 +45,7 @@ export function openScriptTrace(trace: Trace, { place }: ScriptConfiguration, fi
     experiments: null,
     run: refuse,
     trace: refuse,
-    continued: refuse,
+    runBranch: refuse,
   };
   return { prepared, codeDigest, isRepeatable: false, replay: refuse };
 }

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { ReportedEvents } from '../../reports/index.ts';
 import { SECOND, always, createWorld, defineSystem } from '../../sim/index.ts';
 import type { Process, ProcessTypes, SystemRun } from '../../sim/index.ts';
-import type { Explained } from '../backend/explained.ts';
+import type { FailureAnalysis } from '../backend/explained.ts';
 import { limited } from '../host/time-limit.ts';
 import { explained } from './explained.ts';
 
@@ -29,7 +29,7 @@ const system = defineSystem({
 });
 
 /** What is found out if each turn of others takes a second. */
-async function knownWithin(ms: number): Promise<Explained> {
+async function knownWithin(ms: number): Promise<FailureAnalysis> {
   const asked = (node: string, at: number) => ({ at, node, body: 'count' });
   const requests = [...Array.from({ length: MANY }, (_, i) => asked('ann', i + 1)), asked('bob', SECOND)];
   const input = { ...system.generate(1), plan: { faults: [], requests } };

@@ -1,7 +1,7 @@
 import type { ReportedEvents, SubsystemStates } from '../../reports/index.ts';
 import { isShrunk } from '../../sim/index.ts';
 import type { ProcessTypes, SystemRun, TraceEvent, Violation } from '../../sim/index.ts';
-import type { Explained } from '../backend/explained.ts';
+import type { FailureAnalysis } from '../backend/explained.ts';
 import type { YieldNow } from '../host/slices.ts';
 import { OutOfTime, inTime } from '../host/time-limit.ts';
 import { neededLosses } from './needed-losses.ts';
@@ -23,7 +23,7 @@ export async function explained<T extends ProcessTypes>(
   violation: Violation,
   { reported, last, states = null }: Observed<T>,
   yieldNow: YieldNow,
-): Promise<Explained> {
+): Promise<FailureAnalysis> {
   let isOver = false;
   const inItsTime: YieldNow = async (reach) => {
     await yieldNow(reach).catch((error: unknown) => {

@@ -80,7 +80,7 @@ export function preparedRun<T extends ProcessTypes>(
           ...(recorder === null ? {} : { recorded: recorder.finish() }),
         };
       }),
-    continued: (branch, violation, yieldNow) =>
+    runBranch: (branch, violation, yieldNow) =>
       guarded(async () => {
         const spec = run.spec();
         const world = createWorld(spec);

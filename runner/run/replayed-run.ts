@@ -1,6 +1,6 @@
 import { beginReplay } from '../../sim/index.ts';
 import type { ProcessTypes, RunSpec, Trace } from '../../sim/index.ts';
-import type { Replayed } from '../backend/simulation-backend.ts';
+import type { ReplayOutcome } from '../backend/simulation-backend.ts';
 import { CommandError } from '../host/command-error.ts';
 import type { YieldNow } from '../host/slices.ts';
 import { inSlices } from './run-world.ts';
@@ -10,7 +10,7 @@ export async function replayed<T extends ProcessTypes>(
   trace: Trace,
   spec: () => RunSpec<T>,
   yieldNow: YieldNow,
-): Promise<Pick<Replayed, 'divergence' | 'result'>> {
+): Promise<Pick<ReplayOutcome, 'divergence' | 'result'>> {
   const { world, finish } = beginReplay(trace, spec);
   await inSlices(world, yieldNow, ({ events }) => events / trace.footer.events);
   const { divergence, result } = finish();

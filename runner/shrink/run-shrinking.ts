@@ -1,7 +1,7 @@
 import type { NearestPass, Robustness } from '../../reports/index.ts';
 import { SpecError, createWorld } from '../../sim/index.ts';
 import type { Failing, ProcessTypes, RunSpec, Shrinker, SystemInput, Violation } from '../../sim/index.ts';
-import type { PreparedRun, Shrinking, ShrunkRun } from '../backend/simulation-backend.ts';
+import type { PreparedRun, ShrinkSearch, ShrunkRun } from '../backend/simulation-backend.ts';
 import type { YieldNow } from '../host/slices.ts';
 import { inSlices } from '../run/run-world.ts';
 import { nearestPass } from './nearest-pass.ts';
@@ -26,7 +26,7 @@ interface Candidates<C, T extends ProcessTypes> {
 const PASSED_KEPT = 20;
 
 /** The search for a smaller run that fails in the same way. */
-export class RunShrinking<C, T extends ProcessTypes> implements Shrinking {
+export class RunShrinking<C, T extends ProcessTypes> implements ShrinkSearch {
   private readonly start: C;
   private readonly candidates: Candidates<C, T>;
   /** Null until the run has been shown to fail although nothing but its file is left of it. */

@@ -1,7 +1,7 @@
 import type { RunSize, ShrunkReport } from '../../reports/index.ts';
 import type { FaultPlan, Violation } from '../../sim/index.ts';
 import type { RunOptions } from '../backend/run-request.ts';
-import type { OpenScenario, PreparedRun, Shrinking } from '../backend/simulation-backend.ts';
+import type { OpenScenario, PreparedRun, ShrinkSearch } from '../backend/simulation-backend.ts';
 import type { Host } from '../host/host.ts';
 import type { Interrupt } from '../host/interrupt.ts';
 import type { YieldNow } from '../host/slices.ts';
@@ -74,7 +74,7 @@ export async function smallestRun(
 }
 
 async function searched(
-  shrinking: Shrinking,
+  shrinking: ShrinkSearch,
   options: Pick<RunOptions, 'shrinkMs'>,
   host: Host,
   { pressed }: Pick<Interrupt, 'pressed'>,

@@ -1,7 +1,7 @@
 import type { Seed } from '../../reports/index.ts';
 import { SearchError, createWorld, run, shortened, shrunkTitle } from '../../sim/index.ts';
 import type { EventOrder, PropertyInfo, SystemInput, Violation } from '../../sim/index.ts';
-import type { Searchable } from '../backend/simulation-backend.ts';
+import type { SearchableSystem } from '../backend/simulation-backend.ts';
 import { pathFrom } from '../files/system-path.ts';
 import { CommandError } from '../host/command-error.ts';
 import type { Host } from '../host/host.ts';
@@ -29,7 +29,7 @@ export function searchableOf(
   loaded: LoadedSystem,
   { name, seed, input, properties }: Searched,
   host: Host,
-): Searchable {
+): SearchableSystem {
   const { system } = loaded;
   const whole = system.searchSubject?.(input);
   if (whole === undefined)
@@ -60,7 +60,7 @@ export function searchableOf(
         const spec = specOf(loaded, { input, selected: null });
         await inSlices(createWorld({ ...spec, families: [], watch: [watch] }), yieldNow);
       }),
-    shortened: (order) => guarded(() => shortened(orderedInput(order), violationOf)),
+    minimize: (order) => guarded(() => shortened(orderedInput(order), violationOf)),
     failure(order, folder) {
       const violation = guarded(() => violationOf(orderedInput(order)));
       if (violation === null) throw new Error('an order of events no longer fails');

@@ -93,7 +93,7 @@ export function systemRun(loaded: LoadedSystem, recipe: RunRecipe, host: Host, q
   const quickly = preparedRun(quickRun, host, (action) => blamed(loaded, action));
   return {
     ...prepared,
-    continued: (branch, violation, yieldNow) => quickly.continued(branch, violation, yieldNow),
+    runBranch: (branch, violation, yieldNow) => quickly.runBranch(branch, violation, yieldNow),
     system: processSystem(loaded, recipe),
   };
 }

@@ -4,7 +4,7 @@ import type { SimulationBackend } from '../../../runner/backend/simulation-backe
 import { runCampaign } from '../../../runner/campaign/campaign.ts';
 import type { CampaignListener } from '../../../runner/campaign/campaign.ts';
 import { runsByWorkers } from '../../../runner/campaign/queue/runs-by-workers.ts';
-import type { CampaignCourse } from '../../../runner/campaign/run-source.ts';
+import type { RunningCampaign } from '../../../runner/campaign/run-source.ts';
 import { shardLine } from '../../../runner/campaign/shards/shard-file.ts';
 import { inputsOfRun } from '../../../runner/files/inputs.ts';
 import type { CommandHost } from '../../command-host.ts';
@@ -31,7 +31,7 @@ export async function executeCampaign(
       if (!show.json && summary.seeds.done > 0) showCampaign(summary, rerun, show);
     },
   };
-  const sourceFor = queue && ((course: CampaignCourse) => runsByWorkers(course, queue, backend));
+  const sourceFor = queue && ((course: RunningCampaign) => runsByWorkers(course, queue, backend));
   const { summary, rerun, isCutShort, record, shardFile } = await runCampaign(
     request,
     host,

@@ -1,7 +1,7 @@
 import { withActualCommand } from '../../../reports/index.ts';
 import { expectBundledWith } from '../../../runner/backend/expect-mutants.ts';
 import { queueAddress } from '../../../runner/backend/queue-address.ts';
-import { work } from '../../../runner/campaign/queue/work.ts';
+import { runWorker } from '../../../runner/campaign/queue/work.ts';
 import type { WorkerRequest } from '../../../runner/campaign/queue/work.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
 import { EXIT } from '../../exit-code.ts';
@@ -29,7 +29,7 @@ same version of Lockstep, and the files that the campaign names, in its working 
   },
   async execute(request, _show, host, backend) {
     expectBundledWith(request.mutant, host, backend);
-    await work(request, host, backend);
+    await runWorker(request, host, backend);
     return EXIT.passed;
   },
 };

@@ -1,6 +1,6 @@
 import type { SlowSeed } from '../../../reports/index.ts';
 import { COMMAND } from '../../../reports/index.ts';
-import type { CampaignCourse } from '../run-source.ts';
+import type { RunningCampaign } from '../run-source.ts';
 import { deserializeError } from '../../threads/serialized-error.ts';
 import type { QueueServer } from './queue-server.ts';
 import type { SharedSeeds } from './shared-seeds.ts';
@@ -8,7 +8,7 @@ import type { SharedShrinking } from './shared-shrinking.ts';
 import { pause } from './until-pressed.ts';
 import type { UntilPressed } from './until-pressed.ts';
 
-/** How often the queue is asked for results. */
+/** The interval at which the queue is polled for results. */
 const POLL_MS = 500;
 
 /** How often workers are counted. */
@@ -17,59 +17,61 @@ const COUNT_EVERY_MS = 5_000;
 /** How many of the slowest seeds are kept. */
 const SLOWEST = 10;
 
-/** What adding up needs of the campaign. */
-interface Counting extends Pick<CampaignCourse, 'inputs' | 'elapsed' | 'keep'> {
-  readonly tally: Pick<CampaignCourse['tally'], 'runs' | 'append' | 'progress'>;
-  readonly progress: Pick<CampaignCourse['progress'], 'update'>;
-  readonly interrupt: Pick<CampaignCourse['interrupt'], 'pressed'>;
+/** The parts of a running campaign that collecting results needs. */
+interface CampaignParts extends Pick<RunningCampaign, 'inputs' | 'elapsed' | 'keep'> {
+  readonly tally: Pick<RunningCampaign['tally'], 'runs' | 'append' | 'progress'>;
+  readonly progress: Pick<RunningCampaign['progress'], 'update'>;
+  readonly interrupt: Pick<RunningCampaign['interrupt'], 'pressed'>;
 }
 
-/** What adding up needs beside the campaign. */
-interface Addition {
+/** The queue connections and settings that collecting results needs. */
+interface QueueParts {
   readonly server: QueueServer;
   readonly shared: SharedSeeds;
   readonly shrinking: Pick<SharedShrinking, 'offer'>;
-  readonly patiently: UntilPressed;
-  readonly say: (line: string) => void;
-  /** Runs of the whole campaign. */
+  readonly untilInterrupt: UntilPressed;
+  readonly log: (line: string) => void;
+  /** The number of runs in the whole campaign. */
   readonly total: number;
 }
 
 /**
- * Adds up what workers have made, in the order of the seeds, until all is there or Ctrl-C is pressed. Returns the slowest seeds.
+ * Merges the workers' results in seed order, until all have arrived or Ctrl-C is pressed. Returns the slowest
+ * seeds.
  *
- * @throws {CommandError} why a run came to no verdict
+ * @throws {CommandError} the error of a run that ended without a verdict
  */
-export async function addUp(
-  { tally, inputs, progress, interrupt, elapsed, keep }: Counting,
-  { server, shared, shrinking, patiently, say, total }: Addition,
+export async function collectResults(
+  { tally, inputs, progress, interrupt, elapsed, saveIfDue }: CampaignParts,
+  { server, shared, shrinking, untilInterrupt, log, total }: QueueParts,
 ): Promise<readonly SlowSeed[]> {
-  const insist = <T>(action: () => Promise<T>): Promise<T | null> => patiently(() => server.insist(action));
+  const withRetries = <T>(action: () => Promise<T>): Promise<T | null> =>
+    untilInterrupt(() => server.withRetries(action));
   let slowest: readonly SlowSeed[] = [];
   let workers: number | null = null;
   let countedAt = elapsed();
-  await insist(() => shared.announce());
+  await withRetries(() => shared.announce());
   while (tally.runs < total && !interrupt.pressed()) {
-    const made = await insist(() => shared.take());
-    if (made !== null) {
-      inputs.add(made.inputs);
-      tally.append(made.state, made.hashes, (failure) => ({ ...failure, files: {} }));
-      slowest = [...slowest, ...made.slowest].sort((a, b) => b.realMs - a.realMs).slice(0, SLOWEST);
-      if (made.fault !== null) throw deserializeError(made.fault);
-      await insist(() => shrinking.offer(made.state.failures.kept));
-      if (keep()) await insist(() => shared.forget());
+    const result = await withRetries(() => shared.take());
+    if (result !== null) {
+      inputs.add(result.inputs);
+      tally.append(result.state, result.hashes, (failure) => ({ ...failure, files: {} }));
+      slowest = [...slowest, ...result.slowest].sort((a, b) => b.realMs - a.realMs).slice(0, SLOWEST);
+      if (result.fault !== null) throw deserializeError(result.fault);
+      await withRetries(() => shrinking.offer(result.state.failures.kept));
+      if (saveIfDue()) await withRetries(() => shared.removeCounted());
       continue;
     }
-    for (const refusal of (await insist(() => shared.refusals())) ?? [])
-      say(`a worker cannot join: ${refusal}`);
+    for (const refusal of (await withRetries(() => shared.refusals())) ?? [])
+      log(`a worker cannot join: ${refusal}`);
     if (elapsed() - countedAt > COUNT_EVERY_MS) {
       countedAt = elapsed();
       const before = workers;
-      workers = await insist(() => shared.workers());
+      workers = await withRetries(() => shared.workers());
       if (workers === 0 && before !== 0)
-        say(`no worker is connected: start ${COMMAND} worker with the same --queue, on any machine`);
+        log(`no worker is connected: start ${COMMAND} worker with the same --queue, on any machine`);
     }
-    const ahead = await insist(() => shared.runsAhead());
+    const ahead = await withRetries(() => shared.runsAhead());
     const done = tally.runs + (ahead ?? 0);
     progress.update({
       done,
@@ -77,7 +79,7 @@ export async function addUp(
       ...tally.progress,
       ...(workers === null ? {} : { workers }),
     });
-    await patiently(() => pause(POLL_MS));
+    await untilInterrupt(() => pause(POLL_MS));
   }
   return slowest;
 }

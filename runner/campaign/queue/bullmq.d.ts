@@ -1,11 +1,14 @@
-/** The part of BullMQ 5 and 6 that Lockstep uses. It is an optional package: without it, all but queues works, and compiles. */
+/**
+ * The part of BullMQ 5 and 6 that Lockstep uses. BullMQ is optional: everything except queues compiles and
+ * works without it.
+ */
 declare module 'bullmq' {
-  /** The end of a queue that jobs are put into. */
+  /** The producer side of a queue, which adds and inspects jobs. */
   export class Queue {
     constructor(name: string, options: ConnectionSettings, backend?: BackendFactory);
     on(event: 'error', listener: (error: Error) => void): this;
     waitUntilReady(): Promise<unknown>;
-    /** Forcibly, without waiting for an answer. */
+    /** Closes the connection at once, without waiting for pending replies. */
     disconnect(): Promise<void>;
     addBulk(jobs: NewJob[]): Promise<unknown>;
     getJob(id: string): Promise<Job | undefined>;
@@ -13,17 +16,17 @@ declare module 'bullmq' {
     getJobCounts(...states: JobState[]): Promise<Record<string, number>>;
     getWorkersCount(): Promise<number>;
     remove(id: string): Promise<number>;
-    /** Adds a line to what is said of a job, which keeps the last `most` lines. */
-    addJobLog(id: string, line: string, most: number): Promise<number>;
+    /** Appends a line to a job's log, which keeps the last `maxLines` lines. */
+    addJobLog(id: string, line: string, maxLines: number): Promise<number>;
     getJobLogs(id: string, start: number): Promise<{ readonly logs: readonly string[] }>;
-    /** No worker gets another job until it is resumed. */
+    /** Stops handing out jobs until the queue is resumed. */
     pause(): Promise<void>;
     resume(): Promise<void>;
     /** Removes the queue with all that is in it. */
     obliterate(options: { readonly force: boolean }): Promise<void>;
   }
 
-  /** The end of a queue that jobs are taken from. */
+  /** The consumer side of a queue, which processes jobs. */
   export class Worker {
     constructor(
       name: string,
@@ -49,12 +52,12 @@ declare module 'bullmq' {
   /** Thrown by a job that has put itself back into the queue. */
   export class WaitingError extends Error {}
 
-  /** Has PostgreSQL keep a queue, instead of Redis. Only in BullMQ 6. */
+  /** The backend that stores a queue in PostgreSQL instead of Redis. It exists only in BullMQ 6. */
   export const createPostgresBackend: BackendFactory;
 
   type JobState = 'waiting' | 'prioritized' | 'active' | 'completed' | 'failed';
 
-  /** A job that is put into a queue. One that is there already, by its id, stays as it is. */
+  /** A job to add to a queue. If a job with the same id exists, that one stays unchanged. */
   export interface NewJob {
     readonly name: string;
     readonly data: unknown;

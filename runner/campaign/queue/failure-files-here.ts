@@ -9,10 +9,10 @@ import { singleThreadPool } from '../workers/single-thread-pool.ts';
 import type { CampaignSetup, WorkerPool } from '../workers/worker-pool.ts';
 
 /**
- * The campaign, with the trace and the report of each failure that deserves them, on this machine: workers elsewhere have only told
- * of them. Ctrl-C leaves the others without.
+ * Writes the traces and reports of a queued campaign's failures on this machine, because remote workers only
+ * report them. Returns the summary with their paths. After Ctrl-C, the remaining failures get no files.
  *
- * @throws {CommandError} of kind `nondeterminism` if a failure comes out differently here
+ * @throws {CommandError} of kind `nondeterminism` if a failure has a different result on this machine
  */
 export async function withFailureFiles(
   summary: CampaignSummary,
@@ -21,7 +21,7 @@ export async function withFailureFiles(
   backend: SimulationBackend,
   interrupt: Interrupt,
 ): Promise<CampaignSummary> {
-  const wanted = deserving(summary.failures);
+  const wanted = failuresNeedingFiles(summary.failures);
   if (wanted.size === 0) return summary;
   const pool = singleThreadPool(setup, host, backend, interrupt);
   const failures: CampaignFailure[] = [];
@@ -58,8 +58,8 @@ async function withFiles(
   }
 }
 
-/** Those that a campaign on one machine would have written to files. */
-function deserving(failures: readonly CampaignFailure[]): ReadonlySet<CampaignFailure> {
+/** Returns the failures for which a campaign on a single machine would have written files. */
+function failuresNeedingFiles(failures: readonly CampaignFailure[]): ReadonlySet<CampaignFailure> {
   const failuresOf = new Map<string, number>();
   const kindsOf = new Map<string, Set<string>>();
   const before = {

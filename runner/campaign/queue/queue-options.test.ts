@@ -15,7 +15,7 @@ it.each([
   ['campaign', '--seeds', '1..9', '--queue', QUEUE],
   ['--seeds', '1..9', '--queue', QUEUE],
   ['worker', '--queue', QUEUE],
-])('the address of a queue is read, and shown without its password: %s', (...argv) => {
+])('parses the address of a queue, and shows it without its password: %s', (...argv) => {
   expect(requestOf(...argv)).toMatchObject({
     command: argv[0] === 'worker' ? 'worker' : 'campaign',
     queue: { url: QUEUE, shown: 'redis://host.example:6379/2', engine: 'redis' },
@@ -35,7 +35,7 @@ it.each([
   [[`--queu=${QUEUE}`, '--seeds', '1..9'], 'unknown option'],
   [[QUEUE], "unknown command 'redis://host.example:6379/2'"],
   [['campaign'], 'campaign needs --seeds'],
-])('what makes no sense is explained, without a password: %j', async (argv, message) => {
+])('rejects invalid queue options without showing a password: %j', async (argv, message) => {
   const sandbox = new Sandbox();
   expect(await sandbox.run(new FakeBackend(), ...argv)).toBe(2);
   expect(sandbox.stderr).toContain(message);

@@ -2,6 +2,6 @@ import { describe } from 'vitest';
 import { PostgresServer } from './testing/postgres-server.ts';
 import { queueTests } from './testing/queue-tests.ts';
 
-describe('with PostgreSQL', () => {
+describe('a queued campaign on PostgreSQL', () => {
   queueTests(() => PostgresServer.start());
 });

@@ -48,8 +48,9 @@ function comparable(text: string): unknown {
   });
 }
 
-it('gives the result of a single machine', async () => {
-  // The first failure of these seeds has the fewest events, so no other is shrunk, however the seeds are shared out.
+it('a queued campaign gives the same result as a single machine', async () => {
+  // The first failure of these seeds has the fewest events, so no other is shrunk, however the seeds are
+  // distributed.
   const campaign = ['--system', './lock.ts', '--seeds', '5..64', '--json'];
   const worker = launch('worker', '--queue', redis.url, '--jobs', '1');
   const queued = launch('campaign', ...campaign, '--out', 'queued', '--queue', redis.url);
@@ -67,41 +68,50 @@ it('gives the result of a single machine', async () => {
 /** Six processes start, and locks have to expire, on a machine that may be busy. */
 const TIMEOUT_MS = 300_000;
 
-it('counts every seed once, whatever happens to workers and server', { timeout: TIMEOUT_MS }, async () => {
-  const text = readFileSync(LOCK, 'utf8').replace(
-    'lockSystem({ saves: false })',
-    'lockSystem({ saves: true })',
-  );
-  writeFileSync(join(directory, 'lock.ts'), text);
-  const campaign = ['--system', './lock.ts', '--seeds', '1..60', '--duration', '1h', '--json'];
-  const worker = (): LaunchedCommand => launch('worker', '--queue', redis.url, '--jobs', '1');
-  const workers = [worker(), worker(), worker(), worker()] as const;
-  await Promise.all(workers.map((each) => each.says('waiting for campaigns')));
-  const queued = launch(...campaign, '--out', 'queued', '--queue', redis.url);
-  await allAtOnce(workers.length);
-  const [first, second, third, fourth] = workers;
-  first.signal('SIGKILL');
-  second.signal('SIGKILL');
-  third.signal('SIGSTOP');
-  const whole = launch(...campaign, '--out', 'whole', '--jobs', '1');
-  await redis.stop();
-  await fourth.says('retrying');
-  await redis.resume();
-  await fourth.says('responds again');
-  await until(async () => (await redis.locks()) <= 2);
-  third.signal('SIGCONT');
-  expect(await queued.ended, queued.stderr).toBe(0);
-  expect(await whole.ended, whole.stderr).toBe(0);
-  expect(comparable(queued.stdout)).toEqual(comparable(whole.stdout));
-  expect(queued.stderr).toContain('responds again');
-  await Promise.all([third, fourth].map((each) => each.says('runs completed for lock, seeds 1..60')));
-});
+it(
+  'a queued campaign counts every seed once, even if workers or the server fail',
+  { timeout: TIMEOUT_MS },
+  async () => {
+    const text = readFileSync(LOCK, 'utf8').replace(
+      'lockSystem({ saves: false })',
+      'lockSystem({ saves: true })',
+    );
+    writeFileSync(join(directory, 'lock.ts'), text);
+    const campaign = ['--system', './lock.ts', '--seeds', '1..60', '--duration', '1h', '--json'];
+    const worker = (): LaunchedCommand => launch('worker', '--queue', redis.url, '--jobs', '1');
+    const workers = [worker(), worker(), worker(), worker()] as const;
+    await Promise.all(workers.map((each) => each.waitForOutput('waiting for campaigns')));
+    const queued = launch(...campaign, '--out', 'queued', '--queue', redis.url);
+    await allAtOnce(workers.length);
+    const [first, second, third, fourth] = workers;
+    first.signal('SIGKILL');
+    second.signal('SIGKILL');
+    third.signal('SIGSTOP');
+    const whole = launch(...campaign, '--out', 'whole', '--jobs', '1');
+    await redis.stop();
+    await fourth.waitForOutput('retrying');
+    await redis.resume();
+    await fourth.waitForOutput('responds again');
+    await until(async () => (await redis.locks()) <= 2);
+    third.signal('SIGCONT');
+    expect(await queued.ended, queued.stderr).toBe(0);
+    expect(await whole.ended, whole.stderr).toBe(0);
+    expect(comparable(queued.stdout)).toEqual(comparable(whole.stdout));
+    expect(queued.stderr).toContain('responds again');
+    await Promise.all(
+      [third, fourth].map((each) => each.waitForOutput('runs completed for lock, seeds 1..60')),
+    );
+  },
+);
 
 async function until(condition: () => Promise<boolean>): Promise<void> {
   while (!(await condition())) await sleep(100);
 }
 
-/** Lets no worker begin before so many are there. Then each has the runs of a range under way, and the next one at hand. */
+/**
+ * Holds back all workers until the given number has connected. Each then has one range in progress and the
+ * next one reserved.
+ */
 async function allAtOnce(workers: number): Promise<void> {
   const options = { connection: { url: redis.url } };
   const campaigns = new Queue(CAMPAIGNS, options);

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { resultOf } from '../../../cli/testing/fake-backend.ts';
-import { Machine } from './testing/machine.ts';
+import { QueueMachine } from './testing/machine.ts';
 import { queueTests } from './testing/queue-tests.ts';
 import { PASSWORD, RedisServer } from './testing/redis-server.ts';
 
-describe('with Redis', () => {
+describe('a queued campaign on Redis', () => {
   let redis: RedisServer;
   const machine = queueTests(async () => {
     redis = await RedisServer.start();
     return redis;
   });
 
-  it('a server that loses its data loses no seed', async () => {
+  it('loses no seed if the server loses its data', async () => {
     const [worker, starter, alone] = [machine(), machine(), machine()];
     let lost: Promise<void> | null = null;
     worker.backend.outcome = (seed) => {
@@ -25,14 +25,14 @@ describe('with Redis', () => {
     expect(starter.document).toEqual(alone.document);
   });
 
-  it('a server that cannot be used is an error, which does not show the password', async () => {
+  it('reports an unusable server without showing the password', async () => {
     const stopped = await RedisServer.start();
     await stopped.remove();
     for (const [url, reason] of [
       [redis.url.replace(PASSWORD, `wrong-${PASSWORD}`), 'WRONGPASS'],
       [stopped.url, 'ECONNREFUSED'],
     ] as const) {
-      const lost = new Machine(url);
+      const lost = new QueueMachine(url);
       expect(await lost.start('--seeds', '1..9')).toBe(2);
       expect(lost.stderr).toMatch(
         new RegExp(`^error: --queue: cannot use redis://127.0.0.1:\\d+: .*${reason}`),

@@ -5,68 +5,69 @@ import { PEERS, checkPeer } from '../../host/peer-packages.ts';
 import type { QueueAddress } from '../../backend/queue-address.ts';
 import { withoutPasswords } from '../../backend/queue-address.ts';
 
-/** How long to wait until something is tried again that the server has refused. */
+/** The delay before a failed request to the server is retried. */
 const RETRY_MS = 1_000;
 
 /**
- * Without a sign of life for this long, a worker is taken for dead, and its ranges go to others. Workers compute in threads of their
- * own, so the thread that gives these signs is never busy for long.
+ * A worker that does not renew its lock for this long counts as dead, and its ranges go to others. Runs
+ * execute in separate threads, so the thread that renews locks is never blocked for long.
  */
 const LOCK_MS = 10_000;
 
-/** How often that is looked for. */
+/** The interval of the check for expired locks. */
 const STALLED_EVERY_MS = 5_000;
 
-/** A range that so many workers have died of is given up. */
+/** A range is abandoned after this many workers have died while running it. */
 const MAX_STALLED = 10;
 
 /** The connection to the server that keeps the queues. It reports when the connection is lost, and when it is back. */
 export class QueueServer {
   readonly address: QueueAddress;
-  /** BullMQ's error that says that a job has put itself back. */
+  /** The BullMQ error that a job throws after it has put itself back into the queue. */
   readonly WaitingError: (typeof BullMq)['WaitingError'];
   private readonly bullmq: typeof BullMq;
-  private readonly say: (line: string) => void;
+  private readonly log: (line: string) => void;
   private readonly open = new Set<Queue | Worker>();
   private isLost = false;
   private isClosed = false;
 
-  /** `bullmq`: the package. */
-  constructor(address: QueueAddress, bullmq: typeof BullMq, say: (line: string) => void) {
+  /** `bullmq` is the loaded BullMQ module. */
+  constructor(address: QueueAddress, bullmq: typeof BullMq, log: (line: string) => void) {
     this.address = address;
     this.bullmq = bullmq;
     this.WaitingError = bullmq.WaitingError;
-    this.say = say;
+    this.log = log;
   }
 
   /**
-   * Connects to it. `say`: tells the user when the connection is lost, and when it is back.
+   * Connects to the server. `log` notifies the user when the connection is lost and when it is restored.
    *
-   * @throws {CommandError} of kind `usage` if a package is missing or has an unsupported version, or nothing answers there
+   * @throws {CommandError} of kind `usage` if a package is missing or has an unsupported version, or if the
+   *   server does not respond
    */
-  static async connect(address: QueueAddress, say: (line: string) => void): Promise<QueueServer> {
+  static async connect(address: QueueAddress, log: (line: string) => void): Promise<QueueServer> {
     checkPeer(PEERS[address.engine]);
     const bullmq = await import('bullmq').catch(() => {
-      throw missing(address);
+      throw missingPackagesError(address);
     });
-    const server = new QueueServer(address, bullmq, say);
+    const server = new QueueServer(address, bullmq, log);
     try {
       await server.probe();
     } catch (error) {
       const reason = withoutPasswords(reasonOf(error));
-      if (reason.includes("could not load the optional '")) throw missing(address);
+      if (reason.includes("could not load the optional '")) throw missingPackagesError(address);
       throw new CommandError('usage', `--queue: cannot use ${address.shown}: ${reason}`);
     }
     return server;
   }
 
-  /** The end of a queue that jobs are put into. */
+  /** Opens the producer side of a queue. */
   queue(name: string): Queue {
     const { Queue } = this.bullmq;
-    return this.watched(new Queue(name, ...this.connection()));
+    return this.track(new Queue(name, ...this.connection()));
   }
 
-  /** Has jobs of a queue done here, so many at a time. */
+  /** Starts processing a queue's jobs on this machine, `jobsAtATime` in parallel. */
   worker(name: string, jobsAtATime: number, process: (job: Job, token?: string) => Promise<unknown>): Worker {
     const [options, backend] = this.connection();
     const { Worker } = this.bullmq;
@@ -78,36 +79,36 @@ export class QueueServer {
       maxStalledCount: MAX_STALLED,
       runRetryDelay: RETRY_MS,
     };
-    return this.watched(new Worker(name, process, settings, backend));
+    return this.track(new Worker(name, process, settings, backend));
   }
 
   /**
-   * Does something with the server, again and again until it works. Null if the connection is closed before that.
+   * Retries a request to the server until it succeeds. Returns null if the connection is closed first.
    *
-   * @throws {CommandError} as the action does: that is no fault of the server
+   * @throws {CommandError} if the action throws one, which is not the server's fault
    */
-  async insist<T>(action: () => Promise<T>): Promise<T | null> {
+  async withRetries<T>(action: () => Promise<T>): Promise<T | null> {
     while (!this.isClosed) {
       try {
         const result = await action();
-        this.found();
+        this.reportRestored();
         return result;
       } catch (error) {
         if (error instanceof CommandError) throw error;
-        this.lost(error);
+        this.reportLost(error);
         await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
       }
     }
     return null;
   }
 
-  /** Closes one end of a queue. */
+  /** Closes one queue or worker connection. */
   async release(end: Queue | Worker): Promise<void> {
     this.open.delete(end);
     await end.disconnect().catch(() => undefined);
   }
 
-  /** Closes whatever is still open. Nothing is told any more. */
+  /** Closes all remaining connections, and stops reporting on the server. */
   async close(): Promise<void> {
     this.isClosed = true;
     await Promise.allSettled([...this.open].map((each) => each.disconnect()));
@@ -126,25 +127,25 @@ export class QueueServer {
     }
   }
 
-  private watched<T extends Queue | Worker>(end: T): T {
+  private track<T extends Queue | Worker>(end: T): T {
     end.on('error', (error) => {
-      if (isOfConnection(error)) this.lost(error);
+      if (isConnectionError(error)) this.reportLost(error);
     });
     this.open.add(end);
     return end;
   }
 
-  private lost(error: unknown): void {
+  private reportLost(error: unknown): void {
     if (this.isLost || this.isClosed) return;
     this.isLost = true;
     const reason = withoutPasswords(reasonOf(error));
-    this.say(`no response from ${this.address.shown} (${reason}): retrying`);
+    this.log(`no response from ${this.address.shown} (${reason}): retrying`);
   }
 
-  private found(): void {
+  private reportRestored(): void {
     if (!this.isLost || this.isClosed) return;
     this.isLost = false;
-    this.say(`${this.address.shown} responds again`);
+    this.log(`${this.address.shown} responds again`);
   }
 
   private connection(): [
@@ -160,8 +161,11 @@ export class QueueServer {
 /** BullMQ's client for each engine. */
 const CLIENTS = { redis: 'ioredis', postgres: 'pg' } as const;
 
-/** Only those who use a queue have to install something. */
-function missing({ engine }: QueueAddress): CommandError {
+/**
+ * Returns the error for missing queue packages. They are optional, so only users of a queue have to install
+ * them.
+ */
+function missingPackagesError({ engine }: QueueAddress): CommandError {
   const names = ['bullmq', CLIENTS[engine]];
   return new CommandError(
     'usage',
@@ -172,14 +176,17 @@ function missing({ engine }: QueueAddress): CommandError {
   );
 }
 
-/** Some errors of the network have no message, but a code. */
+/** Returns an error's message, or its code for a network error that has no message. */
 function reasonOf(error: unknown): string {
   if (error instanceof AggregateError && error.errors.length > 0) return reasonOf(error.errors[0]);
   const message = messageOf(error);
   return message === '' && error instanceof Error && 'code' in error ? String(error.code) : message;
 }
 
-/** The others have a number as their code: they say that a job is not this worker's any more, which changes nothing. */
-function isOfConnection(error: Error): boolean {
+/**
+ * Whether an error concerns the connection. Other errors have a numeric code, and only mean that a job no
+ * longer belongs to this worker.
+ */
+function isConnectionError(error: Error): boolean {
   return !('code' in error && typeof error.code === 'number');
 }

@@ -9,20 +9,22 @@ import type { CampaignSetup, SeedRange } from '../workers/worker-pool.ts';
 /** The queue in which campaigns wait for workers. */
 export const CAMPAIGNS = 'lockstep';
 
-/** What a worker has to know of a campaign. */
+/** The description of a campaign that workers receive through the queue. */
 export interface QueuedCampaign {
-  /** Follows from the code, the scenario and the options: started again, it is the same campaign. */
+  /**
+   * An id derived from the code, the scenario and the options, so that a restarted campaign has the same id.
+   */
   readonly id: string;
-  /** As people call it. */
+  /** The campaign's name for messages. */
   readonly title: string;
   /** Digest of all code of Lockstep. */
   readonly code: string;
-  /** What the code of a user's system has read where the campaign was started. */
+  /** The external inputs that the user's system read on the machine that started the campaign. */
   readonly inputs: ExternalInputs;
   readonly setup: CampaignSetup;
 }
 
-/** The campaign as workers are told of it. */
+/** Builds the description of a campaign for its workers. */
 export function queuedCampaign(
   request: CampaignRequest,
   seeds: SeedRange,
@@ -41,7 +43,7 @@ export function queuedCampaign(
   };
 }
 
-/** The queue of a campaign's own, in which its seeds are. */
+/** Returns the name of the queue that holds a campaign's seed ranges. */
 export function queueOf({ id }: Pick<QueuedCampaign, 'id'>): string {
   return `${CAMPAIGNS}-${id}`;
 }

@@ -5,15 +5,18 @@ import type { Host } from '../../host/host.ts';
 import { serializeError } from '../../threads/serialized-error.ts';
 import { SlowestSeeds } from '../campaign-page-file.ts';
 import { RepeatCheck } from '../workers/repeat-check.ts';
-import type { CampaignSetup, MadePart, SeedRange } from '../workers/worker-pool.ts';
+import type { CampaignSetup, PartialRangeResult, SeedRange } from '../workers/worker-pool.ts';
 import type { WorkerTasks } from '../workers/worker-tasks.ts';
-import { packed } from './range-result.ts';
+import { packResult } from './range-result.ts';
 
-/** No part takes much longer: that is how often progress is seen, and what is lost with a worker. */
+/**
+ * The time after which a worker returns a partial result. It bounds both the delay of progress reports and
+ * the work lost with a worker.
+ */
 export const MAX_MS = 10_000;
 
-/** Makes runs in this thread, and adds them up here: only what they come to has to be passed on. */
-export class RangeRuns {
+/** Executes seed ranges in this thread and tallies them locally, so that only the totals have to be sent. */
+export class RangeRunner {
   private readonly tasks: WorkerTasks;
   private readonly host: Host;
   private readonly repeatCheck: RepeatCheck;
@@ -25,11 +28,11 @@ export class RangeRuns {
   }
 
   /**
-   * The first runs of a range, or all of them.
+   * Executes the runs of a range, or only the first ones if they exceed {@link MAX_MS}.
    *
    * @throws {CommandError} of kind `interrupted`
    */
-  async part({ from, to }: SeedRange): Promise<MadePart> {
+  async part({ from, to }: SeedRange): Promise<PartialRangeResult> {
     const { tasks, host } = this;
     const { name, properties } = tasks.scenario;
     const tally = new CampaignTally({ scenario: name, from, to, properties, required: [] });
@@ -41,9 +44,9 @@ export class RangeRuns {
     try {
       for (let seed = from; seed <= to; seed += 1) {
         if (seed > from && host.clock() - start > MAX_MS) break;
-        const made = await tasks.runs({ from: seed, to: seed });
-        if (made.fault !== null) throw made.fault;
-        for (const run of made.runs) {
+        const completed = await tasks.runs({ from: seed, to: seed });
+        if (completed.fault !== null) throw completed.fault;
+        for (const run of completed.runs) {
           await this.repeatCheck.take(run, pool);
           slowest.add(run);
           tally.add({ ...run, files: {} });
@@ -54,7 +57,7 @@ export class RangeRuns {
       fault = asCommandError(error);
       if (fault.kind === 'interrupted') throw fault;
     }
-    const text = packed({
+    const text = packResult({
       state: tally.state(),
       hashes,
       slowest: slowest.list(),

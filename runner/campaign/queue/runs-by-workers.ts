@@ -1,41 +1,46 @@
 import type { SimulationBackend } from '../../backend/simulation-backend.ts';
-import type { CampaignCourse, RunSource } from '../run-source.ts';
-import { addUp } from './add-up.ts';
+import type { RunningCampaign, RunSource } from '../run-source.ts';
+import { collectResults } from './add-up.ts';
 import { withFailureFiles } from './failure-files-here.ts';
 import type { QueueAddress } from '../../backend/queue-address.ts';
 import { QueueServer } from './queue-server.ts';
 import { queuedCampaign } from './queued-campaign.ts';
 import { SharedSeeds } from './shared-seeds.ts';
 import { SharedShrinking } from './shared-shrinking.ts';
-import { briefly, untilPressed } from './until-pressed.ts';
+import { withCleanupTimeout, untilPressed } from './until-pressed.ts';
 
-/** Has workers on any number of machines make the runs, and adds up what comes back. */
+/**
+ * Returns a run source that distributes the seeds to workers on other machines through a queue, and merges
+ * their results.
+ */
 export async function runsByWorkers(
-  course: CampaignCourse,
+  course: RunningCampaign,
   queue: QueueAddress,
   backend: SimulationBackend,
 ): Promise<RunSource> {
   const { request, scenario, setup, tally, host, interrupt } = course;
   const seeds = { from: request.from, to: course.seeds.to };
-  const say = (line: string): void => host.progress.status(line);
-  const server = await QueueServer.connect(queue, say);
+  const log = (line: string): void => host.progress.status(line);
+  const server = await QueueServer.connect(queue, log);
   const campaign = queuedCampaign(request, seeds, scenario, setup, host);
   const shared = new SharedSeeds(server, campaign, seeds, course.seeds.from);
   const shrinking = new SharedShrinking(server, campaign, {
-    ...{ scenario, request, host, backend, interrupt, say },
+    ...{ scenario, request, host, backend, interrupt, log },
   });
-  const patiently = untilPressed(interrupt);
+  const untilInterrupt = untilPressed(interrupt);
   const total = seeds.to - seeds.from + 1;
   return {
-    count: () => addUp(course, { server, shared, shrinking, patiently, say, total }),
-    async explained(made) {
-      if (tally.runs < total) return made;
-      const withFiles = await withFailureFiles(made, setup, host, backend, interrupt);
-      return shrinking.shrunk(withFiles, patiently);
+    count: () => collectResults(course, { server, shared, shrinking, untilInterrupt, log, total }),
+    async explainFailures(counted) {
+      if (tally.runs < total) return counted;
+      const withFiles = await withFailureFiles(counted, setup, host, backend, interrupt);
+      return shrinking.shrunk(withFiles, untilInterrupt);
     },
-    // What workers have made of a campaign that was stopped stays in the queue: the same command goes on from there.
+    // The results of an interrupted campaign stay in the queue, so that the same command resumes from there.
     async close() {
-      await briefly(() => (tally.runs < total && interrupt.pressed() ? shared.withdraw() : shared.remove()));
+      await withCleanupTimeout(() =>
+        tally.runs < total && interrupt.pressed() ? shared.withdraw() : shared.remove(),
+      );
       await server.close();
     },
   };

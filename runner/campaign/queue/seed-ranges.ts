@@ -1,19 +1,22 @@
 import type { SeedRange } from '../workers/worker-pool.ts';
 
-/** How long a range should take: long beside the millisecond that it costs the start, short for what a lost worker takes along. */
+/**
+ * The target duration of a range. It is long compared with the millisecond that a range costs the
+ * coordinator, and short enough to lose with a worker.
+ */
 const RANGE_MS = 5_000;
 
-/** Not even the last ranges are shorter: the start has to keep up with a thousand workers. */
+/** The minimum duration of a range, so that the coordinator can keep up with a thousand workers. */
 const MIN_MS = 1_500;
 
-/** No range has more seeds, however short its runs are: its result is kept in memory. */
+/** The maximum number of seeds in a range, because its result is kept in memory. */
 const MAX_SEEDS = 4_000;
 
-/** So many seeds a range has while nobody knows how long a run takes. */
+/** The number of seeds in a range until the duration of a run is known. */
 const FIRST_SEEDS = 8;
 
-/** More workers may come at any time: ranges are cut for so many at least. */
-const MIN_TAKERS = 64;
+/** Ranges are sized for at least this many workers, because more may join at any time. */
+const MIN_WORKERS = 64;
 
 /** Decides how many seeds a range has, by how long runs take. Ranges become smaller towards the end, so that all workers finish together. */
 export class SeedRanges {
@@ -21,21 +24,24 @@ export class SeedRanges {
   private runs = 0;
   private runsMs = 0;
 
-  /** `last`: the last seed of the campaign. */
+  /** `last` is the last seed of the campaign. */
   constructor(last: number) {
     this.last = last;
   }
 
-  /** So many runs have taken so long. */
-  learn(runs: number, ms: number): void {
+  /** Records that `runs` runs took `ms` milliseconds. */
+  recordDuration(runs: number, ms: number): void {
     this.runs += runs;
     this.runsMs += ms;
   }
 
-  /** The range that begins with a seed. `underWay`: how many ranges workers have at present. */
-  rangeFrom(from: number, underWay: number): SeedRange {
+  /**
+   * Returns the next range, which begins at `from`. `inProgress` is the number of ranges that workers are
+   * running.
+   */
+  rangeFrom(from: number, inProgress: number): SeedRange {
     const left = this.last - from + 1;
-    const share = left / Math.max(underWay, MIN_TAKERS);
+    const share = left / Math.max(inProgress, MIN_WORKERS);
     const perMs = this.runs / Math.max(this.runsMs, 1);
     const size =
       this.runs === 0

@@ -5,22 +5,31 @@ import type { QueueServer } from './queue-server.ts';
 import type { QueuedCampaign } from './queued-campaign.ts';
 import { CAMPAIGNS, queueOf } from './queued-campaign.ts';
 import type { RangeResult } from './range-result.ts';
-import { unpacked } from './range-result.ts';
+import { unpackResult } from './range-result.ts';
 import { SeedRanges } from './seed-ranges.ts';
 
-/** So many ranges wait in the queue at least, and as many as are under way: more workers may come, and none is to wait for the start. */
+/**
+ * The minimum number of ranges that wait in the queue. At least as many wait as are in progress, so that new
+ * workers never wait for the coordinator.
+ */
 const MIN_WAITING = 128;
 
-/** The queue has at most so many times as many, done or not: what is done and cannot be counted yet is kept there. */
+/**
+ * The queue holds at most this multiple of the wanted number of ranges, including finished ones that cannot
+ * be counted yet.
+ */
 const MAX_AHEAD = 16;
 
-/** So many ranges are asked for at once: the start would otherwise wait for the server at each. */
-const ASKED_AT_ONCE = 64;
+/**
+ * The number of ranges that are polled in parallel, so that the coordinator does not wait for the server at
+ * each one.
+ */
+const POLL_BATCH = 64;
 
-/** Where a worker has failed, which is no fault of the runs, others try it. */
+/** How often a range is attempted if a worker fails for a reason other than the runs. */
 const ATTEMPTS = 3;
 
-/** The seeds of a campaign in the queue, and what workers have made of them, in order. */
+/** Puts a campaign's seed ranges into the queue, and returns the workers' results in seed order. */
 export class SharedSeeds {
   private readonly campaign: QueuedCampaign;
   private readonly campaigns: Queue;
@@ -31,16 +40,16 @@ export class SharedSeeds {
   private due: number;
   /** The ranges in the queue, in order. */
   private ahead: SeedRange[] = [];
-  /** Those of them that are known to be done, by their first seed. */
+  /** The ranges that are known to be finished, by their first seed. */
   private readonly done = new Map<number, Job>();
-  /** Whether the queue may have ranges that are not in that list, of a campaign that was stopped. */
+  /** Whether the queue may hold further ranges from an interrupted attempt at this campaign. */
   private mayHaveMore = true;
-  /** How many workers have said that they do not take part. */
-  private refused = 0;
-  /** Ids of what was counted, and is still in the queue. */
+  /** The number of workers' refusals that have been read so far. */
+  private refusalsRead = 0;
+  /** The ids of the jobs that were counted, but are still in the queue. */
   private counted: string[] = [];
 
-  /** `due`: the first seed that is wanted; those before it are counted already. */
+  /** `due` is the first seed that is still needed. The earlier ones are already counted. */
   constructor(server: QueueServer, campaign: QueuedCampaign, seeds: SeedRange, due: number) {
     this.campaign = campaign;
     this.campaigns = server.queue(CAMPAIGNS);
@@ -50,21 +59,21 @@ export class SharedSeeds {
     this.due = due;
   }
 
-  /** Tells workers of the campaign. */
+  /** Announces the campaign to workers. */
   async announce(): Promise<void> {
     const { campaign } = this;
     await this.campaigns.addBulk([{ name: 'campaign', data: campaign, opts: { jobId: campaign.id } }]);
   }
 
   /**
-   * What was made of the seeds that are due; null if that is not done yet.
+   * Returns the result of the next range in seed order, or null if it is not finished yet.
    *
-   * @throws {CommandError} of kind `internal` if workers keep dying of them
+   * @throws {CommandError} of kind `internal` if workers keep dying on that range
    */
   async take(): Promise<RangeResult | null> {
-    const job = this.done.get(this.due) ?? (await this.askForDue());
+    const job = this.done.get(this.due) ?? (await this.fetchDueJob());
     if (job === undefined) {
-      // The server has lost its data, or a worker the rest of a range.
+      // The server has lost its data, or a worker has lost the rest of a range.
       this.ahead = [];
       this.done.clear();
       this.mayHaveMore = true;
@@ -72,9 +81,10 @@ export class SharedSeeds {
       return null;
     }
     if (job.finishedOn === undefined) return null;
-    if (typeof job.returnvalue !== 'string') throw givenUp(job.data as SeedRange, job.failedReason);
-    const result = unpacked(job.returnvalue);
-    this.ranges.learn(result.hashes.length, result.realMs);
+    if (typeof job.returnvalue !== 'string')
+      throw abandonedRangeError(job.data as SeedRange, job.failedReason);
+    const result = unpackResult(job.returnvalue);
+    this.ranges.recordDuration(result.hashes.length, result.realMs);
     this.done.delete(this.due);
     this.counted.push(idOf(this.due));
     this.due += result.hashes.length;
@@ -82,11 +92,14 @@ export class SharedSeeds {
     return result;
   }
 
-  /** The job of the seeds that are due; undefined if there is none. Those after it are noted if they are done. */
-  private async askForDue(): Promise<Job | undefined> {
+  /**
+   * Fetches the job of the next range, or undefined if there is none. It also records which of the following
+   * ranges are finished.
+   */
+  private async fetchDueJob(): Promise<Job | undefined> {
     await this.fill();
     const next = this.ahead
-      .slice(0, ASKED_AT_ONCE)
+      .slice(0, POLL_BATCH)
       .map(({ from }) => from)
       .filter((from) => from > this.due && !this.done.has(from));
     const [due, ...jobs] = await Promise.all(
@@ -97,17 +110,17 @@ export class SharedSeeds {
     return due;
   }
 
-  /** About how many runs are done that are not counted yet. */
+  /** Estimates the number of runs that are finished but not yet counted. */
   async runsAhead(): Promise<number> {
     const { completed = 0 } = await this.queue.getJobCounts('completed');
     const done = this.ahead.slice(0, Math.max(0, completed - this.counted.length));
     return done.reduce((sum, { from, to }) => sum + to - from + 1, 0);
   }
 
-  /** What workers have said that do not take part since this was asked last. */
+  /** Returns the new messages from workers that refused to join, since the last call. */
   async refusals(): Promise<readonly string[]> {
-    const { logs } = await this.campaigns.getJobLogs(this.campaign.id, this.refused);
-    this.refused += logs.length;
+    const { logs } = await this.campaigns.getJobLogs(this.campaign.id, this.refusalsRead);
+    this.refusalsRead += logs.length;
     return logs;
   }
 
@@ -116,25 +129,25 @@ export class SharedSeeds {
     return this.queue.getWorkersCount();
   }
 
-  /** Removes what was counted; to be called when that is written down. */
-  async forget(): Promise<void> {
+  /** Removes the counted jobs from the queue. Call it once their results are saved. */
+  async removeCounted(): Promise<void> {
     const { counted } = this;
     this.counted = [];
     await Promise.all(counted.map((id) => this.queue.remove(id)));
   }
 
-  /** Has the workers stop. What they have done stays in the queue. */
+  /** Withdraws the campaign, so that the workers stop. Their results stay in the queue. */
   async withdraw(): Promise<void> {
     await this.campaigns.remove(this.campaign.id);
   }
 
-  /** Nothing more is wanted, and nothing is left in the queue. */
+  /** Withdraws the campaign and deletes its queue. */
   async remove(): Promise<void> {
     await this.withdraw();
     await this.queue.obliterate({ force: true });
   }
 
-  /** Finds the ranges that the queue has from before, and adds as many as it should have. */
+  /** Adopts the ranges that are in the queue from an earlier attempt, and tops the queue up with new ones. */
   private async fill(): Promise<void> {
     const { waiting = 0, active = 0 } = await this.queue.getJobCounts('waiting', 'active');
     const wanted = Math.max(MIN_WAITING, active);
@@ -143,7 +156,7 @@ export class SharedSeeds {
     for (;;) {
       const next = ((added.at(-1) ?? this.ahead.at(-1))?.to ?? this.due - 1) + 1;
       const count = this.ahead.length + added.length;
-      // Whatever else waits, the seeds that are due must be there.
+      // The next range in seed order must be in the queue, however many others are waiting.
       const isFull = count > 0 && (waiting + jobs.length >= wanted || count >= MAX_AHEAD * wanted);
       if (next > this.seeds.to || (isFull && !this.mayHaveMore)) break;
       const known = this.mayHaveMore ? await this.queue.getJob(idOf(next)) : undefined;
@@ -157,7 +170,7 @@ export class SharedSeeds {
   }
 }
 
-/** The job of making the runs of a range. `isNext`: whether it comes before all others. */
+/** Returns the queue job for a range of seeds. With `isNext`, it goes to the front of the queue. */
 export function jobOf(range: SeedRange, isNext = false): NewJob {
   return { name: 'runs', data: range, opts: { jobId: idOf(range.from), lifo: isNext, attempts: ATTEMPTS } };
 }
@@ -166,7 +179,7 @@ function idOf(from: number): string {
   return `runs-${from}`;
 }
 
-function givenUp({ from, to }: SeedRange, reason = ''): CommandError {
+function abandonedRangeError({ from, to }: SeedRange, reason = ''): CommandError {
   const why = /stalled/.test(reason) ? 'every worker that tried has disconnected' : reason;
   return new CommandError('internal', `no worker returned a result for seeds ${from}..${to}: ${why}`);
 }

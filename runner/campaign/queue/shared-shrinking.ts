@@ -17,69 +17,80 @@ import type { QueuedCampaign } from './queued-campaign.ts';
 import { pause } from './until-pressed.ts';
 import type { UntilPressed } from './until-pressed.ts';
 
-/** How often it is looked whether a search is over. */
+/** The interval at which a shrinking job is polled. */
 const POLL_MS = 200;
 
-/** Runs of seeds come first, so that only idle workers shrink. */
-const LAST = 1;
+/** The priority of shrinking jobs. Seed ranges come first, so only idle workers shrink. */
+const LOW_PRIORITY = 1;
 
-/** A file says nothing else than itself. */
-const AS_IT_IS = { nodes: null, durationMicros: null, config: null, properties: null };
+/** No overrides, because a shrunk scenario file is complete in itself. */
+const NO_CHANGES = { nodes: null, durationMicros: null, config: null, properties: null };
 
-/** What is at hand for a failure. */
-interface Shrinking {
+/** The campaign's context that shrinking a failure needs. */
+interface ShrinkContext {
   readonly scenario: OpenScenario;
   readonly request: CampaignRequest;
   readonly host: Host;
   readonly backend: SimulationBackend;
   readonly interrupt: Pick<Interrupt, 'pressed'>;
-  readonly say: (line: string) => void;
+  readonly log: (line: string) => void;
 }
 
-/** Has idle workers look for the smallest run of the soonest failure of each kind. The files of what they find are written here. */
+/**
+ * Lets idle workers shrink the failure with the fewest events of each kind. The resulting files are written
+ * on this machine.
+ */
 export class SharedShrinking {
   private readonly queue: Queue;
   private readonly server: QueueServer;
-  private readonly at: Shrinking;
+  private readonly context: ShrinkContext;
   private soonest: SoonestFailures | undefined;
 
-  constructor(server: QueueServer, campaign: QueuedCampaign, at: Shrinking) {
+  constructor(server: QueueServer, campaign: QueuedCampaign, context: ShrinkContext) {
     this.queue = server.queue(queueOf(campaign));
     this.server = server;
-    this.at = at;
+    this.context = context;
   }
 
-  /** Tells workers of the next failures, in order of seed. Returns those that are the soonest of their kind by now. */
+  /**
+   * Offers the next failures to workers for shrinking, in seed order. Returns those that now have the fewest
+   * events of their kind.
+   */
   async offer(failures: readonly CampaignFailure[]): Promise<readonly CampaignFailure[]> {
-    const { request, scenario } = this.at;
+    const { request, scenario } = this.context;
     if (!isToBeShrunk(request, scenario)) return [];
     const soonest = new SoonestFailures(failures, this.soonest);
     const chosen = failures.filter((failure) => soonest.has(failure));
     if (chosen.length > 0 && isSameElsewhere(request))
-      await this.queue.addBulk(chosen.map((failure) => jobOf(failure, this.at)));
-    // Only now: where the server did not answer, this is done again.
+      await this.queue.addBulk(chosen.map((failure) => jobOf(failure, this.context)));
+    // Update the state only now, because this method is retried if the server did not respond.
     this.soonest = soonest;
     return chosen;
   }
 
-  /** The campaign, with the soonest failure of each kind made small. Ctrl-C leaves the others as they are. */
-  async shrunk(summary: CampaignSummary, patiently: UntilPressed): Promise<CampaignSummary> {
-    // After a campaign that was stopped, the first ones are not in the queue yet.
+  /**
+   * Returns the summary with the shortest failure of each kind shrunk. After Ctrl-C, the remaining ones stay
+   * unshrunk.
+   */
+  async shrunk(summary: CampaignSummary, untilInterrupt: UntilPressed): Promise<CampaignSummary> {
+    // In a resumed campaign, the earlier failures are not in the queue yet.
     this.soonest = undefined;
-    const chosen = (await patiently(() => this.server.insist(() => this.offer(summary.failures)))) ?? [];
+    const chosen =
+      (await untilInterrupt(() => this.server.withRetries(() => this.offer(summary.failures)))) ?? [];
     if (chosen.length === 0) return summary;
-    const { request, say } = this.at;
-    say(`shrinking ${formatCount(chosen.length, 'failure')}, ${duration(request.shrinkMs)} at most for each`);
+    const { request, log } = this.context;
+    log(`shrinking ${formatCount(chosen.length, 'failure')}, ${duration(request.shrinkMs)} at most for each`);
     const shrunk = new Map<CampaignFailure, CampaignFailure>();
-    for (const failure of chosen) shrunk.set(failure, (await patiently(() => this.made(failure))) ?? failure);
+    for (const failure of chosen)
+      shrunk.set(failure, (await untilInterrupt(() => this.withShrunkRun(failure))) ?? failure);
     return { ...summary, failures: summary.failures.map((failure) => shrunk.get(failure) ?? failure) };
   }
 
-  /** The failure with its smallest run. */
-  private async made(failure: CampaignFailure): Promise<CampaignFailure> {
-    const { request, scenario, host, backend, interrupt } = this.at;
+  /** Returns a failure together with its shrunk run. */
+  private async withShrunkRun(failure: CampaignFailure): Promise<CampaignFailure> {
+    const { request, scenario, host, backend, interrupt } = this.context;
     const { seed, violation } = failure;
-    const smallest = await this.found(seed);
+    const smallest = await this.awaitWorkerResult(seed);
     if (smallest === null) return failure;
     if (smallest === undefined) {
       const failed = { prepared: scenario.prepare(seed), violation };
@@ -87,37 +98,43 @@ export class SharedShrinking {
       return shrunk === null ? failure : { ...failure, shrunk };
     }
     const preparedOf = async (file: string): ReturnType<Parameters<typeof writeShrunk>[1]> =>
-      (await backend.backendFor(file, request.mutant)).open(file, AS_IT_IS).prepare(smallest.seed);
+      (await backend.backendFor(file, request.mutant)).open(file, NO_CHANGES).prepare(smallest.seed);
     const original = { name: scenario.name, seed };
     return { ...failure, shrunk: await writeShrunk(smallest, preparedOf, original, request, host) };
   }
 
-  /** What a worker has found; null: nothing can be written. Undefined if none looks for it. */
-  private async found(seed: CampaignFailure['seed']): Promise<SmallestRun | null | undefined> {
+  /**
+   * Waits for a worker's shrinking result. Returns null if the result cannot be written as a scenario, and
+   * undefined if no worker is shrinking this seed.
+   */
+  private async awaitWorkerResult(seed: CampaignFailure['seed']): Promise<SmallestRun | null | undefined> {
     for (;;) {
-      const job = await this.server.insist(async () => (await this.queue.getJob(idOf(seed))) ?? null);
+      const job = await this.server.withRetries(async () => (await this.queue.getJob(idOf(seed))) ?? null);
       if (job === null) return undefined;
       if (job.finishedOn !== undefined)
         return typeof job.returnvalue === 'string'
           ? (JSON.parse(job.returnvalue) as SmallestRun | null)
           : undefined;
-      if ((await this.server.insist(() => this.queue.getWorkersCount())) === 0) return undefined;
+      if ((await this.server.withRetries(() => this.queue.getWorkersCount())) === 0) return undefined;
       await pause(POLL_MS);
     }
   }
 }
 
-function jobOf({ seed, violation }: CampaignFailure, { request, scenario }: Shrinking): NewJob {
+function jobOf({ seed, violation }: CampaignFailure, { request, scenario }: ShrinkContext): NewJob {
   const directory = shrunkDirectory(scenario.name, seed, request);
   const data: ShrinkTask = { seed, violation, shrinkMs: request.shrinkMs, directory };
-  return { name: 'shrink', data, opts: { jobId: idOf(seed), priority: LAST } };
+  return { name: 'shrink', data, opts: { jobId: idOf(seed), priority: LOW_PRIORITY } };
 }
 
 function idOf(seed: CampaignFailure['seed']): string {
   return `shrink-${seed}`;
 }
 
-/** Whether the paths that a smallest run's file has in it are the same on every machine, wherever they keep the project. */
+/**
+ * Whether the paths in a shrunk scenario file are the same on every machine, wherever the project is checked
+ * out.
+ */
 function isSameElsewhere({ scenario, out }: CampaignRequest): boolean {
   return (
     !isScenarioPath(scenario) ||

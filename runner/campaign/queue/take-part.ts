@@ -8,37 +8,39 @@ import type { QueueServer } from './queue-server.ts';
 import { queueOf } from './queued-campaign.ts';
 import type { QueuedCampaign } from './queued-campaign.ts';
 import { jobOf } from './shared-seeds.ts';
-import { briefly, pause } from './until-pressed.ts';
+import { withCleanupTimeout, pause } from './until-pressed.ts';
 import type { UntilPressed } from './until-pressed.ts';
 
-/** How often it is looked whether the campaign goes on. */
-const LOOK_EVERY_MS = 1_000;
+/** The interval at which a worker checks whether the campaign is still running. */
+const POLL_MS = 1_000;
 
-/** A worker that has had nothing to do for so long may have more to do in another campaign. */
+/** A worker that has been idle for this long may switch to another campaign. */
 const IDLE_MS = 10_000;
 
-/** What a worker has at hand. */
-interface Workplace {
+/** The connections, threads and callbacks with which a worker runs a campaign. */
+interface WorkerContext {
   readonly server: QueueServer;
   readonly host: Pick<Host, 'clock'>;
   /** The threads that execute the runs. They are closed at the end. */
   readonly pool: CampaignThreads;
   readonly interrupt: Pick<Interrupt, 'onPress'>;
-  readonly patiently: UntilPressed;
-  readonly say: (line: string) => void;
-  /** Whether the campaign still wants workers; `isIdle`: this one has had nothing to do for a while. */
+  readonly untilInterrupt: UntilPressed;
+  readonly log: (line: string) => void;
+  /**
+   * Whether the campaign still wants this worker. `isIdle` means that the worker has had no job for a while.
+   */
   readonly isWanted: (isIdle: boolean) => Promise<boolean>;
 }
 
 /**
- * Makes runs of a campaign for as long as it wants workers. What is not finished then goes back into the queue.
+ * Executes a campaign's jobs for as long as it wants workers. Unfinished jobs then go back into the queue.
  *
- * @throws {CommandError} if this machine cannot make them, which says nothing about others
+ * @throws {CommandError} if this machine cannot execute the runs, although others may be able to
  */
-export async function takePart(campaign: QueuedCampaign, workplace: Workplace): Promise<void> {
-  const { server, host, pool, interrupt, patiently, say, isWanted } = workplace;
+export async function joinCampaign(campaign: QueuedCampaign, context: WorkerContext): Promise<void> {
+  const { server, host, pool, interrupt, untilInterrupt, log, isWanted } = context;
   const queue = server.queue(queueOf(campaign));
-  const made = { runs: 0, shrunk: 0 };
+  const completed = { runs: 0, shrunk: 0 };
   const state = { underWay: 0, busyAt: host.clock(), isOver: false, error: null as unknown };
   const end = (): void => {
     state.isOver = true;
@@ -48,7 +50,7 @@ export async function takePart(campaign: QueuedCampaign, workplace: Workplace): 
   const process = async (job: Job, token?: string): Promise<string> => {
     state.underWay += 1;
     try {
-      const result = await resultOf(job, pool, queue, made);
+      const result = await resultOf(job, pool, queue, completed);
       if (!state.isOver) return result;
     } catch (error) {
       if (!state.isOver) {
@@ -59,40 +61,40 @@ export async function takePart(campaign: QueuedCampaign, workplace: Workplace): 
       state.underWay -= 1;
       state.busyAt = host.clock();
     }
-    // What was cut short is for others.
+    // Return the interrupted job to the queue for other workers.
     await job.moveToWait(token).catch(() => undefined);
     throw new server.WaitingError();
   };
-  say(`joined ${campaign.title}`);
-  // With a job more than there are threads, none of them waits for the next.
+  log(`joined ${campaign.title}`);
+  // Take one job more than there are threads, so that no thread waits for its next job.
   const worker = server.worker(queueOf(campaign), pool.size + 1, process);
-  const goesOn = (): Promise<boolean> =>
+  const shouldContinue = (): Promise<boolean> =>
     isWanted(state.underWay === 0 && host.clock() - state.busyAt > IDLE_MS);
-  while (state.error === null && (await patiently(() => server.insist(goesOn))) === true)
-    await patiently(() => pause(LOOK_EVERY_MS));
+  while (state.error === null && (await untilInterrupt(() => server.withRetries(shouldContinue))) === true)
+    await untilInterrupt(() => pause(POLL_MS));
   end();
-  await briefly(() => worker.close());
+  await withCleanupTimeout(() => worker.close());
   await Promise.all([server.release(worker), server.release(queue), pool.close()]);
-  const shrunk = made.shrunk === 0 ? '' : `, ${formatCount(made.shrunk, 'failure')} shrunk`;
-  say(`${formatCount(made.runs, 'run')} completed for ${campaign.title}${shrunk}`);
+  const shrunk = completed.shrunk === 0 ? '' : `, ${formatCount(completed.shrunk, 'failure')} shrunk`;
+  log(`${formatCount(completed.runs, 'run')} completed for ${campaign.title}${shrunk}`);
   if (state.error !== null) throw asCommandError(state.error);
 }
 
-/** Does a job in a thread, and counts what was done. */
+/** Executes a job in a thread, and counts it in `completed`. */
 async function resultOf(
   { name, data }: Job,
   pool: CampaignThreads,
   queue: Queue,
-  made: { runs: number; shrunk: number },
+  completed: { runs: number; shrunk: number },
 ): Promise<string> {
   if (name === 'shrink') {
     const smallest = await pool.smallest(data as ShrinkTask);
-    made.shrunk += 1;
+    completed.shrunk += 1;
     return JSON.stringify(smallest);
   }
   const { from, to } = data as SeedRange;
   const { runs, hasFault, text } = await pool.part({ from, to });
   if (from + runs <= to && !hasFault) await queue.addBulk([jobOf({ from: from + runs, to }, true)]);
-  made.runs += runs;
+  completed.runs += runs;
   return text;
 }

@@ -1,9 +1,12 @@
 import type { Interrupt } from '../../host/interrupt.ts';
 
-/** Waits for something, but no longer than until Ctrl-C: null then. */
+/** Awaits an action, but returns null as soon as Ctrl-C is pressed. */
 export type UntilPressed = <T>(action: () => Promise<T>) => Promise<T | null>;
 
-/** What waits is remembered no longer than it waits, however often that is. */
+/**
+ * Creates an {@link UntilPressed} for an interrupt. It forgets each action when that settles, so repeated use
+ * does not leak memory.
+ */
 export function untilPressed({ pressed, onPress }: Pick<Interrupt, 'pressed' | 'onPress'>): UntilPressed {
   const waiting = new Set<() => void>();
   onPress(() => {
@@ -25,15 +28,18 @@ export function untilPressed({ pressed, onPress }: Pick<Interrupt, 'pressed' | '
     });
 }
 
-/** Lets time pass. */
+/** Resolves after the given time. */
 export function pause(milliseconds: number): Promise<void> {
   return new Promise((resolve) => {
     setTimeout(resolve, milliseconds);
   });
 }
 
-/** Does something on the way out, which a server that does not answer must not hold up. */
-export async function briefly(action: () => Promise<unknown>): Promise<void> {
+/**
+ * Awaits a cleanup action for at most two seconds and ignores its errors, so that an unresponsive server
+ * cannot block the exit.
+ */
+export async function withCleanupTimeout(action: () => Promise<unknown>): Promise<void> {
   let timer: NodeJS.Timeout | undefined;
   const over = new Promise((resolve) => {
     timer = setTimeout(resolve, TIMEOUT_MS);

@@ -10,48 +10,50 @@ import type { QueueAddress } from '../../backend/queue-address.ts';
 import { QueueServer } from './queue-server.ts';
 import { CAMPAIGNS, queueOf } from './queued-campaign.ts';
 import type { QueuedCampaign } from './queued-campaign.ts';
-import { takePart } from './take-part.ts';
+import { joinCampaign } from './take-part.ts';
 import { pause, untilPressed } from './until-pressed.ts';
 
-/** Runs of campaigns that others have put into a queue. */
+/** The options of the `worker` command, which executes the runs of queued campaigns. */
 export interface WorkerRequest {
   readonly queue: QueueAddress;
-  /** Runs at a time; null: as many as there are processors. */
+  /** The number of parallel runs, or null for one per processor. */
   readonly jobs: number | null;
 }
 
-/** So many workers that refuse a campaign are named where it was started. */
+/** The maximum number of workers' refusals that are kept for the campaign's coordinator. */
 const MAX_REFUSALS = 20;
 
-/** How often it is looked which campaigns there are. */
-const LOOK_EVERY_MS = 1_000;
+/** The interval at which the queue is polled for campaigns. */
+const POLL_MS = 1_000;
 
-/** Makes runs for the campaigns in a queue, one campaign after the other, until Ctrl-C. */
-export function work(request: WorkerRequest, host: Host, backend: SimulationBackend): Promise<void> {
+/** Executes the runs of queued campaigns, one campaign after another, until Ctrl-C. */
+export function runWorker(request: WorkerRequest, host: Host, backend: SimulationBackend): Promise<void> {
   const { startThreads } = host;
   if (startThreads === null) throw new Error('a worker needs threads');
-  const say = (line: string): void => {
+  const log = (line: string): void => {
     host.progress.notes([line]);
   };
   let opened: QueueServer | undefined;
   return interruptible(host, async (interrupt) => {
-    const server = await QueueServer.connect(request.queue, say);
+    const server = await QueueServer.connect(request.queue, log);
     opened = server;
-    const patiently = untilPressed(interrupt);
+    const untilInterrupt = untilPressed(interrupt);
     const campaigns = server.queue(CAMPAIGNS);
     const threads = request.jobs ?? host.processors;
-    /** Those that this machine cannot make runs for. */
-    const refused = new Set<string>();
+    /** The ids of the campaigns that this machine cannot run. */
+    const refusedIds = new Set<string>();
     /** The campaigns that want workers, the oldest first. */
     const announced = async (): Promise<QueuedCampaign[]> => {
       const jobs = await campaigns.getJobs(['waiting'], 0, -1, true);
-      return jobs.map(({ data }) => data as QueuedCampaign).filter(({ id }) => !refused.has(id));
+      return jobs.map(({ data }) => data as QueuedCampaign).filter(({ id }) => !refusedIds.has(id));
     };
-    say(`waiting for campaigns at ${request.queue.shown}; Ctrl-C ends this worker`);
+    log(`waiting for campaigns at ${request.queue.shown}; Ctrl-C ends this worker`);
     while (!interrupt.pressed()) {
-      const next = await patiently(() => server.insist(async () => withWork(await announced(), server)));
+      const next = await untilInterrupt(() =>
+        server.withRetries(async () => firstWithWaitingJobs(await announced(), server)),
+      );
       if (next === null) {
-        await patiently(() => pause(LOOK_EVERY_MS));
+        await untilInterrupt(() => pause(POLL_MS));
         continue;
       }
       const isWanted = async (isIdle: boolean): Promise<boolean> => {
@@ -61,21 +63,23 @@ export function work(request: WorkerRequest, host: Host, backend: SimulationBack
       try {
         await expectSame(next, host, backend);
         const pool = await campaignThreads(threads, next.setup, startThreads);
-        await takePart(next, { server, host, pool, interrupt, patiently, say, isWanted });
+        await joinCampaign(next, { server, host, pool, interrupt, untilInterrupt, log, isWanted });
       } catch (error) {
         if (!(error instanceof CommandError)) throw error;
-        refused.add(next.id);
-        for (const line of [`not joining ${next.title}: ${error.line()}`, ...error.notes]) say(line);
-        await patiently(() =>
-          server.insist(() => campaigns.addJobLog(next.id, `${hostname()}: ${error.line()}`, MAX_REFUSALS)),
+        refusedIds.add(next.id);
+        for (const line of [`not joining ${next.title}: ${error.line()}`, ...error.notes]) log(line);
+        await untilInterrupt(() =>
+          server.withRetries(() =>
+            campaigns.addJobLog(next.id, `${hostname()}: ${error.line()}`, MAX_REFUSALS),
+          ),
         );
       }
     }
   }).finally(() => opened?.close());
 }
 
-/** The first campaign that has something to do; null if there is none. */
-async function withWork(
+/** Returns the first campaign that has waiting jobs, or null if there is none. */
+async function firstWithWaitingJobs(
   campaigns: readonly QueuedCampaign[],
   server: QueueServer,
 ): Promise<QueuedCampaign | null> {
@@ -91,7 +95,11 @@ async function withWork(
   return null;
 }
 
-/** @throws {CommandError} if the code of Lockstep, of the system or of the scenario is another one than where the campaign began */
+/**
+ * Checks that this machine has the same code and inputs as the one that started the campaign.
+ *
+ * @throws {CommandError} if Lockstep, the system, the scenario or an external input differs
+ */
 async function expectSame(
   { code, inputs, setup }: QueuedCampaign,
   host: Host,

@@ -25,7 +25,7 @@ const records = (): string[] =>
     /\.record$/.test(name),
   );
 
-/** The document but for what depends on the time. */
+/** The JSON output without the fields that depend on timing. */
 function timeless(): object {
   const { eventsPerSecond, virtualPerReal, ...rest } = campaignDocumentSchema.parse(
     JSON.parse(sandbox.stdout),
@@ -34,7 +34,7 @@ function timeless(): object {
   return rest;
 }
 
-/** Presses Ctrl-C once so many runs were begun, the repeated ones of failures included. */
+/** Presses Ctrl-C once the given number of runs has begun, counting the repeats of failures. */
 function pressAtRun(wanted: number): void {
   const before = bench.runs.length;
   sandbox.onYield = () => {
@@ -42,8 +42,8 @@ function pressAtRun(wanted: number): void {
   };
 }
 
-describe('a campaign that was stopped', () => {
-  it('goes on where it was, and comes to the same document as one that was not', async () => {
+describe('an interrupted campaign', () => {
+  it('resumes where it stopped, and gives the same JSON output as an uninterrupted one', async () => {
     await run('--seeds', '1..20', '--json');
     const whole = timeless();
     for (const stop of [1, 3, 4, 5, 12, 19]) {
@@ -54,14 +54,14 @@ describe('a campaign that was stopped', () => {
       const { seeds } = campaignDocumentSchema.parse(JSON.parse(sandbox.stdout));
       bench.runs.length = 0;
       expect(await run('--seeds', '1..20', '--json', '--resume')).toBe(1);
-      // The last one may have to be made again, where Ctrl-C came before its files.
+      // The last run may be repeated if Ctrl-C came before its files were written.
       expect(bench.runs[0]?.seed).toBeGreaterThanOrEqual(seeds.done);
       expect(timeless()).toEqual(whole);
       expect(records()).toEqual([]);
     }
   });
 
-  it('does so however often it is stopped, and however many are at work', async () => {
+  it('gives the same result however often it is interrupted, with any number of workers', async () => {
     await run('--seeds', '1..40', '--json');
     const whole = timeless();
     await fc.assert(
@@ -92,7 +92,7 @@ describe('a campaign that was stopped', () => {
     );
   });
 
-  it('says how to go on, and where it goes on', async () => {
+  it('prints how to resume, and the seed at which it resumes', async () => {
     pressAtRun(10);
     await run('--seeds', '1..20');
     const [record = ''] = records();
@@ -104,7 +104,7 @@ describe('a campaign that was stopped', () => {
     expect(sandbox.stdout).toMatch(/^nothing to resume at reports\/out\/.*: starting at seed 1\n/);
   });
 
-  it('is kept aside where the same campaign begins anew, and can still be gone on with', async () => {
+  it('keeps its record aside if the same campaign starts over, and can still be resumed', async () => {
     pressAtRun(10);
     await run('--seeds', '1..20');
     const [record = ''] = records();
@@ -124,7 +124,7 @@ describe('a campaign that was stopped', () => {
     expect(sandbox.stderr).toBe('');
   });
 
-  it('is kept aside again where it begins anew and is stopped once more', async () => {
+  it('keeps a second record aside if it starts over and is interrupted again', async () => {
     const endings: string[] = [];
     for (const stop of [10, 8, 6, 4]) {
       pressAtRun(stop);
@@ -141,7 +141,7 @@ describe('a campaign that was stopped', () => {
     expect(new Set(done).size).toBe(4);
   });
 
-  it('is written down while it runs, in case the process is killed', async () => {
+  it('saves its record while it runs, in case the process is killed', async () => {
     sandbox.tickMs = 100;
     const seen = new Set<number>();
     bench.outcome = (seed) => {
@@ -153,7 +153,7 @@ describe('a campaign that was stopped', () => {
     expect(records()).toEqual([]);
   });
 
-  it('counts the time that it has taken already', async () => {
+  it('counts the time that it ran before the interruption', async () => {
     sandbox.tickMs = 10;
     pressAtRun(6);
     await run('--for', '1s', '--json');
@@ -212,7 +212,7 @@ describe('--resume is refused, with exit code 2,', () => {
     }
   });
 
-  it('but not if the number of jobs alone does', async () => {
+  it('but not if only the number of jobs differs', async () => {
     expect(await run('--seeds', '1..20', '--nodes', '3', '--resume', '--jobs', '1', '--quiet')).toBe(1);
   });
 });

@@ -12,17 +12,18 @@ import type { Host } from '../../host/host.ts';
 import { isSystemPath } from '../../files/system-path.ts';
 import type { OpenScenario } from '../../backend/simulation-backend.ts';
 import type { CampaignProgressFile } from './progress-file.ts';
-import { progressIn, progressText } from './progress-file.ts';
+import { parseProgress, serializeProgress } from './progress-file.ts';
 
-/** What is written down besides what the runs have shown. */
-type AlsoKept = Pick<CampaignProgressFile, 'hashes' | 'inputs'>;
+/** The fields of a record besides the tally's state. */
+type ExtraFields = Pick<CampaignProgressFile, 'hashes' | 'inputs'>;
 
-/** A campaign is written down this often, and not at all if it is over sooner. */
+/** The interval at which the record is saved. A campaign that ends sooner has no record. */
 const WRITE_EVERY_MS = 2_000;
 
 /**
- * How far a campaign has come, in a file of its own below the output directory: it is there while the campaign runs, stays if
- * that is stopped, and goes when it ends. Its name follows from the options, so that campaigns do not take each other's.
+ * The progress file of a campaign, in the output directory. It exists while the campaign runs, stays after an
+ * interruption, and is removed at the end. Its name is derived from the options, so that different campaigns
+ * do not share a file.
  */
 export class CampaignRecord {
   private readonly known: Omit<CampaignProgressFile, 'elapsedMs' | 'state'>;
@@ -30,11 +31,11 @@ export class CampaignRecord {
   private readonly prefix: string;
   private readonly name: string;
   private readonly out: string;
-  /** What the user has named to be run. */
+  /** A description of the scenario or system, for error messages. */
   private readonly named: string;
   /** Path or name of the scenario. */
   private readonly scenario: string;
-  /** What its code has read so far. */
+  /** The external inputs that the system has read so far. */
   private readonly inputs: ExternalInputs;
   private writtenAt = 0;
   private closed = false;
@@ -54,21 +55,24 @@ export class CampaignRecord {
     this.name = `${this.prefix}${digest}.record`;
   }
 
-  /** The file as a user can name it. */
+  /** The file's path as messages show it. */
   get shown(): string {
     return join(this.out, this.name);
   }
 
-  /** Whether there is one. */
+  /** Whether the record's file exists. */
   get exists(): boolean {
     return existsSync(join(this.directory, this.name));
   }
 
-  /** Where what was written down of this very campaign has been put, so that it begins anew; null if nothing was. */
+  /**
+   * Renames an existing record so that the campaign starts over. Returns the new path, or null if there was
+   * no record.
+   */
   setAside(): string | null {
     if (!this.exists) return null;
     let ending = '.old';
-    // What was put aside before is not lost either.
+    // Do not overwrite a record that was set aside earlier.
     for (let next = 2; existsSync(join(this.directory, this.name + ending)); next += 1)
       ending = `.old${next}`;
     renameSync(join(this.directory, this.name), join(this.directory, this.name + ending));
@@ -76,9 +80,10 @@ export class CampaignRecord {
   }
 
   /**
-   * What was written down of this very campaign; null if nothing of the kind was.
+   * Reads this campaign's saved progress, or returns null if there is none.
    *
-   * @throws {CommandError} of kind `usage` if what was written down is of other code, another scenario or other options
+   * @throws {CommandError} of kind `usage` if the record belongs to other code, another scenario or other
+   *   options
    */
   read(): CampaignProgressFile | null {
     const content = readRecord(join(this.directory, this.name), this.shown);
@@ -87,7 +92,7 @@ export class CampaignRecord {
       if (other === null) return null;
       const content = readRecord(join(this.directory, other), join(this.out, other));
       if (content !== null)
-        throw this.refusal(join(this.out, other), differences(content.options, this.known.options));
+        throw this.mismatchError(join(this.out, other), differences(content.options, this.known.options));
       return null;
     }
     const { code, scenario } = this.known;
@@ -108,33 +113,33 @@ export class CampaignRecord {
     return content;
   }
 
-  /** Writes down how far it has come, if that is due. Returns whether it was. */
-  keep(tally: CampaignTally, elapsedMs: number, also: AlsoKept): boolean {
+  /** Saves the progress if the save interval has passed. Returns whether it did. */
+  saveIfDue(tally: CampaignTally, elapsedMs: number, extra: ExtraFields): boolean {
     const isDue = elapsedMs - this.writtenAt >= WRITE_EVERY_MS;
-    if (isDue) this.write(tally, elapsedMs, also);
+    if (isDue) this.write(tally, elapsedMs, extra);
     return isDue;
   }
 
-  /** Writes down how far it has come. */
-  write(tally: CampaignTally, elapsedMs: number, also: AlsoKept): void {
+  /** Saves the progress. */
+  write(tally: CampaignTally, elapsedMs: number, extra: ExtraFields): void {
     if (this.closed) return;
     const content: CampaignProgressFile = {
       ...this.known,
       elapsedMs,
       state: tally.state(),
-      ...also,
+      ...extra,
     };
-    writeFileWhole(join(this.directory, this.name), progressText('campaign', content));
+    writeFileWhole(join(this.directory, this.name), serializeProgress('campaign', content));
     this.writtenAt = elapsedMs;
   }
 
-  /** Writes down how far it has come; what comes now is not to be kept. */
-  close(tally: CampaignTally, elapsedMs: number, also: AlsoKept): void {
-    this.write(tally, elapsedMs, also);
+  /** Saves the progress for the last time. Later saves are ignored. */
+  close(tally: CampaignTally, elapsedMs: number, extra: ExtraFields): void {
+    this.write(tally, elapsedMs, extra);
     this.closed = true;
   }
 
-  /** The campaign is over. */
+  /** Deletes the record, because the campaign is complete. */
   remove(): void {
     rmSync(join(this.directory, this.name), { force: true });
   }
@@ -148,14 +153,17 @@ export class CampaignRecord {
     return records[0]?.name ?? null;
   }
 
-  private refusal(shown: string, differ: readonly string[]): CommandError {
+  private mismatchError(shown: string, differ: readonly string[]): CommandError {
     return new CommandError('usage', `--resume: ${shown} belongs to another campaign: ${differ.join('; ')}`, {
       notes: ['Use the same options as before, or omit --resume to start over.'],
     });
   }
 }
 
-/** What decides which runs a campaign makes and how far it goes; how many are made at a time is not among it. */
+/**
+ * Returns the options that determine a campaign's runs and its end, by flag. The number of jobs is not among
+ * them.
+ */
 export function optionsOf(request: CampaignRequest): Record<string, string> {
   const {
     from,
@@ -173,7 +181,8 @@ export function optionsOf(request: CampaignRequest): Record<string, string> {
   return {
     '--scenario': request.scenario,
     '--seeds': `${from}..${to ?? ''}`,
-    // The record of a part has the hashes of its runs, and that of a campaign over the same seeds has not.
+    // A shard's record has the hashes of its runs, which the record of a plain campaign over the same seeds
+    // lacks.
     ...(shard === undefined ? {} : { '--shard': `${shard.number}/${shard.of}` }),
     '--for': forMs === null ? 'not given' : `${forMs} ms`,
     '--until-covered': untilCovered ? 'given' : 'not given',
@@ -213,7 +222,7 @@ function readRecord(path: string, shown: string): CampaignProgressFile | null {
     if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return null;
     throw new CommandError('usage', `--resume: cannot read ${shown}: ${messageOf(error)}`, { cause: error });
   }
-  const content = progressIn(text, 'campaign');
+  const content = parseProgress(text, 'campaign');
   if (content !== null) return content;
   throw new CommandError(
     'usage',

@@ -2,43 +2,45 @@ import { createHash } from 'node:crypto';
 import type { CampaignState, SlowSeed } from '../../../reports/index.ts';
 import type { ExternalInputs } from '../../backend/external-inputs.ts';
 
-/** What runs of a campaign have shown, in the order of their seeds: all so far, those of one machine, or a range that a worker has made. */
+/**
+ * The tallied results of consecutive runs of a campaign: all runs so far, one shard, or one worker's range.
+ */
 export interface CountedRuns {
   readonly state: CampaignState;
-  /** The hashes of the runs; absent: they are not needed, since no other part will be added. */
+  /** The hashes of the runs. Absent if no other part will be merged with this one. */
   readonly hashes?: readonly string[];
-  /** The longest runs first; absent: they are not known any more. */
+  /** The slowest runs, the slowest first, if they are still known. */
   readonly slowest?: readonly SlowSeed[];
-  /** What the code of a user's system has read; absent: nothing, or nothing is known of that. */
+  /** The external inputs that a user's system has read, if any are known. */
   readonly inputs?: ExternalInputs;
 }
 
-/** How far a campaign has come, or a part of it, in a file that a later command reads. */
+/** The saved progress of a campaign or a shard, which a later command reads. */
 export interface CampaignProgressFile extends CountedRuns {
   /** Digest of the code that has made the runs. */
   readonly code: string;
-  /** Digest of what the scenario says, a configuration of the user's included. */
+  /** A digest of the scenario's content, including a user's configuration. */
   readonly scenario: string;
-  /** The options that decide what the campaign is, by name. */
+  /** The options that define the campaign, by flag. */
   readonly options: Readonly<Record<string, string>>;
-  /** Real time that it has taken so far. */
+  /** The wall-clock time that the campaign has taken so far, in milliseconds. */
   readonly elapsedMs: number;
 }
 
-/** `campaign`: to be gone on with; `shard`: a part, to be added up. */
+/** `campaign` is a record for `--resume`, and `shard` is a result for `merge`. */
 type FileKind = 'campaign' | 'shard';
 
-/** Changes when the files are written differently: older ones are not understood then. */
+/** The version of the file format. Files with another version are rejected. */
 const SCHEMA = 1;
 
-/** The text of such a file, as two lines: what it is, with a digest, and its content. */
-export function progressText(kind: FileKind, content: CampaignProgressFile): string {
+/** Serialises a progress file as two lines: a header with its kind and a digest, and the content. */
+export function serializeProgress(kind: FileKind, content: CampaignProgressFile): string {
   const body = JSON.stringify(content);
   return `${headOf(kind, body)}\n${body}\n`;
 }
 
-/** What such a text says; null if it is none of this kind, or was damaged. */
-export function progressIn(text: string, kind: FileKind): CampaignProgressFile | null {
+/** Parses a progress file. Returns null if it is of another kind or is corrupt. */
+export function parseProgress(text: string, kind: FileKind): CampaignProgressFile | null {
   const [head = '', body = ''] = text.split('\n');
   return head === headOf(kind, body) ? (JSON.parse(body) as CampaignProgressFile) : null;
 }

@@ -2,27 +2,30 @@ import { CommandError } from '../../host/command-error.ts';
 import { differingInput } from '../../backend/external-inputs.ts';
 import type { ShardContent } from './shard-file.ts';
 
-/** A file of a part, as given, and what it says. */
-export interface NamedPart {
+/** A shard file's path as given, and its content. */
+export interface ShardFile {
   readonly file: string;
   readonly content: ShardContent;
 }
 
-/** All parts of one campaign. */
+/** All shards of one campaign. */
 export interface GatheredCampaign {
-  /** The gate that made the runs; null: the command did. No two campaigns have the same. */
+  /**
+   * The name of the gate that ran the campaign, which is unique among the campaigns, or null if the command
+   * ran it.
+   */
   readonly gate: string | null;
-  /** In the order of their seeds. */
+  /** The shards in seed order. */
   readonly parts: readonly [ShardContent, ...ShardContent[]];
 }
 
 /**
- * Finds out which parts belong together: those of the same gate, and those of the command.
+ * Groups shard files into campaigns: one for each gate, and one for the command.
  *
- * @throws {CommandError} of kind `usage` if one is missing, is there twice, or belongs to another campaign
+ * @throws {CommandError} of kind `usage` if a shard is missing, is duplicated, or belongs to another campaign
  */
-export function gathered(parts: readonly NamedPart[]): readonly GatheredCampaign[] {
-  const byGate = new Map<string, [NamedPart, ...NamedPart[]]>();
+export function groupShards(parts: readonly ShardFile[]): readonly GatheredCampaign[] {
+  const byGate = new Map<string, [ShardFile, ...ShardFile[]]>();
   for (const part of parts) {
     const { gate } = part.content;
     const key = gate === undefined ? '' : `${gate.name}\n${gate.id}`;
@@ -35,18 +38,21 @@ export function gathered(parts: readonly NamedPart[]): readonly GatheredCampaign
   // A shell gives the files of gates in the order of their names, and that order is kept.
   return [...byGate.values()].map((found) => {
     const { gate } = found[0].content;
-    if (gate === undefined) return { gate: null, parts: inOrder(found, '') };
+    if (gate === undefined) return { gate: null, parts: checkAndSort(found, '') };
     const before = times.get(gate.name) ?? 0;
     times.set(gate.name, before + 1);
     const name = before === 0 ? gate.name : `${gate.name} (${before + 1})`;
-    return { gate: name, parts: inOrder(found, `${name}: `) };
+    return { gate: name, parts: checkAndSort(found, `${name}: `) };
   });
 }
 
-function inOrder(parts: readonly [NamedPart, ...NamedPart[]], opening: string): GatheredCampaign['parts'] {
+function checkAndSort(
+  parts: readonly [ShardFile, ...ShardFile[]],
+  prefix: string,
+): GatheredCampaign['parts'] {
   const [first] = parts;
   const { of } = first.content.shard;
-  const found = new Map<number, NamedPart>();
+  const found = new Map<number, ShardFile>();
   for (const part of parts) {
     const difference = differenceOf(first.content, part.content);
     if (difference !== null)
@@ -67,13 +73,13 @@ function inOrder(parts: readonly [NamedPart, ...NamedPart[]], opening: string): 
   const missing = numbers.filter((number) => !found.has(number));
   if (missing.length > 0) {
     const named = missing.slice(0, 10).join(', ') + (missing.length > 10 ? ', …' : '');
-    throw new CommandError('usage', `${opening}${missing.length} of ${of} shards are missing: ${named}`);
+    throw new CommandError('usage', `${prefix}${missing.length} of ${of} shards are missing: ${named}`);
   }
   const sorted = [...parts].sort((a, b) => a.content.shard.number - b.content.shard.number);
   return sorted.map(({ content }) => content) as [ShardContent, ...ShardContent[]];
 }
 
-/** Why two parts do not fit together; null if they do. */
+/** Explains why two shards belong to different campaigns, or returns null if they match. */
 function differenceOf(one: ShardContent, other: ShardContent): string | null {
   if (one.shard.of !== other.shard.of)
     return `one campaign has ${other.shard.of} shards, the other ${one.shard.of}`;

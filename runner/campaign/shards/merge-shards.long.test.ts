@@ -33,11 +33,11 @@ function comparable(): unknown {
   });
 }
 
-describe('the parts of a campaign', () => {
+describe('the shards of a campaign', () => {
   it.each([
     ['the clusters that ship', ['--duration', '5s'], 16],
     ['a system of the user’s own', ['--system', './lock.ts'], 5],
-  ])('add up to the document of a single machine, in any order: %s', async (_, options, count) => {
+  ])('merge into the same JSON output as a single machine, in any order: %s', async (_, options, count) => {
     cpSync(LOCK, join(sandbox.directory, 'lock.ts'));
     const campaign = ['--seeds', '1..48', '--shrink-for', '2s', '--jobs', '1', ...options];
     const whole = await run(...campaign, '--out', 'whole', '--json');
@@ -59,7 +59,7 @@ describe('merge', () => {
     bench.outcome = (seed) => resultOf(Number(seed), seed === 7);
   });
 
-  it('refuses parts that are missing, there twice, damaged, or of another campaign', async () => {
+  it('rejects shards that are missing, duplicated, corrupt, or from another campaign', async () => {
     for (const part of ['1/3', '2/3', '3/3']) await campaign('--shard', part, '--out', 'parts');
     const parts = partsBelow('parts');
     const [first = '', second = '', third = ''] = parts;
@@ -90,7 +90,7 @@ describe('merge', () => {
     expect(readFileSync(join(sandbox.directory, 'results.xml'), 'utf8')).toContain('seed 7');
   });
 
-  it('counts what --resume has gone on with', async () => {
+  it('includes the runs of a shard from before --resume', async () => {
     bench.outcome = (seed) => {
       if (seed === 3) sandbox.pressCtrlC();
       return resultOf(Number(seed), seed === 7);
@@ -106,7 +106,7 @@ describe('merge', () => {
     expect(merged).toEqual(comparable());
   });
 
-  it('does not go on with the record of a campaign over the same seeds, which has no hashes', async () => {
+  it('does not resume a shard from the record of a plain campaign over the same seeds, which has no hashes', async () => {
     bench.outcome = (seed) => {
       if (seed === 3) sandbox.pressCtrlC();
       return resultOf(Number(seed), false);
@@ -123,7 +123,7 @@ describe('merge', () => {
     [['--shard', '1/2', '--seeds', '1..9', '--until-covered'], '--shard cannot be used with --until-covered'],
     [['--shard', '3/2', '--seeds', '1..9'], "such as 3/16, from 1/1 to 1000/1000, not '3/2'"],
     [['--shard', '1/16', '--seeds', '1..9'], 'more shards than there are seeds: 9'],
-  ])('is explained where options make no sense: %s', async (argv, message) => {
+  ])('rejects invalid options with an explanation: %s', async (argv, message) => {
     expect(await sandbox.run(bench, ...argv)).toBe(2);
     expect(sandbox.stderr).toContain(message);
   });

@@ -5,20 +5,20 @@ import type { Host } from '../../host/host.ts';
 import { deservesFiles } from '../../run/failure-files.ts';
 import { SoonestFailures } from '../../shrink/shrink-kinds.ts';
 import { writeCampaignPage } from '../campaign-page-file.ts';
-import { gathered } from './gathered-parts.ts';
+import { groupShards } from './gathered-parts.ts';
 import type { GatheredCampaign } from './gathered-parts.ts';
 import { partFilesOf, readShard } from './shard-file.ts';
 
-/** The parts of a campaign, to be added up. */
+/** The options of the `merge` command: the shard files, and where its HTML report goes. */
 export interface MergeRequest {
   readonly files: readonly string[];
   /** Write a page of the whole campaign. */
   readonly page: boolean;
-  /** Directory for that page. */
+  /** The directory for the HTML report. */
   readonly out: string;
 }
 
-/** A campaign whose parts were added up. */
+/** The result of merging a campaign's shards. */
 export interface MergedCampaign {
   readonly gate: string | null;
   readonly summary: CampaignSummary;
@@ -26,19 +26,22 @@ export interface MergedCampaign {
 }
 
 /**
- * Adds up the parts of campaigns: what comes of each is what one machine would have said. The files of several gates are told
- * apart.
+ * Merges shard files into the result that a single machine would have given. Files of different gates give
+ * separate campaigns.
  */
 export function mergeShards(request: MergeRequest, host: Host): readonly MergedCampaign[] {
   const files = partFilesOf(request.files, host);
-  const campaigns = gathered(files.map((file) => ({ file, content: readShard(file, host) })));
+  const campaigns = groupShards(files.map((file) => ({ file, content: readShard(file, host) })));
   const merged = campaigns.map((campaign) => mergedCampaign(campaign, { ...request, files }, host));
   for (const { summary, rerun } of merged)
     addStepSummary(campaignSummary(summary, rerun, plainPaint), host, files);
   return merged;
 }
 
-/** Each part has shrunk one failure of each kind; one machine would have shrunk the soonest of them. */
+/**
+ * Keeps only the shrunk runs that a single machine would have made. Each shard shrinks one failure of each
+ * kind, but a single machine shrinks only the one with the fewest events.
+ */
 function withSoonestShrunk(summary: CampaignSummary): CampaignSummary {
   const soonest = new SoonestFailures(summary.failures);
   const failures = summary.failures.map((failure) => {
@@ -55,7 +58,7 @@ function mergedCampaign(
 ): MergedCampaign {
   const [{ frame, rerun }] = parts;
   const tally = new CampaignTally(frame);
-  const adopted = (failure: CampaignFailure): CampaignFailure => {
+  const adopt = (failure: CampaignFailure): CampaignFailure => {
     const { chain, ...rest } = failure;
     const hasFiles = deservesFiles(failure.violation, tally);
     return {
@@ -64,11 +67,11 @@ function mergedCampaign(
       ...(hasFiles && chain !== undefined ? { chain } : {}),
     };
   };
-  for (const { state, hashes } of parts) tally.append(state, hashes, adopted);
-  const made = withSoonestShrunk(tally.summary(Math.max(...parts.map(({ elapsedMs }) => elapsedMs))));
-  if (!page) return { gate, summary: made, rerun };
+  for (const { state, hashes } of parts) tally.append(state, hashes, adopt);
+  const merged = withSoonestShrunk(tally.summary(Math.max(...parts.map(({ elapsedMs }) => elapsedMs))));
+  if (!page) return { gate, summary: merged, rerun };
   const slowest = parts.flatMap((part) => part.slowest).sort((a, b) => b.realMs - a.realMs);
   const place = { out, inputs: files, ...(gate === null ? {} : { name: gate }) };
-  const path = writeCampaignPage(made, frame, slowest, rerun, place, host);
-  return { gate, summary: { ...made, page: path }, rerun };
+  const path = writeCampaignPage(merged, frame, slowest, rerun, place, host);
+  return { gate, summary: { ...merged, page: path }, rerun };
 }

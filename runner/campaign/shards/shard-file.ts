@@ -10,24 +10,24 @@ import { writeFileWhole } from '../../files/output-file.ts';
 import { CommandError, messageOf } from '../../host/command-error.ts';
 import type { Host } from '../../host/host.ts';
 import { optionsOf } from '../record/campaign-record.ts';
-import { progressIn, progressText } from '../record/progress-file.ts';
+import { parseProgress, serializeProgress } from '../record/progress-file.ts';
 import type { CampaignProgressFile } from '../record/progress-file.ts';
 import type { Shard } from '../../backend/seed-share.ts';
 
-/** One part of a campaign, with all that is needed to add the parts up. */
+/** The content of a shard file: one shard's results, with everything that merging needs. */
 export interface ShardContent extends CampaignProgressFile {
   readonly shard: Shard;
-  /** The gate that made the runs; absent: the command did. */
+  /** The gate that ran the shard. Absent if the command ran it. */
   readonly gate?: GateIdentity;
-  /** The whole campaign. */
+  /** The settings of the whole campaign. */
   readonly frame: CampaignSettings;
-  /** What, beside the seed, makes one of the runs again. */
+  /** The options that, together with a seed, repeat one of the runs. */
   readonly rerun: Rerun;
   readonly hashes: readonly string[];
   readonly slowest: readonly SlowSeed[];
 }
 
-/** What a part is recognised by. */
+/** Returns the fields that identify a shard and its campaign. */
 export function identityOf(
   request: CampaignRequest & { readonly shard: Shard },
   scenario: OpenScenario,
@@ -46,18 +46,18 @@ export function identityOf(
   };
 }
 
-/** Writes a part below the output directory. Returns its path from the current directory. */
+/** Writes a shard file into the output directory, and returns its path relative to the current directory. */
 export function writeShard(content: ShardContent, out: string, { directory }: Host): string {
   const { shard, frame, options, gate } = content;
   const identity = JSON.stringify(gate === undefined ? options : [options, gate]);
   const digest = createHash('sha256').update(identity).digest('hex').slice(0, 8);
   const part = `${shard.number}-of-${shard.of}`;
   const path = join(out, `${runDirectory(frame.scenario, 'shard')}-${digest}-${part}.json`);
-  writeFileWhole(resolve(directory, path), progressText('shard', content));
+  writeFileWhole(resolve(directory, path), serializeProgress('shard', content));
   return path;
 }
 
-/** The files of parts among these paths: a directory stands for those that it holds, also in directories of its own. */
+/** Expands paths into shard files. A directory stands for all shard files below it. */
 export function partFilesOf(paths: readonly string[], { directory }: Host): readonly string[] {
   return paths.flatMap((path) => {
     if (statSync(resolve(directory, path), { throwIfNoEntry: false })?.isDirectory() !== true) return [path];
@@ -69,7 +69,11 @@ export function partFilesOf(paths: readonly string[], { directory }: Host): read
   });
 }
 
-/** @throws {CommandError} of kind `usage` if the file is no part of a campaign */
+/**
+ * Reads a shard file.
+ *
+ * @throws {CommandError} of kind `usage` if the file cannot be read or is not a shard file
+ */
 export function readShard(path: string, { directory }: Host): ShardContent {
   let text: string;
   try {
@@ -77,7 +81,7 @@ export function readShard(path: string, { directory }: Host): ShardContent {
   } catch (error) {
     throw new CommandError('usage', `cannot read ${path}: ${messageOf(error)}`, { cause: error });
   }
-  const content = progressIn(text, 'shard');
+  const content = parseProgress(text, 'shard');
   if (content !== null) return content as ShardContent;
   throw new CommandError('usage', `${path} is not a shard file of this version, or is corrupt`);
 }

@@ -8,12 +8,12 @@ import { deserializeError, serializeError } from '../../threads/serialized-error
 import type { SerializedError } from '../../threads/serialized-error.ts';
 import { startThreadPool } from '../../threads/thread-pool.ts';
 import type { ThreadJob } from '../../threads/thread-pool.ts';
-import { RangeRuns } from '../queue/range-runs.ts';
+import { RangeRunner } from '../queue/range-runs.ts';
 import type {
   CampaignSetup,
   CampaignThreads,
   CompletedRun,
-  MadePart,
+  PartialRangeResult,
   SeedRange,
   ShrinkTask,
 } from './worker-pool.ts';
@@ -26,7 +26,7 @@ const STOP_GRACE_MS = 5_000;
 interface Results {
   readonly runs: { readonly runs: readonly CompletedRun[]; readonly fault: SerializedError | null };
   readonly files: FailureFiles;
-  readonly part: MadePart;
+  readonly part: PartialRangeResult;
   readonly smallest: SmallestRun | null;
 }
 
@@ -47,7 +47,7 @@ export const CAMPAIGN_JOB: ThreadJob<CampaignSetup, Task, Results[keyof Results]
       isStopped() ? Promise.reject(interruptedAt(position)) : Promise.resolve();
     const system = await backend.backendFor(setup.scenario, mutant, upgradeFrom);
     const tasks = new WorkerTasks(setup, host, system, yieldNow);
-    const ranges = new RangeRuns(setup, tasks, host);
+    const ranges = new RangeRunner(setup, tasks, host);
     return async (task) => {
       if (task.kind === 'files') return tasks.files(task.run);
       if (task.kind === 'smallest') return tasks.smallest(task.failure, isStopped);

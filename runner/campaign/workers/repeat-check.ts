@@ -6,11 +6,11 @@ import { causesOfNondeterminism, expectSame } from '../../run/execute.ts';
 import type { CompletedRun, WorkerPool } from './worker-pool.ts';
 
 /**
- * Has some of a campaign's runs that pass made again: each must come out the same, or no seed means anything. Runs that violate a
- * property are made again anyway.
+ * Reruns a sample of a campaign's passing seeds to check determinism, without which seeds are meaningless.
+ * Failing runs are repeated anyway.
  *
- * Of a user's system these are the first, the tenth, the hundredth and so on. What a process keeps outside its state may show
- * only after many runs.
+ * For a user's processes, the sample is the first, tenth, hundredth run and so on, because data kept outside
+ * a process's state may only show after many runs.
  */
 export class RepeatCheck {
   private readonly scenario: OpenScenario;
@@ -25,7 +25,11 @@ export class RepeatCheck {
     this.host = host;
   }
 
-  /** @throws {CommandError} of kind `nondeterminism`, or `system` if a process changes a value in place */
+  /**
+   * Counts a completed run, and repeats it if it belongs to the sample.
+   *
+   * @throws {CommandError} of kind `nondeterminism`, or `system` if a process changes a value in place
+   */
   async take({ seed, result }: CompletedRun, pool: Pick<WorkerPool, 'size' | 'runs'>): Promise<void> {
     if (result.violation !== null) return;
     this.passed += 1;
@@ -41,7 +45,8 @@ export class RepeatCheck {
         await expectSame(execution, result, second, () => causesOfNondeterminism(prepared));
       return;
     }
-    // Where another thread has made the run, this one may have made none: what a process keeps outside its state would be as new.
+    // If another thread made the first run, this thread's modules are still fresh. Repeat twice, so that data
+    // kept outside a process's state shows.
     for (let times = this.passed === 1 && pool.size > 1 ? 2 : 1; times > 0; times -= 1) {
       const { result: second, causes } = system.repeat();
       await expectSame(execution, result, second, () => causes);
@@ -49,7 +54,7 @@ export class RepeatCheck {
   }
 }
 
-/** Null if Ctrl-C was quicker. */
+/** Repeats a seed's run and returns its result, or null if Ctrl-C came first. */
 async function secondResult(seed: number, pool: Pick<WorkerPool, 'runs'>): Promise<RunResult | null> {
   const { runs, fault } = await pool.runs({ from: seed, to: seed });
   if (fault !== null && fault.kind !== 'interrupted') throw fault;

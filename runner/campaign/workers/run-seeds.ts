@@ -1,26 +1,33 @@
 import type { WorkerPool, CompletedRun, CompletedRange, SeedRange } from './worker-pool.ts';
 import { SeedChunks } from './seed-chunks.ts';
 
-/** Seeds that may be done while an earlier one is still running: their results are kept in memory. */
+/**
+ * The maximum number of seeds that may finish while an earlier one is still running. Their results are kept
+ * in memory.
+ */
 const MAX_AHEAD = 1_024;
 
-/** What is done with the runs of a campaign. */
+/** Consumes the runs of a campaign, and decides when to stop. */
 interface SeedRunConsumer {
-  /** Whether more runs are wanted; asked before each chunk but the very first. */
+  /** Whether more runs are wanted. It is called before each chunk except the first. */
   more(): boolean;
-  /** A chunk is ready, perhaps before earlier ones: `done` runs in all. */
+  /**
+   * Called when a chunk finishes, possibly before earlier ones. `done` is the total number of finished runs.
+   */
   ready(done: number): void;
   /** Takes the runs, each once, in order of seed. */
   take(run: CompletedRun): Promise<void>;
-  /** Whether what was taken is all that was wanted; asked after each. What was made beyond that is thrown away. */
+  /**
+   * Whether the runs taken so far suffice. It is called after each run, and any later results are discarded.
+   */
   enough(): boolean;
 }
 
 /**
- * Has the worker pool run the seeds, and consumes the results in order of seed. Everything ends at the first seed that
- * has no verdict, as if the seeds had run one after the other, and at the seed after which the consumer has enough.
+ * Runs the seeds in a worker pool, and consumes the results in seed order. It stops when the consumer has
+ * enough, or at the first seed without a verdict, as if the seeds had run sequentially.
  *
- * @throws {CommandError} why the first of those seeds came to none
+ * @throws {CommandError} the error of the first seed without a verdict
  */
 export async function runSeeds(pool: WorkerPool, seeds: SeedRange, consumer: SeedRunConsumer): Promise<void> {
   const chunks = new SeedChunks(seeds, pool.size);
@@ -37,14 +44,20 @@ export async function runSeeds(pool: WorkerPool, seeds: SeedRange, consumer: See
     for (const go of all) go();
   };
 
-  /** Takes what is due, one at a time. */
+  /**
+   * Passes the finished runs that are next in seed order to the consumer. Only one call is active at a time.
+   */
   async function takeDue(): Promise<void> {
     if (taking) return;
     taking = true;
     try {
-      for (let made = waiting.get(due); made !== undefined && !ended; made = waiting.get(due)) {
+      for (
+        let completed = waiting.get(due);
+        completed !== undefined && !ended;
+        completed = waiting.get(due)
+      ) {
         waiting.delete(due);
-        for (const run of made.runs) {
+        for (const run of completed.runs) {
           await consumer.take(run);
           due += 1;
           if (!consumer.enough()) continue;
@@ -52,7 +65,7 @@ export async function runSeeds(pool: WorkerPool, seeds: SeedRange, consumer: See
           pool.stop();
           return;
         }
-        if (made.fault !== null) throw made.fault;
+        if (completed.fault !== null) throw completed.fault;
         resume();
       }
     } finally {
@@ -65,14 +78,14 @@ export async function runSeeds(pool: WorkerPool, seeds: SeedRange, consumer: See
       while (!ended && (chunks.upcoming === seeds.from || consumer.more())) {
         const chunk = chunks.take();
         if (chunk === null) break;
-        const made = await pool.runs(chunk);
+        const completed = await pool.runs(chunk);
         if (ended) break;
-        const ms = made.runs.reduce((sum, { realMs }) => sum + realMs, 0);
-        chunks.learn(made.runs.length, ms);
+        const ms = completed.runs.reduce((sum, { realMs }) => sum + realMs, 0);
+        chunks.recordDuration(completed.runs.length, ms);
         // Nothing after a seed without a verdict counts.
-        if (made.fault !== null) chunks.endAt(chunk.from);
-        waiting.set(chunk.from, made);
-        done += made.runs.length;
+        if (completed.fault !== null) chunks.endAt(chunk.from);
+        waiting.set(chunk.from, completed);
+        done += completed.runs.length;
         consumer.ready(done);
         await takeDue();
         while (!ended && chunks.upcoming - due > MAX_AHEAD) {

@@ -4,19 +4,19 @@ import { CommandError } from '../../host/command-error.ts';
 import { deservesFiles } from '../../run/failure-files.ts';
 import { withShrunkKinds } from '../../shrink/shrink-kinds.ts';
 import { SlowestSeeds } from '../campaign-page-file.ts';
-import type { CampaignCourse, RunSource } from '../run-source.ts';
+import type { RunningCampaign, RunSource } from '../run-source.ts';
 import { campaignThreads } from './campaign-threads.ts';
 import { RepeatCheck } from './repeat-check.ts';
 import { runSeeds } from './run-seeds.ts';
 import { singleThreadPool } from './single-thread-pool.ts';
 import type { CompletedRun, WorkerPool } from './worker-pool.ts';
 
-/** Has threads of this machine make the runs, as many at a time as there are jobs. */
+/** Returns a run source that executes the runs in local threads, one for each job. */
 export async function runsByThreads(
-  course: CampaignCourse,
+  course: RunningCampaign,
   backend: Pick<SimulationBackend, 'open'>,
 ): Promise<RunSource> {
-  const { request, scenario, setup, seeds, tally, inputs, progress, host, interrupt, elapsed, enough } =
+  const { request, scenario, setup, seeds, tally, inputs, progress, host, interrupt, elapsed, isSatisfied } =
     course;
   const jobs = Math.max(1, Math.min(request.jobs ?? host.processors, seeds.to - seeds.from + 1));
   const pool =
@@ -31,15 +31,15 @@ export async function runsByThreads(
     async count(): Promise<readonly SlowSeed[]> {
       const repeatCheck = new RepeatCheck(scenario, setup.rerun, host);
       const known = tally.runs;
-      // What was resumed may be all that is wanted.
-      const wanted = enough() ? { from: seeds.from, to: seeds.from - 1 } : seeds;
+      // A resumed campaign may already meet its stop condition.
+      const wanted = isSatisfied() ? { from: seeds.from, to: seeds.from - 1 } : seeds;
       try {
         await runSeeds(pool, wanted, {
           more: () => !interrupt.pressed() && (request.forMs === null || elapsed() < request.forMs),
           ready: (done) => {
             progress.update({ done: known + done, elapsedMs: elapsed(), ...tally.progress });
           },
-          enough,
+          enough: isSatisfied,
           take: async (run) => {
             inputs.add(run.inputs);
             await repeatCheck.take(run, pool);
@@ -49,7 +49,7 @@ export async function runsByThreads(
             slowest.add(run);
             tally.add({ ...run, files: files ?? {} });
             course.hashes?.push(run.result.hash);
-            course.keep();
+            course.saveIfDue();
           },
         });
       } catch (error) {
@@ -60,15 +60,18 @@ export async function runsByThreads(
       }
       return slowest.list();
     },
-    explained: (made) => withShrunkKinds(made, scenario, request, host, interrupt),
+    explainFailures: (summary) => withShrunkKinds(summary, scenario, request, host, interrupt),
     close: () => Promise.resolve(),
   };
 }
 
-/** The files that explain a violation; null if Ctrl-C came before that. */
+/**
+ * Writes the files that explain a run's violation, and returns their paths. Returns null if Ctrl-C came
+ * first.
+ */
 async function filesOf(
   run: CompletedRun,
-  { tally }: CampaignCourse,
+  { tally }: RunningCampaign,
   pool: WorkerPool,
 ): Promise<FailureFiles | null> {
   const { violation } = run.result;

@@ -3,12 +3,12 @@ import { describe, expect, it } from 'vitest';
 import type { SeedRange } from './worker-pool.ts';
 import { SeedChunks } from './seed-chunks.ts';
 
-/** Takes all chunks, each run lasting so long. */
+/** Takes all chunks, with each run lasting the given time. */
 function allOf(chunks: SeedChunks, msOf: (seed: number) => number): SeedRange[] {
   const taken: SeedRange[] = [];
   for (let chunk = chunks.take(); chunk !== null; chunk = chunks.take()) {
     taken.push(chunk);
-    for (let seed = chunk.from; seed <= chunk.to; seed++) chunks.learn(1, msOf(seed));
+    for (let seed = chunk.from; seed <= chunk.to; seed++) chunks.recordDuration(1, msOf(seed));
   }
   return taken;
 }
@@ -18,7 +18,7 @@ const sizes = (taken: readonly SeedRange[]): number[] => taken.map(({ from, to }
 const NINE_SINGLES = [1, 1, 1, 1, 1, 1, 1, 1, 1];
 
 describe('the seeds of a campaign', () => {
-  it('are handed out in order, each once, whatever the runs take', () => {
+  it('are handed out in order and once each, however long the runs take', () => {
     fc.assert(
       fc.property(
         fc.nat(1000),
@@ -40,19 +40,19 @@ describe('the seeds of a campaign', () => {
     );
   });
 
-  it('come one at a time where runs are long, or one alone makes them', () => {
+  it('are handed out singly if runs are slow or there is only one worker', () => {
     expect(sizes(allOf(new SeedChunks({ from: 1, to: 9 }, 2), () => 300))).toEqual(NINE_SINGLES);
     expect(sizes(allOf(new SeedChunks({ from: 1, to: 9 }, 1), () => 0.1))).toEqual(NINE_SINGLES);
   });
 
-  it('come by the dozen where runs are short, and fewer at a time towards the end', () => {
+  it('are handed out in large chunks if runs are fast, and in smaller ones towards the end', () => {
     expect(sizes(allOf(new SeedChunks({ from: 1, to: 100 }, 2), () => 10))).toEqual([
       1, 13, 11, 10, 9, 7, 7, 6, 5, 4, 4, 3, 3, 3, 2, 2, 2, 1, 1, 1, 1, 1, 1, 1, 1,
     ]);
     expect(Math.max(...sizes(allOf(new SeedChunks({ from: 1, to: 9_999 }, 2), () => 0)))).toBe(256);
   });
 
-  it('end where nothing more is wanted', () => {
+  it('stop at the seed given to endAt', () => {
     const chunks = new SeedChunks({ from: 1, to: 9 }, 2);
     expect(chunks.take()).toEqual({ from: 1, to: 1 });
     chunks.endAt(2);

@@ -1,14 +1,15 @@
 import type { SeedRange } from './worker-pool.ts';
 
-/** Target duration of a chunk: long beside the cost of handing it out, short for the user. */
+/** The target duration of a chunk: long compared with the cost of handing it out, but short for the user. */
 const CHUNK_MS = 200;
 
-/** No chunk is longer, however short its runs are: what is known of them changes. */
+/** The maximum number of seeds in a chunk, because the estimate of a run's duration changes. */
 const MAX_CHUNK_SEEDS = 256;
 
 /**
- * Hands out the seeds of a campaign in chunks, in order. How large they are follows how long the runs take, and nothing
- * else follows from it: towards the end they become small, so that all are ready at about the same time.
+ * Hands out a campaign's seeds in order, in chunks whose size follows from the duration of the runs. The size
+ * does not affect any result. Chunks shrink towards the end, so that all workers finish at about the same
+ * time.
  */
 export class SeedChunks {
   private next: number;
@@ -17,7 +18,6 @@ export class SeedChunks {
   private runs = 0;
   private runsMs = 0;
 
-  /** `workers`: the number of workers. */
   constructor({ from, to }: SeedRange, workers: number) {
     this.next = from;
     this.last = to;
@@ -34,24 +34,25 @@ export class SeedChunks {
     const left = this.last - this.next + 1;
     if (left <= 0) return null;
     const share = Math.ceil(left / (this.workers * 4));
-    const size = this.workers === 1 ? 1 : Math.max(1, Math.min(this.timely(), share, MAX_CHUNK_SEEDS));
+    const size =
+      this.workers === 1 ? 1 : Math.max(1, Math.min(this.seedsPerChunkTime(), share, MAX_CHUNK_SEEDS));
     const from = this.next;
     this.next += size;
     return { from, to: from + size - 1 };
   }
 
   /** Reports how long a number of runs took. */
-  learn(runs: number, ms: number): void {
+  recordDuration(runs: number, ms: number): void {
     this.runs += runs;
     this.runsMs += ms;
   }
 
-  /** Nothing beyond this seed is wanted any more. */
+  /** Stops handing out seeds after this one. */
   endAt(seed: number): void {
     this.last = Math.min(this.last, seed);
   }
 
-  private timely(): number {
+  private seedsPerChunkTime(): number {
     return this.runs === 0 ? 1 : Math.floor((CHUNK_MS * this.runs) / Math.max(this.runsMs, 0.001));
   }
 }

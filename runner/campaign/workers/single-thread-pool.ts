@@ -4,7 +4,7 @@ import type { SimulationBackend } from '../../backend/simulation-backend.ts';
 import type { WorkerPool, CampaignSetup } from './worker-pool.ts';
 import { WorkerTasks } from './worker-tasks.ts';
 
-/** The event loop gets a chance this often, so that Ctrl-C is noticed between short runs. */
+/** The interval at which the event loop gets a turn, so that Ctrl-C is noticed between short runs. */
 const YIELD_EVERY_MS = 20;
 
 /** A pool with one worker: this thread. */
@@ -26,7 +26,7 @@ export function singleThreadPool(
       return tasks.runs(range);
     },
     files: (run) => tasks.files(run),
-    // Ctrl-C is noticed by each run itself.
+    // Each run checks for Ctrl-C itself.
     stop: () => undefined,
     close: () => Promise.resolve(),
   };

@@ -7,14 +7,14 @@ import { fakeThreads } from '../../testing/fake-threads.ts';
 import { WorkerTasks } from './worker-tasks.ts';
 import fc from 'fast-check';
 
-/** What a campaign came to: its exit code, its document, and the files that it left. */
+/** The outcome of a campaign: its exit code, its JSON output, and the files that it wrote. */
 interface Came {
   readonly code: number;
   readonly document: object;
   readonly files: readonly string[];
 }
 
-/** A campaign with so many at work, who are ready in the order that the scheduler decides. */
+/** Runs a campaign with the given number of workers, which finish in the order that the scheduler decides. */
 async function campaign(
   jobs: number,
   scheduler: fc.Scheduler,
@@ -45,8 +45,8 @@ async function campaign(
   }
 }
 
-describe('a campaign with several at work', () => {
-  it('has the same result as with one, in any order', async () => {
+describe('a campaign with several workers', () => {
+  it('has the same result as with one worker, in any order', async () => {
     const failing = fc.uniqueArray(fc.integer({ min: 1, max: 40 }), { maxLength: 12 });
     await fc.assert(
       fc.asyncProperty(fc.scheduler(), fc.integer({ min: 2, max: 5 }), failing, async (s, jobs, failed) => {
@@ -62,7 +62,7 @@ describe('a campaign with several at work', () => {
     );
   });
 
-  it('breaks off at the same seed, with the same error', async () => {
+  it('aborts at the same seed with the same error as with one worker', async () => {
     const fault = fc.integer({ min: 1, max: 30 });
     await fc.assert(
       fc.asyncProperty(fc.scheduler(), fault, fault, fc.boolean(), async (s, first, second, differs) => {
@@ -87,7 +87,7 @@ describe('a campaign with several at work', () => {
     );
   });
 
-  it('tells on Ctrl-C of the seeds before the first that was not made', async () => {
+  it('reports the seeds before the first unfinished one on Ctrl-C', async () => {
     await fc.assert(
       fc.asyncProperty(fc.scheduler(), fc.integer({ min: 1, max: 60 }), async (s, when) => {
         let made = 0;
@@ -117,7 +117,7 @@ describe('a campaign with several at work', () => {
     );
   });
 
-  it('ends with exit code 2 where the scenario cannot be opened, before any worker starts', async () => {
+  it('exits with code 2 before any worker starts if the scenario cannot be opened', async () => {
     const s = fc.sample(fc.scheduler(), { numRuns: 1, seed: 1 })[0];
     if (s === undefined) throw new Error('there is one');
     const { code, document } = await campaign(
@@ -149,7 +149,7 @@ describe('a campaign with several at work', () => {
   });
 });
 
-it('a thread that finds another scenario than the campaign began with makes no runs of it', async () => {
+it('a thread refuses to run if the scenario has changed since the campaign began', async () => {
   const sandbox = new Sandbox();
   const bench = new FakeBackend();
   const yieldNow = (): Promise<void> => Promise.resolve();

@@ -5,101 +5,107 @@ import type { ExternalInputs } from '../../backend/external-inputs.ts';
 import type { SmallestRun } from '../../shrink/shrink-result.ts';
 import type { Outcome, ScenarioChanges } from '../../backend/simulation-backend.ts';
 
-/** Seeds one after the other, both ends included. */
+/** An inclusive range of consecutive seeds. */
 export interface SeedRange {
   readonly from: number;
   readonly to: number;
 }
 
-/** What all runs of a campaign have in common: plain data, which a thread can be given. */
+/** The settings that all runs of a campaign share, as plain data that can be sent to a thread. */
 export interface CampaignSetup {
   /** Name of the scenario, or path of its file, as given. */
   readonly scenario: string;
   readonly changes: ScenarioChanges;
-  /** Digest of what the scenario said when the campaign began: each thread reads it for itself. */
+  /** The scenario's digest when the campaign began. Each thread reads the scenario itself, and compares. */
   readonly digest: string;
-  /** The known bug that a system of the user's own is loaded with. Absent: none, or it is in this program. */
+  /**
+   * The known bug that a user's system is loaded with. Absent if there is none, or if it is bundled into this
+   * program.
+   */
   readonly mutant?: string;
-  /** The release that its programs begin with. Absent: none, or the scenario names it. */
+  /** The release that the programs start with. Absent if there is none, or if the scenario names it. */
   readonly upgradeFrom?: string;
   /** Directory for traces and reports, as given. */
   readonly out: string;
-  /** What, beside the seed, makes one of the runs again. */
+  /** The options that, together with a seed, repeat one of the runs. */
   readonly rerun: Rerun;
 }
 
-/** What a campaign needs to know of a run: plain data, which a thread can give back. */
+/** The result of one run of a campaign, as plain data that a thread can return. */
 export interface CompletedRun extends RunEvidence {
   readonly seed: number;
   readonly result: RunResult;
   readonly observations: Outcome['observations'];
-  /** Faults in its plan. */
+  /** The number of faults in the run's plan. */
   readonly faults: number;
-  /** Faults and requests that could not happen in it. */
+  /** The number of faults and requests that were skipped. */
   readonly skipped: number;
-  /** What the code of a user's system has read by the end of it; absent: nothing. */
+  /** The external inputs that a user's system had read by the end of the run, if any. */
   readonly inputs?: ExternalInputs;
-  /** How long it took. */
+  /** The run's wall-clock time in milliseconds. */
   readonly realMs: number;
 }
 
-/** The runs of a range, up to the first that came to no verdict. */
+/** The runs of a range, up to the first one that ended without a verdict. */
 export interface CompletedRange {
   readonly runs: readonly CompletedRun[];
-  /** Why the next one came to none; null if all are there. */
+  /** The error of the run that ended without a verdict, or null if the range is complete. */
   readonly fault: CommandError | null;
 }
 
-/** Runs from the start of a range that a thread has made and added up. */
-export interface MadePart {
-  /** How many there are. */
+/** The tallied result of the first runs of a range, which a thread has executed. */
+export interface PartialRangeResult {
+  /** The number of runs. */
   readonly runs: number;
-  /** Whether the next one came to no verdict. */
+  /** Whether the next run ended without a verdict. */
   readonly hasFault: boolean;
-  /** All that is known of them: a packed `RangeResult`. */
+  /** The results, as a packed `RangeResult`. */
   readonly text: string;
 }
 
-/** A failure that is to be made smaller. */
+/** A failure for a thread to shrink. */
 export interface ShrinkTask {
   readonly seed: Seed;
   readonly violation: Violation;
-  /** Real time that the search may take, in milliseconds. */
+  /** The time limit for shrinking, in milliseconds. */
   readonly shrinkMs: number;
-  /** Where the file of the smallest run will be, as a path from the current directory. */
+  /** The directory of the shrunk scenario, relative to the current directory. */
   readonly directory: string;
 }
 
 /** Executes the runs of a campaign. A run comes out the same with any number of workers. */
 export interface WorkerPool {
-  /** Tasks that can run at a time. */
+  /** The number of tasks that can run in parallel. */
   readonly size: number;
-  /** Makes the runs of a range. Never throws. */
+  /** Executes the runs of a range. It never throws. */
   runs(range: SeedRange): Promise<CompletedRange>;
   /**
-   * Makes a run that violated a property once more, and writes its trace and its report.
+   * Repeats a failed run, and writes its trace and its report.
    *
    * @throws {CommandError} as `execute` does
    */
   files(run: CompletedRun): Promise<FailureFiles>;
-  /** Has whatever is under way end with an error of kind `interrupted`, soon. */
+  /** Makes all running tasks end soon with an error of kind `interrupted`. */
   stop(): void;
-  /** To be called when there is nothing more to do. */
+  /** Releases the workers. Call it when all tasks are done. */
   close(): Promise<void>;
 }
 
-/** What threads can do besides, without telling the main thread of each run. */
+/**
+ * A pool of worker threads, which can also tally ranges and shrink failures without reporting each run to the
+ * main thread.
+ */
 export interface CampaignThreads extends WorkerPool {
   /**
-   * Makes runs from the start of a range, for some seconds, and adds them up.
+   * Executes runs from the start of a range for a few seconds, and tallies them.
    *
-   * @throws {CommandError} if that was interrupted, or the thread has ended
+   * @throws {CommandError} if it was interrupted, or if the thread has ended
    */
-  part(range: SeedRange): Promise<MadePart>;
+  part(range: SeedRange): Promise<PartialRangeResult>;
   /**
-   * Looks for the smallest run that fails in the same way. Null if it cannot be written as a scenario file.
+   * Shrinks a failure. Returns null if the result cannot be written as a scenario file.
    *
-   * @throws {CommandError} if the system or the simulator has a fault
+   * @throws {CommandError} if the system or the simulator throws an error
    */
   smallest(failure: ShrinkTask): Promise<SmallestRun | null>;
 }

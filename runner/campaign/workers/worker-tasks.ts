@@ -21,7 +21,12 @@ export class WorkerTasks {
   private readonly yieldNow: YieldNow;
   private readonly inputs: ProtectedFiles;
 
-  /** @throws {CommandError} as {@link SimulationBackend.open} does, or if the scenario is not the one that the campaign began with */
+  /**
+   * Opens the campaign's scenario.
+   *
+   * @throws {CommandError} as {@link SimulationBackend.open} does, or if the scenario has changed since the
+   *   campaign began
+   */
   constructor(
     setup: CampaignSetup,
     host: Host,
@@ -56,7 +61,9 @@ export class WorkerTasks {
     return repeatWithFiles(() => this.scenario.prepare(seed), { result, realMs }, this.execution(seed));
   }
 
-  /** See {@link WorkerPool.smallest}. `pressed`: whether the smallest run so far is to do. */
+  /**
+   * See {@link CampaignThreads.smallest}. Once `pressed` returns true, the smallest run so far is returned.
+   */
   async smallest(
     { seed, violation, shrinkMs, directory }: ShrinkTask,
     pressed: () => boolean,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Fault } from '../../index.ts';
-import { faultsCounted } from '../../../reports/text/fault-count.ts';
+import { formatFaultCounts } from '../../../reports/text/fault-count.ts';
 import { formatFault } from './fault.ts';
 import { nodesOfFault } from '../../index.ts';
 
@@ -81,13 +81,13 @@ describe('formatFault', () => {
 
 describe('the summary of fault counts', () => {
   it('lists all kinds in table order with their nouns, and unknown kinds last by name', () => {
-    expect(faultsCounted({ zap: 3, suspend: 1, crash: 1, partition: 2, ask: 1, isolate: 0 })).toEqual([
+    expect(formatFaultCounts({ zap: 3, suspend: 1, crash: 1, partition: 2, ask: 1, isolate: 0 })).toEqual([
       '2 partitions',
       '1 crash',
       '1 suspended machine',
       '1 ask',
       '3 zap',
     ]);
-    expect(faultsCounted({})).toEqual([]);
+    expect(formatFaultCounts({})).toEqual([]);
   });
 });

@@ -9,7 +9,7 @@ const LAUNCHER = fileURLToPath(new URL('../../../../cli/launch.mjs', import.meta
 export class LaunchedCommand {
   stdout = '';
   stderr = '';
-  /** Its exit code; null if a signal has ended it. */
+  /** Resolves to the exit code, or to null if a signal ended the process. */
   readonly ended: Promise<number | null>;
   private readonly process: ChildProcess;
 
@@ -28,8 +28,8 @@ export class LaunchedCommand {
     this.process.kill(signal);
   }
 
-  /** Waits until it has said something. */
-  async says(text: string): Promise<void> {
+  /** Waits until the process has printed a text to stdout or stderr. */
+  async waitForOutput(text: string): Promise<void> {
     while (!this.stdout.includes(text) && !this.stderr.includes(text)) {
       if (this.process.exitCode !== null) throw new Error(`it has ended without '${text}': ${this.stderr}`);
       await sleep(50);

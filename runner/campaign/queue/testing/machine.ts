@@ -3,8 +3,8 @@ import { FakeBackend, resultOf } from '../../../../cli/testing/fake-backend.ts';
 import { Sandbox } from '../../../../cli/testing/sandbox.ts';
 import { fakeThreads } from '../../../testing/fake-threads.ts';
 
-/** A machine that shares campaigns with others. Its runs come out as the test says: seed 7 fails. */
-export class Machine extends Sandbox {
+/** A fake machine for tests of queued campaigns. Its runs are scripted: only seed 7 fails. */
+export class QueueMachine extends Sandbox {
   readonly backend = new FakeBackend();
   private readonly url: string;
   private work: Promise<unknown> = Promise.resolve();
@@ -21,24 +21,24 @@ export class Machine extends Sandbox {
       });
   }
 
-  /** Starts a campaign whose runs others make. */
+  /** Starts a campaign whose runs other machines execute. */
   start(...argv: string[]): Promise<number> {
     return this.run(this.backend, ...argv, '--queue', this.url);
   }
 
-  /** Begins to work for others. */
+  /** Starts a worker on this machine. */
   begin(): this {
     this.work = this.run(this.backend, 'worker', '--queue', this.url);
     return this;
   }
 
-  /** Stops that. */
+  /** Stops the worker, and waits until it has ended. */
   async leave(): Promise<void> {
     this.pressCtrlC();
     await this.work;
   }
 
-  async says(text: string): Promise<void> {
+  async waitForOutput(text: string): Promise<void> {
     await expect.poll(() => this.stdout, { timeout: 20_000 }).toContain(text);
   }
 

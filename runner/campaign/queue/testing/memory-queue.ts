@@ -1,7 +1,7 @@
 import type * as BullMq from 'bullmq';
 import { pause } from '../until-pressed.ts';
 
-/** How long the server takes to answer. */
+/** The simulated round-trip time to the server. */
 const ROUND_TRIP_MS = 2;
 
 interface NewJob {
@@ -23,36 +23,39 @@ class WaitingError extends Error {}
 /** The jobs of one queue. */
 class Jobs {
   readonly byId = new Map<string, Stored>();
-  /** The first one is next. */
+  /** The waiting jobs, the next one first. */
   readonly waiting: Stored[] = [];
   readonly counts = { active: 0, completed: 0, workers: 0 };
   /** Workers that have room for a job. */
   private readonly takers: ((job: Stored) => boolean)[] = [];
 
   add(job: Stored, isNext: boolean): void {
-    // One that has gone does not take it.
+    // A worker that has gone declines the job.
     while (this.takers.length > 0) if (this.takers.shift()?.(job) === true) return;
     if (isNext) this.waiting.unshift(job);
     else this.waiting.push(job);
   }
 
-  ask(taker: (job: Stored) => boolean): void {
+  requestJob(taker: (job: Stored) => boolean): void {
     const [job] = this.waiting;
     if (job === undefined) this.takers.push(taker);
     else if (taker(job)) this.waiting.shift();
   }
 }
 
-async function answered<R>(action: () => R): Promise<R> {
+async function afterRoundTrip<R>(action: () => R): Promise<R> {
   await pause(ROUND_TRIP_MS);
   return action();
 }
 
-/** A server for queues in memory, with as much of BullMQ as sharing out seeds needs. */
+/** An in-memory queue server with as much of BullMQ's API as distributing seeds needs. */
 export class MemoryQueues {
   private readonly queues = new Map<string, Jobs>();
 
-  /** The package, for one machine. Once that `isLost`, nothing that it does arrives, and its jobs go to others when their locks end. */
+  /**
+   * Returns a fake BullMQ module for one machine. Once `isLost` is true, its writes are dropped, and its jobs
+   * go to others when their locks expire.
+   */
   client(isLost: () => boolean = () => false): typeof BullMq {
     const jobsOf = (name: string): Jobs => {
       const jobs = this.queues.get(name) ?? new Jobs();
@@ -79,17 +82,17 @@ function queueEnd(jobs: Jobs, isLost: () => boolean): object {
     jobs.add(job, opts.lifo === true);
   };
   return {
-    addBulk: (added: readonly NewJob[]) => answered(() => added.forEach(add)),
+    addBulk: (added: readonly NewJob[]) => afterRoundTrip(() => added.forEach(add)),
     getJob: (id: string) =>
-      answered(() => {
+      afterRoundTrip(() => {
         const job = jobs.byId.get(id);
         return job && { ...job };
       }),
-    getJobCounts: () => answered(() => ({ ...jobs.counts, waiting: jobs.waiting.length })),
-    getWorkersCount: () => answered(() => jobs.counts.workers),
-    getJobLogs: () => answered(() => ({ logs: [] })),
+    getJobCounts: () => afterRoundTrip(() => ({ ...jobs.counts, waiting: jobs.waiting.length })),
+    getWorkersCount: () => afterRoundTrip(() => jobs.counts.workers),
+    getJobLogs: () => afterRoundTrip(() => ({ logs: [] })),
     remove: (id: string) =>
-      answered(() => {
+      afterRoundTrip(() => {
         if (jobs.byId.get(id)?.finishedOn !== undefined) jobs.counts.completed -= 1;
         return Number(jobs.byId.delete(id));
       }),
@@ -114,7 +117,7 @@ function workerEnd(
     const returnvalue = await process(job).catch((error: unknown) => {
       if (!(error instanceof WaitingError)) throw error;
     });
-    // As late as BullMQ can notice it.
+    // Wait as long as BullMQ can take to notice a lost worker.
     if (isLost()) await pause(lockDuration + 2 * stalledInterval);
     jobs.counts.active -= 1;
     if (isLost() || returnvalue === undefined) jobs.add(job, true);
@@ -122,7 +125,7 @@ function workerEnd(
       Object.assign(job, { returnvalue, finishedOn: 1 });
       jobs.counts.completed += 1;
     }
-    jobs.ask(take);
+    jobs.requestJob(take);
   };
   const take = (job: Stored): boolean => {
     if (isClosed || isLost()) return false;
@@ -131,7 +134,7 @@ function workerEnd(
     return true;
   };
   jobs.counts.workers += 1;
-  for (let slot = 0; slot < concurrency; slot += 1) jobs.ask(take);
+  for (let slot = 0; slot < concurrency; slot += 1) jobs.requestJob(take);
   return {
     close() {
       isClosed = true;

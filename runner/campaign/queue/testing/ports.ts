@@ -15,7 +15,7 @@ export async function freePort(): Promise<number> {
 }
 
 /** Waits until a server that was started takes connections. */
-export async function answers(port: number, started: ChildProcess): Promise<void> {
+export async function waitUntilListening(port: number, started: ChildProcess): Promise<void> {
   for (;;) {
     const socket = connect(port, '127.0.0.1');
     try {

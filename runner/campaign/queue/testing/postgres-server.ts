@@ -4,15 +4,15 @@ import { once } from 'node:events';
 import { chownSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { answers, freePort } from './ports.ts';
+import { waitUntilListening, freePort } from './ports.ts';
 
 /** Where Debian puts the programs of each version. */
 const VERSIONS = '/usr/lib/postgresql';
 
-/** It refuses to run as root. */
+/** The user id of `nobody`, because PostgreSQL refuses to run as root. */
 const NOBODY = 65_534;
 
-/** A PostgreSQL of the test's own, on a free port of this machine. */
+/** A PostgreSQL server for one test, on a free local port. */
 export class PostgresServer {
   readonly url: string;
   private readonly directory: string;
@@ -40,11 +40,11 @@ export class PostgresServer {
     const port = await freePort();
     const place = ['-D', data, '-k', directory, '-h', '127.0.0.1', '-p', String(port)];
     const started = spawn(join(programs, 'postgres'), [...place, '-c', 'fsync=off'], options);
-    await answers(port, started);
+    await waitUntilListening(port, started);
     return new PostgresServer(port, directory, started);
   }
 
-  /** Ends it, and takes its data away. */
+  /** Stops the server and deletes its data. */
   async remove(): Promise<void> {
     const over = once(this.process, 'exit');
     this.process.kill('SIGINT');

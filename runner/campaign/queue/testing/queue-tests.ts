@@ -1,6 +1,6 @@
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { resultOf } from '../../../../cli/testing/fake-backend.ts';
-import { Machine } from './machine.ts';
+import { QueueMachine } from './machine.ts';
 import { PASSWORD } from './redis-server.ts';
 
 /** A server that keeps queues. */
@@ -11,12 +11,15 @@ interface TestedServer {
 
 const CAMPAIGN = ['--seeds', '1..200', '--json'];
 
-/** What must hold whichever server keeps the queue. Returns how a test gets a machine. */
-export function queueTests(start: () => Promise<TestedServer>): () => Machine {
+/**
+ * Defines the tests that every kind of queue server must pass. Returns a factory of machines for further
+ * tests.
+ */
+export function queueTests(start: () => Promise<TestedServer>): () => QueueMachine {
   let server: TestedServer;
-  const machines: Machine[] = [];
-  const machine = (): Machine => {
-    const made = new Machine(server.url);
+  const machines: QueueMachine[] = [];
+  const machine = (): QueueMachine => {
+    const made = new QueueMachine(server.url);
     machines.push(made);
     return made;
   };
@@ -33,7 +36,7 @@ export function queueTests(start: () => Promise<TestedServer>): () => Machine {
     }
   });
 
-  it('a campaign that was stopped goes on with what is done', async () => {
+  it('resumes an interrupted campaign from the finished ranges', async () => {
     const starter = machine();
     const first = machine();
     first.backend.outcome = (seed) => {
@@ -42,7 +45,7 @@ export function queueTests(start: () => Promise<TestedServer>): () => Machine {
     };
     first.begin();
     expect(await starter.start(...CAMPAIGN)).toBe(130);
-    await first.says('runs completed for chaos');
+    await first.waitForOutput('runs completed for chaos');
     await first.leave();
     const second = machine().begin();
     expect(await starter.start(...CAMPAIGN)).toBe(1);
@@ -52,7 +55,7 @@ export function queueTests(start: () => Promise<TestedServer>): () => Machine {
     expect(second.backend.runs.length).toBeLessThan(150);
   });
 
-  it('a worker refuses a campaign with other code, and says what differs', async () => {
+  it('makes a worker with different code refuse the campaign, and names the difference', async () => {
     const [old, edited, other, right, starter] = [machine(), machine(), machine(), machine(), machine()];
     for (const each of [edited, right, starter]) each.backend.inputs = { 'the variable LIMIT': 'a1' };
     other.backend.inputs = { 'the variable LIMIT': 'b2' };
@@ -62,14 +65,16 @@ export function queueTests(start: () => Promise<TestedServer>): () => Machine {
     edited.begin();
     other.begin();
     const ended = starter.start(...CAMPAIGN);
-    await old.says(
+    await old.waitForOutput(
       'not joining chaos, seeds 1..200: it was started with a different build of Lockstep (c0de00000000c0de) than this worker has (0ld0000000000000)',
     );
-    await edited.says(
+    await edited.waitForOutput(
       'chaos, or a file that it needs, differs between this machine (ed17ed) and the campaign (5ce7a310)',
     );
-    await other.says('the variable LIMIT, which chaos reads, differs between this machine and the campaign');
-    // Which of the workers comes first is open.
+    await other.waitForOutput(
+      'the variable LIMIT, which chaos reads, differs between this machine and the campaign',
+    );
+    // The order in which the workers refuse is not determined.
     for (const reason of [/cannot join: .*a different build/, /cannot join: .*differs between this machine/])
       await expect.poll(() => starter.stderr, { timeout: 20_000 }).toMatch(reason);
     right.begin();
@@ -77,7 +82,7 @@ export function queueTests(start: () => Promise<TestedServer>): () => Machine {
     expect([old, edited, other].map(({ backend }) => backend.runs.length)).toEqual([0, 0, 0]);
   });
 
-  it('a run without a verdict ends the campaign as it does on one machine', async () => {
+  it('ends the campaign at a run without a verdict, as a single machine does', async () => {
     const [worker, starter, alone] = [machine(), machine(), machine()];
     worker.backend.outcome = alone.backend.outcome = (seed) => {
       if (seed === 120) throw new Error('the simulator has a bug');
@@ -92,7 +97,7 @@ export function queueTests(start: () => Promise<TestedServer>): () => Machine {
     expect(starter.stdout.replace(/ in .*/, '')).toBe(alone.stdout.replace(/ in .*/, ''));
   });
 
-  it('long ranges are made in parts', async () => {
+  it('splits a range that takes too long into parts', async () => {
     const [worker, starter, alone] = [machine(), machine(), machine()];
     worker.tickMs = 4_000;
     worker.begin();

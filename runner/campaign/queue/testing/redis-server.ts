@@ -5,12 +5,12 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { answers, freePort } from './ports.ts';
+import { waitUntilListening, freePort } from './ports.ts';
 
-/** No command may show it. */
+/** The server's password, which no command may print. */
 export const PASSWORD = 'pa55word';
 
-/** A Redis of the test's own, on a free port of this machine. It keeps its data when it is restarted. */
+/** A Redis server for one test, on a free local port. It keeps its data across restarts. */
 export class RedisServer {
   readonly port: number;
   private readonly directory = mkdtempSync(join(tmpdir(), 'lockstep-redis-'));
@@ -30,17 +30,17 @@ export class RedisServer {
     return `redis://:${PASSWORD}@127.0.0.1:${this.port}`;
   }
 
-  /** How many jobs a living worker has. */
+  /** Returns the number of jobs that are locked by a live worker. */
   async locks(): Promise<number> {
-    return (await this.ask('KEYS', '*:lock')).split('\n').filter((line) => line.endsWith(':lock')).length;
+    return (await this.execute('KEYS', '*:lock')).split('\n').filter((line) => line.endsWith(':lock')).length;
   }
 
-  /** Loses all its data. */
+  /** Deletes all data of the server. */
   async forget(): Promise<void> {
-    await this.ask('FLUSHALL');
+    await this.execute('FLUSHALL');
   }
 
-  /** Starts it again, with the data that it had. */
+  /** Starts the server, with the data that it had before. */
   async resume(): Promise<void> {
     const options = ['--port', String(this.port), '--bind', '127.0.0.1', '--requirepass', PASSWORD];
     const started = spawn(
@@ -52,10 +52,10 @@ export class RedisServer {
     );
     await once(started, 'spawn');
     this.process = started;
-    await answers(this.port, started);
+    await waitUntilListening(this.port, started);
   }
 
-  /** Ends it. */
+  /** Stops the server. */
   async stop(): Promise<void> {
     const { process: started } = this;
     this.process = null;
@@ -65,13 +65,13 @@ export class RedisServer {
     await over;
   }
 
-  /** Ends it, and takes its data away. */
+  /** Stops the server and deletes its data. */
   async remove(): Promise<void> {
     await this.stop();
     rmSync(this.directory, { recursive: true, force: true });
   }
 
-  private async ask(...command: string[]): Promise<string> {
+  private async execute(...command: string[]): Promise<string> {
     const connection = ['-p', String(this.port), '-a', PASSWORD, '--no-auth-warning', '--raw'];
     return (await promisify(execFile)('redis-cli', [...connection, ...command])).stdout;
   }

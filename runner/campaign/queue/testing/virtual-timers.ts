@@ -1,7 +1,7 @@
-/** Runs asynchronous code on a virtual clock: while it goes on, `setTimeout` and `clearTimeout` are those of that clock. */
+/** Runs asynchronous code on a virtual clock, replacing `setTimeout` and `clearTimeout` until it finishes. */
 export async function onVirtualClock<R>(action: (clock: () => number) => Promise<R>): Promise<R> {
   const real = { setTimeout, clearTimeout };
-  /** By the millisecond in which they are due. */
+  /** The pending timers, by the millisecond in which they are due. */
   const timers = new Map<number, (() => void)[]>();
   const cleared = new WeakSet<object>();
   let now = 0;
