@@ -7,7 +7,7 @@ import { stateOf } from '../testing/election.ts';
 import { clientOperations } from './client-operations.ts';
 
 const CLIENT = 3;
-const bench = (): MonitorFixture => new MonitorFixture(clientOperations(context)).startAll();
+const fixture = (): MonitorFixture => new MonitorFixture(clientOperations(context)).startAll();
 
 const read = (tag: number) => ({ kind: 'read' as const, tag, query: { kind: 'get' as const, key: 0 } });
 const answer = (tag: number, index: number) => ({ kind: 'answer' as const, tag, index, answer: 1 });
@@ -24,14 +24,14 @@ const BOUND = leaderReturnsWithin(context) + options.leaderLeaseTimeout + 2 * op
 
 describe('answered', () => {
   it('fails if a request gets no response', () => {
-    const b = bench();
+    const b = fixture();
     b.request(0, read(1), CLIENT);
     b.pass(LONG);
     expect(b.violated).toEqual(['answered']);
   });
 
   it('counts a refusal as a response', () => {
-    const b = bench();
+    const b = fixture();
     for (let i = 0; i < 20; i += 1) {
       b.respond(0, b.request(0, read(i), CLIENT), refused);
       b.pass(1_000_000);
@@ -42,14 +42,14 @@ describe('answered', () => {
   });
 
   it('forgets the pending requests of a node that stops', () => {
-    const b = bench();
+    const b = fixture();
     b.request(0, read(1), CLIENT);
     b.stop(0).pass(LONG);
     expect(b.violated).toEqual([]);
   });
 
   it('restarts the bound whenever the conditions change', () => {
-    const b = bench();
+    const b = fixture();
     b.request(0, read(1), CLIENT);
     for (let i = 0; i < 100; i += 1) b.conditions().pass(1_000_000);
     expect(b.violated).toEqual([]);
@@ -58,11 +58,11 @@ describe('answered', () => {
   });
 
   it('exempts a node that is paused, waits for its disk, or has degraded links', () => {
-    const paused = bench();
+    const paused = fixture();
     paused.world.node(0).paused = true;
-    const saving = bench();
+    const saving = fixture();
     saving.world.node(0).savingSince = 0;
-    const bad = bench();
+    const bad = fixture();
     bad.world.setLink(0, 1, { loss: 0.5 });
     for (const b of [paused, saving, bad]) {
       b.request(0, read(1), CLIENT);
@@ -81,7 +81,7 @@ describe('answered', () => {
       b.step(0, { ...state, replica: { ...state.replica, applied: index } });
     };
     const queued = (): MonitorFixture => {
-      const b = bench();
+      const b = fixture();
       const writes = Array.from({ length: QUEUED }, (_, i) => put(1, 0, i));
       b.step(0, withImage(stateOf(b, 0), withEntries(preparedDisk(0), noop(1), ...writes)));
       b.request(0, read(1), CLIENT);
@@ -115,13 +115,13 @@ describe('answered', () => {
 
 describe('read-your-writes', () => {
   it("fails if a read misses the client's own earlier write", () => {
-    const b = bench();
+    const b = fixture();
     b.deliver(0, CLIENT, result(7)).send(CLIENT, 1, read(2)).deliver(1, CLIENT, answer(2, 6));
     expect(b.violated).toEqual(['read-your-writes']);
   });
 
   it('passes if the read reflects the write, or began before the write was acknowledged', () => {
-    const b = bench();
+    const b = fixture();
     b.deliver(0, CLIENT, result(7)).send(CLIENT, 1, read(2)).deliver(1, CLIENT, answer(2, 7));
     b.send(CLIENT, 1, read(3)).deliver(0, CLIENT, result(9)).send(CLIENT, 2, read(3));
     b.deliver(1, CLIENT, answer(3, 8)).end();
@@ -131,7 +131,7 @@ describe('read-your-writes', () => {
 
   it('names a clock that is, or recently was, beyond the drift bound if reads use leases', () => {
     const messages = [0, 100_000, 20_000_000].map((after) => {
-      const b = bench();
+      const b = fixture();
       b.world.node(2).ppm = -600;
       b.conditions();
       b.world.node(2).ppm = 0;

@@ -15,17 +15,17 @@ const BALANCER = 5;
 
 /** Two clients and three members. Each request has its own tag. */
 class Clients {
-  readonly bench: MonitorFixture;
+  readonly fixture: MonitorFixture;
   private tag = 0;
 
   constructor(names: readonly string[] = ['ann', 'bob']) {
-    this.bench = new MonitorFixture(clientOperations(context), 3, names).startAll();
+    this.fixture = new MonitorFixture(clientOperations(context), 3, names).startAll();
   }
 
   asks(client: number, command: { kind: 'put'; key: number; value: number } | 'get'): number {
     this.tag += 1;
     const { tag } = this;
-    this.bench.send(
+    this.fixture.send(
       client,
       0,
       command === 'get'
@@ -44,7 +44,7 @@ class Clients {
   }
 
   hears(client: number, body: ClusterTypes['Response']): this {
-    this.bench.respond(client, 1, body);
+    this.fixture.respond(client, 1, body);
     return this;
   }
 
@@ -62,7 +62,7 @@ class Clients {
   }
 
   get violated(): string[] {
-    return this.bench.end().violated;
+    return this.fixture.end().violated;
   }
 }
 
@@ -74,23 +74,23 @@ describe('linearizable', () => {
     c.gets(BOB);
     c.read(BOB, null);
     expect(c.violated).toEqual(['linearizable']);
-    expect(c.bench.violations[0]?.detail.message).toContain('get: found nothing');
+    expect(c.fixture.violations[0]?.detail.message).toContain('get: found nothing');
   });
 
   it('does not count a request that a balancer forwards as a second operation, which could explain old values', () => {
-    const { bench } = new Clients(['ann', 'bob', 'balancer']);
+    const { fixture } = new Clients(['ann', 'bob', 'balancer']);
     const puts = (value: number, tag: number): void => {
       const command = { kind: 'put', key: 0, value } as const;
-      bench.send(ANN, BALANCER, { kind: 'command', tag, session: 1, sequence: tag, command });
-      bench.send(BALANCER, 0, { kind: 'command', tag: tag + 100, session: 1, sequence: tag, command });
+      fixture.send(ANN, BALANCER, { kind: 'command', tag, session: 1, sequence: tag, command });
+      fixture.send(BALANCER, 0, { kind: 'command', tag: tag + 100, session: 1, sequence: tag, command });
       const result = { kind: 'put', previous: value === 7 ? null : 7 } as const;
-      bench.respond(ANN, tag, { kind: 'outcome', status: 'written', index: tag, result });
+      fixture.respond(ANN, tag, { kind: 'outcome', status: 'written', index: tag, result });
     };
     puts(7, 1);
     puts(8, 2);
-    bench.send(BOB, BALANCER, { kind: 'read', tag: 1, query: { kind: 'get', key: 0 } });
-    bench.respond(BOB, 3, { kind: 'outcome', status: 'read', index: 2, value: 7 });
-    expect(bench.end().violated).toEqual(['linearizable']);
+    fixture.send(BOB, BALANCER, { kind: 'read', tag: 1, query: { kind: 'get', key: 0 } });
+    fixture.respond(BOB, 3, { kind: 'outcome', status: 'read', index: 2, value: 7 });
+    expect(fixture.end().violated).toEqual(['linearizable']);
   });
 
   it('allows a read that overlaps a write to return either value', () => {
@@ -100,7 +100,7 @@ describe('linearizable', () => {
       c.gets(BOB);
       c.wrote(ANN, null).read(BOB, seen);
       expect(c.violated).toEqual([]);
-      expect(c.bench.exercised.get('linearizable')).toBe(2);
+      expect(c.fixture.exercised.get('linearizable')).toBe(2);
     }
   });
 
@@ -141,7 +141,7 @@ describe('linearizable', () => {
   it('treats the outcome of an operation as unknown when its client goes down', () => {
     const c = new Clients();
     c.puts(ANN, 7);
-    c.bench.stop(ANN);
+    c.fixture.stop(ANN);
     c.gets(BOB);
     c.read(BOB, 7);
     expect(c.violated).toEqual([]);
@@ -152,7 +152,7 @@ describe('linearizable', () => {
     const tag = c.gets(BOB);
     c.puts(ANN, 7);
     c.wrote(ANN, null);
-    c.bench.send(BOB, 1, { kind: 'read', tag, query: { kind: 'get', key: 0 } });
+    c.fixture.send(BOB, 1, { kind: 'read', tag, query: { kind: 'get', key: 0 } });
     c.read(BOB, null);
     expect(c.violated).toEqual([]);
   });
@@ -168,14 +168,14 @@ describe('linearizable', () => {
 
   it('checks a read even if a clock is beyond the drift bound, and names the clock', () => {
     const c = new Clients();
-    c.bench.world.node(2).ppm = -600;
-    c.bench.conditions();
+    c.fixture.world.node(2).ppm = -600;
+    c.fixture.conditions();
     c.puts(ANN, 7);
     c.wrote(ANN, null);
     c.gets(BOB);
     c.read(BOB, null);
     expect(c.violated).toEqual(['linearizable']);
-    expect(c.bench.violations[0]?.detail.message).toContain('with `reads: read-index`');
+    expect(c.fixture.violations[0]?.detail.message).toContain('with `reads: read-index`');
   });
 });
 

@@ -24,7 +24,7 @@ const members = (...ids: readonly number[]): readonly Member[] =>
   ids.map((id) => ({ id, incarnation: id + 1, suffrage: 'voter' }));
 
 /** Starts one controller that has reported the members on its disk. */
-function bench(): ControllerFixture {
+function fixture(): ControllerFixture {
   const b = new ControllerFixture(clusterEventsFamily()).startController(0);
   says(b, 0, 'members.changed', { index: b.controller(0).raft.configuration.index, peers: peers(0, 1, 2) });
   return b;
@@ -47,18 +47,18 @@ function elected(b: ControllerFixture, term: number): void {
 
 describe('membership-events (S0.6)', () => {
   it('passes if each change has one event with its index and its members', () => {
-    const b = reconfigured(bench(), 0, 1);
+    const b = reconfigured(fixture(), 0, 1);
     says(b, 0, 'members.changed', { index: 2, peers: peers(0, 1) });
     expect(b.end().violated).toEqual([]);
     expect(b.exercised.get('membership-events')).toBe(2);
   });
 
   it('fails if a change is not reported', () => {
-    expect(reconfigured(bench(), 0, 1).end().violated).toEqual(['membership-events']);
+    expect(reconfigured(fixture(), 0, 1).end().violated).toEqual(['membership-events']);
   });
 
   it('fails if a change is reported twice', () => {
-    const b = reconfigured(bench(), 0, 1);
+    const b = reconfigured(fixture(), 0, 1);
     for (let i = 0; i < 2; i += 1) says(b, 0, 'members.changed', { index: 2, peers: peers(0, 1) });
     expect(b.violated).toEqual(['membership-events']);
   });
@@ -69,14 +69,14 @@ describe('membership-events (S0.6)', () => {
       { index: 4, peers: peers(0, 1) },
       { index: 2, peers: [] },
     ]) {
-      const b = reconfigured(bench(), 0, 1);
+      const b = reconfigured(fixture(), 0, 1);
       says(b, 0, 'members.changed', wrong);
       expect(b.violated).toEqual(['membership-events']);
     }
   });
 
   it('expects no event for a step that a crash interrupted', () => {
-    expect(reconfigured(bench(), 0, 1).stop(0).end().violated).toEqual([]);
+    expect(reconfigured(fixture(), 0, 1).stop(0).end().violated).toEqual([]);
   });
 });
 
@@ -93,7 +93,7 @@ describe('membership-remembered (S0.6, OpenZiti #2906, #3501)', () => {
    * those at `settled`.
    */
   function back(settled: number, index: number, ...ids: readonly number[]): ControllerFixture {
-    const b = reconfigured(bench(), 0, 1).ignoring('membership-events');
+    const b = reconfigured(fixture(), 0, 1).ignoring('membership-events');
     says(b, 0, 'members.changed', { index: 2, peers: peers(0, 1) });
     const state = b.controller(0);
     b.stop(0).startWith(0, { ...state, raft: { ...state.raft, commit: 1 }, settled });
@@ -120,13 +120,13 @@ describe('membership-remembered (S0.6, OpenZiti #2906, #3501)', () => {
   });
 
   it('fails if the list has different members than the report', () => {
-    const b = reconfigured(bench(), 0, 1).ignoring('membership-events');
+    const b = reconfigured(fixture(), 0, 1).ignoring('membership-events');
     says(b, 0, 'members.changed', { index: 2, peers: peers(0, 1, 2) });
     expect(moved(b).end().violated).toEqual(['membership-remembered']);
   });
 
   it('accepts a node that knows of its removal and lists no members', () => {
-    const b = bench().ignoring('membership-events');
+    const b = fixture().ignoring('membership-events');
     b.raft(0, { durable: { ...b.controller(0).raft.durable, removed: true } });
     expect(moved(b).end().violated).toEqual([]);
     expect(b.exercised.get('membership-remembered')).toBe(1);
@@ -135,7 +135,7 @@ describe('membership-remembered (S0.6, OpenZiti #2906, #3501)', () => {
 
 describe('leadership-events (S0.6, OpenZiti #2684)', () => {
   it('passes if gaining and losing leadership are each reported once per term', () => {
-    const b = bench();
+    const b = fixture();
     elected(b, 3);
     says(b, 0, 'leadership.gained');
     b.raft(0, { role: { kind: 'follower', transfer: null } });
@@ -145,7 +145,7 @@ describe('leadership-events (S0.6, OpenZiti #2684)', () => {
   });
 
   it('fails if gaining leadership is reported twice in one term', () => {
-    const b = bench();
+    const b = fixture();
     elected(b, 3);
     says(b, 0, 'leadership.gained');
     says(b, 0, 'leadership.gained');
@@ -153,7 +153,7 @@ describe('leadership-events (S0.6, OpenZiti #2684)', () => {
   });
 
   it('fails if a change of leadership is not reported', () => {
-    const b = bench();
+    const b = fixture();
     elected(b, 3);
     expect(b.end().violated).toEqual(['leadership-events']);
   });
@@ -161,7 +161,7 @@ describe('leadership-events (S0.6, OpenZiti #2684)', () => {
 
 describe('events-are-changes (S0.6)', () => {
   it('passes if opposite events alternate', () => {
-    const b = bench();
+    const b = fixture();
     for (const type of ['peer.connected', 'peer.disconnected', 'peer.connected'] as const) {
       says(b, 0, type, { peers: peers(1) });
     }
@@ -172,10 +172,10 @@ describe('events-are-changes (S0.6)', () => {
   });
 
   it('fails if a peer disconnects without having connected, or a leader is reported twice', () => {
-    const gone = bench();
+    const gone = fixture();
     says(gone, 0, 'peer.disconnected', { peers: peers(1) });
     expect(gone.violated).toEqual(['events-are-changes']);
-    const again = bench();
+    const again = fixture();
     says(again, 0, 'state.has_leader', { leader: 1 });
     says(again, 0, 'state.has_leader', { leader: 1 });
     expect(again.violated).toEqual(['events-are-changes']);

@@ -12,7 +12,7 @@ function leads(b: MonitorFixture, node: number, index: number): MonitorFixture {
   return b.step(node, { ...state, commit: 3, configuration: { index, members: voters(3), removed: [] } });
 }
 
-const bench = (index: number): MonitorFixture =>
+const fixture = (index: number): MonitorFixture =>
   leads(new MonitorFixture(changeCoverage()).startAll(), 0, index);
 const raced = (b: MonitorFixture): number => b.exercised.get('changes-raced') ?? 0;
 const rivals = (b: MonitorFixture): number => b.exercised.get('configurations-raced') ?? 0;
@@ -27,7 +27,7 @@ describe('changes-raced', () => {
   it.each([change, join, operate])(
     'is reached when a request arrives during an uncommitted change: $kind',
     (operation) => {
-      const b = bench(4);
+      const b = fixture(4);
       b.request(0, operation);
       expect(raced(b)).toBe(1);
     },
@@ -36,21 +36,21 @@ describe('changes-raced', () => {
   it('is reached when a controller forwards the request', () => {
     const operation = { verb: 'remove', node: 2 } as const;
     const ask = { kind: 'operate-ask', ask: 1, term: 1, firstLeader: 0, wish: operation } as const;
-    expect(raced(bench(4).deliver(1, 0, ask))).toBe(1);
-    expect(raced(bench(3).deliver(1, 0, ask))).toBe(0);
+    expect(raced(fixture(4).deliver(1, 0, ask))).toBe(1);
+    expect(raced(fixture(3).deliver(1, 0, ask))).toBe(0);
     const question = { node: 4, address: 'x', suffrage: 'voter' } as const;
-    expect(raced(bench(4).deliver(1, 0, { kind: 'join-ask', ask: 1, term: 1, question, disk: 5 }))).toBe(1);
+    expect(raced(fixture(4).deliver(1, 0, { kind: 'join-ask', ask: 1, term: 1, question, disk: 5 }))).toBe(1);
   });
 
   it('is not reached if the last change is committed, or the recipient does not lead', () => {
-    const b = bench(3);
+    const b = fixture(3);
     b.request(0, change);
     b.request(1, change);
     expect(raced(b)).toBe(0);
   });
 
   it('is not reached by other kinds of request', () => {
-    const b = bench(4);
+    const b = fixture(4);
     b.request(0, transfer);
     b.request(0, read);
     const operation = { verb: 'transfer-leadership', to: null } as const;
@@ -68,16 +68,16 @@ describe('configurations-raced', () => {
     });
 
   it('is reached when two leaders each have an uncommitted configuration', () => {
-    expect(rivals(appends(leads(bench(4), 1, 4), 1))).toBe(1);
+    expect(rivals(appends(leads(fixture(4), 1, 4), 1))).toBe(1);
   });
 
   it("is not reached if the other leader's configuration is committed, or that leader is down", () => {
-    expect(rivals(appends(leads(bench(3), 1, 4), 1))).toBe(0);
-    expect(rivals(appends(leads(bench(4), 1, 4).stop(0), 1))).toBe(0);
+    expect(rivals(appends(leads(fixture(3), 1, 4), 1))).toBe(0);
+    expect(rivals(appends(leads(fixture(4), 1, 4).stop(0), 1))).toBe(0);
   });
 
   it('is not reached if a follower receives the configuration, or it is committed', () => {
-    expect(rivals(appends(bench(4), 1))).toBe(0);
-    expect(rivals(appends(leads(bench(4), 1, 4), 1, true))).toBe(0);
+    expect(rivals(appends(fixture(4), 1))).toBe(0);
+    expect(rivals(appends(leads(fixture(4), 1, 4), 1, true))).toBe(0);
   });
 });

@@ -5,7 +5,7 @@ import { discoveryCoverage } from './discovery.ts';
 
 type Note = ClusterTypes['Note'];
 
-const bench = (): MonitorFixture => new MonitorFixture(discoveryCoverage()).startAll();
+const fixture = (): MonitorFixture => new MonitorFixture(discoveryCoverage()).startAll();
 
 describe('founding-contested', () => {
   const ballot = { round: 1, node: 0, incarnation: 1 };
@@ -14,18 +14,18 @@ describe('founding-contested', () => {
   const contested = (b: MonitorFixture): number => b.exercised.get('founding-contested') ?? 0;
 
   it('is reached when a second node proposes a bootstrap', () => {
-    expect(contested(stands(stands(bench(), 0, 1), 1, 2))).toBe(1);
+    expect(contested(stands(stands(fixture(), 0, 1), 1, 2))).toBe(1);
   });
 
   it('is not reached if one node proposes repeatedly', () => {
-    expect(contested(stands(stands(stands(bench(), 0, 1), 0, 2), 0, 1))).toBe(0);
+    expect(contested(stands(stands(stands(fixture(), 0, 1), 0, 2), 0, 1))).toBe(0);
   });
 
   it('is not reached if a cluster already exists', () => {
     const charter = { cluster: 1, founders: [] };
-    expect(contested(stands(stands(bench(), 0, 1).note(0, { kind: 'founding-chosen', charter }), 1, 2))).toBe(
-      0,
-    );
+    expect(
+      contested(stands(stands(fixture(), 0, 1).note(0, { kind: 'founding-chosen', charter }), 1, 2)),
+    ).toBe(0);
   });
 });
 
@@ -38,30 +38,30 @@ describe('suspicion-refuted', () => {
   it.each<Standing>(['suspect', 'dead'])(
     'is reached when a node that was %s turns out to be alive',
     (standing) => {
-      const b = holds(bench(), 0, 1, standing);
+      const b = holds(fixture(), 0, 1, standing);
       expect(refuted(b)).toBe(0);
       expect(refuted(holds(holds(b, 0, 1, 'alive'), 0, 1, 'alive'))).toBe(1);
     },
   );
 
   it('is not reached for a node that is new or was forgotten', () => {
-    expect(refuted(holds(bench(), 0, 1, 'alive'))).toBe(0);
-    expect(refuted(holds(holds(holds(bench(), 0, 1, 'dead'), 0, 1, 'forgotten'), 0, 1, 'alive'))).toBe(0);
+    expect(refuted(holds(fixture(), 0, 1, 'alive'))).toBe(0);
+    expect(refuted(holds(holds(holds(fixture(), 0, 1, 'dead'), 0, 1, 'forgotten'), 0, 1, 'alive'))).toBe(0);
   });
 
   it('is not reached if the suspicion concerned a different node or observer', () => {
-    expect(refuted(holds(holds(bench(), 0, 1, 'suspect'), 0, 2, 'alive'))).toBe(0);
-    expect(refuted(holds(holds(bench(), 0, 1, 'suspect'), 2, 1, 'alive'))).toBe(0);
+    expect(refuted(holds(holds(fixture(), 0, 1, 'suspect'), 0, 2, 'alive'))).toBe(0);
+    expect(refuted(holds(holds(fixture(), 0, 1, 'suspect'), 2, 1, 'alive'))).toBe(0);
   });
 
   it('is not reached if the suspecting node has crashed meanwhile', () => {
-    expect(refuted(holds(holds(bench(), 0, 1, 'suspect').stop(0), 0, 1, 'alive'))).toBe(0);
+    expect(refuted(holds(holds(fixture(), 0, 1, 'suspect').stop(0), 0, 1, 'alive'))).toBe(0);
   });
 });
 
 describe('leaderless-warning-over', () => {
   const ends = (level: 'none' | 'warning' | 'critical'): number =>
-    bench()
+    fixture()
       .note(0, { kind: 'leaderless-ended', episode: { since: 0, length: 9, level } })
       .exercised.get('leaderless-warning-over') ?? 0;
 
@@ -72,7 +72,7 @@ describe('leaderless-warning-over', () => {
 
   it('is not reached without a warning, or before the episode ends', () => {
     expect(ends('none')).toBe(0);
-    const b = bench().note(0, { kind: 'leaderless', level: 'warning', timeSinceLeader: 9 });
+    const b = fixture().note(0, { kind: 'leaderless', level: 'warning', timeSinceLeader: 9 });
     expect(b.exercised.size).toBe(0);
   });
 });
@@ -95,7 +95,7 @@ describe("a coverage property for a controller's note", () => {
       { kind: 'transfer-started', term: 1, target: 1 },
     ],
   ])('%s is reached by its own note, and by no other', (id, note, other) => {
-    expect(bench().note(0, other).exercised.size).toBe(0);
-    expect([...bench().note(0, note).exercised]).toEqual([[id, 1]]);
+    expect(fixture().note(0, other).exercised.size).toBe(0);
+    expect([...fixture().note(0, note).exercised]).toEqual([[id, 1]]);
   });
 });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { blankJoinDurable } from '../../../core/controller/index.ts';
 import { INCARNATION, JoinFixture, LEADER, NEWCOMER } from './testing/join-fixture.ts';
 
-const bench = (): JoinFixture => new JoinFixture();
+const fixture = (): JoinFixture => new JoinFixture();
 const REFUSED = { outcome: 'refused', remedy: 'Wait.' } as const;
 
 /** Returns the violations that result when the leader passes the new node's consistency check. */
@@ -12,19 +12,19 @@ function passing(b: JoinFixture): string[] {
 
 describe('join-rejects-misfits (S2.3, S2.8)', () => {
   it('passes if a consistent node is accepted, or if the check fails', () => {
-    const b = bench().enterConsistencyStep().exchangeConsistency();
+    const b = fixture().enterConsistencyStep().exchangeConsistency();
     expect(passing(b)).toEqual([]);
     expect(b.end().exercised.get('join-rejects-misfits')).toBe(1);
-    const wrong = bench().enterConsistencyStep('tls:nowhere.lockstep:1280').exchangeConsistency();
+    const wrong = fixture().enterConsistencyStep('tls:nowhere.lockstep:1280').exchangeConsistency();
     expect(wrong.logAudit('consistency', REFUSED).violated).toEqual([]);
   });
 
   it("fails if the accepted address is not the node's own or belongs to a member", () => {
-    expect(passing(bench().enterConsistencyStep('tls:nowhere.lockstep:1280').exchangeConsistency())).toEqual([
-      'join-rejects-misfits',
-    ]);
+    expect(
+      passing(fixture().enterConsistencyStep('tls:nowhere.lockstep:1280').exchangeConsistency()),
+    ).toEqual(['join-rejects-misfits']);
     const member = 'tls:ctrl2.lockstep:1280';
-    const same = bench()
+    const same = fixture()
       .restartWith({ address: member })
       .saveJoinState(blankJoinDurable(INCARNATION))
       .enterConsistencyStep(member);
@@ -32,17 +32,17 @@ describe('join-rejects-misfits (S2.3, S2.8)', () => {
   });
 
   it("uses the node's real settings, not its response", () => {
-    const version = bench().restartWith({ version: 'v3.0.0' }).saveJoinState(blankJoinDurable(INCARNATION));
+    const version = fixture().restartWith({ version: 'v3.0.0' }).saveJoinState(blankJoinDurable(INCARNATION));
     expect(passing(version.enterConsistencyStep().exchangeConsistency())).toEqual(['join-rejects-misfits']);
-    const { discovery } = bench().controller(NEWCOMER).fixed.settings;
-    const elsewhere = bench()
+    const { discovery } = fixture().controller(NEWCOMER).fixed.settings;
+    const elsewhere = fixture()
       .restartWith({ discovery: { ...discovery, deployment: 'test' } })
       .saveJoinState(blankJoinDurable(INCARNATION));
     expect(passing(elsewhere.enterConsistencyStep().exchangeConsistency())).toEqual(['join-rejects-misfits']);
   });
 
   it("fails if the accepted node's id belongs to a member", () => {
-    const b = bench().enterConsistencyStep();
+    const b = fixture().enterConsistencyStep();
     const { members } = b.controller(LEADER).raft.configuration;
     for (const layer of ['network', 'state'] as const) b.exchangeCheck(layer).logAudit(layer);
     b.ignoring('join-order').ignoring('joins-as-asked');
@@ -52,14 +52,16 @@ describe('join-rejects-misfits (S2.3, S2.8)', () => {
   });
 
   it("fails if the accepted node sees a different cluster, but not if it sees the leader's", () => {
-    expect(passing(bench().enterConsistencyStep().exchangeConsistency(77))).toEqual(['join-rejects-misfits']);
-    const { cluster } = bench().controller(LEADER);
+    expect(passing(fixture().enterConsistencyStep().exchangeConsistency(77))).toEqual([
+      'join-rejects-misfits',
+    ]);
+    const { cluster } = fixture().controller(LEADER);
     expect(cluster).not.toBe(0);
-    expect(passing(bench().enterConsistencyStep().exchangeConsistency(cluster))).toEqual([]);
+    expect(passing(fixture().enterConsistencyStep().exchangeConsistency(cluster))).toEqual([]);
   });
 
   it('fails if the accepted node is about to bootstrap a cluster', () => {
-    expect(passing(bench().promiseBootstrap().enterConsistencyStep().exchangeConsistency())).toEqual([
+    expect(passing(fixture().promiseBootstrap().enterConsistencyStep().exchangeConsistency())).toEqual([
       'join-rejects-misfits',
     ]);
   });

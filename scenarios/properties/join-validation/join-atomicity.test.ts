@@ -15,43 +15,43 @@ import {
 import { configure, withEntries } from '../testing/builders.ts';
 
 const REFUSED = { outcome: 'refused', remedy: 'Wait.' } as const;
-const bench = (): JoinFixture => new JoinFixture();
+const fixture = (): JoinFixture => new JoinFixture();
 const SECOND = 1_000_000;
 
 describe('join-atomic (S2.5, S2.8)', () => {
   it('fails if a node is reserved for two clusters at once, but not one after the other', () => {
-    const b = bench().reserve();
+    const b = fixture().reserve();
     expect(b.reserve(TICKET + 2 ** 40, 77).violated).toEqual(['join-atomic']);
-    const later = bench()
+    const later = fixture()
       .reserve()
       .pass(TIMES.reservationTime + 1);
     expect(later.reserve(TICKET + 2 ** 40, 77).violated).toEqual([]);
   });
 
   it('fails if a node issues the same ticket to two clusters', () => {
-    const b = bench()
+    const b = fixture()
       .reserve()
       .pass(TIMES.reservationTime + 1);
     expect(b.reserve(TICKET, 77).violated).toEqual(['join-atomic']);
   });
 
   it('fails if a node confirms a reservation before it is durable', () => {
-    expect(bench().confirmReservation().violated).toEqual(['join-atomic']);
+    expect(fixture().confirmReservation().violated).toEqual(['join-atomic']);
   });
 
   it('fails if a node is bound without a committed entry, without a reservation, or twice', () => {
-    expect(bench().reserve().bind().violated).toEqual(['join-atomic']);
-    const b = bench().validate().addMember();
+    expect(fixture().reserve().bind().violated).toEqual(['join-atomic']);
+    const b = fixture().validate().addMember();
     b.saveJoinState(blankJoinDurable(INCARNATION));
     expect(b.bind().violated).toEqual(['join-atomic']);
-    const twice = bench().completeJoin();
+    const twice = fixture().completeJoin();
     expect(twice.violated).toEqual([]);
     expect(twice.bind(7, 77).violated).toEqual(['join-atomic']);
   });
 
   it('treats an entry as committed once a disk records its commit, not once a disk has the entry', () => {
     const bound = (isKept: boolean): string[] => {
-      const b = bench().validate();
+      const b = fixture().validate();
       const { durable, configuration } = b.controller(LEADER).raft;
       const newcomer = { id: NEWCOMER, incarnation: TICKET, suffrage: 'staging' as const };
       const raft = withEntries(durable, configure(1, [...configuration.members, newcomer]));
@@ -67,11 +67,11 @@ describe('join-atomic (S2.5, S2.8)', () => {
   });
 
   it('fails if the entry has a different ticket than the reservation', () => {
-    expect(bench().validate().addMember('staging', 4711).violated).toEqual(['join-atomic']);
+    expect(fixture().validate().addMember('staging', 4711).violated).toEqual(['join-atomic']);
   });
 
   it('fails if a refused join adds a member', () => {
-    const b = bench().validate();
+    const b = fixture().validate();
     b.logAudit('entry', { outcome: 'refused', remedy: 'Wait.' }).logEnd('CHANGE_IN_PROGRESS');
     expect(b.violated).toEqual([]);
     expect(b.addMember().violated).toContain('join-order');
@@ -79,30 +79,30 @@ describe('join-atomic (S2.5, S2.8)', () => {
 
   it('fails if a member is committed before or after a definite refusal, but not after an unknown outcome', () => {
     const refused = (outcome: 'TIMEOUT' | 'CHANGE_IN_PROGRESS'): JoinFixture =>
-      bench().validate().addMember('staging', TICKET, false).logAudit('entry', REFUSED).logEnd(outcome);
+      fixture().validate().addMember('staging', TICKET, false).logAudit('entry', REFUSED).logEnd(outcome);
     expect(refused('CHANGE_IN_PROGRESS').violated).toEqual([]);
     expect(refused('CHANGE_IN_PROGRESS').addMember().violated).toEqual(['join-atomic']);
     expect(refused('TIMEOUT').addMember().violated).toEqual([]);
-    const late = bench().validate().addMember().logAudit('entry', REFUSED).logEnd('CHANGE_IN_PROGRESS');
+    const late = fixture().validate().addMember().logAudit('entry', REFUSED).logEnd('CHANGE_IN_PROGRESS');
     expect(late.violated).toEqual(['join-atomic']);
   });
 
   it('fails if a reservation ends without being released or expiring', () => {
     const dropped = (ticket: number, cluster = CLUSTER): string[] => {
-      const b = bench().reserve();
+      const b = fixture().reserve();
       b.deliver(LEADER, NEWCOMER, { kind: 'join-release', cluster, ticket });
       return b.saveJoinState(blankJoinDurable(INCARNATION)).violated;
     };
     expect(dropped(TICKET)).toEqual([]);
     expect(dropped(TICKET + 1)).toEqual(['join-atomic']);
     expect(dropped(TICKET, 77)).toEqual(['join-atomic']);
-    const over = bench().reserve().pass(TIMES.reservationTime);
+    const over = fixture().reserve().pass(TIMES.reservationTime);
     expect(over.saveJoinState(blankJoinDurable(INCARNATION)).violated).toEqual([]);
   });
 
   it('fails if an earlier join of the same cluster replaces a later reservation', () => {
     const superseded = (join: number): string[] => {
-      const b = bench().reserve();
+      const b = fixture().reserve();
       return b.reserve(TICKET + 2 ** 40, CLUSTER, join).violated;
     };
     expect(superseded(JOIN + 1)).toEqual([]);
@@ -111,7 +111,12 @@ describe('join-atomic (S2.5, S2.8)', () => {
 
   it('fails if a node is bound by a reservation that had expired when the bind request arrived', () => {
     const bound = (passed: number): string[] => {
-      const b = bench().validate().addMember().ignoring('join-settles').ignoring('join-bounded').pass(passed);
+      const b = fixture()
+        .validate()
+        .addMember()
+        .ignoring('join-settles')
+        .ignoring('join-bounded')
+        .pass(passed);
       b.deliver(LEADER, NEWCOMER, {
         kind: 'join-bind',
         cluster: CLUSTER,
@@ -126,20 +131,20 @@ describe('join-atomic (S2.5, S2.8)', () => {
   });
 
   it('fails if a leader reports success for a node that is not bound', () => {
-    const b = bench().validate().addMember().logAudit('entry').logAudit('binding').logEnd('joined');
+    const b = fixture().validate().addMember().logAudit('entry').logAudit('binding').logEnd('joined');
     expect(b.violated).toEqual(['join-atomic']);
   });
 
   it('fails if a voter is not bound, or also votes in another cluster', () => {
-    expect(bench().validate().addMember('staging').addMember('voter').violated).toEqual(['join-atomic']);
+    expect(fixture().validate().addMember('staging').addMember('voter').violated).toEqual(['join-atomic']);
   });
 
   it('fails if a node unbinds without having been removed, or after it has voted', () => {
-    expect(bench().completeJoin().saveJoinState(blankJoinDurable(INCARNATION)).violated).toEqual([
+    expect(fixture().completeJoin().saveJoinState(blankJoinDurable(INCARNATION)).violated).toEqual([
       'join-atomic',
     ]);
     const gone = (vote: number): string[] => {
-      const b = bench().completeJoin();
+      const b = fixture().completeJoin();
       b.note(LEADER, {
         kind: 'join-given-up',
         cluster: CLUSTER,
@@ -156,17 +161,17 @@ describe('join-atomic (S2.5, S2.8)', () => {
   });
 
   it('fails if a member is removed as a side effect, but not if its removal was requested', () => {
-    const b = bench();
+    const b = fixture();
     const rest = b.controller(LEADER).raft.configuration.members.slice(0, 2);
     expect(b.setMembers(rest, false).violated).toEqual(['join-atomic']);
-    const asked = bench();
+    const asked = fixture();
     asked.request(1, { kind: 'operate', tag: 1, wish: { verb: 'remove', node: 2 } });
     expect(asked.setMembers(rest, false).violated).toEqual([]);
   });
 
   it('accepts a completed request as the reason for a removal only if its outcome is unknown or a deposed leader acts on it', () => {
     const removed = (outcome: OperatorOutcome, wait: number, term = 1): string[] => {
-      const b = bench();
+      const b = fixture();
       const rest = b.controller(LEADER).raft.configuration.members.slice(0, 2);
       for (const node of [1, 2]) {
         const { durable } = b.controller(node).raft;
@@ -190,21 +195,21 @@ describe('join-atomic (S2.5, S2.8)', () => {
 
 describe('join-settles (S2.5, S2.7)', () => {
   it('fails if a member stays unbound, whether or not its node responds', () => {
-    expect(bench().validate().addMember().pass(LONG).violated).toContain('join-settles');
-    const down = bench().validate().addMember().stop(NEWCOMER);
+    expect(fixture().validate().addMember().pass(LONG).violated).toContain('join-settles');
+    const down = fixture().validate().addMember().stop(NEWCOMER);
     expect(down.pass(LONG).violated).toContain('join-settles');
   });
 
   it('fails if a bound member is never recorded, unless it is cut off from the leader', () => {
-    const unrecorded = bench().validate().addMember().logAudit('entry').bind();
+    const unrecorded = fixture().validate().addMember().logAudit('entry').bind();
     expect(unrecorded.pass(LONG).violated).toEqual(['join-settles']);
-    const cut = bench().validate().addMember().logAudit('entry').bind();
+    const cut = fixture().validate().addMember().logAudit('entry').bind();
     cut.world.setLinks(NEWCOMER, { cut: true });
     expect(cut.conditions().pass(LONG).violated).toEqual([]);
   });
 
   it('fails if a removed learner stays bound', () => {
-    const b = bench().completeJoin();
+    const b = fixture().completeJoin();
     b.note(LEADER, {
       kind: 'join-given-up',
       cluster: CLUSTER,
@@ -217,18 +222,18 @@ describe('join-settles (S2.5, S2.7)', () => {
   });
 
   it('fails if a running node keeps a reservation after it has expired', () => {
-    const b = bench().reserve();
+    const b = fixture().reserve();
     expect(b.pass(TIMES.reservationTime).violated).toEqual([]);
     expect(b.pass(3 * SECOND).violated).toEqual(['join-settles']);
-    const down = bench().reserve().stop(NEWCOMER);
+    const down = fixture().reserve().stop(NEWCOMER);
     expect(down.pass(LONG).violated).toEqual([]);
   });
 
   it('fails if a node keeps a reservation that the leader has released', () => {
-    const b = bench().reserve();
+    const b = fixture().reserve();
     b.send(LEADER, NEWCOMER, { kind: 'join-release', cluster: CLUSTER, ticket: TICKET });
     expect(b.pass(10 * SECOND).violated).toEqual(['join-settles']);
-    const gone = bench().reserve();
+    const gone = fixture().reserve();
     const release = { kind: 'join-release', cluster: CLUSTER, ticket: TICKET } as const;
     gone.send(LEADER, NEWCOMER, release).deliver(LEADER, NEWCOMER, release);
     expect(gone.saveJoinState(blankJoinDurable(INCARNATION)).pass(LONG).violated).toEqual([]);
@@ -246,17 +251,17 @@ describe('join-bounded (S2.7)', () => {
     });
 
   it('fails if a request gets no response in time', () => {
-    const b = bench();
+    const b = fixture();
     ask(b);
     expect(b.pass(TIMES.timeout).violated).toEqual([]);
     expect(b.pass(SECOND).violated).toEqual(['join-bounded']);
   });
 
   it('exempts a node that has crashed or is paused', () => {
-    const b = bench();
+    const b = fixture();
     ask(b);
     expect(b.stop(1).pass(LONG).violated).toEqual([]);
-    const paused = bench();
+    const paused = fixture();
     ask(paused);
     paused.world.node(1).paused = true;
     expect(paused.conditions().pass(LONG).violated).toEqual([]);
@@ -265,7 +270,7 @@ describe('join-bounded (S2.7)', () => {
   });
 
   it('waits until a saving node has processed the inputs queued before its timer', () => {
-    const b = bench();
+    const b = fixture();
     ask(b);
     b.world.node(1).savingSince = 0;
     expect(b.pass(LONG).violated).toEqual([]);
@@ -274,17 +279,17 @@ describe('join-bounded (S2.7)', () => {
   });
 
   it('fails if a step exceeds its own timeout', () => {
-    const b = bench().sendCheck('network');
+    const b = fixture().sendCheck('network');
     expect(b.pass(TIMES.stepTimeout).violated).toEqual([]);
     expect(b.pass(SECOND).violated).toEqual(['join-bounded']);
-    const next = bench().exchangeCheck('network').logAudit('network');
+    const next = fixture().exchangeCheck('network').logAudit('network');
     expect(next.pass(TIMES.stepTimeout + SECOND).violated).toEqual(['join-bounded']);
   });
 
   it('exempts a join that has ended or whose leader has lost leadership', () => {
-    const b = bench().sendCheck('network').logAudit('network', { outcome: 'refused', remedy: 'Wait.' });
+    const b = fixture().sendCheck('network').logAudit('network', { outcome: 'refused', remedy: 'Wait.' });
     expect(b.pass(LONG).violated).toEqual([]);
-    const deposed = bench().sendCheck('network');
+    const deposed = fixture().sendCheck('network');
     deposed.raft(LEADER, { role: deposed.controller(1).raft.role });
     expect(deposed.pass(LONG).violated).toEqual([]);
   });

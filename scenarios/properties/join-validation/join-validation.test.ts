@@ -11,12 +11,12 @@ import {
   TICKET,
 } from './testing/join-fixture.ts';
 
-const bench = (): JoinFixture => new JoinFixture();
+const fixture = (): JoinFixture => new JoinFixture();
 const SECOND = 1_000_000;
 
 describe('a correct join', () => {
   it('violates no property and exercises all of them', () => {
-    const b = bench();
+    const b = fixture();
     b.request(1, {
       kind: 'join',
       tag: 5,
@@ -47,37 +47,37 @@ describe('a correct join', () => {
 
 describe('join-order (S2.4)', () => {
   it('fails if the state check is sent before the network check', () => {
-    expect(bench().exchangeCheck('state').violated).toEqual(['join-order']);
+    expect(fixture().exchangeCheck('state').violated).toEqual(['join-order']);
     expect(
-      bench().exchangeCheck('network').logAudit('network').exchangeCheck('consistency').violated,
+      fixture().exchangeCheck('network').logAudit('network').exchangeCheck('consistency').violated,
     ).toEqual(['join-order']);
   });
 
   it('fails if a step is logged out of order or after a refusal', () => {
-    expect(bench().exchangeCheck('network').logAudit('state').violated).toContain('join-order');
-    const b = bench().exchangeCheck('network').logAudit('network', { outcome: 'refused', remedy: 'Wait.' });
+    expect(fixture().exchangeCheck('network').logAudit('state').violated).toContain('join-order');
+    const b = fixture().exchangeCheck('network').logAudit('network', { outcome: 'refused', remedy: 'Wait.' });
     expect(b.violated).toEqual([]);
     expect(b.exchangeCheck('state').violated).toEqual(['join-order']);
   });
 
   it('fails if a member is added without a join, or with a check missing', () => {
-    expect(bench().addMember().violated).toEqual(['join-order']);
-    const b = bench();
+    expect(fixture().addMember().violated).toEqual(['join-order']);
+    const b = fixture();
     for (const layer of ['network', 'state'] as const) b.exchangeCheck(layer).logAudit(layer);
     expect(b.addMember().violated).toEqual(['join-order']);
   });
 
   it('fails if a repetition or a success is reported after the wrong steps', () => {
-    expect(bench().exchangeCheck('network').logAudit('network').logEnd('repeated').violated).toEqual([
+    expect(fixture().exchangeCheck('network').logAudit('network').logEnd('repeated').violated).toEqual([
       'join-order',
     ]);
-    expect(bench().validate().logEnd('joined').violated).toContain('join-order');
+    expect(fixture().validate().logEnd('joined').violated).toContain('join-order');
   });
 });
 
 describe('join-rejects-initialised (S2.2, S2.8)', () => {
   const initialised = (): JoinFixture =>
-    bench().saveJoinState({ ...blankJoinDurable(INCARNATION), cluster: 77, ticket: 5 });
+    fixture().saveJoinState({ ...blankJoinDurable(INCARNATION), cluster: 77, ticket: 5 });
 
   it('fails if an initialized node passes the state check', () => {
     const b = initialised()
@@ -89,13 +89,13 @@ describe('join-rejects-initialised (S2.2, S2.8)', () => {
   });
 
   it("uses the node's disk, not its response", () => {
-    const b = bench().saveJoinState(blankJoinDurable(INCARNATION), { removed: true });
+    const b = fixture().saveJoinState(blankJoinDurable(INCARNATION), { removed: true });
     b.exchangeCheck('network').logAudit('network').exchangeCheck('state').logAudit('state');
     expect(b.violated).toEqual(['join-rejects-initialised']);
   });
 
   it('allows a node that already is the requested member', () => {
-    const b = bench()
+    const b = fixture()
       .completeJoin()
       .exchangeCheck('network')
       .logAudit('network', { join: JOIN + 1 });
@@ -104,7 +104,7 @@ describe('join-rejects-initialised (S2.2, S2.8)', () => {
 
   it('fails if a repetition succeeds although the member has a different suffrage than requested', () => {
     const repeated = (suffrage: 'voter' | 'staging' | 'learner'): string[] => {
-      const b = bench()
+      const b = fixture()
         .ignoring('join-order')
         .addMember(suffrage)
         .enterConsistencyStep()
@@ -117,7 +117,7 @@ describe('join-rejects-initialised (S2.2, S2.8)', () => {
 
   it('uses the disk that the node had when it responded, even if that has since been lost', () => {
     const asked = (saidAs: number, since: number): string[] => {
-      const b = bench().addMember();
+      const b = fixture().addMember();
       const slice = { ...blankJoinDurable(INCARNATION), cluster: CLUSTER, ticket: TICKET };
       b.saveJoinState(slice, { incarnation: saidAs });
       b.exchangeCheck('network').logAudit('network').exchangeCheck('state');
@@ -128,7 +128,7 @@ describe('join-rejects-initialised (S2.2, S2.8)', () => {
   });
 
   it('allows a node that was blank when it responded and has since been bound', () => {
-    const b = bench().exchangeCheck('network').logAudit('network').exchangeCheck('state');
+    const b = fixture().exchangeCheck('network').logAudit('network').exchangeCheck('state');
     b.saveJoinState({ ...blankJoinDurable(INCARNATION), cluster: 77, ticket: 5 });
     expect(b.logAudit('state').violated).not.toContain('join-rejects-initialised');
   });
@@ -136,18 +136,18 @@ describe('join-rejects-initialised (S2.2, S2.8)', () => {
 
 describe('join-rejects-unreachable (S2.1, S2.8)', () => {
   it('fails if a check passes without a response', () => {
-    expect(bench().sendCheck('network').logAudit('network').violated).toEqual(['join-rejects-unreachable']);
+    expect(fixture().sendCheck('network').logAudit('network').violated).toEqual(['join-rejects-unreachable']);
   });
 
   it('does not count a response that is still in flight', () => {
-    const b = bench().sendCheck('network');
+    const b = fixture().sendCheck('network');
     const finding = { layer: 'network' as const, api: true };
     b.send(NEWCOMER, LEADER, { kind: 'join-finding', join: JOIN, finding, disk: INCARNATION });
     expect(b.logAudit('network').violated).toEqual(['join-rejects-unreachable']);
   });
 
   it('does not count a response to an earlier join', () => {
-    const b = bench().sendCheck('network');
+    const b = fixture().sendCheck('network');
     b.deliver(NEWCOMER, LEADER, {
       kind: 'join-finding',
       join: JOIN - 1,
@@ -160,7 +160,7 @@ describe('join-rejects-unreachable (S2.1, S2.8)', () => {
 
 describe('join-enters-as-learner', () => {
   it('fails if a node is added directly as a voter', () => {
-    expect(bench().validate().addMember('voter').violated).toContain('join-enters-as-learner');
+    expect(fixture().validate().addMember('voter').violated).toContain('join-enters-as-learner');
   });
 });
 
@@ -171,9 +171,9 @@ describe('joins-as-asked (S0.3)', () => {
   };
 
   it('fails if a node joins as a learner although a voter was requested', () => {
-    expect(bench().validate().addMember('learner').violated).toContain('joins-as-asked');
-    expect(asked(bench(), 'voter').addMember('learner').violated).toContain('joins-as-asked');
-    expect(asked(bench(), 'learner').addMember('learner').violated).toEqual([]);
+    expect(fixture().validate().addMember('learner').violated).toContain('joins-as-asked');
+    expect(asked(fixture(), 'voter').addMember('learner').violated).toContain('joins-as-asked');
+    expect(asked(fixture(), 'learner').addMember('learner').violated).toEqual([]);
   });
 
   it('fails if a node joins as a voter although its settings specify a learner', () => {
@@ -188,24 +188,24 @@ describe('joins-as-asked (S0.3)', () => {
 describe('join-refusals-explained (S2.6)', () => {
   it('fails if a refusal has no finding, no hint, or no audit record', () => {
     const refused = { outcome: 'refused', remedy: 'Wait.' } as const;
-    const silent = bench()
+    const silent = fixture()
       .exchangeCheck('network')
       .logAudit('network', { ...refused, found: '' });
     expect(silent.violated).toEqual(['join-refusals-explained']);
-    const helpless = bench()
+    const helpless = fixture()
       .exchangeCheck('network')
       .logAudit('network', { ...refused, remedy: '' });
     expect(helpless.violated).toEqual(['join-refusals-explained']);
-    expect(bench().exchangeCheck('network').logEnd('UNREACHABLE').violated).toEqual([
+    expect(fixture().exchangeCheck('network').logEnd('UNREACHABLE').violated).toEqual([
       'join-refusals-explained',
     ]);
-    const told = bench().exchangeCheck('network').logAudit('network', refused).logEnd('UNREACHABLE');
+    const told = fixture().exchangeCheck('network').logAudit('network', refused).logEnd('UNREACHABLE');
     expect(told.violated).toEqual([]);
   });
 
   it('fails if a refusal is returned but was never logged', () => {
     const answer = (logged: boolean): string[] => {
-      const b = bench();
+      const b = fixture();
       const id = b.request(1, { kind: 'join', tag: 5, node: NEWCOMER, address: 'x', suffrage: 'voter' });
       const found = "'x' is no address";
       const remedy = 'Write the address as tls:<host>:<port>.';

@@ -14,25 +14,25 @@ function led(): ControllerFixture {
 
 /** Makes a node respond as the core does, with the given changes. */
 function answers(
-  bench: ControllerFixture,
+  fixture: ControllerFixture,
   node: number,
   change: Partial<HttpResponse> = {},
   method = 'GET',
   target = TARGET,
 ): readonly string[] {
   const request = { kind: 'http' as const, tag: 5, method, target };
-  const { raft } = bench.controller(node);
-  const answer = handleHttpRequest(raft, request, bench.world.localClock(node));
-  bench.respond(node, bench.request(node, request), { ...answer, ...change });
-  return bench.end().violated;
+  const { raft } = fixture.controller(node);
+  const answer = handleHttpRequest(raft, request, fixture.world.localClock(node));
+  fixture.respond(node, fixture.request(node, request), { ...answer, ...change });
+  return fixture.end().violated;
 }
 
 describe('endpoint-exact (S3.1)', () => {
   it('passes if the leader returns 200 and a follower 429', () => {
-    const bench = led();
-    expect(answers(bench, 0)).toEqual([]);
-    expect(answers(bench, 1)).toEqual([]);
-    expect(bench.exercised.get('endpoint-exact')).toBe(2);
+    const fixture = led();
+    expect(answers(fixture, 0)).toEqual([]);
+    expect(answers(fixture, 1)).toEqual([]);
+    expect(fixture.exercised.get('endpoint-exact')).toBe(2);
   });
 
   it.each([
@@ -49,11 +49,11 @@ describe('endpoint-exact (S3.1)', () => {
   });
 
   it('fails on a 200 from a leader that is handing over', () => {
-    const bench = led();
-    const { role } = bench.controller(0).raft;
+    const fixture = led();
+    const { role } = fixture.controller(0).raft;
     if (role.kind !== 'leader') throw new Error('no leader');
-    bench.raft(0, { role: { ...role, leaseForfeited: true } });
-    expect(answers(bench, 0, { status: 200 })).toEqual(['endpoint-exact']);
+    fixture.raft(0, { role: { ...role, leaseForfeited: true } });
+    expect(answers(fixture, 0, { status: 200 })).toEqual(['endpoint-exact']);
   });
 
   it('passes for other paths, methods and formats', () => {

@@ -8,17 +8,17 @@ const SECOND = 1_000_000;
 
 /** Starts three controllers that know no leader. The tests observe the first one. */
 function started(): WarningDriver {
-  const bench = new ControllerFixture(leaderlessWarning(documented, controllerSettings), 3);
-  bench.startController(0);
-  return new WarningDriver(bench);
+  const fixture = new ControllerFixture(leaderlessWarning(documented, controllerSettings), 3);
+  fixture.startController(0);
+  return new WarningDriver(fixture);
 }
 
-const violated = (knowing: WarningDriver): readonly string[] => knowing.bench.end().violated;
+const violated = (knowing: WarningDriver): readonly string[] => knowing.fixture.end().violated;
 
 describe('warns-when-leaderless (S4.2)', () => {
   it('fails if a controller runs for a second past the threshold without a warning', () => {
     const silent = started().pass(10.999);
-    expect(silent.bench.violated).toEqual([]);
+    expect(silent.fixture.violated).toEqual([]);
     expect(violated(silent.pass(0.01))).toEqual(['warns-when-leaderless']);
   });
 
@@ -30,8 +30,8 @@ describe('warns-when-leaderless (S4.2)', () => {
       .warn('critical', 30.5 * SECOND)
       .pass(100);
     expect(violated(warned)).toEqual([]);
-    expect(warned.bench.measured.get('leaderlessWarningDelayMs')).toEqual([500]);
-    expect(warned.bench.exercised.get('warns-when-leaderless')).toBe(2);
+    expect(warned.fixture.measured.get('leaderlessWarningDelayMs')).toEqual([500]);
+    expect(warned.fixture.exercised.get('warns-when-leaderless')).toBe(2);
   });
 
   it('fails if the critical warning is missing', () => {
@@ -43,24 +43,24 @@ describe('warns-when-leaderless (S4.2)', () => {
 
   it.each(['paused', 'blocked by its disk'])('exempts a controller that is %s', (how) => {
     const knowing = started().pass(9);
-    const node = knowing.bench.world.node(0);
+    const node = knowing.fixture.world.node(0);
     if (how === 'paused') node.paused = true;
-    else node.savingSince = knowing.bench.world.now;
-    knowing.bench.conditions();
+    else node.savingSince = knowing.fixture.world.now;
+    knowing.fixture.conditions();
     knowing.pass(60);
     node.paused = false;
     node.savingSince = -1;
-    knowing.bench.conditions();
-    expect(knowing.bench.violated).toEqual([]);
-    expect(knowing.pass(0.9).bench.violated).toEqual([]);
+    knowing.fixture.conditions();
+    expect(knowing.fixture.violated).toEqual([]);
+    expect(knowing.pass(0.9).fixture.violated).toEqual([]);
     expect(violated(knowing.pass(0.2))).toEqual(['warns-when-leaderless']);
   });
 
   it('starts a new episode at a restart', () => {
     const knowing = started().pass(9);
-    knowing.bench.stop(0);
-    knowing.bench.startController(0);
-    expect(knowing.pass(10.9).bench.violated).toEqual([]);
+    knowing.fixture.stop(0);
+    knowing.fixture.startController(0);
+    expect(knowing.pass(10.9).fixture.violated).toEqual([]);
     expect(violated(knowing.pass(0.2))).toEqual(['warns-when-leaderless']);
   });
 });
@@ -69,15 +69,15 @@ describe('rearms (S4.3)', () => {
   it('fails if a controller does not warn in a second episode', () => {
     const knowing = started().pass(3).gainLeader().pass(6);
     knowing.reportEpisode({ since: 0, length: 3 * SECOND, level: 'none' }).loseLeader();
-    expect(knowing.pass(10.9).bench.violated).toEqual([]);
+    expect(knowing.pass(10.9).fixture.violated).toEqual([]);
     expect(violated(knowing.pass(0.2))).toEqual(['rearms']);
   });
 
   it('extends the deadline if a save delayed the loss of a short-lived leader', () => {
     const knowing = started().pass(3).gainLeader().pass(1);
-    knowing.bench.saving(0, knowing.bench.controller(0).raft.durable);
+    knowing.fixture.saving(0, knowing.fixture.controller(0).raft.durable);
     knowing.pass(2).loseLeader();
-    expect(knowing.pass(6.9).bench.violated).toEqual([]);
+    expect(knowing.pass(6.9).fixture.violated).toEqual([]);
     expect(violated(knowing.pass(0.2))).toEqual(['flapping-does-not-silence']);
   });
 });
@@ -85,7 +85,7 @@ describe('rearms (S4.3)', () => {
 describe('flapping-does-not-silence (S4.5)', () => {
   it('continues an episode that a short-lived leader interrupted', () => {
     const knowing = started().pass(8).gainLeader().pass(4.9).loseLeader();
-    expect(knowing.pass(0.9).bench.violated).toEqual([]);
+    expect(knowing.pass(0.9).fixture.violated).toEqual([]);
     expect(violated(knowing.pass(0.2))).toEqual(['flapping-does-not-silence']);
   });
 
@@ -99,7 +99,7 @@ describe('flapping-does-not-silence (S4.5)', () => {
       .gainLeader()
       .pass(4)
       .loseLeader();
-    expect(knowing.pass(0.4).bench.violated).toEqual([]);
+    expect(knowing.pass(0.4).fixture.violated).toEqual([]);
     expect(violated(knowing.pass(0.2))).toEqual(['flapping-does-not-silence']);
   });
 });
@@ -132,9 +132,9 @@ describe('never-warns-under-a-leader', () => {
 
   it('fails on a warning from a controller that knows that it was removed', () => {
     const knowing = started();
-    const { durable } = knowing.bench.controller(0).raft;
-    knowing.bench.raft(0, { durable: { ...durable, removed: true } });
-    expect(knowing.pass(60).bench.violated).toEqual([]);
+    const { durable } = knowing.fixture.controller(0).raft;
+    knowing.fixture.raft(0, { durable: { ...durable, removed: true } });
+    expect(knowing.pass(60).fixture.violated).toEqual([]);
     expect(violated(knowing.warn('warning', 60 * SECOND))).toEqual(['never-warns-under-a-leader']);
   });
 });
@@ -187,7 +187,7 @@ describe('an episode', () => {
   it('starts when the step that lost the leader began, not when its save completed', () => {
     const lost = (): WarningDriver => {
       const knowing = started().gainLeader().pass(6).reportEpisode({ since: 0, length: 0, level: 'none' });
-      knowing.bench.saving(0, knowing.bench.controller(0).raft.durable);
+      knowing.fixture.saving(0, knowing.fixture.controller(0).raft.durable);
       return knowing.pass(0.05).loseLeader().pass(10.5);
     };
     expect(violated(lost().warn('warning', 10.55 * SECOND))).toEqual([]);
@@ -196,9 +196,9 @@ describe('an episode', () => {
 
   it('is not overdue before its timer fires, which starts only after the save of its first step', () => {
     const knowing = started().gainLeader().pass(6).reportEpisode({ since: 0, length: 0, level: 'none' });
-    knowing.bench.saving(0, knowing.bench.controller(0).raft.durable);
+    knowing.fixture.saving(0, knowing.fixture.controller(0).raft.durable);
     knowing.pass(2).loseLeader();
-    expect(knowing.pass(10.9).bench.violated).toEqual([]);
+    expect(knowing.pass(10.9).fixture.violated).toEqual([]);
     expect(violated(knowing.pass(0.2))).toEqual(['rearms']);
   });
 });
@@ -240,9 +240,9 @@ describe('episode-history (S4.5)', () => {
         const episode = { since: 0, length: 3 * SECOND, level: 'none' as const };
         const knowing = ended().reportEpisode(episode);
         if (how === 'is under way') knowing.loseLeader().pass(4);
-        const state = knowing.bench.controller(0);
+        const state = knowing.fixture.controller(0);
         const { raft, leaderless } = state;
-        knowing.bench.release(0, {
+        knowing.fixture.release(0, {
           ...state,
           raft: { ...raft, durable: { ...raft.durable, removed: true } },
           leaderless: { ...leaderless, since: -1, history },

@@ -9,7 +9,7 @@ const SECOND = 1_000_000;
 const MINUTE = 60 * SECOND;
 
 /** Three controllers that must bootstrap their cluster themselves. */
-function bench(bootstrapExpect = 3): ControllerFixture {
+function fixture(bootstrapExpect = 3): ControllerFixture {
   const controller = { ...DEFAULTS.controller, bootstrapExpect };
   return new ControllerFixture(oneCluster({ ...documented, controller }, controller)).startControllers();
 }
@@ -22,19 +22,19 @@ function belongs(b: ControllerFixture, node: number, cluster: number): Controlle
 
 describe('one-cluster-id (S0.5, S2.8)', () => {
   it('passes if all nodes belong to one cluster or to none', () => {
-    const b = bench();
+    const b = fixture();
     belongs(b, 1, 0);
     expect(b.conditions().violated).toEqual([]);
     expect(b.exercised.get('one-cluster-id')).toBe(3);
   });
 
   it('fails if a node belongs to a second cluster', () => {
-    const b = belongs(bench(), 2, 77);
+    const b = belongs(fixture(), 2, 77);
     expect(b.violated).toEqual(['one-cluster-id']);
   });
 
   it('remembers a cluster whose nodes have all left it', () => {
-    const b = bench();
+    const b = fixture();
     for (const node of [0, 1, 2]) belongs(b, node, 0);
     expect(b.violated).toEqual([]);
     expect(belongs(b, 0, 78).violated).toEqual(['one-cluster-id']);
@@ -60,7 +60,7 @@ function accepts(b: ControllerFixture, disk: number, cluster: number, round: num
 describe('one-cluster-id, with a second cluster', () => {
   /** The given number of disks accept the first cluster, and three others the second. */
   function second(disks: number): ControllerFixture {
-    const b = bench();
+    const b = fixture();
     for (let disk = 0; disk < disks; disk += 1) accepts(b, 10 + disk, 1, 1);
     for (let disk = 0; disk < 3; disk += 1) accepts(b, 20 + disk, 2, 2);
     return b;
@@ -75,7 +75,7 @@ describe('one-cluster-id, with a second cluster', () => {
   });
 
   it.each([1, 2])('allows it if an operator has bootstrapped cluster %i of the two', (founded) => {
-    const b = founded === 1 ? second(0) : bench();
+    const b = founded === 1 ? second(0) : fixture();
     const { raft, membership, settled } = b.controller(0);
     const decided = { cluster: founded, founders: [{ node: 0, incarnation: founded, address: 'tls:a:1' }] };
     const disk = {
@@ -97,7 +97,7 @@ describe('forms (S0.2, S0.4, S0.5)', () => {
   it('fails if enough connected nodes do not bootstrap, even if the first node reaches too few', () => {
     const controller = { ...DEFAULTS.controller, bootstrapExpect: 3 };
     const b = new ControllerFixture(oneCluster({ ...documented, controller }, controller), 4);
-    const blank = bench().controller(0);
+    const blank = fixture().controller(0);
     const { settings } = blank.fixed;
     const fixed = {
       ...blank.fixed,
@@ -109,7 +109,7 @@ describe('forms (S0.2, S0.4, S0.5)', () => {
   });
 
   it('passes if all nodes are members within the bound', () => {
-    const b = bench().pass(bound);
+    const b = fixture().pass(bound);
     expect(b.conditions().violated).toEqual([]);
     expect(b.exercised.get('forms')).toBe(2);
   });
@@ -118,7 +118,7 @@ describe('forms (S0.2, S0.4, S0.5)', () => {
     const controller = { ...DEFAULTS.controller, bootstrapExpect: 3 };
     const b = new ControllerFixture(oneCluster({ ...documented, controller }, controller));
     b.startController(0).startController(2);
-    b.startWith(1, { ...bench().controller(1), cluster: 0 });
+    b.startWith(1, { ...fixture().controller(1), cluster: 0 });
     expect(b.pass(bound - 1).violated).toEqual([]);
     expect(b.pass(1).violated).toEqual(['forms']);
   });
@@ -135,7 +135,7 @@ describe('forms (S0.2, S0.4, S0.5)', () => {
     const late = 4 * MINUTE + leaderReturnsWithin(slow);
     const found = (clusters: readonly number[]): readonly string[] => {
       const b = new ControllerFixture(oneCluster({ ...slow, controller }, controller));
-      clusters.forEach((cluster, node) => b.startWith(node, { ...bench().controller(node), cluster }));
+      clusters.forEach((cluster, node) => b.startWith(node, { ...fixture().controller(node), cluster }));
       return b.conditions().pass(late).violated;
     };
     expect(found([1, 0, 1])).toEqual([]);
@@ -145,7 +145,7 @@ describe('forms (S0.2, S0.4, S0.5)', () => {
   it('names bootstrapExpect if there are fewer controllers than that', () => {
     const controller = { ...DEFAULTS.controller, bootstrapExpect: 5 };
     const b = new ControllerFixture(oneCluster({ ...documented, controller }, controller));
-    for (const node of [0, 1, 2]) b.startWith(node, { ...bench().controller(node), cluster: 0 });
+    for (const node of [0, 1, 2]) b.startWith(node, { ...fixture().controller(node), cluster: 0 });
     expect(b.conditions().pass(bound).violated).toEqual(['forms']);
     expect(b.violations[0]?.detail.message).toContain('bootstrapExpect: 5 controllers, and there are 3');
   });
@@ -154,7 +154,7 @@ describe('forms (S0.2, S0.4, S0.5)', () => {
     const found = (seeds: readonly number[]): ControllerFixture => {
       const controller = { ...DEFAULTS.controller, bootstrapExpect: 2 };
       const b = new ControllerFixture(oneCluster({ ...documented, controller }, controller));
-      const first = bench();
+      const first = fixture();
       for (const node of [0, 1, 2]) {
         const state = first.controller(node);
         const { settings } = state.fixed;
@@ -173,12 +173,12 @@ describe('forms (S0.2, S0.4, S0.5)', () => {
   });
 
   it('does not expect removed nodes to rejoin', () => {
-    const b = belongs(bench(), 1, 0).pass(bound);
+    const b = belongs(fixture(), 1, 0).pass(bound);
     expect(b.violated).toEqual([]);
   });
 
   it('expects nothing while links are cut, or if the cluster exists from the start', () => {
-    const cut = bench();
+    const cut = fixture();
     cut.world.setLinks(2, { cut: true });
     cut.conditions();
     expect(
@@ -188,7 +188,7 @@ describe('forms (S0.2, S0.4, S0.5)', () => {
         .exercised.get('forms'),
     ).toBeUndefined();
     expect(
-      bench(0)
+      fixture(0)
         .pass(2 * bound)
         .conditions()
         .exercised.get('forms'),

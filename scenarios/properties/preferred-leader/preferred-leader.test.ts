@@ -6,7 +6,7 @@ import { preferredLeader } from './preferred-leader.ts';
 const SECOND = 1_000_000;
 
 /** Three controllers, of which node 0 leads. The last one is preferred, unless all are. */
-function bench(preferred: readonly number[] = [2]): ControllerFixture {
+function fixture(preferred: readonly number[] = [2]): ControllerFixture {
   const b = new ControllerFixture(preferredLeader(documented, DEFAULTS.controller));
   for (const node of [0, 1, 2]) {
     b.startController(node);
@@ -22,15 +22,17 @@ const handsOver = (b: ControllerFixture, to: number): ControllerFixture =>
 
 describe('hands-over-to-preferred', () => {
   it('passes if a leader transfers to a preferred controller after the delay', () => {
-    const b = handsOver(bench().passAsLeader(0, 10 * SECOND), 2);
+    const b = handsOver(fixture().passAsLeader(0, 10 * SECOND), 2);
     expect(b.violated).toEqual([]);
     expect(b.end().exercised.get('hands-over-to-preferred')).toBe(1);
   });
 
   it('fails if a leader transfers too soon, to a node that is not preferred, or although it is preferred itself', () => {
-    expect(handsOver(bench().passAsLeader(0, 9 * SECOND), 2).violated).toEqual(['hands-over-to-preferred']);
-    expect(handsOver(bench().passAsLeader(0, 10 * SECOND), 1).violated).toEqual(['hands-over-to-preferred']);
-    expect(handsOver(bench([0, 2]).passAsLeader(0, 10 * SECOND), 2).violated).toEqual([
+    expect(handsOver(fixture().passAsLeader(0, 9 * SECOND), 2).violated).toEqual(['hands-over-to-preferred']);
+    expect(handsOver(fixture().passAsLeader(0, 10 * SECOND), 1).violated).toEqual([
+      'hands-over-to-preferred',
+    ]);
+    expect(handsOver(fixture([0, 2]).passAsLeader(0, 10 * SECOND), 2).violated).toEqual([
       'hands-over-to-preferred',
     ]);
   });
@@ -39,7 +41,7 @@ describe('hands-over-to-preferred', () => {
 describe('hands-over-to-preferred, on repeated attempts', () => {
   it('fails if the delay before the next attempt does not grow', () => {
     const twice = (wait: number): ControllerFixture =>
-      handsOver(handsOver(bench().passAsLeader(0, 10 * SECOND), 2).passAsLeader(0, wait), 2);
+      handsOver(handsOver(fixture().passAsLeader(0, 10 * SECOND), 2).passAsLeader(0, wait), 2);
     expect(twice(20 * SECOND).violated).toEqual([]);
     expect(twice(19 * SECOND).violated).toEqual(['hands-over-to-preferred']);
     expect(handsOver(twice(20 * SECOND).passAsLeader(0, 39 * SECOND), 2).violated).toEqual([
@@ -48,7 +50,7 @@ describe('hands-over-to-preferred, on repeated attempts', () => {
   });
 
   it('resets the delay after a restart', () => {
-    const b = handsOver(bench().passAsLeader(0, 10 * SECOND), 2);
+    const b = handsOver(fixture().passAsLeader(0, 10 * SECOND), 2);
     const state = b.controller(0);
     b.stop(0).startWith(0, state).makeLeader(0).conditions();
     expect(handsOver(b.passAsLeader(0, 10 * SECOND), 2).violated).toEqual([]);
@@ -57,11 +59,11 @@ describe('hands-over-to-preferred, on repeated attempts', () => {
 
 describe('preferred-leads', () => {
   it('fails if a leader keeps leading although a preferred controller is available', () => {
-    expect(bench().passAsLeader(0, 40 * SECOND).violated).toEqual(['preferred-leads']);
+    expect(fixture().passAsLeader(0, 40 * SECOND).violated).toEqual(['preferred-leads']);
   });
 
   it("restarts the bound at each change of the leader's configuration", () => {
-    const b = bench().passAsLeader(0, 20 * SECOND);
+    const b = fixture().passAsLeader(0, 20 * SECOND);
     const { configuration } = b.controller(0).raft;
     b.raft(0, { configuration: { ...configuration, members: [...configuration.members] } });
     expect(b.passAsLeader(0, 20 * SECOND).violated).toEqual([]);
@@ -69,7 +71,7 @@ describe('preferred-leads', () => {
   });
 
   it('starts the bound when the preferred controller has caught up', () => {
-    const b = bench();
+    const b = fixture();
     const { commit } = b.controller(0).raft;
     b.raft(0, { commit: commit + 1000 }).passAsLeader(0, 40 * SECOND);
     expect(b.violated).toEqual([]);
@@ -79,7 +81,7 @@ describe('preferred-leads', () => {
   });
 
   it('exempts a leader that is preferred itself or reaches no preferred controller', () => {
-    expect(bench([0, 2]).passAsLeader(0, 60 * SECOND).violated).toEqual([]);
-    expect(bench([]).passAsLeader(0, 60 * SECOND).violated).toEqual([]);
+    expect(fixture([0, 2]).passAsLeader(0, 60 * SECOND).violated).toEqual([]);
+    expect(fixture([]).passAsLeader(0, 60 * SECOND).violated).toEqual([]);
   });
 });

@@ -78,7 +78,7 @@ function later(b: MonitorFixture, lease = true): void {
 }
 
 /** Returns a cluster whose faults are over from the start. */
-function bench(changes: Partial<ClusterContext> = {}): MonitorFixture {
+function fixture(changes: Partial<ClusterContext> = {}): MonitorFixture {
   const b = new MonitorFixture(recovery({ ...context, ...changes }), 3, 1, 0).startAll();
   b.start(CLIENT).release(CLIENT, idle, null);
   return b;
@@ -86,7 +86,7 @@ function bench(changes: Partial<ClusterContext> = {}): MonitorFixture {
 
 describe('recovers', () => {
   it('passes for a settled cluster', () => {
-    const b = bench();
+    const b = fixture();
     settle(b);
     later(b);
     expect(b.end().violated).toEqual([]);
@@ -95,7 +95,7 @@ describe('recovers', () => {
 
   it('waits until delayed messages no longer hold up ordered links', () => {
     const heldUp = (): MonitorFixture => {
-      const b = bench();
+      const b = fixture();
       b.world.setLink(0, 1, { clogged: true });
       b.world.setLink(0, 2, { cut: true });
       b.world.setLink(1, 2, { cut: true });
@@ -117,21 +117,21 @@ describe('recovers', () => {
   });
 
   it('is not checked if the run ends before the bound', () => {
-    const b = bench();
+    const b = fixture();
     b.pass(within / 2).end();
     expect(b.violated).toEqual([]);
     expect(b.exercised.has('recovers')).toBe(false);
   });
 
   it('is not checked without a connected majority', () => {
-    const b = bench();
+    const b = fixture();
     b.stop(0).stop(1);
     b.pass(4 * within).end();
     expect(b.violated).toEqual([]);
   });
 
   const says = (change: (b: MonitorFixture) => void, lease = true): string => {
-    const b = bench();
+    const b = fixture();
     settle(b);
     change(b);
     later(b, lease);
@@ -146,7 +146,7 @@ describe('recovers', () => {
   it('reports that there is no leader, more than one, or none with a lease', () => {
     expect(
       (() => {
-        const b = bench();
+        const b = fixture();
         b.pass(4 * within).end();
         return b.violations[0]?.detail.seen;
       })(),
@@ -195,7 +195,7 @@ describe('recovers', () => {
    * entries.
    */
   const writing = (behind: number): MonitorFixture => {
-    const b = bench();
+    const b = fixture();
     settle(b);
     const entries = entriesOf(b, 0);
     for (let passed = 0; passed < 4 * within; passed += WRITE) {
@@ -220,7 +220,7 @@ describe('recovers', () => {
   });
 
   it('passes if the cluster is settled once after the last operation, however briefly', () => {
-    const b = bench();
+    const b = fixture();
     settle(b);
     const lead = (looks: number): void => {
       for (let look = 0; look < looks; look += 1) {
@@ -238,7 +238,7 @@ describe('recovers', () => {
   });
 
   it('reports that the term keeps growing', () => {
-    const b = bench();
+    const b = fixture();
     settle(b);
     later(b);
     step(b, 2, { durable: inTerm(stateOf(b, 2).durable, 9) });
@@ -248,7 +248,7 @@ describe('recovers', () => {
 
   it('reports which client was not served or got no response', () => {
     const served = (outcome: ClientOutcome | null): MonitorFixture => {
-      const b = bench();
+      const b = fixture();
       settle(b);
       b.pass(2 * within);
       const id = b.request(CLIENT, put);
@@ -265,7 +265,7 @@ describe('recovers', () => {
 
   it('counts a client as served once one write and one read have succeeded', () => {
     const asked = (...outcomes: readonly (readonly [ClientOperation, ClientOutcome])[]): MonitorFixture => {
-      const b = bench();
+      const b = fixture();
       settle(b);
       b.pass(2 * within);
       for (const [operation, outcome] of outcomes) b.respond(CLIENT, b.request(CLIENT, operation), outcome);
@@ -284,7 +284,7 @@ describe('recovers', () => {
 
   it('exempts a client that gives up before it has tried every member', () => {
     const asked = (clientTimeout: number): readonly string[] => {
-      const b = bench({ clientTimeout });
+      const b = fixture({ clientTimeout });
       settle(b);
       b.pass(2 * within);
       b.respond(CLIENT, b.request(CLIENT, put), unknown);
@@ -306,7 +306,7 @@ describe('recoveryMs', () => {
     }
   };
   const measured = (act: (b: MonitorFixture) => void): number => {
-    const b = bench();
+    const b = fixture();
     act(b);
     lead(b, 4 * within);
     expect(b.end().violated).toEqual([]);

@@ -30,7 +30,7 @@ import {
 } from '../testing/election.ts';
 import { singleLeader } from './single-leader.ts';
 
-const bench = (members = 3, of: ClusterContext = context): MonitorFixture =>
+const fixture = (members = 3, of: ClusterContext = context): MonitorFixture =>
   new MonitorFixture(singleLeader(of), 7)
     .ignoring('leader-steps-down')
     .ignoring('leader-forgotten')
@@ -50,13 +50,13 @@ describe('leader-returns', () => {
   };
 
   it('fails if a connected majority still has no leader after the bound', () => {
-    const b = bench();
+    const b = fixture();
     b.pass(within + 1);
     expect(b.violated).toEqual(['leader-returns']);
   });
 
   it('passes if a leader is elected, commits, and is known to all members', () => {
-    const b = bench();
+    const b = fixture();
     served(b);
     b.pass(within + 1).end();
     expect(b.violated).toEqual([]);
@@ -66,7 +66,7 @@ describe('leader-returns', () => {
 
   it('does not count a leader that has no lease, has not committed, or is not known', () => {
     for (const lacking of ['lease', 'commit', 'known']) {
-      const b = bench();
+      const b = fixture();
       elect(b, 0, [1]);
       for (const node of [1, 2]) write(b, node, ...entriesOf(b, 0));
       for (const node of lacking === 'known' ? [1] : [1, 2]) hear(b, node, 0);
@@ -79,7 +79,7 @@ describe('leader-returns', () => {
 
   it('extends the bound while a leader replicates entries of earlier terms, but only while it makes progress', () => {
     const behind = (...matches: readonly number[]): readonly string[] => {
-      const b = bench();
+      const b = fixture();
       elect(b, 0, [1]);
       write(b, 0, ...Array.from({ length: 299 }, () => noop(stateOf(b, 0).durable.term)));
       for (const match of matches) {
@@ -103,7 +103,7 @@ describe('leader-returns', () => {
   });
 
   it('restarts the bound at every change of the conditions', () => {
-    const b = bench();
+    const b = fixture();
     b.pass(within - 1)
       .conditions()
       .pass(within - 1);
@@ -114,7 +114,7 @@ describe('leader-returns', () => {
 
   it('starts the bound only when delayed messages no longer hold up an ordered link', () => {
     const longest = profile.network.latency[1];
-    const b = bench();
+    const b = fixture();
     b.world.setLink(0, 1, { latency: [1_000, 900_000] });
     b.conditions();
     b.world.setLink(0, 1, {});
@@ -128,7 +128,7 @@ describe('leader-returns', () => {
   });
 
   it('applies only if the members of a majority can all reach each other', () => {
-    const chain = bench();
+    const chain = fixture();
     chain.world.setLink(0, 1, { cut: true });
     chain.world.setLink(1, 2, { loss: 0.2 });
     chain.world.setLink(0, 2, { clogged: true });
@@ -138,7 +138,7 @@ describe('leader-returns', () => {
       .end();
     expect(chain.violated).toEqual([]);
     expect(chain.exercised.has('leader-returns')).toBe(false);
-    const pair = bench();
+    const pair = fixture();
     pair.world.setLink(0, 1, { cut: true });
     pair.world.setLink(1, 2, { cut: true });
     pair.conditions().pass(2 * within);
@@ -146,7 +146,7 @@ describe('leader-returns', () => {
   });
 
   it('applies only if every configuration that may be in force has a connected majority', () => {
-    const b = bench();
+    const b = fixture();
     for (const node of [0, 1, 2]) write(b, node, configure(1, voters(7)));
     b.pass(2 * within);
     expect(b.violated).toEqual([]);
@@ -154,7 +154,7 @@ describe('leader-returns', () => {
 
   describe('with two of four voters down and a change to three voters', () => {
     const smaller = configure(1, voters(3));
-    const half = (): MonitorFixture => bench(4).stop(2).stop(3);
+    const half = (): MonitorFixture => fixture(4).stop(2).stop(3);
 
     it('starts the bound as soon as the smaller configuration is committed, even if not all members know that', () => {
       expect(half().pass(within + 1).violated).toEqual([]);
@@ -179,7 +179,7 @@ describe('leader-returns', () => {
       ...context,
       profile: { ...profile, network: { ...profile.network, latency: [1_000, 100_000] } },
     };
-    const b = bench(3, slow);
+    const b = fixture(3, slow);
     b.pass(100 * leaderReturnsWithin(slow)).end();
     expect(b.violated).toEqual([]);
   });
@@ -187,7 +187,7 @@ describe('leader-returns', () => {
 
 describe('leader-stays', () => {
   const settled = (): MonitorFixture => {
-    const b = bench();
+    const b = fixture();
     elect(b, 0, [1]);
     hear(b, 1, 0);
     renew(b, 0, 1);
@@ -307,7 +307,7 @@ describe('leader-stays', () => {
 
     it('fails if a leader makes itself depend on a new voter that has a backlog', () => {
       const promoted = (before: number): string[] => {
-        const b = bench().ignoring('lease-covered').start(3, preparedDisk(3));
+        const b = fixture().ignoring('lease-covered').start(3, preparedDisk(3));
         elect(b, 0, [1]);
         renew(b, 0, 1);
         b.pass(2_000_000);

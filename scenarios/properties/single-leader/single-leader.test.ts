@@ -28,7 +28,7 @@ import {
 } from '../testing/election.ts';
 import { singleLeader } from './single-leader.ts';
 
-const bench = (members = 3): MonitorFixture =>
+const fixture = (members = 3): MonitorFixture =>
   new MonitorFixture(singleLeader(context), 7)
     .ignoring('leader-steps-down')
     .ignoring('leader-forgotten')
@@ -36,7 +36,7 @@ const bench = (members = 3): MonitorFixture =>
 
 describe('one-leader-per-term', () => {
   it('fails if a second node leads the same term, even much later or after restarts', () => {
-    const b = bench();
+    const b = fixture();
     elect(b, 0, [1]);
     b.stop(0).stop(1);
     b.pass(1_000_000_000);
@@ -47,7 +47,7 @@ describe('one-leader-per-term', () => {
   });
 
   it('allows the same node to lead again, and other nodes to lead other terms', () => {
-    const b = bench();
+    const b = fixture();
     elect(b, 0, [1]);
     elect(b, 1, [2]);
     elect(b, 0, [1]);
@@ -58,7 +58,7 @@ describe('one-leader-per-term', () => {
 
 describe('one-answer-200', () => {
   const twoLeaders = (): MonitorFixture => {
-    const b = bench(5);
+    const b = fixture(5);
     elect(b, 0, [1, 2]);
     hear(b, 1, 0);
     hear(b, 2, 0);
@@ -125,7 +125,7 @@ describe('one-answer-200', () => {
 
 describe('lease-covered', () => {
   const led = (): MonitorFixture => {
-    const b = bench();
+    const b = fixture();
     elect(b, 0, [1]);
     hear(b, 1, 0);
     return b;
@@ -147,7 +147,7 @@ describe('lease-covered', () => {
   });
 
   it("compares guards in true time, because a voter's clock can have any offset", () => {
-    const b = bench();
+    const b = fixture();
     b.stop(1);
     b.world.node(1).offset = 5_000_000;
     b.start(1, b.world.node(1).durable);
@@ -169,7 +169,7 @@ describe('lease-covered', () => {
     const b = led();
     renew(b, 0);
     b.stop(1);
-    b.start(1, b.world.node(1).durable, { ...stateOf(bench(), 1), heardAt: -options.heartbeatTimeout });
+    b.start(1, b.world.node(1).durable, { ...stateOf(fixture(), 1), heardAt: -options.heartbeatTimeout });
     expect(b.violated).toEqual(['lease-covered']);
   });
 
@@ -178,7 +178,7 @@ describe('lease-covered', () => {
    * its disk differs from its state, node 3 is between a save and the release of that step.
    */
   const withOther = (electable: boolean, known: 4 | 7 = 7, saved = known): MonitorFixture => {
-    const b = bench(4);
+    const b = fixture(4);
     elect(b, 0, [1, 2]);
     for (const node of [1, 2, ...(electable ? [3] : [])]) write(b, node, ...entriesOf(b, 0));
     commit(b, 0, 2);
@@ -210,13 +210,13 @@ describe('lease-covered', () => {
 
 describe('vote-guard', () => {
   it('fails if a voter grants a vote or pre-vote soon after hearing from a leader', () => {
-    const b = bench();
+    const b = fixture();
     elect(b, 0, [1]);
     hear(b, 1, 0);
     b.pass(options.heartbeatTimeout - 1);
     vote(b, 1, 2, 3);
     expect(b.violated).toEqual(['vote-guard']);
-    const pre = bench();
+    const pre = fixture();
     elect(pre, 0, [1]);
     hear(pre, 1, 0);
     pre.send(1, 2, granted(2, 3, true));
@@ -224,21 +224,21 @@ describe('vote-guard', () => {
   });
 
   it('fails if a voter grants a vote soon after a restart', () => {
-    const b = bench();
+    const b = fixture();
     b.pass(10 * options.heartbeatTimeout);
-    b.stop(1).start(1, b.world.node(1).durable, { ...stateOf(bench(), 1), heardAt: 0 });
+    b.stop(1).start(1, b.world.node(1).durable, { ...stateOf(fixture(), 1), heardAt: 0 });
     vote(b, 1, 2, 2);
     expect(b.violated).toEqual(['vote-guard']);
   });
 
   it('fails if a voter starts its own election too soon', () => {
-    const b = bench();
+    const b = fixture();
     campaign(b, 0, []);
     expect(b.violated).toEqual(['vote-guard']);
   });
 
   it('allows votes once the guard has expired', () => {
-    const b = bench();
+    const b = fixture();
     elect(b, 0, [1]);
     hear(b, 1, 0);
     b.pass(options.heartbeatTimeout);
@@ -250,7 +250,7 @@ describe('vote-guard', () => {
 
   it('waives the guard only for the term that a leader has announced with TimeoutNow', () => {
     for (const announced of [true, false]) {
-      const b = bench();
+      const b = fixture();
       elect(b, 0, [1]);
       hear(b, 1, 0);
       if (announced) b.send(0, 2, { kind: 'timeout-now', term: 2, to: 3 });
@@ -315,7 +315,7 @@ describe('leader-forgotten', () => {
 
 describe('transfer-ends', () => {
   const transferring = (): MonitorFixture => {
-    const b = bench();
+    const b = fixture();
     elect(b, 0, [1]);
     const transfer = { target: 1, request: 9, tag: 1, announced: false };
     b.step(0, withLeaderRole(stateOf(b, 0), { transfer }));

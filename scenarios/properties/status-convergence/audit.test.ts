@@ -11,11 +11,11 @@ describe('status-audit', () => {
   const bare = (): ControllerFixture => startedControllers(documented, 'active-sync');
 
   it('passes if the audit log has every change, including several in one step, and counts the checks', () => {
-    const bench = bare().applyRecords(0, records(true), [audit(0, 'unknown', 'online')]);
+    const fixture = bare().applyRecords(0, records(true), [audit(0, 'unknown', 'online')]);
     const second = [audit(0, 'online', 'offline'), audit(1, 'unknown', 'online')];
-    bench.applyRecords(0, records(false, true), second).end();
-    expect(bench.violated).toEqual([]);
-    expect(bench.exercised.get('status-audit')).toBe(2);
+    fixture.applyRecords(0, records(false, true), second).end();
+    expect(fixture.violated).toEqual([]);
+    expect(fixture.exercised.get('status-audit')).toBe(2);
   });
 
   it.each([
@@ -25,19 +25,19 @@ describe('status-audit', () => {
     ['a record of another controller', [true], [audit(1, 'unknown', 'online')]],
     ['a record of what was otherwise before', [true], [audit(0, 'offline', 'online')]],
   ] as const)('fails on %s', (_what, online, records_) => {
-    const bench = bare().applyRecords(0, records(...online), records_);
-    expect(bench.violated).toEqual(['status-audit']);
+    const fixture = bare().applyRecords(0, records(...online), records_);
+    expect(fixture.violated).toEqual(['status-audit']);
   });
 
   it('fails if one change has two audit records', () => {
-    const bench = bare().applyRecords(0, records(true), [audit(0, 'unknown', 'online')]);
-    bench.applyRecords(0, records(false), [audit(0, 'online', 'offline'), audit(0, 'online', 'offline')]);
-    expect(bench.violated).toEqual(['status-audit']);
+    const fixture = bare().applyRecords(0, records(true), [audit(0, 'unknown', 'online')]);
+    fixture.applyRecords(0, records(false), [audit(0, 'online', 'offline'), audit(0, 'online', 'offline')]);
+    expect(fixture.violated).toEqual(['status-audit']);
   });
 
   it('allows a new member on the same node to start with an unknown status', () => {
-    const bench = bare().applyRecords(0, records(true), [audit(0, 'unknown', 'online')]);
-    bench.applyRecords(0, [{ online: false, incarnation: 77 }], [audit(0, 'unknown', 'offline')]);
-    expect(bench.violated).toEqual([]);
+    const fixture = bare().applyRecords(0, records(true), [audit(0, 'unknown', 'online')]);
+    fixture.applyRecords(0, [{ online: false, incarnation: 77 }], [audit(0, 'unknown', 'offline')]);
+    expect(fixture.violated).toEqual([]);
   });
 });

@@ -4,14 +4,14 @@ import { MS, SECOND, connectedControllers, withNetwork } from './testing/status-
 
 describe('converges-in-3s', () => {
   it('passes if every list is correct, and counts each pair once its deadline has passed', () => {
-    const bench = connectedControllers();
-    bench.pass(3 * SECOND - 1);
-    bench.end();
-    expect(bench.exercised.get('converges-in-3s')).toBeUndefined();
-    bench.pass(1);
-    bench.end();
-    expect(bench.violated).toEqual([]);
-    expect(bench.exercised.get('converges-in-3s')).toBe(9);
+    const fixture = connectedControllers();
+    fixture.pass(3 * SECOND - 1);
+    fixture.end();
+    expect(fixture.exercised.get('converges-in-3s')).toBeUndefined();
+    fixture.pass(1);
+    fixture.end();
+    expect(fixture.violated).toEqual([]);
+    expect(fixture.exercised.get('converges-in-3s')).toBe(9);
   });
 
   it('fails if a controller lists a stopped node as online, or a running node as offline', () => {
@@ -25,77 +25,77 @@ describe('converges-in-3s', () => {
   });
 
   it('allows exactly 3 s, and measures the convergence time', () => {
-    const bench = connectedControllers().pass(10 * SECOND);
-    const earlier = bench.measured.get('statusConvergenceMs')?.length ?? 0;
-    bench.stop(2).pass(3 * SECOND - 1);
-    expect(bench.violated).toEqual([]);
-    bench
+    const fixture = connectedControllers().pass(10 * SECOND);
+    const earlier = fixture.measured.get('statusConvergenceMs')?.length ?? 0;
+    fixture.stop(2).pass(3 * SECOND - 1);
+    expect(fixture.violated).toEqual([]);
+    fixture
       .setOnline(0, 2, false)
       .setOnline(1, 2, false)
       .pass(10 * SECOND);
-    expect(bench.violated).toEqual([]);
-    expect(bench.measured.get('statusConvergenceMs')?.slice(earlier)).toEqual([3000, 3000]);
+    expect(fixture.violated).toEqual([]);
+    expect(fixture.measured.get('statusConvergenceMs')?.slice(earlier)).toEqual([3000, 3000]);
   });
 
   it('separately measures the convergence time after the loss of the reference leader', () => {
-    const bench = connectedControllers().makeLeader(2).pass(SECOND);
-    bench.stop(2).pass(2 * SECOND);
-    expect(bench.measured.get('lostLeaderMs')).toBeUndefined();
-    bench.setOnline(0, 2, false);
-    expect(bench.measured.get('lostLeaderMs')).toEqual([2000]);
+    const fixture = connectedControllers().makeLeader(2).pass(SECOND);
+    fixture.stop(2).pass(2 * SECOND);
+    expect(fixture.measured.get('lostLeaderMs')).toBeUndefined();
+    fixture.setOnline(0, 2, false);
+    expect(fixture.measured.get('lostLeaderMs')).toEqual([2000]);
     const other = connectedControllers().makeLeader(2).pass(SECOND);
     other.stop(1).setOnline(2, 1, false);
     expect(other.measured.get('lostLeaderMs')).toBeUndefined();
   });
 
   it('fails if a list becomes wrong long after it was correct', () => {
-    const bench = connectedControllers()
+    const fixture = connectedControllers()
       .ignoring('nobody-offline-when-calm')
       .pass(20 * SECOND)
       .setOnline(0, 1, false);
-    expect(bench.violated).toEqual(['converges-in-3s']);
+    expect(fixture.violated).toEqual(['converges-in-3s']);
   });
 
   it('restarts the deadline whenever an input of the true status changes', () => {
-    const bench = connectedControllers();
+    const fixture = connectedControllers();
     for (let turn = 0; turn < 5; turn += 1) {
-      bench.world.setLink(0, 1, { cut: turn % 2 === 0, latency: [50_000, 200_000] });
-      bench.conditions().pass(3 * SECOND - 1);
+      fixture.world.setLink(0, 1, { cut: turn % 2 === 0, latency: [50_000, 200_000] });
+      fixture.conditions().pass(3 * SECOND - 1);
     }
-    expect(bench.violated).toEqual([]);
-    bench.pass(1);
-    expect(bench.violated).toEqual(['converges-in-3s']);
+    expect(fixture.violated).toEqual([]);
+    fixture.pass(1);
+    expect(fixture.violated).toEqual(['converges-in-3s']);
   });
 
   it('uses a reachable leader as the reference, and the observer itself once the lease has expired', () => {
     const view: LeaderView = { term: 2, online: [true, true, true] };
-    const bench = connectedControllers().makeLeader(2).ignoring('record-converges');
-    bench.world.setLink(0, 1, { cut: true, latency: [50_000, 200_000] });
-    bench.conditions();
-    for (const node of [0, 1]) bench.status(node, { leaderReport: { from: 2, view } });
-    bench
+    const fixture = connectedControllers().makeLeader(2).ignoring('record-converges');
+    fixture.world.setLink(0, 1, { cut: true, latency: [50_000, 200_000] });
+    fixture.conditions();
+    for (const node of [0, 1]) fixture.status(node, { leaderReport: { from: 2, view } });
+    fixture
       .setOnline(0, 1, false)
       .setOnline(1, 0, false)
       .passAsLeader(2, 10 * SECOND);
-    expect(bench.violated).toEqual([]);
+    expect(fixture.violated).toEqual([]);
     // From here on there is no leader, and the last one's status no longer counts.
-    bench.pass(10 * SECOND);
-    expect(bench.violated).toEqual(['converges-in-3s']);
+    fixture.pass(10 * SECOND);
+    expect(fixture.violated).toEqual(['converges-in-3s']);
   });
 
   it('treats a node as the listed member from the moment it is bound', () => {
-    const bench = connectedControllers();
-    const member = bench.controller(2);
+    const fixture = connectedControllers();
+    const member = fixture.controller(2);
     const as = (incarnation: number): typeof member => {
       const durable = { ...member.raft.durable, incarnation };
       return { ...member, raft: { ...member.raft, durable } };
     };
-    bench.stop(2).startWith(2, as(77));
-    for (const node of [0, 1]) bench.setOnline(node, 2, false);
-    expect(bench.pass(4 * SECOND).violated).toEqual([]);
-    bench.release(2, as(member.raft.durable.incarnation), { kind: 'timer', timer: 0 });
-    for (const node of [0, 1]) bench.setOnline(node, 2, true);
-    expect(bench.pass(4 * SECOND).violated).toEqual([]);
+    fixture.stop(2).startWith(2, as(77));
+    for (const node of [0, 1]) fixture.setOnline(node, 2, false);
+    expect(fixture.pass(4 * SECOND).violated).toEqual([]);
+    fixture.release(2, as(member.raft.durable.incarnation), { kind: 'timer', timer: 0 });
+    for (const node of [0, 1]) fixture.setOnline(node, 2, true);
+    expect(fixture.pass(4 * SECOND).violated).toEqual([]);
   });
 
   it('is checked only under the documented conditions', () => {
@@ -104,9 +104,9 @@ describe('converges-in-3s', () => {
       withNetwork({ loss: 0.01 }),
       withNetwork({ bandwidth: 1_000_000 }),
     ]) {
-      const bench = connectedControllers(of).setOnline(0, 1, false);
-      bench.pass(20 * SECOND).end();
-      expect([bench.violated, bench.exercised.get('converges-in-3s')]).toEqual([[], undefined]);
+      const fixture = connectedControllers(of).setOnline(0, 1, false);
+      fixture.pass(20 * SECOND).end();
+      expect([fixture.violated, fixture.exercised.get('converges-in-3s')]).toEqual([[], undefined]);
     }
   });
 });
@@ -117,13 +117,15 @@ describe('lists-are-right', () => {
    * them.
    */
   const lossy = (wrong: number): ReturnType<typeof connectedControllers> => {
-    const bench = connectedControllers(withNetwork({ loss: 0.05 })).pass(3 * SECOND);
-    bench.setOnline(0, 1, false).pass(wrong * 100 * MS);
-    return bench.setOnline(0, 1, true);
+    const fixture = connectedControllers(withNetwork({ loss: 0.05 })).pass(3 * SECOND);
+    fixture.setOnline(0, 1, false).pass(wrong * 100 * MS);
+    return fixture.setOnline(0, 1, true);
   };
-  const ended = (bench: ReturnType<typeof connectedControllers>): ReturnType<typeof connectedControllers> => {
-    bench.pass(117 * SECOND).end();
-    return bench;
+  const ended = (
+    fixture: ReturnType<typeof connectedControllers>,
+  ): ReturnType<typeof connectedControllers> => {
+    fixture.pass(117 * SECOND).end();
+    return fixture;
   };
 
   it('allows at most one wrong observation in a thousand when messages are lost', () => {
@@ -133,45 +135,45 @@ describe('lists-are-right', () => {
   });
 
   it('is not checked if there are too few observations', () => {
-    const bench = lossy(12);
-    bench.pass(SECOND).end();
-    expect([bench.violated, bench.exercised.get('lists-are-right')]).toEqual([[], undefined]);
+    const fixture = lossy(12);
+    fixture.pass(SECOND).end();
+    expect([fixture.violated, fixture.exercised.get('lists-are-right')]).toEqual([[], undefined]);
   });
 
   it('excludes only the wrong observations made while a relevant average delay was inflated', () => {
-    const bench = connectedControllers(withNetwork({ loss: 0.05 })).pass(3 * SECOND);
-    bench
+    const fixture = connectedControllers(withNetwork({ loss: 0.05 })).pass(3 * SECOND);
+    fixture
       .peer(0, 1, { delay: 3 * SECOND })
       .setOnline(0, 1, false)
       .pass(5 * SECOND);
-    bench.peer(0, 1, { delay: 100 * MS }).setOnline(0, 1, true);
-    ended(bench);
-    expect([bench.violated, bench.exercised.get('lists-are-right')]).toEqual([[], 1]);
-    bench.setOnline(0, 1, false).pass(2 * SECOND);
-    expect(bench.end().violated).toEqual(['lists-are-right']);
+    fixture.peer(0, 1, { delay: 100 * MS }).setOnline(0, 1, true);
+    ended(fixture);
+    expect([fixture.violated, fixture.exercised.get('lists-are-right')]).toEqual([[], 1]);
+    fixture.setOnline(0, 1, false).pass(2 * SECOND);
+    expect(fixture.end().violated).toEqual(['lists-are-right']);
   });
 });
 
 describe('the measure statusAccuracy', () => {
   it('counts one observation per pair every 100 ms, once the true status has been constant for 3 s', () => {
-    const bench = connectedControllers().pass(3 * SECOND);
-    bench.pass(SECOND).end();
-    expect(bench.shared.get('statusAccuracy')).toEqual({ right: 90, n: 90 });
+    const fixture = connectedControllers().pass(3 * SECOND);
+    fixture.pass(SECOND).end();
+    expect(fixture.shared.get('statusAccuracy')).toEqual({ right: 90, n: 90 });
   });
 
   it('counts a wrong status for its whole duration in a run without a bound', () => {
-    const bench = connectedControllers(withNetwork({ loss: 0.05 })).pass(3 * SECOND);
-    bench.setOnline(0, 1, false).pass(250 * MS);
-    bench
+    const fixture = connectedControllers(withNetwork({ loss: 0.05 })).pass(3 * SECOND);
+    fixture.setOnline(0, 1, false).pass(250 * MS);
+    fixture
       .setOnline(0, 1, true)
       .pass(750 * MS)
       .end();
-    expect(bench.shared.get('statusAccuracy')).toEqual({ right: 87, n: 90 });
+    expect(fixture.shared.get('statusAccuracy')).toEqual({ right: 87, n: 90 });
   });
 
   it('is not measured if more than 5 % of the messages are lost', () => {
-    const bench = connectedControllers(withNetwork({ loss: 0.051 }));
-    bench.pass(10 * SECOND).end();
-    expect(bench.shared.size).toBe(0);
+    const fixture = connectedControllers(withNetwork({ loss: 0.051 }));
+    fixture.pass(10 * SECOND).end();
+    expect(fixture.shared.size).toBe(0);
   });
 });

@@ -11,7 +11,7 @@ describe('newest-word', () => {
   const bare = (): ControllerFixture => startedControllers(documented, 'dynamic-threshold', 'active-sync');
   /** Controller 0 receives a status update from controller 1, and then uses the given view. */
   const told = (
-    bench: ControllerFixture,
+    fixture: ControllerFixture,
     sentAt: number,
     view: LeaderView | null,
     by: LeaderView | null,
@@ -21,23 +21,23 @@ describe('newest-word', () => {
       from: 1,
       message: heartbeat(1, 0, { sentAt, view }),
     };
-    return bench.status(0, { leaderReport: by === null ? null : { from: 1, view: by } }, input);
+    return fixture.status(0, { leaderReport: by === null ? null : { from: 1, view: by } }, input);
   };
 
   it('passes if the update sent last is used regardless of arrival order, and counts the overtaken ones', () => {
     const [older, newer] = [word(1), word(2)];
-    const bench = told(told(bare(), 20, newer, newer), 10, older, newer).end();
-    expect(bench.violated).toEqual([]);
-    expect(bench.exercised.get('newest-word')).toBe(1);
+    const fixture = told(told(bare(), 20, newer, newer), 10, older, newer).end();
+    expect(fixture.violated).toEqual([]);
+    expect(fixture.exercised.get('newest-word')).toBe(1);
   });
 
   it('fails if an overtaken update is used, whether it came in a sync response or a heartbeat', () => {
     const [older, newer] = [word(1), word(2)];
     expect(told(told(bare(), 20, newer, newer), 10, older, older).violated).toEqual(['newest-word']);
-    const bench = told(bare(), 20, newer, newer);
+    const fixture = told(bare(), 20, newer, newer);
     const message = { kind: 'sync-response', sentAt: 10, view: older } as const;
-    bench.status(0, { leaderReport: { from: 1, view: older } }, { kind: 'receive', from: 1, message });
-    expect(bench.violated).toEqual(['newest-word']);
+    fixture.status(0, { leaderReport: { from: 1, view: older } }, { kind: 'receive', from: 1, message });
+    expect(fixture.violated).toEqual(['newest-word']);
   });
 
   it('fails if an update is still used after its leader has sent a newer heartbeat without one', () => {
@@ -48,8 +48,8 @@ describe('newest-word', () => {
 
   it('tracks each sender separately, and forgets all updates at a restart', () => {
     const [older, newer] = [word(1), word(2)];
-    const bench = told(bare(), 20, newer, newer);
-    bench.stop(0).startController(0);
-    expect(told(bench, 10, older, older).violated).toEqual([]);
+    const fixture = told(bare(), 20, newer, newer);
+    fixture.stop(0).startController(0);
+    expect(told(fixture, 10, older, older).violated).toEqual([]);
   });
 });

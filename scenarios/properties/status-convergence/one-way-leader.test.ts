@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { LeaderView, StatusState } from '../../../core/controller/index.ts';
 import type { Reporter } from '../cluster.ts';
 import { connectedControllers } from './testing/status-fixture.ts';
-import { OneWayLeader } from './status-convergence.ts';
+import { OneWayLeader } from './one-way-leader.ts';
 
 describe('heard-leader-counts', () => {
   const says = (...online: LeaderView['online']): StatusState['leaderReport'] => ({
@@ -14,7 +14,7 @@ describe('heard-leader-counts', () => {
     leaderReport: StatusState['leaderReport'],
     listed?: (told: boolean | undefined, id: number) => boolean,
   ): { readonly violated: string[]; readonly counted: number } => {
-    const bench = connectedControllers().status(0, { leaderReport });
+    const fixture = connectedControllers().status(0, { leaderReport });
     const violated: string[] = [];
     let counted = 0;
     const report: Reporter = {
@@ -27,8 +27,8 @@ describe('heard-leader-counts', () => {
     const lies =
       listed &&
       ((_status: StatusState, _self: number, id: number) => listed(leaderReport?.view.online[id], id));
-    const reach = new OneWayLeader(bench.world, report, lies);
-    reach.check(0, bench.controller(0).status);
+    const reach = new OneWayLeader(fixture.world, report, lies);
+    reach.check(0, fixture.controller(0).status);
     return { violated, counted };
   };
 

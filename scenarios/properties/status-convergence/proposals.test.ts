@@ -14,34 +14,34 @@ const PROPOSED = SECOND + 300 * MS;
 
 /** Node 2 leads and sends status updates, and has a proof of life only from node 1. */
 function led(): ControllerFixture {
-  const bench = startedControllers(
+  const fixture = startedControllers(
     documented,
     'active-sync',
     'dynamic-threshold',
     'newest-word',
     'status-audit',
   ).makeLeader(2);
-  bench.status(2, { view: { term: 1, online: [false, true, true] } });
-  return bench.peer(2, 1, { online: true, provenAt: PROOF });
+  fixture.status(2, { view: { term: 1, online: [false, true, true] } });
+  return fixture.peer(2, 1, { online: true, provenAt: PROOF });
 }
 
 /** Makes the leader append a change of a node's record, in a step that this input triggers. */
 function appends(
-  bench: ControllerFixture,
+  fixture: ControllerFixture,
   node: number,
   cause: Cause,
   evidenceAge: number,
   input: Input<ClusterTypes>,
   change: Partial<ReturnType<ControllerFixture['controller']>['status']> = {},
 ): ControllerFixture {
-  const state = bench.controller(2);
+  const state = fixture.controller(2);
   const { term } = state.raft.durable;
   const command = { kind: 'status', node, incarnation: node + 1, online: true, cause, evidenceAge } as const;
   const log = append(state.raft, { kind: 'command', term, session: -1, sequence: 0, command });
   const raft = { ...state.raft, durable: { ...state.raft.durable, log } };
   const proposed: { online: boolean; at: number }[] = [];
   for (let id = 0; id < 3; id += 1) proposed.push({ online: true, at: PROPOSED });
-  return bench.release(2, { ...state, raft, status: { ...state.status, proposed, ...change } }, input);
+  return fixture.release(2, { ...state, raft, status: { ...state.status, proposed, ...change } }, input);
 }
 
 const asks = (periodic: boolean): Input<ClusterTypes> => {
@@ -52,16 +52,16 @@ const hears: Input<ClusterTypes> = { kind: 'receive', from: 1, message: heartbea
 
 describe('audit-reasons: the commands that a leader proposes', () => {
   it('passes if the cause and the evidence age are correct, and counts the checks', () => {
-    const bench = led();
-    appends(bench, 1, 'observed', PROPOSED - PROOF, hears);
-    appends(bench, 1, 'sync', PROPOSED - PROOF, asks(false));
-    appends(bench, 1, 'repair', PROPOSED - PROOF, asks(true));
-    appends(bench, 1, 'repair', PROPOSED - PROOF, repairs);
-    appends(bench, 1, 'elected', PROPOSED - PROOF, hears, { view: { term: 2, online: [] } });
-    appends(bench, 0, 'observed', -1, hears);
-    appends(bench, 2, 'observed', 0, hears).end();
-    expect(bench.violated).toEqual([]);
-    expect(bench.exercised.get('audit-reasons')).toBe(7);
+    const fixture = led();
+    appends(fixture, 1, 'observed', PROPOSED - PROOF, hears);
+    appends(fixture, 1, 'sync', PROPOSED - PROOF, asks(false));
+    appends(fixture, 1, 'repair', PROPOSED - PROOF, asks(true));
+    appends(fixture, 1, 'repair', PROPOSED - PROOF, repairs);
+    appends(fixture, 1, 'elected', PROPOSED - PROOF, hears, { view: { term: 2, online: [] } });
+    appends(fixture, 0, 'observed', -1, hears);
+    appends(fixture, 2, 'observed', 0, hears).end();
+    expect(fixture.violated).toEqual([]);
+    expect(fixture.exercised.get('audit-reasons')).toBe(7);
   });
 
   it.each([
@@ -76,8 +76,8 @@ describe('audit-reasons: the commands that a leader proposes', () => {
   });
 
   it('fails if the first check after an election is recorded as an ordinary observation', () => {
-    const bench = appends(led(), 1, 'observed', PROPOSED - PROOF, hears, { view: { term: 2, online: [] } });
-    expect(bench.violated).toEqual(['audit-reasons']);
+    const fixture = appends(led(), 1, 'observed', PROPOSED - PROOF, hears, { view: { term: 2, online: [] } });
+    expect(fixture.violated).toEqual(['audit-reasons']);
   });
 
   it.each([
@@ -92,8 +92,8 @@ describe('audit-reasons: the commands that a leader proposes', () => {
 
 describe('audit-reasons: the audit log', () => {
   const applies = (change: Partial<StatusAudit>): ControllerFixture => {
-    const bench = appends(led(), 1, 'observed', PROPOSED - PROOF, hears);
-    const { raft } = bench.controller(2);
+    const fixture = appends(led(), 1, 'observed', PROPOSED - PROOF, hears);
+    const { raft } = fixture.controller(2);
     const audit: StatusAudit = {
       number: 1,
       node: 1,
@@ -106,14 +106,14 @@ describe('audit-reasons: the audit log', () => {
     const { replica } = raft;
     const machine = { ...replica.machine, status: records(undefined, true), audit: [audit], audited: 1 };
     const applied = raft.durable.log.baseIndex + raft.durable.log.length;
-    return bench.raft(2, { replica: { ...replica, applied, machine } });
+    return fixture.raft(2, { replica: { ...replica, applied, machine } });
   };
 
   it('passes if an audit record has the cause of its command', () => {
-    const bench = applies({});
-    bench.end();
-    expect(bench.violated).toEqual([]);
-    expect(bench.exercised.get('audit-reasons')).toBe(2);
+    const fixture = applies({});
+    fixture.end();
+    expect(fixture.violated).toEqual([]);
+    expect(fixture.exercised.get('audit-reasons')).toBe(2);
   });
 
   it('fails if an audit record has a different cause or evidence age', () => {

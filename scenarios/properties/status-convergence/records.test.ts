@@ -9,12 +9,12 @@ import { MS, SECOND, connectedControllers, records } from './testing/status-fixt
 
 describe('record-converges', () => {
   const bound = 3 * SECOND + 4 * 200 * MS + DEFAULTS.raft.heartbeatInterval + 4 * 10 * MS;
-  const led = (bench = connectedControllers()): ControllerFixture => {
-    bench.makeLeader(2);
+  const led = (fixture = connectedControllers()): ControllerFixture => {
+    fixture.makeLeader(2);
     const view: LeaderView = { term: 1, online: [true, true, true] };
-    bench.status(2, { view });
-    for (const node of [0, 1]) bench.status(node, { leaderReport: { from: 2, view } });
-    return bench;
+    fixture.status(2, { view });
+    for (const node of [0, 1]) fixture.status(node, { leaderReport: { from: 2, view } });
+    return fixture;
   };
   const audits = (...online: readonly (boolean | undefined)[]): StatusAudit[] =>
     online.map((each, about) => {
@@ -22,26 +22,26 @@ describe('record-converges', () => {
       return { number: 1, node: about, before: 'unknown', after, cause: 'observed', evidenceAge: 0 };
     });
   const everywhere = (
-    bench: ControllerFixture,
+    fixture: ControllerFixture,
     ...online: readonly (boolean | undefined)[]
   ): ControllerFixture => {
-    for (const node of [0, 1, 2]) bench.applyRecords(node, records(...online), audits(...online));
-    return bench;
+    for (const node of [0, 1, 2]) fixture.applyRecords(node, records(...online), audits(...online));
+    return fixture;
   };
 
   it("passes if every record equals the leader's view", () => {
-    const bench = everywhere(led(), true, true, true);
-    bench.passAsLeader(2, bound + SECOND).end();
-    expect(bench.violated).toEqual([]);
-    expect(bench.exercised.get('record-converges')).toBeGreaterThanOrEqual(9);
+    const fixture = everywhere(led(), true, true, true);
+    fixture.passAsLeader(2, bound + SECOND).end();
+    expect(fixture.violated).toEqual([]);
+    expect(fixture.exercised.get('record-converges')).toBeGreaterThanOrEqual(9);
   });
 
   it('fails on a missing record after the bound, and not before', () => {
-    const bench = led();
-    bench.passAsLeader(2, bound - 1);
-    expect(bench.violated).toEqual([]);
-    bench.pass(1);
-    expect(bench.violated).toEqual(['record-converges']);
+    const fixture = led();
+    fixture.passAsLeader(2, bound - 1);
+    expect(fixture.violated).toEqual([]);
+    fixture.pass(1);
+    expect(fixture.violated).toEqual(['record-converges']);
   });
 
   it("fails if a record differs from the leader's view, at the deadline or later", () => {
@@ -75,15 +75,15 @@ describe('record-converges', () => {
   });
 
   it('restarts the bound after a leadership transfer', () => {
-    const bench = led();
-    const { role } = bench.controller(2).raft;
+    const fixture = led();
+    const { role } = fixture.controller(2).raft;
     if (role.kind !== 'leader') expect.unreachable();
     const transfer = { target: 0, request: -1, tag: -1, announced: false };
-    bench.raft(2, { role: { ...role, transfer } });
-    bench.passAsLeader(2, 2 * bound);
-    expect(bench.violated).toEqual([]);
-    bench.raft(2, { role: { ...role, quorumSentAt: bench.world.now } }).passAsLeader(2, bound);
-    expect(bench.violated).toEqual(['record-converges']);
+    fixture.raft(2, { role: { ...role, transfer } });
+    fixture.passAsLeader(2, 2 * bound);
+    expect(fixture.violated).toEqual([]);
+    fixture.raft(2, { role: { ...role, quorumSentAt: fixture.world.now } }).passAsLeader(2, bound);
+    expect(fixture.violated).toEqual(['record-converges']);
   });
 
   describe('when a controller times out', () => {
@@ -92,16 +92,16 @@ describe('record-converges', () => {
      * delay for it.
      */
     const noticed = (after: number, delay: number): ControllerFixture => {
-      const bench = everywhere(led(), true, true, true).peer(2, 0, { delay });
-      bench.world.setLinks(0, { cut: true });
-      bench
+      const fixture = everywhere(led(), true, true, true).peer(2, 0, { delay });
+      fixture.world.setLinks(0, { cut: true });
+      fixture
         .conditions()
         .setOnline(0, 1, false)
         .setOnline(0, 2, false)
         .status(0, { leaderReport: null })
         .passAsLeader(2, after);
       const view: LeaderView = { term: 1, online: [false, true, true] };
-      return bench
+      return fixture
         .setOnline(2, 0, false)
         .status(2, { view })
         .status(1, { leaderReport: { from: 2, view } });
@@ -111,15 +111,15 @@ describe('record-converges', () => {
       ['just before', bound - MS],
       ['after', bound + SECOND],
     ])('restarts the bound if a raised timeout expires %s its end', (_, after) => {
-      const bench = noticed(after, 2 * SECOND).passAsLeader(2, bound - 1);
-      expect(bench.violated).toEqual([]);
-      expect(bench.pass(1).violated).toEqual(['record-converges']);
+      const fixture = noticed(after, 2 * SECOND).passAsLeader(2, bound - 1);
+      expect(fixture.violated).toEqual([]);
+      expect(fixture.pass(1).violated).toEqual(['record-converges']);
     });
 
     it('keeps the bound if the average delay is within the profile', () => {
-      const bench = noticed(2400 * MS, 200 * MS).passAsLeader(2, bound - 2400 * MS - 1);
-      expect(bench.violated).toEqual([]);
-      expect(bench.pass(1).violated).toEqual(['record-converges']);
+      const fixture = noticed(2400 * MS, 200 * MS).passAsLeader(2, bound - 2400 * MS - 1);
+      expect(fixture.violated).toEqual([]);
+      expect(fixture.pass(1).violated).toEqual(['record-converges']);
     });
   });
 
@@ -130,47 +130,47 @@ describe('record-converges', () => {
     const round = 4 * 200 * MS + interval + 4 * 10 * MS;
     /** Makes controller 0 reachable again, the given time after a message was sent to it. */
     const healed = (sent: number, on: Partial<Progress>): ControllerFixture => {
-      const bench = led(connectedControllers({ ...documented, options }));
-      bench.world.setLinks(0, { cut: true });
-      bench.conditions().passAsLeader(2, SECOND);
-      const { role } = bench.controller(2).raft;
+      const fixture = led(connectedControllers({ ...documented, options }));
+      fixture.world.setLinks(0, { cut: true });
+      fixture.conditions().passAsLeader(2, SECOND);
+      const { role } = fixture.controller(2).raft;
       if (role.kind !== 'leader') expect.unreachable();
-      const sentAt = bench.world.localClock(2) - sent;
-      bench.raft(2, { role: { ...role, progress: [peer(1, 0, { ...on, sentAt })] } });
+      const sentAt = fixture.world.localClock(2) - sent;
+      fixture.raft(2, { role: { ...role, progress: [peer(1, 0, { ...on, sentAt })] } });
       for (const node of [1, 2])
-        bench.applyRecords(node, records(true, true, true), audits(true, true, true));
-      bench.world.setLinks(0, {});
-      return bench.conditions();
+        fixture.applyRecords(node, records(true, true, true), audits(true, true, true));
+      fixture.world.setLinks(0, {});
+      return fixture.conditions();
     };
 
     it('waits until a lost snapshot is resent, plus one commit round', () => {
       const due = timeout + interval + round;
-      const bench = healed(SECOND, { mode: 'snapshot' }).passAsLeader(2, due - SECOND - 1);
-      expect(bench.violated).toEqual([]);
-      expect(bench.pass(1).violated).toEqual(['record-converges']);
+      const fixture = healed(SECOND, { mode: 'snapshot' }).passAsLeader(2, due - SECOND - 1);
+      expect(fixture.violated).toEqual([]);
+      expect(fixture.pass(1).violated).toEqual(['record-converges']);
     });
 
     it('waits until lost entries are resent', () => {
       const due = 3 * interval + round;
-      const bench = healed(SECOND, { mode: 'replicate', inflight: [7] }).passAsLeader(2, due - SECOND - 1);
-      expect(bench.violated).toEqual([]);
-      expect(bench.pass(1).violated).toEqual(['record-converges']);
+      const fixture = healed(SECOND, { mode: 'replicate', inflight: [7] }).passAsLeader(2, due - SECOND - 1);
+      expect(fixture.violated).toEqual([]);
+      expect(fixture.pass(1).violated).toEqual(['record-converges']);
     });
 
     it('waits until the entries that a majority lacks are committed, and then for the correcting record', () => {
-      const bench = led(connectedControllers({ ...documented, options }));
-      for (const node of [0, 1]) bench.world.setLink(2, node, { cut: true });
-      bench.conditions().passAsLeader(2, SECOND);
-      const { role } = bench.controller(2).raft;
+      const fixture = led(connectedControllers({ ...documented, options }));
+      for (const node of [0, 1]) fixture.world.setLink(2, node, { cut: true });
+      fixture.conditions().passAsLeader(2, SECOND);
+      const { role } = fixture.controller(2).raft;
       if (role.kind !== 'leader') expect.unreachable();
-      const lost = { inflight: [7], sentAt: bench.world.localClock(2) - SECOND };
-      bench.raft(2, { role: { ...role, progress: [peer(1, 6, lost), peer(2, 6, lost)] } });
-      for (const node of [0, 1]) bench.world.setLink(2, node, {});
-      bench.conditions();
-      everywhere(bench, true, false, true);
+      const lost = { inflight: [7], sentAt: fixture.world.localClock(2) - SECOND };
+      fixture.raft(2, { role: { ...role, progress: [peer(1, 6, lost), peer(2, 6, lost)] } });
+      for (const node of [0, 1]) fixture.world.setLink(2, node, {});
+      fixture.conditions();
+      everywhere(fixture, true, false, true);
       const due = 3 * interval + 2 * round;
-      expect(bench.passAsLeader(2, due - SECOND - 1).violated).toEqual([]);
-      expect(bench.pass(1).violated).toEqual(['record-converges']);
+      expect(fixture.passAsLeader(2, due - SECOND - 1).violated).toEqual([]);
+      expect(fixture.pass(1).violated).toEqual(['record-converges']);
     });
 
     it('does not extend the bound if no message is in flight, or if it was sent long ago', () => {
@@ -178,9 +178,9 @@ describe('record-converges', () => {
         [0, { mode: 'replicate' }],
         [9 * SECOND, { mode: 'replicate', inflight: [7] }],
       ] as const) {
-        const bench = healed(sent, on).passAsLeader(2, 3 * SECOND + round - 1);
-        expect(bench.violated).toEqual([]);
-        expect(bench.pass(1).violated).toEqual(['record-converges']);
+        const fixture = healed(sent, on).passAsLeader(2, 3 * SECOND + round - 1);
+        expect(fixture.violated).toEqual([]);
+        expect(fixture.pass(1).violated).toEqual(['record-converges']);
       }
     });
   });

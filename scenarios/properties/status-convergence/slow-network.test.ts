@@ -15,35 +15,35 @@ import {
 describe('nobody-offline-when-slow', () => {
   const slow = withNetwork({ latency: [500_000, 1_500_000] });
   const warm = (of: ClusterContext = slow): ControllerFixture => {
-    const bench = startedControllers(of, 'dynamic-threshold', 'active-sync', 'newest-word', 'status-audit');
-    for (let node = 0; node < 3; node += 1) bench.world.setLinks(node, { latency: [500_000, 1_500_000] });
-    bench.conditions().setAllOnline();
+    const fixture = startedControllers(of, 'dynamic-threshold', 'active-sync', 'newest-word', 'status-audit');
+    for (let node = 0; node < 3; node += 1) fixture.world.setLinks(node, { latency: [500_000, 1_500_000] });
+    fixture.conditions().setAllOnline();
     for (let turn = 0; turn < 32; turn += 1) {
       for (let a = 0; a < 3; a += 1) {
-        bench.status(a, {}, { kind: 'timer', timer: BEAT });
+        fixture.status(a, {}, { kind: 'timer', timer: BEAT });
         for (let b = 0; b < 3; b += 1) {
-          if (a !== b) bench.deliver(b, a, heartbeat(b, a, { echo: 0, latest: 0, held: 0 }));
+          if (a !== b) fixture.deliver(b, a, heartbeat(b, a, { echo: 0, latest: 0, held: 0 }));
         }
       }
     }
-    return bench;
+    return fixture;
   };
 
   it('passes if all controllers are online, and counts checks from 10 s after the averages have warmed up', () => {
-    const bench = warm().pass(10 * SECOND - 1);
-    bench.setOnline(0, 1, true).end();
-    expect(bench.exercised.get('nobody-offline-when-slow')).toBeUndefined();
-    bench.pass(1).setOnline(0, 1, true).end();
-    expect(bench.violated).toEqual([]);
-    expect(bench.exercised.get('nobody-offline-when-slow')).toBe(1);
+    const fixture = warm().pass(10 * SECOND - 1);
+    fixture.setOnline(0, 1, true).end();
+    expect(fixture.exercised.get('nobody-offline-when-slow')).toBeUndefined();
+    fixture.pass(1).setOnline(0, 1, true).end();
+    expect(fixture.violated).toEqual([]);
+    expect(fixture.exercised.get('nobody-offline-when-slow')).toBe(1);
   });
 
   it('fails if a controller sees, lists or records another as offline', () => {
     const view: LeaderView = { term: 1, online: [true, false, true] };
-    const turns: readonly ((bench: ControllerFixture) => ControllerFixture)[] = [
-      (bench) => bench.setOnline(0, 1, false),
-      (bench) => bench.status(0, { leaderReport: { from: 2, view } }),
-      (bench) => bench.applyRecords(0, records(true, false)),
+    const turns: readonly ((fixture: ControllerFixture) => ControllerFixture)[] = [
+      (fixture) => fixture.setOnline(0, 1, false),
+      (fixture) => fixture.status(0, { leaderReport: { from: 2, view } }),
+      (fixture) => fixture.applyRecords(0, records(true, false)),
     ];
     for (const turn of turns) {
       expect(turn(warm().pass(10 * SECOND)).violated).toEqual(['nobody-offline-when-slow']);
@@ -51,9 +51,9 @@ describe('nobody-offline-when-slow', () => {
   });
 
   it('requires a correct record under a real leader, but not while a follower only believes in one', () => {
-    const recordsOffline = (bench: ControllerFixture): readonly string[] => {
-      for (let second = 0; second < 12; second += 1) bench.pass(SECOND).setOnline(0, 1, true);
-      return bench.applyRecords(0, records(true, false)).violated;
+    const recordsOffline = (fixture: ControllerFixture): readonly string[] => {
+      for (let second = 0; second < 12; second += 1) fixture.pass(SECOND).setOnline(0, 1, true);
+      return fixture.applyRecords(0, records(true, false)).violated;
     };
     expect(recordsOffline(warm().makeLeader(2))).toContain('nobody-offline-when-slow');
     expect(recordsOffline(warm().raft(0, { leader: 2 }))).not.toContain('nobody-offline-when-slow');
@@ -81,11 +81,11 @@ describe('nobody-offline-when-slow', () => {
       withNetwork({ latency: [0, 1_500_001] }),
       withNetwork({ latency: [500_000, 1_500_000], loss: 0.01 }),
     ]) {
-      const bench = warm(of)
+      const fixture = warm(of)
         .pass(20 * SECOND)
         .setOnline(0, 1, false)
         .end();
-      expect([bench.violated, bench.exercised.get('nobody-offline-when-slow')]).toEqual([[], undefined]);
+      expect([fixture.violated, fixture.exercised.get('nobody-offline-when-slow')]).toEqual([[], undefined]);
     }
   });
 });
@@ -94,12 +94,12 @@ describe('nobody-offline-when-calm', () => {
   const calm = (of?: ClusterContext): ControllerFixture => connectedControllers(of).pass(10 * SECOND - 1);
 
   it('passes if all controllers are online, and counts checks from 10 s after all nodes are running', () => {
-    const bench = calm().status(0, {}, { kind: 'timer', timer: BEAT });
-    bench.end();
-    expect(bench.exercised.get('nobody-offline-when-calm')).toBeUndefined();
-    bench.pass(1).setOnline(0, 1, true).end();
-    expect(bench.violated).toEqual([]);
-    expect(bench.exercised.get('nobody-offline-when-calm')).toBe(3);
+    const fixture = calm().status(0, {}, { kind: 'timer', timer: BEAT });
+    fixture.end();
+    expect(fixture.exercised.get('nobody-offline-when-calm')).toBeUndefined();
+    fixture.pass(1).setOnline(0, 1, true).end();
+    expect(fixture.violated).toEqual([]);
+    expect(fixture.exercised.get('nobody-offline-when-calm')).toBe(3);
   });
 
   it('fails if a controller sees or lists another as offline, even briefly', () => {
@@ -121,18 +121,19 @@ describe('nobody-offline-when-calm', () => {
     const slow = calm(withNetwork({ latency: [50_000, 300_000] }))
       .pass(1)
       .setOnline(0, 1, false);
-    for (const bench of [down, lossy, slow]) expect(bench.violated).not.toContain('nobody-offline-when-calm');
+    for (const fixture of [down, lossy, slow])
+      expect(fixture.violated).not.toContain('nobody-offline-when-calm');
   });
 
   it('waits until delayed messages on an ordered link have arrived, and then for 10 s', () => {
     const heldUp = (): ControllerFixture => {
-      const bench = connectedControllers();
-      bench.world.setOneWay(1, 0, { latency: [0, 20 * SECOND] });
-      bench.conditions();
-      bench.world.holdUp(1, 0, bench.world.now + 15 * SECOND);
-      bench.world.setOneWay(1, 0, { latency: [50_000, 200_000] });
+      const fixture = connectedControllers();
+      fixture.world.setOneWay(1, 0, { latency: [0, 20 * SECOND] });
+      fixture.conditions();
+      fixture.world.holdUp(1, 0, fixture.world.now + 15 * SECOND);
+      fixture.world.setOneWay(1, 0, { latency: [50_000, 200_000] });
       // With a reachable leader, the true status does not depend on that link.
-      return bench.conditions().makeLeader(2);
+      return fixture.conditions().makeLeader(2);
     };
     const before = heldUp()
       .passAsLeader(2, 24 * SECOND)

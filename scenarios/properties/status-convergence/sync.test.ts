@@ -5,36 +5,36 @@ import { startedControllers, records } from './testing/status-fixture.ts';
 
 describe('active-sync', () => {
   const differs = (): ControllerFixture => {
-    const bench = startedControllers(documented, 'dynamic-threshold').makeLeader(2);
-    return bench.setOnline(0, 1, true);
+    const fixture = startedControllers(documented, 'dynamic-threshold').makeLeader(2);
+    return fixture.setOnline(0, 1, true);
   };
   const request = { kind: 'sync-request', nodes: [1], periodic: false, ages: [0] } as const;
 
   it('passes if the sync request is sent in the same event, and counts the check', () => {
-    const bench = differs().send(0, 2, request);
-    bench.setOnline(1, 2, false).end();
-    expect(bench.violated).toEqual([]);
-    expect(bench.exercised.get('active-sync')).toBe(1);
+    const fixture = differs().send(0, 2, request);
+    fixture.setOnline(1, 2, false).end();
+    expect(fixture.violated).toEqual([]);
+    expect(fixture.exercised.get('active-sync')).toBe(1);
   });
 
   it('fails if the request is sent later, about another node, or to another node', () => {
-    const asks: readonly ((bench: ControllerFixture) => ControllerFixture)[] = [
-      (bench) => bench.setOnline(2, 0, true).send(0, 2, request),
-      (bench) => bench.send(0, 2, { ...request, nodes: [2] }),
-      (bench) => bench.send(0, 1, request),
-      (bench) => bench.send(1, 2, request),
+    const asks: readonly ((fixture: ControllerFixture) => ControllerFixture)[] = [
+      (fixture) => fixture.setOnline(2, 0, true).send(0, 2, request),
+      (fixture) => fixture.send(0, 2, { ...request, nodes: [2] }),
+      (fixture) => fixture.send(0, 1, request),
+      (fixture) => fixture.send(1, 2, request),
     ];
     for (const ask of asks) {
-      const bench = ask(differs());
-      bench.setOnline(2, 1, true);
-      expect(bench.violated).toEqual(['active-sync']);
+      const fixture = ask(differs());
+      fixture.setOnline(2, 1, true);
+      expect(fixture.violated).toEqual(['active-sync']);
     }
   });
 
   it('expects a new request after a leader change, and none from a leader or a node without one', () => {
-    const bench = differs().send(0, 2, request);
-    bench.raft(0, { leader: 1 }).setOnline(1, 2, false);
-    expect(bench.violated).toEqual(['active-sync']);
+    const fixture = differs().send(0, 2, request);
+    fixture.raft(0, { leader: 1 }).setOnline(1, 2, false);
+    expect(fixture.violated).toEqual(['active-sync']);
     const leaderless = startedControllers(documented, 'dynamic-threshold')
       .setOnline(0, 1, true)
       .setOnline(1, 2, false);
@@ -42,8 +42,8 @@ describe('active-sync', () => {
   });
 
   it("expects no request if the record agrees with the node's view", () => {
-    const bench = startedControllers(documented, 'dynamic-threshold', 'status-audit').makeLeader(2);
-    bench.applyRecords(0, records(undefined, true)).setOnline(0, 1, true).setOnline(1, 2, false);
-    expect(bench.violated).toEqual([]);
+    const fixture = startedControllers(documented, 'dynamic-threshold', 'status-audit').makeLeader(2);
+    fixture.applyRecords(0, records(undefined, true)).setOnline(0, 1, true).setOnline(1, 2, false);
+    expect(fixture.violated).toEqual([]);
   });
 });

@@ -14,42 +14,42 @@ describe('dynamic-threshold', () => {
   const bare = (): ControllerFixture =>
     startedControllers(documented, 'converges-in-3s', 'active-sync', 'newest-word');
   /** Controller 0 receives a heartbeat from controller 1, and updates its state as given. */
-  const hears = (bench: ControllerFixture, message: StatusHeartbeat, delay: number): ControllerFixture => {
-    bench.deliver(1, 0, message);
+  const hears = (fixture: ControllerFixture, message: StatusHeartbeat, delay: number): ControllerFixture => {
+    fixture.deliver(1, 0, message);
     const input: Input<ClusterTypes> = { kind: 'receive', from: 1, message };
-    return bench.peer(0, 1, { online: true, provenAt: message.echo, delay }, input);
+    return fixture.peer(0, 1, { online: true, provenAt: message.echo, delay }, input);
   };
-  const beats = (bench: ControllerFixture): ControllerFixture =>
-    bench.status(0, {}, { kind: 'timer', timer: BEAT });
+  const beats = (fixture: ControllerFixture): ControllerFixture =>
+    fixture.status(0, {}, { kind: 'timer', timer: BEAT });
 
   /** Controller 0 has a proof of life of controller 1 from the start, and its timers fire on time. */
   const proven = (): ControllerFixture => {
-    const bench = bare().pass(200 * MS);
-    return hears(beats(bench), heartbeat(1, 0, { echo: 0, latest: 0, held: 0 }), 125 * MS - 3125);
+    const fixture = bare().pass(200 * MS);
+    return hears(beats(fixture), heartbeat(1, 0, { echo: 0, latest: 0, held: 0 }), 125 * MS - 3125);
   };
 
   it('passes if a peer goes offline at the deadline, and counts the check', () => {
-    const bench = proven();
-    bench
+    const fixture = proven();
+    fixture
       .pass(TIMEOUT - 2 * 3125 - 200 * MS)
       .setOnline(0, 1, false)
       .end();
-    expect(bench.violated).toEqual([]);
-    expect(bench.exercised.get('dynamic-threshold')).toBe(1);
+    expect(fixture.violated).toEqual([]);
+    expect(fixture.exercised.get('dynamic-threshold')).toBe(1);
   });
 
   it('fails if a peer goes offline one microsecond early, or more than two late', () => {
     for (const late of [-1, 3]) {
-      const bench = proven();
-      bench.pass(TIMEOUT - 2 * 3125 - 200 * MS + late).setOnline(0, 1, false);
-      expect(bench.violated).toEqual(['dynamic-threshold']);
+      const fixture = proven();
+      fixture.pass(TIMEOUT - 2 * 3125 - 200 * MS + late).setOnline(0, 1, false);
+      expect(fixture.violated).toEqual(['dynamic-threshold']);
     }
   });
 
   it('fails if the average does not match the observed delays', () => {
-    const bench = bare().pass(200 * MS);
-    hears(beats(bench), heartbeat(1, 0, { echo: 0, latest: 0, held: 0 }), 125 * MS);
-    expect(bench.violated).toEqual(['dynamic-threshold']);
+    const fixture = bare().pass(200 * MS);
+    hears(beats(fixture), heartbeat(1, 0, { echo: 0, latest: 0, held: 0 }), 125 * MS);
+    expect(fixture.violated).toEqual(['dynamic-threshold']);
   });
 
   it('expects no delay sample from a heartbeat that waited at either end or is addressed to another incarnation', () => {
@@ -65,19 +65,19 @@ describe('dynamic-threshold', () => {
   });
 
   it('allows a late timeout on a node that was paused', () => {
-    const bench = proven();
-    bench
+    const fixture = proven();
+    fixture
       .pass(9 * SECOND)
       .conditions()
       .setOnline(0, 1, false);
-    expect(bench.violated).toEqual([]);
+    expect(fixture.violated).toEqual([]);
   });
 
   it('allows a late timeout whose step was taken before a pause and released at its end', () => {
     const released = (pause: boolean): readonly string[] => {
-      const bench = proven().pass(9 * SECOND);
-      if (pause) bench.endFault({ kind: 'pause', node: 'ctrl1', for: 9 * SECOND });
-      return bench.setOnline(0, 1, false).violated;
+      const fixture = proven().pass(9 * SECOND);
+      if (pause) fixture.endFault({ kind: 'pause', node: 'ctrl1', for: 9 * SECOND });
+      return fixture.setOnline(0, 1, false).violated;
     };
     expect(released(true)).toEqual([]);
     expect(released(false)).toEqual(['dynamic-threshold']);

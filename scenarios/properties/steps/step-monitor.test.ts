@@ -14,7 +14,7 @@ const word = (term: number): Payload => ({ kind: 'timeout-now', term, to: 2 });
 /**
  * A fixture with one rule, which records every step of the election timer and rejects any message of term 9.
  */
-function watched(): { readonly bench: MonitorFixture; readonly steps: unknown[] } {
+function watched(): { readonly fixture: MonitorFixture; readonly steps: unknown[] } {
   const steps: unknown[] = [];
   const rule = raftRule({
     id: 'rule',
@@ -27,59 +27,59 @@ function watched(): { readonly bench: MonitorFixture; readonly steps: unknown[] 
     },
     expected: 'another term',
   });
-  const bench = new MonitorFixture({
+  const fixture = new MonitorFixture({
     name: 'steps',
     properties: [rule.info],
     monitor: (view, report) => new StepMonitor({ raft: [rule], controller: [] }, view, report),
   });
-  return { bench: bench.startAll(), steps };
+  return { fixture: fixture.startAll(), steps };
 }
 
 describe('the step monitor', () => {
   it('combines the messages sent before and after a save into one step, with the time of its start', () => {
-    const { bench, steps } = watched();
-    const now = bench.pass(5).world.localClock(0);
-    bench.send(0, 1, word(1)).saving(0, preparedDisk(0)).pass(100);
-    bench.release(0, stateOf(bench, 0)).send(0, 1, word(2)).pass(0);
+    const { fixture, steps } = watched();
+    const now = fixture.pass(5).world.localClock(0);
+    fixture.send(0, 1, word(1)).saving(0, preparedDisk(0)).pass(100);
+    fixture.release(0, stateOf(fixture, 0)).send(0, 1, word(2)).pass(0);
     expect(steps).toEqual([{ node: 0, now, terms: [1, 2] }]);
   });
 
   it('keeps steps of the same instant apart', () => {
-    const { bench, steps } = watched();
-    bench.release(0, stateOf(bench, 0)).send(0, 1, word(1));
-    bench.world.events += 1;
-    bench.send(0, 1, word(2)).release(0, stateOf(bench, 0));
-    bench.release(1, stateOf(bench, 1)).send(1, 0, word(3)).pass(0);
+    const { fixture, steps } = watched();
+    fixture.release(0, stateOf(fixture, 0)).send(0, 1, word(1));
+    fixture.world.events += 1;
+    fixture.send(0, 1, word(2)).release(0, stateOf(fixture, 0));
+    fixture.release(1, stateOf(fixture, 1)).send(1, 0, word(3)).pass(0);
     expect(steps).toMatchObject([{ terms: [1] }, { terms: [2] }, { node: 1, terms: [3] }]);
   });
 
   it('does not check a step that a crash interrupts', () => {
-    const { bench, steps } = watched();
-    bench.release(0, stateOf(bench, 0)).send(0, 1, word(9)).stop(0).start(0, preparedDisk(0));
-    bench.release(0, stateOf(bench, 0)).pass(0);
+    const { fixture, steps } = watched();
+    fixture.release(0, stateOf(fixture, 0)).send(0, 1, word(9)).stop(0).start(0, preparedDisk(0));
+    fixture.release(0, stateOf(fixture, 0)).pass(0);
     expect(steps).toMatchObject([{ terms: [] }]);
   });
 
   it('checks the first steps of a routine, and again after a change of the conditions', () => {
-    const { bench, steps } = watched();
+    const { fixture, steps } = watched();
     const repeat = (): number => {
       for (let i = 0; i < 10; i += 1)
-        bench
-          .release(0, stateOf(bench, 0))
+        fixture
+          .release(0, stateOf(fixture, 0))
           .send(0, 1, word(i % 3))
           .pass(1);
       return steps.length;
     };
     expect(repeat()).toBe(3);
-    bench.conditions();
+    fixture.conditions();
     expect(repeat()).toBe(6);
     expect(steps.at(-3)).toMatchObject({ terms: [0] });
   });
 
   it('describes the step that violates a rule', () => {
-    const { bench } = watched();
-    bench.release(0, stateOf(bench, 0)).send(0, 1, word(9)).pass(0);
-    expect(bench.violations.map(({ detail }) => detail)).toMatchObject([
+    const { fixture } = watched();
+    fixture.release(0, stateOf(fixture, 0)).send(0, 1, word(9)).pass(0);
+    expect(fixture.violations.map(({ detail }) => detail)).toMatchObject([
       { message: 'ctrl1 sends term 9.', seen: 'election timer: follower in term 1; sent timeout-now' },
     ]);
   });

@@ -26,11 +26,11 @@ function benchOf(id: string): MonitorFixture {
   return new MonitorFixture({ ...family, properties: family.properties.filter((info) => info.id === id) });
 }
 
-const bench = (id: string): MonitorFixture => benchOf(id).startAll();
+const fixture = (id: string): MonitorFixture => benchOf(id).startAll();
 
 /** Node 0 leads term 2. */
 function led(): MonitorFixture {
-  const b = bench('follows-later-terms');
+  const b = fixture('follows-later-terms');
   elect(b, 0, [1]);
   return b;
 }
@@ -60,7 +60,7 @@ describe('role-transitions', () => {
   };
 
   it('fails if a follower becomes a candidate without a pre-vote', () => {
-    const b = bench('role-transitions');
+    const b = fixture('role-transitions');
     candidate(b, 2);
     expect(b.pass(0).violated).toEqual(['role-transitions']);
   });
@@ -70,7 +70,7 @@ describe('role-transitions', () => {
       [5, []],
       [6, ['role-transitions']],
     ] as const) {
-      const b = bench('role-transitions');
+      const b = fixture('role-transitions');
       const state = stateOf(b, 0);
       const image = inTerm(state.durable, term, 0);
       const told = { kind: 'timeout-now' as const, term: 4, to: 1 };
@@ -88,7 +88,7 @@ describe('role-transitions', () => {
       [3, 0],
       [2, 1],
     ] as const) {
-      const b = bench('role-transitions');
+      const b = fixture('role-transitions');
       campaign(b, 0, []);
       candidate(b, term, own);
       expect(b.pass(0).violated).toContain('role-transitions');
@@ -96,7 +96,7 @@ describe('role-transitions', () => {
   });
 
   it('fails if a pre-candidate raises its term', () => {
-    const b = bench('role-transitions');
+    const b = fixture('role-transitions');
     const state = stateOf(b, 0);
     const image = inTerm(state.durable, 2);
     b.step(0, { ...withImage(state, image), role: { kind: 'pre-candidate', granted: [0] } });
@@ -104,11 +104,11 @@ describe('role-transitions', () => {
   });
 
   it('fails if a leader becomes a candidate or stays leader in a new term', () => {
-    const again = bench('role-transitions');
+    const again = fixture('role-transitions');
     elect(again, 0, [1]);
     again.step(0, { ...stateOf(again, 0), leader: -1, role: { kind: 'pre-candidate', granted: [0] } });
     expect(again.pass(0).violated).toEqual(['role-transitions']);
-    const on = bench('role-transitions');
+    const on = fixture('role-transitions');
     elect(on, 0, [1]);
     vote(on, 1, 0, 3);
     const state = stateOf(on, 0);
@@ -131,7 +131,7 @@ describe('role-transitions', () => {
 
   it('fails if a node does not start as a follower', () => {
     const b = benchOf('role-transitions');
-    const state = stateOf(bench('role-transitions'), 0);
+    const state = stateOf(fixture('role-transitions'), 0);
     b.start(0, preparedDisk(0), { ...state, role: { kind: 'pre-candidate', granted: [0] } });
     expect(b.pass(0).violated).toEqual(['role-transitions']);
   });
@@ -139,7 +139,7 @@ describe('role-transitions', () => {
 
 describe('campaigns-only-as-voter', () => {
   it('fails if a learner starts an election', () => {
-    const b = bench('campaigns-only-as-voter');
+    const b = fixture('campaigns-only-as-voter');
     const members = voters(3).map((member) =>
       member.id === 0 ? { ...member, suffrage: 'learner' as const } : member,
     );
@@ -151,7 +151,7 @@ describe('campaigns-only-as-voter', () => {
   });
 
   it('fails if a node starts an election although the configuration names another incarnation', () => {
-    const b = bench('campaigns-only-as-voter');
+    const b = fixture('campaigns-only-as-voter');
     const state = stateOf(b, 0);
     const other = { ...state, durable: { ...state.durable, incarnation: 99 } };
     b.step(0, other);
@@ -160,7 +160,7 @@ describe('campaigns-only-as-voter', () => {
   });
 
   it('fails if a node starts an election although it knows of its removal', () => {
-    const b = bench('campaigns-only-as-voter');
+    const b = fixture('campaigns-only-as-voter');
     const state = stateOf(b, 0);
     b.step(0, { ...state, durable: { ...state.durable, removed: true } });
     campaign(b, 0, []);
@@ -171,7 +171,7 @@ describe('campaigns-only-as-voter', () => {
 describe('tells-stale-leaders', () => {
   it('fails if a member does not respond to the leader of an earlier term', () => {
     for (const answers of [true, false]) {
-      const b = bench('tells-stale-leaders');
+      const b = fixture('tells-stale-leaders');
       adopt(b, 1, 5);
       const message = {
         kind: 'append' as const,
@@ -209,7 +209,7 @@ describe('heeds-only-members', () => {
       [2, []],
       [9, ['heeds-only-members']],
     ] as const) {
-      const b = bench('heeds-only-members');
+      const b = fixture('heeds-only-members');
       elect(b, 0, [1]);
       const state = stateOf(b, 0);
       const message = {

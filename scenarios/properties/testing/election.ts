@@ -5,37 +5,37 @@ import type { MonitorFixture } from './monitor-fixture.ts';
 import { withLeaderRole, inTerm, asLeader, noop, options, withImage } from './builders.ts';
 
 /** Returns the state of a running member. */
-export function stateOf(bench: MonitorFixture, node: number): MemberState {
-  const state = asMember(bench.world.state(node));
+export function stateOf(fixture: MonitorFixture, node: number): MemberState {
+  const state = asMember(fixture.world.state(node));
   if (state === undefined) throw new Error(`node ${node} is no member that is up`);
   return state;
 }
 
 /** Returns the entries in a member's log. */
-export function entriesOf(bench: MonitorFixture, node: number): ClusterEntry[] {
-  const { log } = stateOf(bench, node).durable;
+export function entriesOf(fixture: MonitorFixture, node: number): ClusterEntry[] {
+  const { log } = stateOf(fixture, node).durable;
   return log.entries.slice(0, log.length);
 }
 
 /** Makes a member adopt a higher term without voting. */
-export function adopt(bench: MonitorFixture, node: number, term: number): void {
-  const state = stateOf(bench, node);
-  bench.step(node, {
+export function adopt(fixture: MonitorFixture, node: number, term: number): void {
+  const state = stateOf(fixture, node);
+  fixture.step(node, {
     ...withImage(state, inTerm(state.durable, term)),
     role: { kind: 'follower', transfer: null },
   });
 }
 
 /** Makes a voter grant its vote, save it, and send the response. */
-export function vote(bench: MonitorFixture, voter: number, candidate: number, term: number): void {
-  const state = stateOf(bench, voter);
+export function vote(fixture: MonitorFixture, voter: number, candidate: number, term: number): void {
+  const state = stateOf(fixture, voter);
   const image = inTerm(state.durable, term, candidate);
   const after: MemberState = {
     ...withImage(state, image),
     role: { kind: 'follower', transfer: null },
     leader: -1,
   };
-  const { incarnation, log } = stateOf(bench, candidate).durable;
+  const { incarnation, log } = stateOf(fixture, candidate).durable;
   const lastIndex = lastIndexOf(log);
   const request = {
     kind: 'vote' as const,
@@ -47,8 +47,8 @@ export function vote(bench: MonitorFixture, voter: number, candidate: number, te
     lastIndex,
     lastTerm: termOf(log, lastIndex),
   };
-  bench.step(voter, after, { kind: 'receive', from: candidate, message: request });
-  bench.send(voter, candidate, granted(state.durable.incarnation, term));
+  fixture.step(voter, after, { kind: 'receive', from: candidate, message: request });
+  fixture.send(voter, candidate, granted(state.durable.incarnation, term));
 }
 
 /** Returns a response that grants a vote or a pre-vote. */
@@ -69,15 +69,15 @@ export function granted(
 }
 
 /** Makes a member request pre-votes, and become a candidate with those of the given nodes. */
-export function campaign(bench: MonitorFixture, node: number, promised: readonly number[]): void {
-  const state = stateOf(bench, node);
-  bench.step(node, { ...state, leader: -1, role: { kind: 'pre-candidate', granted: [node] } });
+export function campaign(fixture: MonitorFixture, node: number, promised: readonly number[]): void {
+  const state = stateOf(fixture, node);
+  fixture.step(node, { ...state, leader: -1, role: { kind: 'pre-candidate', granted: [node] } });
   const term = state.durable.term + 1;
   const [last, ...others] = promised;
   if (last === undefined) return;
   if (others.length > 0) {
-    bench.step(node, {
-      ...stateOf(bench, node),
+    fixture.step(node, {
+      ...stateOf(fixture, node),
       role: { kind: 'pre-candidate', granted: [node, ...others] },
     });
   }
@@ -87,7 +87,7 @@ export function campaign(bench: MonitorFixture, node: number, promised: readonly
     leader: -1,
     role: { kind: 'candidate', transfer: false, granted: [node] },
   };
-  bench.step(node, candidate, { kind: 'receive', from: last, message: granted(last + 1, term, true) });
+  fixture.step(node, candidate, { kind: 'receive', from: last, message: granted(last + 1, term, true) });
 }
 
 /**
@@ -95,19 +95,19 @@ export function campaign(bench: MonitorFixture, node: number, promised: readonly
  * indices.
  */
 export function win(
-  bench: MonitorFixture,
+  fixture: MonitorFixture,
   node: number,
   electors: readonly number[],
   match: readonly number[] = [],
 ): void {
-  const state = stateOf(bench, node);
+  const state = stateOf(fixture, node);
   const { term } = state.durable;
   const [last] = electors;
   const image = { ...state.durable, log: append(state, noop(term)) };
   const members = state.configuration.members.map((member) => match[member.id] ?? 0);
-  const now = bench.world.localClock(node);
+  const now = fixture.world.localClock(node);
   const leader = asLeader(withImage(state, image), members, { electedAt: now });
-  bench.step(node, leader, {
+  fixture.step(node, leader, {
     kind: 'receive',
     from: last ?? node,
     message: granted((last ?? node) + 1, term),
@@ -116,18 +116,18 @@ export function win(
 
 /** Performs a complete election in the next term, after enough time for the vote guards to expire. */
 export function elect(
-  bench: MonitorFixture,
+  fixture: MonitorFixture,
   node: number,
   electors: readonly number[],
   match: readonly number[] = [],
 ): void {
-  bench.pass(2 * options.heartbeatTimeout);
-  const latest = Math.max(...[node, ...electors].map((each) => stateOf(bench, each).durable.term));
-  if (stateOf(bench, node).durable.term < latest) adopt(bench, node, latest);
+  fixture.pass(2 * options.heartbeatTimeout);
+  const latest = Math.max(...[node, ...electors].map((each) => stateOf(fixture, each).durable.term));
+  if (stateOf(fixture, node).durable.term < latest) adopt(fixture, node, latest);
   const term = latest + 1;
-  campaign(bench, node, electors);
-  for (const elector of electors) vote(bench, elector, node, term);
-  win(bench, node, electors, match);
+  campaign(fixture, node, electors);
+  for (const elector of electors) vote(fixture, elector, node, term);
+  win(fixture, node, electors, match);
 }
 
 /** Returns a member's log with one more entry. */
@@ -140,40 +140,40 @@ export function append(state: MemberState, entry: ClusterEntry): MemberState['du
 /**
  * Replaces a member's log from index 2 onwards with these entries, and raises its term if they require it.
  */
-export function write(bench: MonitorFixture, node: number, ...entries: ClusterEntry[]): void {
-  const state = stateOf(bench, node);
+export function write(fixture: MonitorFixture, node: number, ...entries: ClusterEntry[]): void {
+  const state = stateOf(fixture, node);
   const log = { baseIndex: 1, baseTerm: 1, entries, length: entries.length };
   const term = Math.max(state.durable.term, ...entries.map((entry) => entry.term));
   const vote = term > state.durable.term ? -1 : state.durable.vote;
-  bench.step(node, withImage(state, { ...state.durable, log, term, vote }));
+  fixture.step(node, withImage(state, { ...state.durable, log, term, vote }));
 }
 
 /**
  * Sets a member's commit index without applying entries. A leader also gets acknowledgements from all peers
  * whose disks have that entry.
  */
-export function commit(bench: MonitorFixture, node: number, index: number): void {
-  const state = stateOf(bench, node);
+export function commit(fixture: MonitorFixture, node: number, index: number): void {
+  const state = stateOf(fixture, node);
   if (state.role.kind !== 'leader') {
-    bench.step(node, { ...state, commit: index });
+    fixture.step(node, { ...state, commit: index });
     return;
   }
   const term = termOf(state.durable.log, index);
   const progress = state.role.progress.map((known, id) => {
-    const image = known === undefined ? undefined : bench.world.node(id).durable;
+    const image = known === undefined ? undefined : fixture.world.node(id).durable;
     if (known === undefined || image === undefined || !hasEntry(image, index, term)) return known;
     const match = Math.max(known.match, index);
     return { ...known, match, next: Math.max(known.next, match + 1) };
   });
-  bench.step(node, { ...withLeaderRole(state, { progress }), commit: index });
+  fixture.step(node, { ...withLeaderRole(state, { progress }), commit: index });
 }
 
 /** Makes a follower hear from its leader now. */
-export function hear(bench: MonitorFixture, node: number, leader: number): void {
-  const state = stateOf(bench, node);
-  const image = inTerm(state.durable, stateOf(bench, leader).durable.term, state.durable.vote);
-  const heardAt = bench.world.localClock(node);
-  bench.step(node, {
+export function hear(fixture: MonitorFixture, node: number, leader: number): void {
+  const state = stateOf(fixture, node);
+  const image = inTerm(state.durable, stateOf(fixture, leader).durable.term, state.durable.vote);
+  const heardAt = fixture.world.localClock(node);
+  fixture.step(node, {
     ...withImage(state, image),
     leader,
     heardAt,
@@ -182,12 +182,12 @@ export function hear(bench: MonitorFixture, node: number, leader: number): void 
 }
 
 /** Makes all peers acknowledge a heartbeat that the leader sent `ago` microseconds earlier. */
-export function renew(bench: MonitorFixture, node: number, ago = 0): void {
-  const state = stateOf(bench, node);
-  const quorumSentAt = bench.world.localClock(node) - ago;
+export function renew(fixture: MonitorFixture, node: number, ago = 0): void {
+  const state = stateOf(fixture, node);
+  const quorumSentAt = fixture.world.localClock(node) - ago;
   if (state.role.kind !== 'leader') throw new Error('not a leader');
   const progress = state.role.progress.map((known) =>
     known === undefined ? undefined : { ...known, ackedSentAt: quorumSentAt },
   );
-  bench.step(node, withLeaderRole(state, { quorumSentAt, progress }));
+  fixture.step(node, withLeaderRole(state, { quorumSentAt, progress }));
 }

@@ -20,33 +20,33 @@ export const controllerSettings: AboveRaft = { ...DEFAULTS.controller, leaderles
 
 /** Drives the first controller of a fixture: sets the leader that it knows, and makes it emit reports. */
 export class WarningDriver {
-  readonly bench: ControllerFixture;
+  readonly fixture: ControllerFixture;
 
-  constructor(bench: ControllerFixture) {
-    this.bench = bench;
+  constructor(fixture: ControllerFixture) {
+    this.fixture = fixture;
   }
 
   pass(seconds: number): this {
-    this.bench.pass(seconds * SECOND);
+    this.fixture.pass(seconds * SECOND);
     return this;
   }
 
   /** Makes the controller know a leader. */
   gainLeader(leader = 1): this {
-    this.bench.raft(0, { leader });
+    this.fixture.raft(0, { leader });
     return this;
   }
 
   /** Makes the controller know no leader. */
   loseLeader(): this {
-    this.bench.raft(0, { leader: -1 });
+    this.fixture.raft(0, { leader: -1 });
     return this;
   }
 
   /** Makes the controller report a level, with `since` as its time without a leader. */
   warn(level: 'warning' | 'critical', since: Micros): this {
-    this.bench.note(0, { kind: 'leaderless', level, timeSinceLeader: since });
-    this.bench.pass(0);
+    this.fixture.note(0, { kind: 'leaderless', level, timeSinceLeader: since });
+    this.fixture.pass(0);
     return this;
   }
 
@@ -54,14 +54,14 @@ export class WarningDriver {
   reportEpisode(episode: LeaderlessEpisode): this {
     const state = this.state();
     const history = [...state.leaderless.history, episode];
-    this.bench.release(0, { ...state, leaderless: { ...state.leaderless, history } });
-    this.bench.note(0, { kind: 'leaderless-ended', episode });
-    this.bench.pass(0);
+    this.fixture.release(0, { ...state, leaderless: { ...state.leaderless, history } });
+    this.fixture.note(0, { kind: 'leaderless-ended', episode });
+    this.fixture.pass(0);
     return this;
   }
 
   private state(): ControllerState {
-    const state = asController(this.bench.world.state(0));
+    const state = asController(this.fixture.world.state(0));
     if (state === undefined) throw new Error('the controller is down');
     return state;
   }

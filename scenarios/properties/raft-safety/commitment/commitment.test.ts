@@ -16,11 +16,11 @@ import {
 import { append, commit, elect, entriesOf, renew, stateOf, write } from '../../testing/election.ts';
 import { raftSafety } from '../raft-safety.ts';
 
-const bench = (members = 3): MonitorFixture => new MonitorFixture(raftSafety(context), 5).startAll(members);
+const fixture = (members = 3): MonitorFixture => new MonitorFixture(raftSafety(context), 5).startAll(members);
 
 /** Node 0 leads term 2. Its no-op entry is on the disks of nodes 0 and 1, and is committed. */
 function committed(): MonitorFixture {
-  const b = bench();
+  const b = fixture();
   elect(b, 0, [1]);
   write(b, 1, ...entriesOf(b, 0));
   commit(b, 0, 2);
@@ -58,7 +58,7 @@ describe('leader-completeness', () => {
   });
 
   it('fails if an entry is committed that an existing leader of a higher term lacks', () => {
-    const b = bench();
+    const b = fixture();
     elect(b, 0, [1]);
     elect(b, 2, [1]);
     write(b, 1, ...entriesOf(b, 0));
@@ -67,7 +67,7 @@ describe('leader-completeness', () => {
   });
 
   it('allows a leader of a lower term to lack a committed entry', () => {
-    const b = bench();
+    const b = fixture();
     elect(b, 2, [1]);
     elect(b, 0, [1]);
     write(b, 1, ...entriesOf(b, 0));
@@ -78,7 +78,7 @@ describe('leader-completeness', () => {
 
 describe('durable-quorum', () => {
   it('fails if a committed entry is on only a minority of the disks', () => {
-    const b = bench();
+    const b = fixture();
     elect(b, 0, [1]);
     commit(b, 0, 2);
     expect(b.violated).toContain('durable-quorum');
@@ -91,7 +91,7 @@ describe('durable-quorum', () => {
   });
 
   it('does not count a learner', () => {
-    const b = bench(5);
+    const b = fixture(5);
     elect(b, 0, [1, 2]);
     const members = voters(5).map((m) => (m.id > 2 ? { ...m, suffrage: 'learner' as const } : m));
     const state = stateOf(b, 0);
@@ -106,7 +106,7 @@ describe('durable-quorum', () => {
       [true, []],
       [false, ['durable-quorum']],
     ] as const) {
-      const b = bench();
+      const b = fixture();
       elect(b, 0, [1]);
       if (held) write(b, 1, ...entriesOf(b, 0));
       b.stop(1).start(1);
@@ -128,7 +128,7 @@ describe('durable-quorum', () => {
 
 describe('commit-own-term', () => {
   it('fails if a leader commits an entry of an earlier term by counting replicas (figure 8)', () => {
-    const b = bench();
+    const b = fixture();
     write(b, 0, noop(2));
     write(b, 1, noop(2));
     elect(b, 0, [1]);
@@ -137,7 +137,7 @@ describe('commit-own-term', () => {
   });
 
   it("allows earlier entries to be committed together with one of the leader's own term", () => {
-    const b = bench();
+    const b = fixture();
     write(b, 0, noop(2));
     elect(b, 0, [1]);
     write(b, 1, ...entriesOf(b, 0));
@@ -185,7 +185,7 @@ describe('configuration-discipline', () => {
   });
 
   it('fails on a change before the leader has committed an entry of its term', () => {
-    const b = bench();
+    const b = fixture();
     elect(b, 0, [1]);
     appendTo(b, 0, added(3));
     expect(b.violated).toEqual(['configuration-discipline']);
@@ -238,7 +238,7 @@ describe('configuration-discipline', () => {
 
   it('checks the new entries of a save that also truncates the log against the remaining entries', () => {
     const save = (...entries: ClusterEntry[]): readonly string[] => {
-      const b = bench();
+      const b = fixture();
       write(b, 1, noop(1), configure(1, added(3)));
       write(b, 1, noop(1), ...entries);
       return b.violated;
@@ -261,12 +261,12 @@ describe('configuration-discipline', () => {
   });
 
   it('fails if the active configuration is not the latest, because it was not adopted or not rolled back', () => {
-    const late = bench();
+    const late = fixture();
     const state = stateOf(late, 1);
     const log = append(state, configure(1, added(3)));
     late.step(1, { ...state, durable: { ...state.durable, log } });
     expect(late.violated).toEqual(['configuration-discipline']);
-    const kept = bench();
+    const kept = fixture();
     write(kept, 1, configure(1, added(3)));
     expect(kept.violated).toEqual([]);
     const before = stateOf(kept, 1);
@@ -298,7 +298,7 @@ describe('vote-kept-until-committed', () => {
 describe('lease-sound', () => {
   it('fails if a valid lease coexists with a commit in a higher term, whichever came first', () => {
     for (const leaseFirst of [true, false]) {
-      const b = bench();
+      const b = fixture();
       elect(b, 0, [1]);
       elect(b, 1, [2]);
       write(b, 2, ...entriesOf(b, 1));
@@ -310,7 +310,7 @@ describe('lease-sound', () => {
   });
 
   it('allows a commit in a higher term after the lease has expired', () => {
-    const b = bench();
+    const b = fixture();
     elect(b, 0, [1]);
     renew(b, 0);
     elect(b, 1, [2]);
@@ -356,7 +356,7 @@ describe('message-term and durable-before-send', () => {
   });
 
   it('fails on a message whose term is not durable, except for a pre-vote', () => {
-    const b = bench();
+    const b = fixture();
     b.send(0, 1, append2(1)).send(0, 1, candidacy(2, true));
     expect(b.violated).toEqual([]);
     b.send(0, 1, append2(2));
@@ -364,7 +364,7 @@ describe('message-term and durable-before-send', () => {
   });
 
   it('fails if entries are acknowledged before they are durable', () => {
-    const b = bench();
+    const b = fixture();
     write(b, 0, noop(1));
     b.send(0, 1, ack(2));
     expect(b.violated).toEqual([]);
@@ -373,13 +373,13 @@ describe('message-term and durable-before-send', () => {
   });
 
   it('fails if a candidate requests votes before its own vote is durable', () => {
-    const b = bench();
+    const b = fixture();
     b.send(0, 1, candidacy(1, false));
     expect(b.violated).toEqual(['durable-before-send']);
   });
 
   it('allows a leader to send entries before it has saved them', () => {
-    const b = bench();
+    const b = fixture();
     elect(b, 0, [1]);
     b.send(0, 1, { ...append2(2), prevIndex: 2, prevTerm: 2, entries: [put(2, 0, 1)] });
     expect(b.violated).toEqual([]);

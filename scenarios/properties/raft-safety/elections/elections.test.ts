@@ -4,11 +4,11 @@ import { context, inTerm, noop, preparedDisk, withImage } from '../../testing/bu
 import { adopt, elect, granted, hear, campaign, stateOf, vote, win, write } from '../../testing/election.ts';
 import { raftSafety } from '../raft-safety.ts';
 
-const bench = (): MonitorFixture => new MonitorFixture(raftSafety(context)).startAll();
+const fixture = (): MonitorFixture => new MonitorFixture(raftSafety(context)).startAll();
 
 describe('an election', () => {
   it('violates no property if it is correct, nor does a second one', () => {
-    const b = bench();
+    const b = fixture();
     elect(b, 0, [1]);
     elect(b, 1, [2]);
     expect(b.end().violated).toEqual([]);
@@ -17,7 +17,7 @@ describe('an election', () => {
   });
 
   it('fails elected-by-majority if the leader lacks the votes of a majority', () => {
-    const b = bench();
+    const b = fixture();
     campaign(b, 0, [1]);
     win(b, 0, []);
     expect(b.violated).toEqual(['elected-by-majority']);
@@ -26,14 +26,14 @@ describe('an election', () => {
 
 describe('vote-sound', () => {
   it('fails if a disk records a second vote in the same term', () => {
-    const b = bench();
+    const b = fixture();
     vote(b, 2, 0, 2);
     vote(b, 2, 1, 2);
     expect(b.violated).toEqual(['vote-sound']);
   });
 
   it('fails if a second vote is sent after the first was forgotten', () => {
-    const b = bench();
+    const b = fixture();
     vote(b, 2, 0, 2);
     adopt(b, 2, 2);
     vote(b, 2, 1, 2);
@@ -41,7 +41,7 @@ describe('vote-sound', () => {
   });
 
   it('fails on a vote without a request, such as one kept from the previous term', () => {
-    const b = bench();
+    const b = fixture();
     vote(b, 2, 0, 2);
     const state = stateOf(b, 2);
     b.step(2, withImage(state, inTerm(state.durable, 3, 0)));
@@ -49,20 +49,20 @@ describe('vote-sound', () => {
   });
 
   it('allows a voter to grant its vote to the same candidate again', () => {
-    const b = bench();
+    const b = fixture();
     vote(b, 2, 0, 2);
     b.send(2, 0, granted(3, 2));
     expect(b.violated).toEqual([]);
   });
 
   it('fails if a vote is sent before it is durable', () => {
-    const b = bench();
+    const b = fixture();
     b.send(2, 0, granted(3, 2));
     expect(b.violated).toContain('vote-sound');
   });
 
   it('fails if a candidate counts a vote of an earlier term', () => {
-    const b = bench();
+    const b = fixture();
     vote(b, 1, 0, 2);
     campaign(b, 0, [1]);
     campaign(b, 0, [1]);
@@ -72,7 +72,7 @@ describe('vote-sound', () => {
   });
 
   it('fails if a candidate counts a vote that was cast for another', () => {
-    const b = bench();
+    const b = fixture();
     vote(b, 1, 2, 2);
     campaign(b, 0, [1]);
     b.step(0, { ...stateOf(b, 0), role: { kind: 'candidate', transfer: false, granted: [0, 1] } });
@@ -80,10 +80,10 @@ describe('vote-sound', () => {
   });
 
   it('treats a node with a new disk as a new member, which may vote again but does not count as the old one', () => {
-    const b = bench();
+    const b = fixture();
     vote(b, 1, 2, 2);
     b.stop(1).start(1);
-    b.step(1, { ...stateOf(bench(), 1), durable: { ...preparedDisk(1), incarnation: 77 } }, null);
+    b.step(1, { ...stateOf(fixture(), 1), durable: { ...preparedDisk(1), incarnation: 77 } }, null);
     vote(b, 1, 0, 2);
     expect(b.violated).toEqual([]);
     campaign(b, 0, [2]);
@@ -94,21 +94,21 @@ describe('vote-sound', () => {
 
 describe('term-vote-monotonic', () => {
   it('fails if the term decreases', () => {
-    const b = bench();
+    const b = fixture();
     adopt(b, 0, 5);
     b.save(0, inTerm(preparedDisk(0), 4));
     expect(b.violated).toEqual(['term-vote-monotonic']);
   });
 
   it('fails if a vote is forgotten within its term, even across a restart', () => {
-    const b = bench();
+    const b = fixture();
     vote(b, 0, 1, 2);
     b.stop(0).start(0, inTerm(preparedDisk(0), 2));
     expect(b.violated).toEqual(['term-vote-monotonic']);
   });
 
   it('allows the vote to be cleared in a new term', () => {
-    const b = bench();
+    const b = fixture();
     vote(b, 0, 1, 2);
     adopt(b, 0, 3);
     expect(b.violated).toEqual([]);
@@ -134,18 +134,18 @@ describe('votes-for-up-to-date', () => {
       [1, 0, ['votes-for-up-to-date']],
       [2, 1, ['votes-for-up-to-date']],
     ] as const) {
-      const b = bench();
+      const b = fixture();
       b.send(0, 1, request(lastIndex, lastTerm, true));
       expect(b.violated).toEqual(expected);
     }
   });
 
   it('fails on a vote for a candidate whose log is shorter or ends in an earlier term', () => {
-    const shorter = bench();
+    const shorter = fixture();
     write(shorter, 1, noop(1));
     vote(shorter, 1, 0, 2);
     expect(shorter.violated).toEqual(['votes-for-up-to-date']);
-    const older = bench();
+    const older = fixture();
     write(older, 0, noop(1), noop(1));
     write(older, 1, noop(2));
     vote(older, 1, 0, 3);
@@ -153,10 +153,10 @@ describe('votes-for-up-to-date', () => {
   });
 
   it('allows a vote for a candidate whose log is longer or ends in a later term', () => {
-    const longer = bench();
+    const longer = fixture();
     write(longer, 0, noop(1));
     vote(longer, 1, 0, 2);
-    const later = bench();
+    const later = fixture();
     write(later, 0, noop(2));
     write(later, 1, noop(1), noop(1));
     vote(later, 1, 0, 3);
@@ -173,7 +173,7 @@ describe('waits-after-vote', () => {
       [heartbeatTimeout - 1, ['waits-after-vote']],
       [heartbeatTimeout, []],
     ] as const) {
-      const b = bench();
+      const b = fixture();
       vote(b, 1, 0, 2);
       b.pass(passed);
       campaign(b, 1, []);
@@ -183,7 +183,7 @@ describe('waits-after-vote', () => {
   });
 
   it('allows an early election after TimeoutNow, after a restart, or without a vote for another candidate', () => {
-    const told = bench();
+    const told = fixture();
     vote(told, 1, 0, 2);
     const state = stateOf(told, 1);
     told.step(
@@ -194,11 +194,11 @@ describe('waits-after-vote', () => {
       },
       { kind: 'receive', from: 0, message: { kind: 'timeout-now', term: 2, to: 2 } },
     );
-    const restarted = bench();
+    const restarted = fixture();
     vote(restarted, 1, 0, 2);
     restarted.stop(1).start(1, restarted.world.node(1).durable);
     campaign(restarted, 1, []);
-    const itself = bench();
+    const itself = fixture();
     campaign(itself, 1, [2]);
     adopt(itself, 1, 3);
     campaign(itself, 1, []);
@@ -211,7 +211,7 @@ describe('waits-after-vote', () => {
 
 describe('counts-only-members', () => {
   it('fails if a pre-vote or vote of a non-voter is counted', () => {
-    const b = bench();
+    const b = fixture();
     b.step(0, { ...stateOf(b, 0), role: { kind: 'pre-candidate', granted: [0, 7] } });
     expect(b.violated).toEqual(['counts-only-members']);
   });
@@ -219,14 +219,14 @@ describe('counts-only-members', () => {
 
 describe('leader-belief', () => {
   it('fails if a leader has stepped down but still names itself as leader', () => {
-    const b = bench();
+    const b = fixture();
     elect(b, 0, [1]);
     b.step(0, { ...stateOf(b, 0), role: { kind: 'follower', transfer: null } });
     expect(b.violated).toEqual(['leader-belief']);
   });
 
   it('fails if a member names the wrong leader for its term', () => {
-    const b = bench();
+    const b = fixture();
     elect(b, 0, [1]);
     hear(b, 1, 0);
     expect(b.violated).toEqual([]);
@@ -236,7 +236,7 @@ describe('leader-belief', () => {
   });
 
   it('fails if a leader is elected in a term in which others have followed a different node', () => {
-    const b = bench();
+    const b = fixture();
     b.step(2, { ...withImage(stateOf(b, 2), inTerm(stateOf(b, 2).durable, 2)), leader: 1 });
     campaign(b, 0, [1]);
     vote(b, 1, 0, 2);
@@ -259,7 +259,7 @@ describe('answers-its-leader', () => {
   });
 
   it('fails if a response echoes a request to a node that does not lead the term', () => {
-    const b = bench();
+    const b = fixture();
     elect(b, 0, [1]);
     hear(b, 1, 0);
     b.send(1, 0, echo(2, 5)).send(1, 2, echo(2, -1));
@@ -275,7 +275,7 @@ describe('votes-for-up-to-date, for pre-votes', () => {
       [2, []],
       [1, ['votes-for-up-to-date']],
     ] as const) {
-      const b = bench();
+      const b = fixture();
       write(b, 1, noop(1));
       if (lastIndex === 2) write(b, 0, noop(1));
       b.step(0, { ...stateOf(b, 0), role: { kind: 'pre-candidate', granted: [0] } });

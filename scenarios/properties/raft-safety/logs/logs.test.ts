@@ -17,25 +17,25 @@ import {
 import { adopt, append, commit, elect, entriesOf, stateOf, write } from '../../testing/election.ts';
 import { raftSafety } from '../raft-safety.ts';
 
-const bench = (): MonitorFixture => new MonitorFixture(raftSafety(context)).startAll();
+const fixture = (): MonitorFixture => new MonitorFixture(raftSafety(context)).startAll();
 
 describe('log-matching', () => {
   it('fails on two different entries with the same index and term', () => {
-    const b = bench();
+    const b = fixture();
     write(b, 0, noop(2));
     write(b, 1, put(2, 0, 7));
     expect(b.violated).toEqual(['log-matching']);
   });
 
   it('fails if the same entry follows different predecessors', () => {
-    const b = bench();
+    const b = fixture();
     write(b, 0, noop(2), noop(4));
     write(b, 1, noop(3), noop(4));
     expect(b.violated).toEqual(['log-matching']);
   });
 
   it('also compares with entries that were removed long ago', () => {
-    const b = bench();
+    const b = fixture();
     write(b, 0, noop(2), put(2, 0, 1));
     write(b, 0, noop(3));
     write(b, 1, noop(2), put(2, 0, 2));
@@ -43,7 +43,7 @@ describe('log-matching', () => {
   });
 
   it('allows logs to differ in terms, and equal entries to be different objects', () => {
-    const b = bench();
+    const b = fixture();
     write(b, 0, noop(2), put(2, 0, 1));
     write(b, 1, noop(2), put(2, 0, 1));
     write(b, 2, noop(2), noop(3));
@@ -52,7 +52,7 @@ describe('log-matching', () => {
   });
 
   it('fails if entries are kept after a snapshot that conflicts with them', () => {
-    const b = bench();
+    const b = fixture();
     write(b, 1, noop(3));
     write(b, 0, noop(2), put(2, 0, 1));
     const state = stateOf(b, 0);
@@ -64,13 +64,13 @@ describe('log-matching', () => {
 
 describe('terms-monotone-along-log', () => {
   it('fails if the term decreases along the log', () => {
-    const b = bench();
+    const b = fixture();
     write(b, 0, noop(3), noop(2));
     expect(b.violated).toEqual(['terms-monotone-along-log']);
   });
 
   it("fails if an entry's term exceeds the disk's current term", () => {
-    const b = bench();
+    const b = fixture();
     b.save(0, { ...withEntries(preparedDisk(0), noop(3)), term: 2 });
     expect(b.violated).toEqual(['terms-monotone-along-log']);
   });
@@ -78,18 +78,18 @@ describe('terms-monotone-along-log', () => {
 
 describe('leader-append-only', () => {
   it('fails if a leader removes or replaces an entry of its log', () => {
-    const removed = bench();
+    const removed = fixture();
     elect(removed, 0, [1]);
     write(removed, 0);
     expect(removed.violated).toContain('leader-append-only');
-    const replaced = bench();
+    const replaced = fixture();
     elect(replaced, 0, [1]);
     write(replaced, 0, put(2, 0, 1));
     expect(replaced.violated).toContain('leader-append-only');
   });
 
   it("allows a leader to append, and a deposed leader's log to be overwritten", () => {
-    const b = bench();
+    const b = fixture();
     elect(b, 0, [1]);
     const leader = stateOf(b, 0);
     b.step(0, withImage(leader, { ...leader.durable, log: append(leader, put(2, 0, 1)) }));
@@ -101,7 +101,7 @@ describe('leader-append-only', () => {
 
 describe('truncation-discipline', () => {
   it('fails if a node removes entries that it knows to be committed', () => {
-    const b = bench();
+    const b = fixture();
     write(b, 0, noop(2));
     write(b, 1, noop(2));
     commit(b, 0, 2);
@@ -110,7 +110,7 @@ describe('truncation-discipline', () => {
   });
 
   it('fails if a candidate truncates its log', () => {
-    const b = bench();
+    const b = fixture();
     write(b, 0, noop(2), noop(2));
     b.step(0, { ...stateOf(b, 0), role: { kind: 'pre-candidate', granted: [0] } });
     write(b, 0, noop(2));
@@ -118,7 +118,7 @@ describe('truncation-discipline', () => {
   });
 
   it('does not blame a candidate for a truncation that it made as a follower just before a crash', () => {
-    const b = bench();
+    const b = fixture();
     write(b, 0, noop(2), noop(2));
     const shorter = withEntries(stateOf(b, 0).durable, noop(2));
     b.save(0, shorter).stop(0).start(0, shorter);
@@ -128,7 +128,7 @@ describe('truncation-discipline', () => {
   });
 
   it('allows a follower to remove uncommitted entries', () => {
-    const b = bench();
+    const b = fixture();
     write(b, 0, noop(2), noop(2));
     write(b, 0, noop(2), noop(3));
     expect(b.end().violated).toEqual([]);
@@ -139,7 +139,7 @@ describe('truncation-discipline', () => {
 describe('match-index-sound', () => {
   /** Node 0 leads term 2 with its no-op entry at index 2, which node 1 has too. */
   const led = (): MonitorFixture => {
-    const b = bench();
+    const b = fixture();
     elect(b, 0, [1]);
     write(b, 1, ...entriesOf(b, 0));
     return b;
@@ -156,14 +156,14 @@ describe('match-index-sound', () => {
   });
 
   it("fails if the match index is beyond the end of the peer's log", () => {
-    const b = bench();
+    const b = fixture();
     elect(b, 0, [1]);
     know(b, 2);
     expect(b.violated).toEqual(['match-index-sound']);
   });
 
   it('fails if the peer has a different entry at the match index', () => {
-    const b = bench();
+    const b = fixture();
     elect(b, 0, [1]);
     write(b, 1, noop(1));
     know(b, 2);
@@ -206,14 +206,14 @@ describe('index-order', () => {
       { replica: { applied: 2, machine: machineWith(), sessions: [] } },
       { commit: 0, replica: { applied: 0, machine: machineWith(), sessions: [] } },
     ]) {
-      const b = bench();
+      const b = fixture();
       b.step(0, { ...stateOf(b, 0), ...change });
       expect(b.violated).toContain('index-order');
     }
   });
 
   it('fails if the next index equals the match index', () => {
-    const b = bench();
+    const b = fixture();
     elect(b, 0, [1]);
     b.step(0, withLeaderRole(stateOf(b, 0), { progress: [undefined, peer(2, 0, { next: 0 }), peer(3, 0)] }));
     expect(b.violated).toEqual(['index-order']);
@@ -229,7 +229,7 @@ describe('bounded-windows', () => {
       { reads: Array.from({ length: 5 }, () => read) },
       { progress: [undefined, peer(2, 0, { inflight: [1, 1, 1, 1, 1] }), peer(3, 0)] },
     ]) {
-      const b = bench();
+      const b = fixture();
       elect(b, 0, [1]);
       b.step(0, withLeaderRole(stateOf(b, 0), change));
       expect(b.violated).toEqual(['bounded-windows']);
@@ -243,7 +243,7 @@ describe('bounded-windows, for appends in flight', () => {
       [[2], []],
       [[1, 2], ['bounded-windows']],
     ] as const) {
-      const b = bench();
+      const b = fixture();
       elect(b, 0, [1]);
       const known = peer(2, 1, { next: 3, inflight });
       b.step(0, withLeaderRole(stateOf(b, 0), { progress: [undefined, known, peer(3, 0)] }));
@@ -254,7 +254,7 @@ describe('bounded-windows, for appends in flight', () => {
 
 describe('departed-are-left', () => {
   it('fails if a leader still sends heartbeats to a peer long after its removal was committed', () => {
-    const b = bench();
+    const b = fixture();
     elect(b, 0, [1]);
     const gone = peer(3, 0, { membershipChange: { kind: 'leaving', index: 3, since: 0 } });
     const beat = (round: number, known: typeof gone): void => {

@@ -4,7 +4,7 @@ import { context, noop, options, preparedDisk } from '../../testing/builders.ts'
 import { adopt } from '../../testing/election.ts';
 import { raftSafety } from '../raft-safety.ts';
 
-const bench = (): MonitorFixture => new MonitorFixture(raftSafety(context)).startAll();
+const fixture = (): MonitorFixture => new MonitorFixture(raftSafety(context)).startAll();
 
 describe('bounded-resends', () => {
   const entries = (prevIndex: number) => ({
@@ -28,20 +28,20 @@ describe('bounded-resends', () => {
   };
 
   it('fails if the same entries are sent too often', () => {
-    const b = bench();
+    const b = fixture();
     for (let i = 0; i < 32; i += 1) b.send(0, 1, entries(1)).pass(1_000);
     expect(b.violated).toEqual([]);
     expect(b.send(0, 1, entries(1)).violated).toEqual(['bounded-resends']);
   });
 
   it('fails if the same snapshot is sent at every heartbeat', () => {
-    const b = bench();
+    const b = fixture();
     for (let i = 0; i < 7; i += 1) b.send(0, 1, snapshot).pass(options.heartbeatInterval);
     expect(b.violated).toEqual(['bounded-resends']);
   });
 
   it('allows a snapshot to be resent after each heartbeat timeout, to several peers, and by a new leader', () => {
-    const b = bench();
+    const b = fixture();
     for (let i = 0; i < 50; i += 1) {
       b.send(0, 1, snapshot).send(0, 2, snapshot).pass(options.heartbeatTimeout);
     }
@@ -53,13 +53,13 @@ describe('bounded-resends', () => {
   });
 
   it('allows the snapshot to be sent to each new incarnation of a node, however quickly they follow each other', () => {
-    const b = bench();
+    const b = fixture();
     for (let to = 2; to < 20; to += 1) b.send(0, 1, { ...snapshot, to }).pass(1_000);
     expect(b.end().violated).toEqual([]);
   });
 
   it('allows new entries at any rate, occasional resends, and any number of heartbeats', () => {
-    const b = bench();
+    const b = fixture();
     for (let i = 0; i < 100; i += 1) b.send(0, 1, entries(i)).send(0, 2, entries(1)).pass(60_000);
     for (let i = 0; i < 100; i += 1) b.send(0, 1, { ...entries(1), entries: [] }).pass(1_000);
     for (let i = 0; i < 100; i += 1) b.send(0, 1, entries(1));

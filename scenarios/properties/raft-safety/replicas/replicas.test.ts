@@ -18,7 +18,7 @@ import { stateOf, write } from '../../testing/election.ts';
 import { raftSafety } from '../raft-safety.ts';
 import { digestOfMachine, digestOfSessions, ReferenceStateMachine } from './reference-state-machine.ts';
 
-const bench = (): MonitorFixture => new MonitorFixture(raftSafety(context)).startAll();
+const fixture = (): MonitorFixture => new MonitorFixture(raftSafety(context)).startAll();
 
 const session = (id: number, sequence: number, usedAt: number, previous: number | null = null) => ({
   id,
@@ -29,7 +29,7 @@ const session = (id: number, sequence: number, usedAt: number, previous: number 
 
 /** All nodes have these entries from index 2 onwards, and node 0 has committed them. */
 function committed(...entries: ClusterEntry[]): MonitorFixture {
-  const b = bench();
+  const b = fixture();
   for (const node of [0, 1, 2]) write(b, node, ...entries);
   b.step(0, { ...stateOf(b, 0), commit: 1 + entries.length });
   return b;
@@ -171,7 +171,7 @@ describe('snapshots', () => {
   });
 
   it('fail if they extend beyond the committed log', () => {
-    const b = bench();
+    const b = fixture();
     write(b, 0, noop(1), noop(1));
     const state = stateOf(b, 0);
     b.step(0, { ...state, durable: { ...state.durable, snapshot: good } });
@@ -179,7 +179,7 @@ describe('snapshots', () => {
   });
 
   it('may be saved in the same step that commits their entries', () => {
-    const b = bench();
+    const b = fixture();
     write(b, 0, ...entries);
     write(b, 1, ...entries);
     const state = stateOf(b, 0);
@@ -191,7 +191,7 @@ describe('snapshots', () => {
 
   /** Node 0 commits, applies and compacts its log in one step, with this resulting state. */
   const committedAndCompacted = (value: number): MonitorFixture => {
-    const b = bench();
+    const b = fixture();
     write(b, 0, ...entries);
     write(b, 1, ...entries);
     const state = stateOf(b, 0);

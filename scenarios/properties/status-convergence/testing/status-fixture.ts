@@ -17,9 +17,9 @@ export function startedControllers(
   of: ClusterContext = documented,
   ...ignored: readonly string[]
 ): ControllerFixture {
-  const bench = new ControllerFixture(statusConvergence(of, DEFAULTS.controller));
-  for (const property of ignored) bench.ignoring(property);
-  return bench.startControllers();
+  const fixture = new ControllerFixture(statusConvergence(of, DEFAULTS.controller));
+  for (const property of ignored) fixture.ignoring(property);
+  return fixture.startControllers();
 }
 
 /** Returns a fixture of controllers that see each other and have no leader, for tests of their lists only. */
