@@ -52,9 +52,9 @@ export class BootstrapHistory {
   }
 
   /** Returns whether a quorum of disks has accepted this initial configuration in one ballot. */
-  isChosen(charter: InitialConfiguration): boolean {
+  isChosen(configuration: InitialConfiguration): boolean {
     return this.ballots.some(({ proposal: held, disks }) => {
-      return held !== null && disks.size >= this.quorum && isSameInitialConfiguration(held, charter);
+      return held !== null && disks.size >= this.quorum && isSameInitialConfiguration(held, configuration);
     });
   }
 

@@ -53,7 +53,7 @@ it('shows the step that reset the clock of a missed leaderless warning', () => {
     'properties: [flapping-does-not-silence]',
   ]);
   expect(report).toContain('✗ leaderless warning');
-  const [, node] = /found (ctrl\d) does not report warning/.exec(report) ?? [];
+  const [, node] = /found (ctrl\d) does not log a leaderless warning/.exec(report) ?? [];
   expect(report).toMatch(/the deadline counts from here.*leaderless since: 0:00\.000 → 0:0\d/);
   expect(report).toMatch(
     new RegExp(`${node} misses its deadline, 11 s after the clock started at \\S+ State at`),

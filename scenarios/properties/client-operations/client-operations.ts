@@ -44,6 +44,10 @@ export function clientOperations(context: ClusterContext): ClusterFamily {
   };
 }
 
+/**
+ * Routes the requests and responses of clients to the checkers of deadlines, read-your-writes and
+ * linearizability.
+ */
 class ClientOperationsMonitor implements ClusterMonitor {
   readonly sendsOf = ['read', 'command'];
   readonly deliversOf = ['result', 'answer'];

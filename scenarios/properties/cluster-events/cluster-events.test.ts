@@ -116,7 +116,7 @@ describe('membership-remembered (S0.6, OpenZiti #2906, #3501)', () => {
   it('fails if the lists are older than the last report', () => {
     const b = back(0, 2, 0, 1);
     expect(b.violated).toContain('membership-remembered');
-    expect(b.violations.at(-1)?.detail.message).toContain('lists other members than it has reported');
+    expect(b.violations.at(-1)?.detail.message).toContain('lists different members than it has reported');
   });
 
   it('fails if the list has different members than the report', () => {

@@ -71,6 +71,10 @@ interface EventRecord {
   hasLeader: boolean | null;
 }
 
+/**
+ * Derives the events that each controller step requires, and matches them with the events that the controller
+ * reports.
+ */
 class ClusterEventsMonitor implements ClusterMonitor {
   readonly stepsOf = ['raft', 'view'];
   private readonly view: View;
@@ -158,6 +162,7 @@ class ClusterEventsMonitor implements ClusterMonitor {
     });
   }
 
+  /** Removes a reported event from the pending ones, or reports a violation if no such event was expected. */
   private matchExpected(
     node: number,
     reported: EventRecord,
@@ -249,6 +254,10 @@ class ClusterEventsMonitor implements ClusterMonitor {
     reported.hasLeader = hasLeader;
   }
 
+  /**
+   * Checks listed-members: the list has each committed member once, in order of id, and otherwise only
+   * connected non-voters.
+   */
   private checkMemberList(node: number, state: ControllerState): void {
     const configuration = settledConfiguration(state);
     const { members } = configuration;

@@ -24,6 +24,7 @@ export function changeCoverage(): ClusterFamily {
   };
 }
 
+/** Counts membership changes that overlap with an uncommitted one. */
 class ChangeCoverage implements ClusterMonitor {
   /** A node may forward a request to the leader. */
   readonly deliversOf = ['operate-ask', 'join-ask'];

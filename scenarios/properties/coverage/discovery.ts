@@ -38,6 +38,9 @@ export function discoveryCoverage(): ClusterFamily {
 
 type GossipNote = Extract<ClusterTypes['Note'], { readonly kind: 'gossip' }>;
 
+/**
+ * Counts contested bootstraps, refuted suspicions, evictions and other rare events of the controller layer.
+ */
 class DiscoveryCoverage implements ClusterMonitor {
   readonly sendsOf = ['founding-prepare'];
   private readonly report: Reporter;

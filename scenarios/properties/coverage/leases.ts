@@ -28,6 +28,9 @@ export function leaseCoverage(): ClusterFamily {
   };
 }
 
+/**
+ * Counts the requests that reach an isolated leader, and the reads that are served near the end of a lease.
+ */
 class LeaseEdgeCoverage implements ClusterMonitor {
   private readonly view: View;
   private readonly report: Reporter;

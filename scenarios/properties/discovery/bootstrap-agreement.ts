@@ -35,6 +35,10 @@ export function bootstrapAgreement(controller: AboveRaft): ClusterFamily {
   };
 }
 
+/**
+ * Checks every change of a disk's bootstrap state, and every outgoing promise or acceptance, against the
+ * rules of Paxos.
+ */
 class BootstrapAgreementMonitor implements ClusterMonitor {
   readonly sendsOf = ['founding-promise', 'founding-accepted'];
   private readonly quorum: number;
@@ -110,6 +114,10 @@ class BootstrapAgreementMonitor implements ClusterMonitor {
     );
   }
 
+  /**
+   * Checks that an accepted proposal is the only one in its ballot, is allowed by the promises, and does not
+   * contradict a chosen one.
+   */
   private checkAcceptance(node: number, configuration: InitialConfiguration, record: BallotRecord): void {
     const { ballot, proposal: first, disks } = record;
     if (first !== null && !isSameInitialConfiguration(first, configuration)) {

@@ -165,7 +165,7 @@ describe('founding-agrees (S0.5, S2.8)', () => {
         if (!('membership' in durable) || durable.membership.founding?.decided !== null) out.save(durable);
       },
     }));
-    expect(violation?.message).toContain('that its disk does not hold');
+    expect(violation?.message).toContain('that is not on its disk');
   });
 
   it('fails if a promise is withdrawn', () => {
@@ -183,7 +183,7 @@ describe('founding-agrees (S0.5, S2.8)', () => {
         });
       },
     }));
-    expect(violation?.message).toContain('withdraws a promise');
+    expect(violation?.message).toContain('withdraws a bootstrap promise');
   });
 
   it('fails on two initial configurations in one ballot, and on one without a quorum', () => {
@@ -205,7 +205,7 @@ describe('founding-agrees (S0.5, S2.8)', () => {
         });
       },
     }));
-    expect(two.violation?.message).toContain('Two charters are proposed in one ballot');
+    expect(two.violation?.message).toContain('a second initial configuration in one ballot');
     const alone = runSabotaged(check, (_, out) => ({
       save(durable) {
         const founding = 'membership' in durable ? durable.membership.founding : null;

@@ -9,7 +9,7 @@ type Rumour = ControllerState['membership']['gossip']['entries'][number]['update
 const BOUND = failureDetectedWithin(3, DEFAULTS.controller.gossip);
 
 /** Three controllers, of which the first has the given gossip entry for the third. */
-class BuryingBench extends ControllerFixture {
+class FailureDetectionFixture extends ControllerFixture {
   constructor() {
     super(failureDetection(documented, DEFAULTS.controller));
     this.startControllers();
@@ -26,7 +26,7 @@ class BuryingBench extends ControllerFixture {
 
 describe('gossip-buries', () => {
   it('passes if a stopped node is listed as dead', () => {
-    const b = new BuryingBench().stop(2);
+    const b = new FailureDetectionFixture().stop(2);
     b.holds('suspect', 0).pass(BOUND - 1);
     b.holds('dead', 0).pass(2 * BOUND);
     expect(b.end().violated).toEqual([]);
@@ -35,18 +35,18 @@ describe('gossip-buries', () => {
 
   it('fails if a stopped node is still listed as alive or suspect', () => {
     for (const standing of ['alive', 'suspect'] as const) {
-      const b = new BuryingBench().stop(2);
+      const b = new FailureDetectionFixture().stop(2);
       expect(b.holds(standing, 0).pass(BOUND).violated).toEqual(['gossip-buries']);
     }
   });
 
   it('restarts the bound after a newer update from before the stop, and after a pause of the observer', () => {
-    const newer = new BuryingBench().stop(2);
+    const newer = new FailureDetectionFixture().stop(2);
     newer.pass(BOUND - 1).end();
     newer.holds('alive', 1).pass(1);
     expect(newer.violated).toEqual([]);
     expect(newer.pass(BOUND).violated).toEqual(['gossip-buries']);
-    const paused = new BuryingBench().stop(2);
+    const paused = new FailureDetectionFixture().stop(2);
     paused.world.node(0).paused = true;
     paused.conditions().pass(BOUND - 1);
     paused.world.node(0).paused = false;
@@ -54,7 +54,7 @@ describe('gossip-buries', () => {
   });
 
   it('expects nothing for a node that has restarted', () => {
-    const b = new BuryingBench().stop(2).pass(1);
+    const b = new FailureDetectionFixture().stop(2).pass(1);
     expect(b.startController(2).pass(2 * BOUND).violated).toEqual([]);
   });
 });

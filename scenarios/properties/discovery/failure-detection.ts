@@ -60,6 +60,7 @@ interface Belief {
   readonly since: Micros;
 }
 
+/** Checks that every running controller stops listing a stopped node as alive or suspect within the bound. */
 class FailureDetectionMonitor implements ClusterMonitor {
   private readonly view: View;
   private readonly report: Reporter;
@@ -108,6 +109,7 @@ class FailureDetectionMonitor implements ClusterMonitor {
     if (isOpen) this.scheduleCheck();
   }
 
+  /** Checks one observer's listing of a stopped node if its bound has expired. */
   private check(node: number, observer: number, beliefs: (Belief | undefined)[]): void {
     const { view } = this;
     const belief = beliefs[observer];

@@ -37,6 +37,10 @@ export function gossip(context: ClusterContext, controller: AboveRaft): ClusterF
   };
 }
 
+/**
+ * Checks, once per period of constant conditions, that all running members know each other's addresses when
+ * the bound expires.
+ */
 class GossipMonitor implements ClusterMonitor {
   readonly stepsOf = ['cluster'];
   private readonly view: View;

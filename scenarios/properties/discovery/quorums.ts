@@ -28,6 +28,10 @@ export function quorums(): ClusterFamily {
   };
 }
 
+/**
+ * Recounts the support behind each election, commit and bootstrap decision. A check counts mainly when gossip
+ * knows a different number of nodes, because only then could a wrong quorum show.
+ */
 class QuorumMonitor implements ClusterMonitor {
   readonly stepsOf = ['decisions'];
   private readonly view: View;
@@ -102,6 +106,10 @@ class QuorumMonitor implements ClusterMonitor {
     });
   }
 
+  /**
+   * Checks that a proposer has a quorum of promises before it proposes, and a quorum of acceptances before it
+   * decides.
+   */
   private checkBootstrap(
     node: number,
     { membership: { bootstrap: before } }: ControllerState,

@@ -54,6 +54,10 @@ function hasNewContact(before: ControllerState, after: ControllerState): boolean
   );
 }
 
+/**
+ * Groups each controller's hellos and lookups into search rounds, and checks their recipients and their
+ * timing.
+ */
 class SearchMonitor implements ClusterMonitor {
   readonly stepsOf = ['discovery'];
   readonly sendsOf = ['hello', 'lookup'];
@@ -200,6 +204,10 @@ class SearchMonitor implements ClusterMonitor {
     this.waitingSince[node] = cluster === 0 && this.connectivity.runs(node) ? this.view.localClock(node) : -1;
   }
 
+  /**
+   * Checks that a search round has queried every seed, and every service unless it was the first round of a
+   * node with seeds.
+   */
   private checkRecipients(node: number, { fixed, raft }: ControllerState, sweeps: number): void {
     if (sweeps === 0) return;
     const { seeds, services } = fixed.settings.discovery;

@@ -77,6 +77,9 @@ interface EvictionPolicy {
   readonly overdue: EvictionDeadline;
 }
 
+/**
+ * Checks that every removal has a reason, and that evictions follow the eviction rules and happen in time.
+ */
 class EvictionMonitor implements ClusterMonitor {
   readonly parts: readonly ClusterMonitor[];
   readonly stepsOf = ['raft', 'contact', 'progress'];
@@ -250,6 +253,10 @@ class EvictionMonitor implements ClusterMonitor {
     return !bound && !this.membershipTimes.hasVoted(member, durable.term);
   }
 
+  /**
+   * Checks an eviction against the quota, the minimum number of voters, the leader's lease, and the member's
+   * silence.
+   */
   private checkEviction(departure: Departure, state: MemberState, policy: EvictionPolicy): void {
     const { leader, member, voters, at, local } = departure;
     this.report.exercise('eviction-keeps-quorum');

@@ -62,6 +62,10 @@ export class ConsistencyCheck {
     this.expectedResults[leader] = { join, target, conflict };
   }
 
+  /**
+   * Returns a description of the first reason why a node must fail the consistency check, or null if there is
+   * none.
+   */
   private findConflict(
     leader: ControllerState,
     target: number,

@@ -103,6 +103,10 @@ export class JoinAtomicity {
     this.issuedTickets.set(key, cluster);
   }
 
+  /**
+   * Checks that a newly bound node was blank, held the matching reservation, and is in a committed
+   * configuration.
+   */
   private checkBinding(node: number, before: Durable | undefined, after: Durable): void {
     this.report.exercise('join-atomic');
     const was = joinStateOf(before);

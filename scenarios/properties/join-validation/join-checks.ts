@@ -119,6 +119,10 @@ export class JoinChecks {
     });
   }
 
+  /**
+   * Checks the evidence for a step that the leader has logged as passed: a response, and for the state check
+   * a blank disk.
+   */
   private checkPassedStep(leader: number, progress: JoinProgress, { layer, node }: JoinAudit): void {
     // A leader that is asked to join itself sends no requests (exemption c).
     if (node === leader) return;

@@ -194,6 +194,10 @@ export class JoinCompletion {
     }
   }
 
+  /**
+   * Reports each added member that is neither bound and recorded nor removed, although a leader has had a
+   * quorum for the whole bound.
+   */
   private checkAdditions(): void {
     const { view } = this;
     for (const [key, { cluster, node, incarnation, since }] of this.incomplete) {
@@ -228,6 +232,10 @@ export class JoinCompletion {
     }
   }
 
+  /**
+   * Reports each removed learner that is still bound, although it has been connected to all members for the
+   * whole bound.
+   */
   private checkRemovals(): void {
     const { view } = this;
     const from = view.now - this.leaveBound;

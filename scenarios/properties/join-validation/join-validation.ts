@@ -226,6 +226,7 @@ class JoinValidationMonitor implements ClusterMonitor {
     const { raft, cluster } = now;
     const before = asController(was)?.raft;
     const role = raft.role.kind;
+    // A change of role or term ends the node's join and its period as leader.
     const hasSameRole = before?.role.kind === role && before.durable.term === raft.durable.term;
     if (!hasSameRole) {
       this.completion.onRoleChange(node, now);
@@ -245,6 +246,7 @@ class JoinValidationMonitor implements ClusterMonitor {
       }
       this.checkRemovals(node, before, raft);
     }
+    // The first node that shows a configuration as committed starts the checks of its members.
     const mayHaveCommitted = before?.commit !== raft.commit || before.configuration !== raft.configuration;
     if (!mayHaveCommitted || cluster === 0) return;
     const isInitial = this.committedMembers.members(cluster).length === 0;

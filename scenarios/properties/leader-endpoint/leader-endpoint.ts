@@ -60,6 +60,10 @@ export function leaderEndpoint(context: ClusterContext): ClusterFamily {
   };
 }
 
+/**
+ * Checks each health check response, and routes the events to the balancer's checkers and the failover
+ * measures.
+ */
 class LeaderEndpointMonitor implements ClusterMonitor {
   readonly stepsOf?: readonly string[];
   readonly sendsOf = ['connect', ...FORWARDED_KINDS];

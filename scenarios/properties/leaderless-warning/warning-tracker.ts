@@ -171,6 +171,10 @@ export class WarningTracker {
     this.report.wakeAt(due);
   }
 
+  /**
+   * Checks a reported level against rules 2 and 3 in leaderless-warning.ts, and measures its delay. `at` is
+   * the local time of its step.
+   */
   private checkWarning(level: 'warning' | 'critical', timeSinceLeader: Micros, at: Micros): void {
     const { episodes } = this;
     const rank = LEVELS.indexOf(level);

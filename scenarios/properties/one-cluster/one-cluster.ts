@@ -48,6 +48,10 @@ export function oneCluster(context: ClusterContext, controller: AboveRaft): Clus
   };
 }
 
+/**
+ * Checks that all nodes join the same cluster, and that a cluster forms within the bound after the conditions
+ * last changed.
+ */
 class OneClusterMonitor implements ClusterMonitor {
   readonly stepsOf = ['cluster'];
   private readonly view: View;

@@ -11,7 +11,7 @@ const promote: OperatorVerb = { verb: 'set-suffrage', node: 2, suffrage: 'voter'
 const remove: OperatorVerb = { verb: 'remove', node: 2 };
 
 /** Three controllers, of which the first leads and receives the operator's requests. */
-class OperatingBench extends ControllerFixture {
+class OperatingFixture extends ControllerFixture {
   constructor() {
     super(operating(documented, DEFAULTS.controller));
     this.startControllers().makeLeader(0);
@@ -62,7 +62,7 @@ describe('wish-is-committed', () => {
     ['a removal', remove, undefined],
     ['a demotion', demote, 'learner'],
   ] as const)('passes for %s that is committed', (_what, operation, suffrage) => {
-    const b = new OperatingBench();
+    const b = new OperatingFixture();
     const id = b.asks(operation);
     b.appends(7, suffrage).commits().done(id, 7);
     expect(b.end().violated).toEqual([]);
@@ -71,18 +71,18 @@ describe('wish-is-committed', () => {
   });
 
   it('fails if success is reported before the commit, or without any change (OpenZiti #2221, #2532)', () => {
-    const early = new OperatingBench();
+    const early = new OperatingFixture();
     const id = early.asks(remove);
     expect(early.appends(7).done(id, 7).violated).toContain('wish-is-committed');
     for (const operation of [remove, demote]) {
-      const b = new OperatingBench();
+      const b = new OperatingFixture();
       const { index } = b.controller(0).raft.configuration;
       expect(b.done(b.asks(operation), index).violated).toEqual(['wish-is-committed']);
     }
   });
 
   it('fails if success refers to a configuration that was superseded before the request', () => {
-    const old = new OperatingBench();
+    const old = new OperatingFixture();
     old.asks(demote);
     old.asks(promote);
     old.appends(7, 'learner').commits().appends(9, 'staging').commits();
@@ -92,7 +92,7 @@ describe('wish-is-committed', () => {
 
 describe('wish-is-visible', () => {
   it('fails if a controller confirms a change that it does not show', () => {
-    const b = new OperatingBench();
+    const b = new OperatingFixture();
     const id = b.asks(remove);
     b.appends(7).commits(false).done(id, 7);
     expect(b.violated).toEqual(['wish-is-visible']);
@@ -103,7 +103,7 @@ describe('transfer-moves-leadership', () => {
   const transfer = (to: number | null): OperatorVerb => ({ verb: 'transfer-leadership', to });
 
   it('passes if any node reports that the target has led since the request', () => {
-    const b = new OperatingBench();
+    const b = new OperatingFixture();
     const id = b.asks(transfer(1));
     b.note(2, { kind: 'leader-known', term: 5, leader: 1 }).done(id, 1);
     expect(b.violated).toEqual([]);
@@ -111,27 +111,27 @@ describe('transfer-moves-leadership', () => {
   });
 
   it('passes if the target was already the leader', () => {
-    const b = new OperatingBench().note(1, { kind: 'leadership-gained', term: 5 });
+    const b = new OperatingFixture().note(1, { kind: 'leadership-gained', term: 5 });
     expect(b.done(b.asks(transfer(1)), 1, true).violated).toEqual([]);
   });
 
   it("passes if the target's term is reported after a later one, but not for a leader from before the request", () => {
-    const late = new OperatingBench().note(0, { kind: 'leadership-gained', term: 5 });
+    const late = new OperatingFixture().note(0, { kind: 'leadership-gained', term: 5 });
     const id = late.asks(transfer(1));
     late
       .note(2, { kind: 'leadership-gained', term: 7 })
       .note(0, { kind: 'leader-known', term: 6, leader: 1 });
     expect(late.done(id, 1).violated).toEqual([]);
-    const before = new OperatingBench().note(0, { kind: 'leadership-gained', term: 5 });
+    const before = new OperatingFixture().note(0, { kind: 'leadership-gained', term: 5 });
     const other = before.asks(transfer(1));
     before.note(2, { kind: 'leader-known', term: 4, leader: 1 });
     expect(before.done(other, 1).violated).toEqual(['transfer-moves-leadership']);
   });
 
   it('fails if there is no new leader, or a different one than the target', () => {
-    const none = new OperatingBench();
+    const none = new OperatingFixture();
     expect(none.done(none.asks(transfer(null)), 1).violated).toEqual(['transfer-moves-leadership']);
-    const other = new OperatingBench();
+    const other = new OperatingFixture();
     const id = other.asks(transfer(1));
     other.note(2, { kind: 'leadership-gained', term: 5 });
     expect(other.done(id, 1).violated).toEqual(['transfer-moves-leadership']);
@@ -140,7 +140,7 @@ describe('transfer-moves-leadership', () => {
 
 describe('suffrage-is-asked-for', () => {
   it('accepts a requested change, and the promotion of a staging member', () => {
-    const b = new OperatingBench();
+    const b = new OperatingFixture();
     b.asks(demote);
     b.appends(7, 'learner');
     b.asks(promote);
@@ -150,10 +150,10 @@ describe('suffrage-is-asked-for', () => {
   });
 
   it('fails on a demotion when a promotion was requested, or when the request was completed long ago', () => {
-    const other = new OperatingBench();
+    const other = new OperatingFixture();
     other.asks(promote);
     expect(other.appends(7, 'learner').violated).toEqual(['suffrage-is-asked-for']);
-    const again = new OperatingBench();
+    const again = new OperatingFixture();
     const id = again.asks(demote);
     again.appends(7, 'learner').commits().done(id, 7);
     again.asks(promote);
@@ -162,7 +162,7 @@ describe('suffrage-is-asked-for', () => {
   });
 
   it('allows a change for a request whose outcome is unknown', () => {
-    const b = new OperatingBench();
+    const b = new OperatingFixture();
     b.refuses(b.asks(demote), 'TIMEOUT').appends(7, 'learner');
     expect(b.violated).toEqual([]);
   });
@@ -170,10 +170,10 @@ describe('suffrage-is-asked-for', () => {
 
 describe('refused-wish-changes-nothing', () => {
   it('fails if a change is committed before or after its request is refused', () => {
-    const before = new OperatingBench();
+    const before = new OperatingFixture();
     const id = before.asks(remove);
     expect(before.appends(7).commits().refuses(id).violated).toEqual(['refused-wish-changes-nothing']);
-    const after = new OperatingBench();
+    const after = new OperatingFixture();
     after.refuses(after.asks(remove)).pass(1);
     const second = after.asks(remove);
     after.appends(7).refuses(second);
@@ -182,14 +182,14 @@ describe('refused-wish-changes-nothing', () => {
   });
 
   it('allows the change if the outcome is unknown, another request justifies it, or it is an eviction', () => {
-    const unknown = new OperatingBench();
+    const unknown = new OperatingFixture();
     const id = unknown.asks(remove);
     expect(unknown.appends(7).commits().refuses(id, 'TIMEOUT').violated).toEqual([]);
-    const both = new OperatingBench();
+    const both = new OperatingFixture();
     const first = both.asks(remove);
     both.asks(remove, 1);
     expect(both.appends(7).commits().refuses(first).violated).toEqual([]);
-    const evicted = new OperatingBench();
+    const evicted = new OperatingFixture();
     const third = evicted.asks(remove);
     evicted.note(0, { kind: 'evicted', node: 2, incarnation: 3, silentFor: 1 });
     expect(evicted.appends(7).commits().refuses(third).violated).toEqual([]);
@@ -198,7 +198,7 @@ describe('refused-wish-changes-nothing', () => {
 
 describe('wish-answered', () => {
   it('passes if the response comes in time, or the controller stops', () => {
-    const b = new OperatingBench();
+    const b = new OperatingFixture();
     b.refuses(b.asks(remove), 'TIMEOUT');
     b.asks(remove, 1);
     b.stop(1).pass(2 * TIMEOUT);
@@ -207,13 +207,13 @@ describe('wish-answered', () => {
   });
 
   it('fails if there is no response', () => {
-    const b = new OperatingBench();
+    const b = new OperatingFixture();
     b.asks(remove);
     expect(b.pass(2 * TIMEOUT).violated).toEqual(['wish-answered']);
   });
 
   it('waits while the controller saves, because its timer may be queued behind other inputs', () => {
-    const b = new OperatingBench();
+    const b = new OperatingFixture();
     b.asks(remove);
     b.world.node(0).savingSince = 0;
     expect(b.pass(2 * TIMEOUT).violated).toEqual([]);

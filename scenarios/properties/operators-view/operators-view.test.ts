@@ -7,7 +7,7 @@ import { operatorsView } from './operators-view.ts';
 type Rumour = ControllerState['membership']['gossip']['entries'][number]['update'];
 
 /** Three controllers and one node that is not a member. The tests observe the first controller. */
-class ViewBench extends ControllerFixture {
+class ViewFixture extends ControllerFixture {
   constructor() {
     super(operatorsView(), 4);
     for (const node of [0, 1, 2, 3]) this.startController(node, 3).says('state.is_leaderless', {}, node);
@@ -38,8 +38,8 @@ const MINUTE = 60_000_000;
 
 describe('peer-events', () => {
   /** The first controller leads, and the fourth node, which is not a member, connects to it. */
-  function visited(): ViewBench {
-    const b = new ViewBench().ignoring('leader-events').makeLeader(0);
+  function visited(): ViewFixture {
+    const b = new ViewFixture().ignoring('leader-events').makeLeader(0);
     return b.hears('alive').saysOf('peer.connected', 3);
   }
 
@@ -51,12 +51,12 @@ describe('peer-events', () => {
   });
 
   it.each([
-    ['a member connects without an event', () => new ViewBench().setOnline(0, 1, true)],
-    ['a connection is reported that does not exist', () => new ViewBench().saysOf('peer.connected', 2)],
+    ['a member connects without an event', () => new ViewFixture().setOnline(0, 1, true)],
+    ['a connection is reported that does not exist', () => new ViewFixture().saysOf('peer.connected', 2)],
     [
       'a new member is reported as disconnected before it can be missed',
       () =>
-        new ViewBench()
+        new ViewFixture()
           .setOnline(0, 1, true)
           .saysOf('peer.connected', 1)
           .setOnline(0, 1, false)
@@ -88,7 +88,7 @@ describe('peer-events', () => {
     [
       'a follower reports it',
       () => {
-        const b = new ViewBench().hears('alive').saysOf('peer.connected', 3);
+        const b = new ViewFixture().hears('alive').saysOf('peer.connected', 3);
         return b.pass(MINUTE).saysOf('peer.not_member', 3);
       },
     ],
@@ -97,22 +97,22 @@ describe('peer-events', () => {
   });
 
   it('expects no event for a step that a crash interrupted', () => {
-    expect(new ViewBench().setOnline(0, 1, true).stop(0).end().violated).toEqual([]);
+    expect(new ViewFixture().setOnline(0, 1, true).stop(0).end().violated).toEqual([]);
   });
 });
 
 describe('leader-events', () => {
   it('passes for the first leader, a direct successor, and the loss of the leader', () => {
-    const b = new ViewBench().raft(0, { leader: 1 }).says('state.has_leader', { leader: 1 });
+    const b = new ViewFixture().raft(0, { leader: 1 }).says('state.has_leader', { leader: 1 });
     b.raft(0, { leader: 2 }).raft(0, { leader: -1 }).says('state.is_leaderless');
     expect(b.end().violated).toEqual([]);
   });
 
   it('fails if a leader or its absence is not reported, or the wrong one is, including at the start', () => {
-    const untold = new ViewBench().raft(0, { leader: 1 });
-    const other = new ViewBench().raft(0, { leader: 1 }).says('state.has_leader', { leader: 2 });
-    const gone = new ViewBench().raft(0, { leader: 1 }).says('state.has_leader', { leader: 1 });
-    const started = new ViewBench().stop(1).startController(1, 3);
+    const untold = new ViewFixture().raft(0, { leader: 1 });
+    const other = new ViewFixture().raft(0, { leader: 1 }).says('state.has_leader', { leader: 2 });
+    const gone = new ViewFixture().raft(0, { leader: 1 }).says('state.has_leader', { leader: 1 });
+    const started = new ViewFixture().stop(1).startController(1, 3);
     for (const b of [untold, other, gone.raft(0, { leader: -1 }), started]) {
       expect(b.end().violated).toEqual(['leader-events']);
     }
@@ -121,13 +121,13 @@ describe('leader-events', () => {
 
 describe('mode-events', () => {
   it('fails if a cluster with one version is reported as read-only', () => {
-    expect(new ViewBench().says('state.ro').end().violated).toEqual(['mode-events']);
-    expect(new ViewBench().says('state.rw').violated).toEqual(['mode-events']);
+    expect(new ViewFixture().says('state.ro').end().violated).toEqual(['mode-events']);
+    expect(new ViewFixture().says('state.rw').violated).toEqual(['mode-events']);
   });
 
   it('fails on two versions without an event, and passes with one', () => {
-    const mixed = (): ViewBench => {
-      const b = new ViewBench();
+    const mixed = (): ViewFixture => {
+      const b = new ViewFixture();
       const { fixed, ...rest } = b.controller(1);
       const settings = { ...fixed.settings, version: 'v3.0.0' };
       b.stop(1)
@@ -142,7 +142,7 @@ describe('mode-events', () => {
 
 describe('listed-fields', () => {
   /** Returns the wrong field in the first controller's list after the test has altered the real settings. */
-  function wrong(b: ViewBench, change: Partial<ControllerState['fixed']['settings']>): string | undefined {
+  function wrong(b: ViewFixture, change: Partial<ControllerState['fixed']['settings']>): string | undefined {
     const fields = new MemberListCheck(b.world);
     for (const node of [0, 1, 2]) fields.onStart(node, b.controller(node));
     const other = b.controller(1);
@@ -152,13 +152,13 @@ describe('listed-fields', () => {
   }
 
   it('passes for unaltered fields', () => {
-    const b = new ViewBench().setOnline(0, 1, true);
+    const b = new ViewFixture().setOnline(0, 1, true);
     expect(wrong(b, {})).toBeUndefined();
     expect(b.end().exercised.get('listed-fields')).toBeGreaterThan(0);
   });
 
   it('fails on a wrong address, a wrong version, or a wrong leader preference', () => {
-    const b = new ViewBench().peer(0, 1, { online: true, heardSentAt: 5 });
+    const b = new ViewFixture().peer(0, 1, { online: true, heardSentAt: 5 });
     expect(wrong(b, { address: 'tls:elsewhere:1' })).toBe('addr tls:elsewhere:1 of ctrl2');
     expect(wrong(b, { version: 'v9' })).toBe('version v9 of ctrl2');
     expect(wrong(b, { preferredLeader: true })).toBe('isPreferredLeader true of ctrl2');

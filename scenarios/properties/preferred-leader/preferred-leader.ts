@@ -59,6 +59,10 @@ interface Leadership {
   readonly sinceLocal: number;
 }
 
+/**
+ * Checks each transfer to a preferred controller, and polls the leaders that are not preferred for a transfer
+ * that is overdue.
+ */
 class PreferredLeaderMonitor implements ClusterMonitor {
   readonly stepsOf = ['raft'];
   private readonly view: View;
@@ -212,6 +216,10 @@ class PreferredLeaderMonitor implements ClusterMonitor {
     if (this.preferred.includes(true)) this.scheduleCheck();
   }
 
+  /**
+   * Reports a leader that is not preferred if a preferred voter has been connected and caught up for the
+   * whole bound.
+   */
   private check(node: number): void {
     const { view } = this;
     const leadership = this.leaderships[node] ?? null;

@@ -34,6 +34,10 @@ export class ReleasedStates {
     if (now.role.kind === 'leader') checkers.replication.onLeadershipGained(node, now);
   }
 
+  /**
+   * Notifies the checkers of each part of the state that a step has replaced. States are immutable, so a
+   * comparison of references is enough.
+   */
   onStep(node: number, was: MemberState, now: MemberState, input: Input<ClusterTypes> | null): void {
     const { checkers } = this;
     const isNewImage = was.durable !== now.durable;
@@ -95,6 +99,10 @@ export class ReleasedStates {
     else if (vote >= 0 && vote !== node) this.checkers.votes.reportUnrequested(node, vote, now.durable.term);
   }
 
+  /**
+   * Handles a new role object: either the progress of a leader that stays in its term, or a transition to
+   * another role or term.
+   */
   private onRoleChange(
     node: number,
     was: MemberState,

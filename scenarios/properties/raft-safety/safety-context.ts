@@ -65,7 +65,7 @@ export class SafetyContext {
     const cause =
       second === null
         ? ''
-        : `${this.names(second.founders)} bootstrapped a second cluster alongside that of ${this.names(second.first)}. `;
+        : `${this.names(second.initialMembers)} bootstrapped a second cluster alongside that of ${this.names(second.first)}. `;
     this.report.violate(property, {
       node,
       others: other < 0 ? [] : [other],
@@ -82,7 +82,7 @@ export class SafetyContext {
  */
 interface Cluster {
   readonly nodes: readonly number[];
-  readonly charter: InitialConfiguration | null;
+  readonly initial: InitialConfiguration | null;
 }
 
 /** The clusters of a run, by id. */
@@ -95,11 +95,11 @@ type Clusters = ReadonlyMap<number, Cluster>;
  */
 function secondCluster(
   disks: readonly (ClusterTypes['Durable'] | undefined)[],
-): { readonly founders: readonly number[]; readonly first: readonly number[] } | null {
+): { readonly initialMembers: readonly number[]; readonly first: readonly number[] } | null {
   const clusters = clustersOf(disks);
   // A prepared cluster has no initial configuration on record. Of two bootstrapped clusters, the earlier one
   // is found first.
-  const bootstrapped = [...clusters.values()].filter(({ charter }) => charter !== null);
+  const bootstrapped = [...clusters.values()].filter(({ initial }) => initial !== null);
   // If an initial member of one cluster now belongs to the other, it has lost its disk, and the other cluster
   // is the second.
   const second =
@@ -107,17 +107,17 @@ function secondCluster(
       (one) => !bootstrapped.some((other) => other !== one && sharesInitialMember(one, other)),
     ) ?? bootstrapped.at(-1);
   const first = [...clusters.values()].find((cluster) => cluster !== second);
-  if (second === undefined || second.charter === null || first === undefined) return null;
-  return { founders: second.charter.founders.map(({ node }) => node), first: first.nodes };
+  if (second === undefined || second.initial === null || first === undefined) return null;
+  return { initialMembers: second.initial.founders.map(({ node }) => node), first: first.nodes };
 }
 
 /** Returns whether an initial member of the first cluster now belongs to the second. */
-function sharesInitialMember({ charter }: Cluster, { nodes }: Cluster): boolean {
-  return charter?.founders.some(({ node }) => nodes.includes(node)) === true;
+function sharesInitialMember({ initial }: Cluster, { nodes }: Cluster): boolean {
+  return initial?.founders.some(({ node }) => nodes.includes(node)) === true;
 }
 
 function clustersOf(disks: readonly (ClusterTypes['Durable'] | undefined)[]): Clusters {
-  const clusters = new Map<number, { nodes: number[]; charter: InitialConfiguration | null }>();
+  const clusters = new Map<number, { nodes: number[]; initial: InitialConfiguration | null }>();
   disks.forEach((disk, node) => {
     if (disk === undefined || !('membership' in disk)) return;
     const { joining, founding } = disk.membership;
@@ -128,9 +128,9 @@ function clustersOf(disks: readonly (ClusterTypes['Durable'] | undefined)[]): Cl
     const cluster =
       joining.cluster === 0 && isInitialMember === true ? (decided?.cluster ?? 0) : joining.cluster;
     if (cluster === 0) return;
-    const known = clusters.get(cluster) ?? { nodes: [], charter: null };
+    const known = clusters.get(cluster) ?? { nodes: [], initial: null };
     known.nodes.push(node);
-    if (decided?.cluster === cluster) known.charter = decided;
+    if (decided?.cluster === cluster) known.initial = decided;
     clusters.set(cluster, known);
   });
   return clusters;

@@ -38,6 +38,10 @@ export class SavedImages {
     }
   }
 
+  /**
+   * Finds the entries that a save has added or removed, and passes them to the checkers of logs and
+   * configurations.
+   */
   private onLogSave(node: number, before: Image | undefined, after: Image): void {
     const { checkers } = this;
     const { log } = after;

@@ -58,6 +58,10 @@ const SAVES_PER_ELECTION = 40;
 /** The factor by which a slow clock can lengthen a client's timeouts. */
 const SLOW_CLOCK = 1.1;
 
+/**
+ * Accumulates the time for which clients wait without being served by an undisturbed cluster, and checks it
+ * at the end of the run.
+ */
 class ServingMonitor implements ClusterMonitor {
   private readonly view: View;
   private readonly report: Reporter;

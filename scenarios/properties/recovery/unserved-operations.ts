@@ -106,6 +106,10 @@ export class UnservedOperations {
     }
   }
 
+  /**
+   * Records the outcome of an operation, and counts it as a failure unless it was served or an exemption
+   * applies.
+   */
   onOutcome(node: number, id: number, outcome: ClientOutcome): void {
     const operation = this.open.get(id);
     if (operation === undefined) return;

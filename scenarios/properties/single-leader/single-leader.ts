@@ -240,6 +240,10 @@ class SingleLeaderMonitor implements ClusterMonitor {
     this.tenure.end(this.leaders.contenders);
   }
 
+  /**
+   * Handles a new role object: either a transition to another role or term, or a leader's new quorum contact
+   * or transfer.
+   */
   private onRoleChange(
     node: number,
     was: MemberState | undefined,

@@ -41,7 +41,7 @@ export class TransferDeadline {
   /** By node: the number of transfers that it has started. */
   private readonly transferCounts: number[] = [];
   /** By node: the start and the deadline of the last transfer that it has logged. */
-  private readonly latest: (Pick<PendingTransfer, 'began' | 'deadline'> | undefined)[] = [];
+  private readonly latest: (Pick<PendingTransfer, 'beganAt' | 'deadline'> | undefined)[] = [];
   /** The ids of the transfer requests that have no response yet. */
   private readonly pendingRequests = new Set<number>();
 
@@ -135,6 +135,9 @@ export class TransferDeadline {
     this.report.wakeAt(due);
   }
 
+  /**
+   * Checks a transfer whose deadline has passed: it must have ended, and its requester must have a response.
+   */
   private check(each: PendingTransfer): void {
     const { view } = this;
     const { node } = each;

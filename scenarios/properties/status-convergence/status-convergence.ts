@@ -192,6 +192,10 @@ export function hasDocumentedSettings({ heartbeat, stateSyncInterval }: AboveRaf
   );
 }
 
+/**
+ * Keeps the true statuses up to date, and routes the simulator's events to the checkers of the status
+ * properties.
+ */
 class StatusConvergenceMonitor implements ClusterMonitor {
   readonly stepsOf = ['raft', 'contact', 'status'];
   readonly sendsOf = ['sync-request'];
@@ -322,6 +326,10 @@ class StatusConvergenceMonitor implements ClusterMonitor {
     this.refresh();
   }
 
+  /**
+   * Refreshes the true statuses if a lease, the membership or an incarnation has changed, and checks newly
+   * applied records.
+   */
   private onRaftChange(node: number, was: ControllerState, now: ControllerState): void {
     const before = was.raft;
     const after = now.raft;
@@ -354,6 +362,9 @@ class StatusConvergenceMonitor implements ClusterMonitor {
     }
   }
 
+  /**
+   * Checks a controller's timeouts, status updates and list after a step that has changed its status state.
+   */
   private onStatusChange(
     node: number,
     was: ControllerState,

@@ -117,16 +117,16 @@ export const GOSSIP_RULES: readonly Rule<ControllerStep>[] = [
       const { own } = is.membership.gossip;
       if (own.refutation < was.membership.gossip.own.refutation)
         return 'goes back to an older gossip update about itself';
-      for (const rumour of message.rumours) {
-        if (rumour.node === node) {
-          if (own.standing !== 'alive' || isNewer(rumour, own))
+      for (const update of message.rumours) {
+        if (update.node === node) {
+          if (own.standing !== 'alive' || isNewer(update, own))
             return 'does not refute a gossip update about itself';
           continue;
         }
-        const held = entryIn(was, rumour.node)?.update;
-        const isTaken = held === undefined ? rumour.standing !== 'dead' : isNewer(rumour, held);
-        if (entryIn(is, rumour.node)?.update !== (isTaken ? rumour : held))
-          return `${isTaken ? 'ignores a newer' : 'believes an outdated'} gossip update about ${step.name(rumour.node)}`;
+        const held = entryIn(was, update.node)?.update;
+        const isTaken = held === undefined ? update.standing !== 'dead' : isNewer(update, held);
+        if (entryIn(is, update.node)?.update !== (isTaken ? update : held))
+          return `${isTaken ? 'ignores a newer' : 'believes an outdated'} gossip update about ${step.name(update.node)}`;
       }
       return null;
     },

@@ -21,12 +21,12 @@ type Message = ClusterTypes['Message'];
 const FOLLOWER = { kind: 'follower', transfer: null } as const;
 
 /** Checks only one rule, because hand-made steps violate many others. */
-function benchOf(id: string): MonitorFixture {
+function fixtureOf(id: string): MonitorFixture {
   const family = stepRules({});
   return new MonitorFixture({ ...family, properties: family.properties.filter((info) => info.id === id) });
 }
 
-const fixture = (id: string): MonitorFixture => benchOf(id).startAll();
+const fixture = (id: string): MonitorFixture => fixtureOf(id).startAll();
 
 /** Node 0 leads term 2. */
 function led(): MonitorFixture {
@@ -121,7 +121,7 @@ describe('role-transitions', () => {
       [1, []],
       [2, ['role-transitions']],
     ] as const) {
-      const b = benchOf('role-transitions').startAll(count);
+      const b = fixtureOf('role-transitions').startAll(count);
       const state = stateOf(b, 0);
       const image = withEntries(inTerm(state.durable, 2, 0));
       b.step(0, asLeader(withImage(state, image), []));
@@ -130,7 +130,7 @@ describe('role-transitions', () => {
   });
 
   it('fails if a node does not start as a follower', () => {
-    const b = benchOf('role-transitions');
+    const b = fixtureOf('role-transitions');
     const state = stateOf(fixture('role-transitions'), 0);
     b.start(0, preparedDisk(0), { ...state, role: { kind: 'pre-candidate', granted: [0] } });
     expect(b.pass(0).violated).toEqual(['role-transitions']);

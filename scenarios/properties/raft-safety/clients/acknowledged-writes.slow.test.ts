@@ -49,7 +49,7 @@ describe('the loss of acknowledged writes is a violation', () => {
       const { violation } = runOf('nodes: 3', plan);
       expect(violation?.property).toBe('acknowledged-is-durable');
       expect(violation?.message).toMatch(
-        /^\d+ acknowledged writes can no longer be served, because ctrl2 is no majority: the disks of ctrl1 and ctrl3 were lost\. /,
+        /^\d+ acknowledged writes can no longer be served, because ctrl2 is not a majority: the disks of ctrl1 and ctrl3 were lost\. /,
       );
       expect(violation?.expected).toBe('at least 2 of the voters ctrl1, ctrl2 and ctrl3 with their data');
       expect(violation?.seen).toBe('ctrl2');

@@ -39,6 +39,10 @@ export class LeaseReads {
     if (after.role.round === before.role.round || unconfirmed) this.checkLease(node, before, after, input);
   }
 
+  /**
+   * Checks that a leader that serves a read without a round is configured for lease reads and has a valid
+   * lease.
+   */
   private checkLease(
     node: number,
     before: MemberState,
