@@ -399,7 +399,7 @@ function actsOnLateResponse({ from, message, now, was, is }: ControllerStep<Resp
     return message.join !== job.join || from !== job.params.node || respondedStep !== job.step;
   }
   const part = message.kind === 'join-refused' ? 'joining' : 'operating';
-  const isSameRequest = ({ ask }: { readonly ask: number }): boolean => ask === message.ask;
+  const isSameRequest = ({ forwardId }: { readonly forwardId: number }): boolean => forwardId === message.ask;
   const waiting = was.membership[part].forwarding.pending.find(isSameRequest);
   if (waiting === undefined || waiting.sentTerm <= message.term || waiting.succeededAt >= 0) return false;
   // The same step also handles expired deadlines, so only a request that ends before its deadline counts.

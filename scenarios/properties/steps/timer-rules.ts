@@ -107,13 +107,13 @@ export const CONTROLLER_TIMER_RULES: readonly Rule<ControllerStep>[] = [
       return haveCorrectDeadlines(
         earlier.joining.forwarding.pending,
         joining.forwarding.pending,
-        'ask',
+        'forwardId',
         now + join.timeout,
       ) &&
         haveCorrectDeadlines(
           earlier.operating.forwarding.pending,
           operating.forwarding.pending,
-          'ask',
+          'forwardId',
           now + operate.timeout,
         ) &&
         haveCorrectDeadlines(
