@@ -4,7 +4,7 @@ import { isMap, isSeq, parseDocument } from 'yaml';
 import type { Document } from 'yaml';
 import { CommandError } from '../runner/host/command-error.ts';
 import { writeFileWhole } from '../runner/files/output-file.ts';
-import { textOf } from '../runner/files/scenario-loader.ts';
+import { readInputText } from '../runner/files/scenario-loader.ts';
 
 const KEYS = ['accept', 'ignore', 'prefix'] as const;
 
@@ -51,7 +51,9 @@ export function addToAcceptFile(file: string, directory: string, ids: readonly s
 
 function documentOf(file: string, directory: string): Document {
   const path = resolve(directory, file);
-  const document: Document = parseDocument(existsSync(path) ? textOf('configuration', file, path) : '');
+  const document: Document = parseDocument(
+    existsSync(path) ? readInputText('configuration', file, path) : '',
+  );
   const [error] = document.errors;
   if (error !== undefined) {
     const { line = 1, col: column = 1 } = error.linePos?.[0] ?? {};

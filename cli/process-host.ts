@@ -5,7 +5,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { reasonOf } from '../runner/host/command-error.ts';
 import { UNKNOWN_CODE } from '../runner/host/host.ts';
-import type { Launched } from '../runner/host/host.ts';
+import type { ProcessResult } from '../runner/host/host.ts';
 import type { Interrupt } from '../runner/host/interrupt.ts';
 import { PACKAGE_ROOT } from '../runner/host/package-root.ts';
 import { NO_PROGRESS } from '../runner/host/progress.ts';
@@ -77,7 +77,7 @@ export const LAUNCHER = fileURLToPath(new URL('cli/launch.mjs', PACKAGE_ROOT));
 /** How long a process may clean up its unfinished files after SIGTERM. */
 const GRACE_MS = 400;
 
-function launch(argv: readonly string[], interrupt?: Pick<Interrupt, 'onPress'>): Promise<Launched> {
+function launch(argv: readonly string[], interrupt?: Pick<Interrupt, 'onPress'>): Promise<ProcessResult> {
   return new Promise((resolve, reject) => {
     const command = [...process.execArgv, LAUNCHER, 'sim', ...argv];
     const child = spawn(process.execPath, command, { stdio: ['ignore', 'pipe', 'pipe'] });

@@ -6,18 +6,18 @@ import type { OpenTrace, SimulationBackend } from './backend/simulation-backend.
 import { CommandError } from './host/command-error.ts';
 import type { Host } from './host/host.ts';
 import { PACKAGE_ROOT } from './host/package-root.ts';
-import { inPieces } from './host/slices.ts';
+import { runSliced } from './host/slices.ts';
 import { isRecordedConfiguration, openRecordedTrace } from './replay/recorded-trace.ts';
 import { expectUneditedHeader } from './run/replayed-run.ts';
 import { isScriptConfiguration, openScriptTrace } from './replay/script-trace.ts';
 import { traceInSlices } from './replay/trace-file.ts';
-import { isTestConfiguration, testOnly } from './replay/trace-of-test.ts';
+import { isTestConfiguration, testOnlyError } from './replay/trace-of-test.ts';
 import { defaultScenario } from './system/default-scenario.ts';
 import { DEFAULT_SYSTEM } from './built-in/default-system.ts';
 import { loadSystem } from './system/load-system.ts';
 import { isSystemConfiguration } from './system/plain-form.ts';
 import type { SystemConfiguration } from './system/plain-form.ts';
-import { configurationIn, notesOf, scenarioNamed } from './files/scenario-loader.ts';
+import { configurationIn, notesOf, loadScenario } from './files/scenario-loader.ts';
 import { backendFor, openSystem, openSystemTrace } from './system/system-backend.ts';
 
 /** Creates the backend that runs both the built-in system and users' systems. */
@@ -40,7 +40,7 @@ export function createBackend(host: Host): SimulationBackend {
         host.mutant === null ? undefined : backend.mutants().find(({ id }) => id === host.mutant);
       const { scenario, notes, ...named } = isDefault
         ? defaultScenario(changes, mutant, fileURLToPath(PACKAGE_ROOT))
-        : { scenario: scenarioNamed(nameOrPath, form, catalogue, host.directory), notes: [] };
+        : { scenario: loadScenario(nameOrPath, form, catalogue, host.directory), notes: [] };
       if (changes.config === null)
         return { ...openSystem({ loaded, scenario, ...named }, changes, host), notes };
       const { value, ignored = [] } = configurationIn(changes.config, form, host, (configuration, ...file) =>
@@ -59,9 +59,9 @@ export function createBackend(host: Host): SimulationBackend {
       return { ...value, ignored };
     },
     async openTrace(path, yieldNow, mutant = null) {
-      const trace = await inPieces(traceInSlices(path, host.directory), yieldNow);
+      const trace = await runSliced(traceInSlices(path, host.directory), yieldNow);
       const { configuration } = trace.header;
-      if (isTestConfiguration(configuration)) throw testOnly(configuration, path);
+      if (isTestConfiguration(configuration)) throw testOnlyError(configuration, path);
       if (isRecordedConfiguration(configuration)) return openRecordedTrace(trace, configuration, path);
       if (isScriptConfiguration(configuration)) return openScriptTrace(trace, configuration, path);
       return isSystemConfiguration(configuration)

@@ -7,7 +7,7 @@ import { backgroundTables, survey } from '../experiment/probes/survey.ts';
 import type { CheckFinding } from '../experiment/verdict/finding.ts';
 import { MINUTE } from '../../sim/index.ts';
 import type { Host } from '../../runner/host/host.ts';
-import { blamed } from '../../runner/system/blame.ts';
+import { withUserErrors } from '../../runner/system/blame.ts';
 import type { LoadedSystem } from '../../runner/backend/loaded-system.ts';
 import { prove } from './proof.ts';
 import type { CheckTask, TaskAnswer, Tasks } from './tasks.ts';
@@ -46,7 +46,8 @@ export class CheckWorker {
       return { done, failure, findings: this.findings, experiments: this.experiments, startMs: this.startMs };
     };
     try {
-      if (task.kind !== 'proof') return answer(await blamed(this.loaded, () => this.inWorld(task, isWanted)));
+      if (task.kind !== 'proof')
+        return answer(await withUserErrors(this.loaded, () => this.inWorld(task, isWanted)));
       this.close();
       return answer({ result: await prove(task, this.host, isWanted) });
     } catch (error) {

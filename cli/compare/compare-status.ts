@@ -5,8 +5,8 @@ import { EXIT, exitCodeOf } from '../exit-code.ts';
 import { interruptible } from '../../runner/host/interrupt.ts';
 import { processHost } from '../process-host.ts';
 import { seedRangeValue } from '../options/values.ts';
-import { scenarioNamed } from '../../runner/files/scenario-loader.ts';
-import { inPieces } from '../../runner/host/slices.ts';
+import { loadScenario } from '../../runner/files/scenario-loader.ts';
+import { runSliced } from '../../runner/host/slices.ts';
 import { comparisonTable } from './comparison-table.ts';
 
 /** `npm run -s compare`: the old way of watching controllers beside the new one, in the same runs. */
@@ -28,7 +28,7 @@ async function main(args: readonly string[]): Promise<number> {
     const { from, to } = given.seeds;
     const seeds = Array.from({ length: to - from + 1 }, (_, i) => from + i);
     const { catalogue, form } = DEFAULT_SYSTEM;
-    const named = scenarioNamed(given.scenario, form, catalogue, process.cwd());
+    const named = loadScenario(given.scenario, form, catalogue, process.cwd());
     const scenario = named as Parameters<typeof compareInSlices>[0];
     if (scenario.system !== 'controllers') {
       throw new CommandError(
@@ -41,7 +41,7 @@ async function main(args: readonly string[]): Promise<number> {
       : (): void => undefined;
     const machine = processHost(import.meta.url);
     const compared = await interruptible(machine, (interrupt) =>
-      inPieces(compareInSlices(scenario, seeds, DETECTION_VARIANTS, progress), async () => {
+      runSliced(compareInSlices(scenario, seeds, DETECTION_VARIANTS, progress), async () => {
         await machine.yieldNow();
         if (interrupt.pressed())
           throw new CommandError('interrupted', 'interrupted before all runs were compared');

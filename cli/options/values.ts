@@ -2,12 +2,12 @@ import { MAX_SEED, parseSeed } from '../../reports/index.ts';
 import type { Seed } from '../../reports/index.ts';
 import { isSystemPath, pathOfModule } from '../../runner/files/system-path.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
-import { trimmed } from '../../runner/host/option-values.ts';
+import { trimInvisible } from '../../runner/host/option-values.ts';
 import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
 
 /** The value of `--seed`. */
 export function seedValue(given: string): Seed {
-  const text = trimmed(given);
+  const text = trimInvisible(given);
   if (text === '')
     throw new CommandError('usage', '--seed was given an empty string; omit the value for a random seed');
   return parseSeed(text);
@@ -15,8 +15,8 @@ export function seedValue(given: string): Seed {
 
 /** The value of `--seeds`: a range of numbers, both ends included. */
 export function seedRangeValue(text: string): { from: number; to: number } {
-  const parts = /^(.*)\.\.(.*)$/.exec(trimmed(text));
-  const [from, to] = [parts?.[1] ?? '', parts?.[2] ?? ''].map((end) => parseSeed(trimmed(end)));
+  const parts = /^(.*)\.\.(.*)$/.exec(trimInvisible(text));
+  const [from, to] = [parts?.[1] ?? '', parts?.[2] ?? ''].map((end) => parseSeed(trimInvisible(end)));
   if (typeof from !== 'number' || typeof to !== 'number') {
     throw new CommandError(
       'usage',
@@ -34,7 +34,7 @@ export function seedRangeValue(text: string): { from: number; to: number } {
 
 /** The value of an option that counts something. */
 export function integerValue(option: string, text: string, min: number, max: number): number {
-  const digits = trimmed(text);
+  const digits = trimInvisible(text);
   const value = /^\d{1,15}$/.test(digits) ? Number(digits) : NaN;
   if (!(value >= min && value <= max)) {
     throw new CommandError('usage', `${option} takes an integer from ${min} to ${max}, not '${text}'`);
@@ -44,7 +44,7 @@ export function integerValue(option: string, text: string, min: number, max: num
 
 /** The value of an option that is a list of words with commas between them. */
 export function wordListValue(option: string, text: string): string[] {
-  const words = text.split(',').map(trimmed);
+  const words = text.split(',').map(trimInvisible);
   if (words.includes('')) {
     throw new CommandError('usage', `${option} takes comma-separated names, such as a,b, not '${text}'`);
   }

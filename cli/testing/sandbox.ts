@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { SimulationBackend } from '../../runner/backend/simulation-backend.ts';
-import type { Launched, StartThreads } from '../../runner/host/host.ts';
+import type { ProcessResult, StartThreads } from '../../runner/host/host.ts';
 import { NO_PROGRESS } from '../../runner/host/progress.ts';
 import type { CommandHost } from '../command-host.ts';
 import { command } from '../command.ts';
@@ -18,7 +18,7 @@ export class Sandbox {
   codeDigest = 'c0de00000000c0de';
   mutant: string | null = null;
   /** The result of a process that the command starts. */
-  launched: (argv: readonly string[]) => Launched = () => ({ code: 0, stdout: '', stderr: '' });
+  launched: (argv: readonly string[]) => ProcessResult = () => ({ code: 0, stdout: '', stderr: '' });
   /** Starts the threads of a command with more than one job. */
   startThreads: StartThreads | null = null;
   processors = 1;

@@ -26,7 +26,7 @@ export function failureReport(report: RunReport, context: FailureContext, paint:
     `${paint.bold(paint.red('VIOLATED'))}  ${paint.bold(violation.property)}`,
     ...violationDetails(report, violation, paint),
     ...(chain.length === 0 ? [] : ['', paint.bold('Causal chain'), ...chainLines(chain, paint)]),
-    ...events(report, context, paint),
+    ...detailSections(report, context, paint),
   ];
 }
 
@@ -35,11 +35,11 @@ export function failureTables(report: RunReport, context: FailureContext, paint:
   const { violation } = report.result;
   return [
     ...(violation === null ? [] : violationDetails(report, violation, paint)),
-    ...events(report, context, paint),
+    ...detailSections(report, context, paint),
   ];
 }
 
-function events(report: RunReport, context: FailureContext, paint: Paint): string[] {
+function detailSections(report: RunReport, context: FailureContext, paint: Paint): string[] {
   const { operator } = report;
   return [
     '',
@@ -91,15 +91,15 @@ function eventsTitle({ nodes }: FailureContext): string {
   return `Last relevant events of ${nodes.length === 0 ? 'the cluster' : nodes.join(', ')}`;
 }
 
-function eventTable(events: readonly DescribedEvent[], paint: Paint): string[] {
-  if (events.length === 0) return ['  none'];
+function eventTable(detailSections: readonly DescribedEvent[], paint: Paint): string[] {
+  if (detailSections.length === 0) return ['  none'];
   const layout = [
     { title: 'Time', align: 'right' },
     { title: 'Event', align: 'right' },
     { title: 'Node', align: 'left' },
     { title: 'What happened', align: 'left', maxWidth: 66 },
   ] as const;
-  const rows = events.map((event): Cell[] => [
+  const rows = detailSections.map((event): Cell[] => [
     { text: moment(event.at), paint: paint.dim },
     { text: count(event.n), paint: paint.dim },
     event.node ?? '',

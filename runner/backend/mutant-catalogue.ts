@@ -42,6 +42,6 @@ export function readMutants(
       const { family } = mutant;
       return family === undefined
         ? mutant
-        : { ...mutant, family: family.flatMap((word) => families[word] ?? [word]) };
+        : { ...mutant, family: family.flatMap((familyName) => families[familyName] ?? [familyName]) };
     });
 }

@@ -51,7 +51,7 @@ export function writeCampaignPage(
 ): string {
   const { scenario, seeds } = summary;
   const name = `${runDirectory(baseName?.replace(/[^\p{L}\p{N}]+/gu, '-') ?? scenario, `${seeds.from}..${seeds.from + Math.max(0, seeds.done - 1)}`)}.html`;
-  const path = new ProtectedFiles(inputs, directory).spared(resolve(directory, out, name));
+  const path = new ProtectedFiles(inputs, directory).unprotectedPath(resolve(directory, out, name));
   // A run's folder name may contain characters that are special in a URL.
   const linkTo = (file: string): string =>
     relative(dirname(path), resolve(directory, file)).split(sep).map(encodeURIComponent).join('/');

@@ -9,9 +9,9 @@ import { CommandError } from '../host/command-error.ts';
 import type { Host } from '../host/host.ts';
 import { interruptible } from '../host/interrupt.ts';
 import type { YieldNow } from '../host/slices.ts';
-import { inTime, limited } from '../host/time-limit.ts';
+import { orOnTimeout, withTimeLimit } from '../host/time-limit.ts';
 import { readTrace } from '../replay/trace-file.ts';
-import { sameRun, writeTracePage } from '../replay/trace-page.ts';
+import { expectReproducedRun, writeTracePage } from '../replay/trace-page.ts';
 import { isSystemConfiguration } from '../system/plain-form.ts';
 
 /**
@@ -40,10 +40,10 @@ export async function findDecisiveEvent(
       throw new CommandError('trace', 'all steps of this run are fixed, so nothing in it is random', {
         position: { file },
       });
-    const run = await sameRun(file, trace, opened, yieldNow);
+    const run = await expectReproducedRun(file, trace, opened, yieldNow);
     const { prepared } = opened;
     const start = host.clock();
-    const yieldWithinLimit = limited(() => host.clock(), request.forMs, yieldNow);
+    const yieldWithinLimit = withTimeLimit(() => host.clock(), request.forMs, yieldNow);
     const search = await runSearch(prepared, violation, yieldWithinLimit);
     const realMs = host.clock() - start;
     const [before, after] = search.rise;
@@ -74,7 +74,7 @@ async function runSearch(
 ): Promise<DecisiveEventSearch> {
   const search = new DecisiveEventSearch(violation.event);
   const until = violation.atMicros + GRACE_PERIOD;
-  await inTime(async () => {
+  await orOnTimeout(async () => {
     for (let after = search.next; after !== null; after = search.next) {
       // Use the same seeds after each event, so that the failure rates differ because of the event rather
       // than by chance.

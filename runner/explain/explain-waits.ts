@@ -8,7 +8,7 @@ import type { Host } from '../host/host.ts';
 import type { Interrupt } from '../host/interrupt.ts';
 import { metered } from '../host/progress.ts';
 import type { YieldNow } from '../host/slices.ts';
-import { inTime, limited } from '../host/time-limit.ts';
+import { orOnTimeout, withTimeLimit } from '../host/time-limit.ts';
 
 /** The time limit for deciding whether to suggest the `explain` command. Most runs need a hundredth of it. */
 const CHECK_MS = 10_000;
@@ -89,12 +89,12 @@ async function runExperiments(
   const passed = (): number => host.clock() - start;
   const search = begin(explainer);
   let runs = 0;
-  const turn = limited(
+  const turn = withTimeLimit(
     () => (interrupt.pressed() ? Infinity : host.clock()),
     forMs,
     (reach) => yieldNow({ ...reach, share: passed() / forMs }),
   );
-  const isComplete = await inTime(async () => {
+  const isComplete = await orOnTimeout(async () => {
     let longestMs = 0;
     for (let round = search.next(); round.done !== true; runs += 1) {
       // A short run never yields by itself. Do not start a run that could not finish in time.

@@ -103,7 +103,7 @@ async function writeFailure(
   const absolute = resolve(host.directory, directory);
   const inputs = new ProtectedFiles(inputsOfRun({ scenario, config: null }), host.directory);
   const { prepared, file: text } = searchable.failure(order, absolute);
-  const file = join(directory, basename(inputs.spared(join(absolute, 'scenario.yaml'))));
+  const file = join(directory, basename(inputs.unprotectedPath(join(absolute, 'scenario.yaml'))));
   const rerun = ['--scenario', file, ...(mutant === null ? [] : ['--mutant', mutant])];
   const { report, context } = await execute(() => prepared, {
     ...{ host, inputs, out, directory, seed, rerun, scenario: prepared.scenario },

@@ -4,11 +4,14 @@ import { CoverageSet } from '../../sim/index.ts';
 import type { Coverage, SearchSubject } from '../../sim/index.ts';
 import type { Host } from '../host/host.ts';
 import type { YieldNow } from '../host/slices.ts';
-import { inTime, limited } from '../host/time-limit.ts';
+import { orOnTimeout, withTimeLimit } from '../host/time-limit.ts';
 import type { OpenScenario } from '../backend/simulation-backend.ts';
 import { isSystemPath } from '../files/system-path.ts';
 
-/* Runs of seeds after a search that has found nothing. They show what lies beyond its bounds, or what a search cannot see. */
+/*
+ * After a search that found nothing, a few seeded runs show what lies beyond its bounds, or what a search
+ * cannot see.
+ */
 
 /** The number of seeds per check, and the check's time limit in milliseconds. */
 const [SEEDS, SEEDS_MS] = [10, 1000];
@@ -18,7 +21,7 @@ const [SEEDS, SEEDS_MS] = [10, 1000];
  */
 function* seedsInTime(host: Host): Generator<readonly [number, YieldNow]> {
   const start = host.clock();
-  const yieldNow = limited(
+  const yieldNow = withTimeLimit(
     () => host.clock(),
     SEEDS_MS,
     () => host.yieldNow(),
@@ -39,7 +42,7 @@ export async function failedSeed(
   ];
   for (const [seed, yieldNow] of seedsInTime(host)) {
     const violation =
-      (await inTime(() => opened.prepare(seed, true).run(yieldNow), null))?.result.violation ?? null;
+      (await orOnTimeout(() => opened.prepare(seed, true).run(yieldNow), null))?.result.violation ?? null;
     if (violation !== null)
       return {
         seed,
@@ -58,6 +61,6 @@ export async function coverageOfSeeds(
 ): Promise<Coverage> {
   const covered = new CoverageSet(subject);
   for (const [seed, yieldNow] of seedsInTime(host))
-    await inTime(() => opened.searchable(seed).watchRun(covered.watch, yieldNow), undefined);
+    await orOnTimeout(() => opened.searchable(seed).watchRun(covered.watch, yieldNow), undefined);
   return covered.coverage;
 }

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { DEFAULT_SYSTEM } from '../built-in/default-system.ts';
-import { scenarioNamed } from './scenario-loader.ts';
+import { loadScenario } from './scenario-loader.ts';
 import { FakeBackend } from '../../cli/testing/fake-backend.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
 
@@ -41,8 +41,8 @@ const HISTORY = [
   .map((line) => `${JSON.stringify(line)}\n`)
   .join('');
 
-const scenarioOf = (file: string): ReturnType<typeof scenarioNamed> =>
-  scenarioNamed(file, DEFAULT_SYSTEM.form, DEFAULT_SYSTEM.catalogue, sandbox.directory);
+const scenarioOf = (file: string): ReturnType<typeof loadScenario> =>
+  loadScenario(file, DEFAULT_SYSTEM.form, DEFAULT_SYSTEM.catalogue, sandbox.directory);
 
 describe.each(SAVED)('a text that was saved %s', (_, save) => {
   it('is read as the same scenario', () => {

@@ -10,28 +10,28 @@ import type { Host } from '../host/host.ts';
 /** The content of pipes, by path. A pipe can be read only once, and the worker threads need its content as well. */
 const received = new Map<string, Buffer>();
 
-/** What has come from there; undefined if it is no pipe. */
+/** Returns the content that was read from the pipe at this path, or undefined if the path is not a pipe. */
 export function receivedFrom(path: string): Buffer | undefined {
   return received.get(path);
 }
 
-/** All that has come through pipes, for another thread. */
+/** Returns the content of all pipes that were read, to pass to another thread. */
 export function allReceived(): ReadonlyMap<string, Uint8Array> {
   return received;
 }
 
-/** What another thread has received. */
-export function takeOver(all: ReadonlyMap<string, Uint8Array>): void {
+/** Adopts the content of the pipes that another thread has read. */
+export function adoptReceived(all: ReadonlyMap<string, Uint8Array>): void {
   for (const [path, bytes] of all) received.set(path, Buffer.from(bytes));
 }
 
 /**
- * Waits for what comes through pipes and terminals, among the files that are to be read: to read them at once would keep
- * Ctrl-C from being noticed. Of each, little more than `most` bytes.
+ * Reads those input files that are pipes or terminals asynchronously, because a blocking read would keep
+ * Ctrl-C from being noticed. It stops reading each one just after `maxBytes`.
  *
  * @throws {CommandError} of kind `interrupted`
  */
-export async function receivePipes(files: readonly string[], most: number, host: Host): Promise<void> {
+export async function receivePipes(files: readonly string[], maxBytes: number, host: Host): Promise<void> {
   for (const file of files) {
     const path = resolve(host.directory, file);
     const stream = streamOf(path);
@@ -50,7 +50,7 @@ export async function receivePipes(files: readonly string[], most: number, host:
           stream.on('data', (piece: Buffer) => {
             pieces.push(piece);
             length += piece.length;
-            if (length > most) end();
+            if (length > maxBytes) end();
           });
           stream.on('end', end);
           stream.on('error', reject);
@@ -63,16 +63,18 @@ export async function receivePipes(files: readonly string[], most: number, host:
   }
 }
 
-/** What comes through a pipe, a socket or a terminal; null for everything that can be read without waiting. */
+/**
+ * Opens a pipe, socket or terminal as a stream. Returns null for anything that can be read without waiting.
+ */
 function streamOf(path: string): Socket | null {
-  const there = infoOf(() => statSync(path));
-  if (there === null || there.isFile() || there.isDirectory()) return null;
+  const stats = infoOf(() => statSync(path));
+  if (stats === null || stats.isFile() || stats.isDirectory()) return null;
   const stdin = infoOf(() => fstatSync(0));
-  const isStdin = stdin?.dev === there.dev && stdin.ino === there.ino;
-  if (isStdin && (there.isFIFO() || there.isSocket() || isatty(0))) return process.stdin;
-  if (!there.isFIFO() && !there.isCharacterDevice()) return null;
+  const isStdin = stdin?.dev === stats.dev && stdin.ino === stats.ino;
+  if (isStdin && (stats.isFIFO() || stats.isSocket() || isatty(0))) return process.stdin;
+  if (!stats.isFIFO() && !stats.isCharacterDevice()) return null;
   const descriptor = openSync(path, constants.O_RDONLY | constants.O_NONBLOCK);
-  if (there.isFIFO()) return new Socket({ fd: descriptor, readable: true, writable: false });
+  if (stats.isFIFO()) return new Socket({ fd: descriptor, readable: true, writable: false });
   if (isatty(descriptor)) return new ReadStream(descriptor);
   closeSync(descriptor);
   return null;
@@ -82,6 +84,6 @@ function infoOf(info: () => Stats): Stats | null {
   try {
     return info();
   } catch {
-    return null; // There is none: the reader says so.
+    return null; // The file is missing, which its reader will report.
   }
 }

@@ -3,9 +3,9 @@ import { join, parse, resolve, sep } from 'node:path';
 import { DEFAULT_SYSTEM } from '../built-in/default-system.ts';
 import { isSystemPath } from './system-path.ts';
 
-/** What a run is made from, as given. */
+/** The input files of a run, as the user gave them. */
 interface RunInputs {
-  /** Name or path. */
+  /** The scenario's name or path. */
   readonly scenario: string;
   /** Path of a controller's configuration. */
   readonly config: string | null;
@@ -22,25 +22,28 @@ export function inputsOfRun({ scenario, config }: RunInputs): readonly string[] 
   return config === null ? [file] : [file, config];
 }
 
-/** The files that no output may replace, whatever path leads to them. */
+/** A set of input files that no output may replace, under any path that leads to them. */
 export class ProtectedFiles {
   private readonly paths: readonly string[];
   private readonly identities: ReadonlySet<string>;
 
-  /** `files`: those that there are; relative paths start from `directory`. */
+  /** Protects those of `files` that exist. Relative paths start from `directory`. */
   constructor(files: readonly string[], directory: string) {
     const present = files.map((file) => resolve(directory, file)).filter(isFile);
     this.paths = present.map((file) => realpathSync(file));
     this.identities = new Set(present.flatMap((file) => identityOf(file) ?? []));
   }
 
-  /** Whether a path leads to one of them: by another spelling, a link or a hard link, too. */
+  /**
+   * Whether a path leads to a protected file, including through another spelling, a symbolic link or a hard
+   * link.
+   */
   has(path: string): boolean {
     const identity = identityOf(path);
     return identity !== null && this.identities.has(identity);
   }
 
-  /** Whether a path leads to one of them, or to a directory that holds one. */
+  /** Whether a path leads to a protected file, or to a directory that contains one. */
   isWithin(path: string): boolean {
     if (this.has(path)) return true;
     if (identityOf(path) === null) return false;
@@ -48,8 +51,11 @@ export class ProtectedFiles {
     return this.paths.some((file) => file.startsWith(directory));
   }
 
-  /** The path; if it leads to one of them, the next that leads to none: `scenario-2.yaml`. */
-  spared(path: string): string {
+  /**
+   * Returns the path itself, or if it is protected, the next numbered path that is not, such as
+   * `scenario-2.yaml`.
+   */
+  unprotectedPath(path: string): string {
     const { dir, name, ext } = parse(path);
     let free = path;
     for (let next = 2; this.has(free); next += 1) free = join(dir, `${name}-${next}${ext}`);
@@ -67,7 +73,7 @@ function identityOf(path: string): string | null {
   }
 }
 
-/** Whether it is a file: what comes through a pipe cannot be replaced. */
+/** Whether a path is a regular file. A pipe needs no protection, because it cannot be replaced. */
 function isFile(path: string): boolean {
   return identityOf(path) !== null && statSync(path).isFile();
 }

@@ -25,7 +25,7 @@ afterEach(() => {
 });
 
 describe('an output file', () => {
-  it('appears under its name only once it is whole, in directories made for it', () => {
+  it('appears under its name only once it is complete, and creates its directories', () => {
     const path = join(directory, 'a/b/file.txt');
     const file = new OutputFile(path);
     file.write('x'.repeat(100_000));
@@ -36,7 +36,7 @@ describe('an output file', () => {
     expect(readdirSync(join(directory, 'a/b'))).toEqual(['file.txt']);
   });
 
-  it('leaves what was there before until then, and for good if it is abandoned', () => {
+  it('keeps the previous file until it is finished, and permanently if it is abandoned', () => {
     const path = join(directory, 'file.txt');
     writeFileWhole(path, 'old');
     const file = new OutputFile(path);
@@ -49,7 +49,7 @@ describe('an output file', () => {
     expect(readFileSync(path, 'utf8')).toBe('new ü');
   });
 
-  it('is closed once: what was opened since has its number', () => {
+  it('closes its descriptor only once, since another file may reuse the number', () => {
     const file = new OutputFile(join(directory, 'first.txt'));
     file.abandon();
     const other = openSync(join(directory, 'other.txt'), 'w');
@@ -58,7 +58,7 @@ describe('an output file', () => {
     closeSync(other);
   });
 
-  it('says in words why it cannot be written', () => {
+  it('explains why it cannot be written', () => {
     writeFileSync(join(directory, 'file'), '');
     const attempts = [
       () => new OutputFile(join(directory, 'file/below')),
@@ -80,13 +80,13 @@ describe('an output file', () => {
   });
 
   it.runIf(existsSync('/proc/self'))(
-    'is refused, and not tried for ever, where a file system has no room for new directories',
+    'fails instead of retrying forever if the file system refuses new directories',
     () => {
       expect(() => new OutputFile('/proc/lockstep/a/b.txt')).toThrow(CommandError);
     },
   );
 
-  it('is expected where directories can be made, and nothing is made for that', () => {
+  it('can be checked for writability without creating anything', () => {
     expectWritable(join(directory, 'not/yet/there'));
     expectWritable(directory);
     expect(readdirSync(directory)).toEqual([]);

@@ -15,16 +15,25 @@ import { CommandError, reasonOf } from '../host/command-error.ts';
 /** Characters buffered before a write. */
 const BUFFER_CHARACTERS = 1 << 16;
 
-/** A file that appears under its name only once it is whole; directories are made as needed. */
+/**
+ * A file that is written atomically: it appears under its name only once it is complete. Missing directories
+ * are created.
+ */
 export class OutputFile {
   private readonly path: string;
   private readonly unfinished: string;
   private readonly descriptor: number;
-  private gathered = '';
-  /** A descriptor is closed once: its number may be another file's by then. */
+  private buffered = '';
+  /**
+   * Whether the descriptor is closed. It must be closed only once, because another file may reuse its number.
+   */
   private closed = false;
 
-  /** @throws {CommandError} of kind `output` */
+  /**
+   * Opens a temporary file beside `path`.
+   *
+   * @throws {CommandError} of kind `output`
+   */
   constructor(path: string) {
     this.path = path;
     this.unfinished = `${path}.${process.pid}.tmp`;
@@ -36,11 +45,11 @@ export class OutputFile {
 
   /** Adds text at the end. */
   write(text: string): void {
-    this.gathered += text;
-    if (this.gathered.length >= BUFFER_CHARACTERS) this.flush();
+    this.buffered += text;
+    if (this.buffered.length >= BUFFER_CHARACTERS) this.flush();
   }
 
-  /** Gives the file its name. */
+  /** Flushes the content, and renames the temporary file to its final name. */
   finish(): void {
     this.flush();
     attempt(this.path, [], () => {
@@ -49,12 +58,12 @@ export class OutputFile {
     });
   }
 
-  /** Leaves nothing behind. */
+  /** Closes and deletes the temporary file. */
   abandon(): void {
     try {
       this.close();
     } catch {
-      // There is an error already, and this is the same one very often.
+      // Ignore the error: the caller is already handling one, usually with the same cause.
     }
     rmSync(this.unfinished, { force: true });
   }
@@ -66,8 +75,8 @@ export class OutputFile {
   }
 
   private flush(): void {
-    const bytes = Buffer.from(this.gathered);
-    this.gathered = '';
+    const bytes = Buffer.from(this.buffered);
+    this.buffered = '';
     attempt(this.path, [], () => {
       for (let written = 0; written < bytes.length;) written += writeSync(this.descriptor, bytes, written);
     });
@@ -75,8 +84,8 @@ export class OutputFile {
 }
 
 /**
- * Makes a directory and those above it. One at a time, because Node's own recursion never ends where a file system
- * refuses new directories by saying that something does not exist (`/proc`).
+ * Creates a directory and its parents, one at a time. Node's recursive `mkdir` never returns on a file system
+ * such as `/proc`, which refuses new directories with ENOENT.
  */
 function makeDirectory(directory: string): void {
   if (statSync(directory, { throwIfNoEntry: false }) !== undefined) return;
@@ -89,7 +98,7 @@ function makeDirectory(directory: string): void {
   }
 }
 
-/** Writes a file whole, or not at all. */
+/** Writes a file atomically. */
 export function writeFileWhole(path: string, content: string): void {
   const file = new OutputFile(path);
   try {

@@ -21,7 +21,7 @@ function file(name: string, content: string | Uint8Array): string {
   return name;
 }
 
-describe('a scenario that is wrong gets exit code 2, a position, and the nearest right word', () => {
+describe('an invalid scenario gives exit code 2, a position, and the closest valid name', () => {
   const head = 'name: mine\nsummary: mine\n';
   it.each<[string, string, RegExp]>([
     ['a wrong type', `${head}duration: [5m]\n`, /mine\.yaml:3:11: .*duration/],
@@ -45,14 +45,14 @@ describe('a scenario that is wrong gets exit code 2, a position, and the nearest
     ],
     ['no YAML', 'name: [\n', /mine\.yaml:\d+:\d+: /],
     ['an empty file', '', /mine\.yaml:1:1: /],
-  ])('%s', async (_, yaml, problem) => {
+  ])('for %s', async (_, yaml, problem) => {
     expect(await run('--scenario', file('mine.yaml', yaml), '--seed', '1')).toBe(2);
     expect(sandbox.stderr).toMatch(problem);
     expect(sandbox.stderr).not.toContain('    at ');
     expect(readdirSync(sandbox.directory)).toEqual(['mine.yaml']);
   });
 
-  it('all mistakes at once, each with its place', async () => {
+  it('for all its errors at once, each with its position', async () => {
     expect(await run('--scenario', file('mine.yaml', `${head}durration: 5m\nrecovery: 5\n`), '--json')).toBe(
       2,
     );
@@ -66,7 +66,7 @@ describe('a scenario that is wrong gets exit code 2, a position, and the nearest
     expect(error.errors?.[1]?.message).toMatch(/^recovery: /);
   });
 
-  it('a repeated mistake, shown twenty times and counted for people, and each time for programs', async () => {
+  it('for a repeated error, which the terminal shows 20 times and JSON lists in full', async () => {
     const faults = Array.from({ length: 500 }, (_, at) => `  - { at: ${at}ms, heel: all }\n`).join('');
     const mine = file('mine.yaml', `${head}faults:\n${faults}`);
     expect(await run('--scenario', mine)).toBe(2);
@@ -81,14 +81,14 @@ describe('a scenario that is wrong gets exit code 2, a position, and the nearest
   it.each<[string, string | Uint8Array]>([
     ['signs that would command the terminal', `${head}x\u001b[31my: 1\n`],
     ['bytes that are no text', Uint8Array.from({ length: 600 }, (_, i) => (i * 37) % 256)],
-  ])('%s, which are shown by their numbers', async (_, content) => {
+  ])('for %s, which are shown as code points', async (_, content) => {
     expect(await run('--scenario', file('mine.yaml', content))).toBe(2);
     expect(sandbox.stderr).toMatch(/^error: mine\.yaml:\d+:\d+: found /);
     expect(sandbox.stderr).toMatch(/^[^\p{Cc}]+\n(?:[^\p{Cc}]+\n)*$/u);
     expect(sandbox.stderr).toContain('\\u{');
   });
 
-  it('a setting that would fill the memory, in the file and on the command line', async () => {
+  it('for a setting that would exhaust the memory, in the file or on the command line', async () => {
     expect(await run('--scenario', file('mine.yaml', `${head}chaos: { every: 1us }\n`))).toBe(2);
     expect(sandbox.stderr).toContain('mine.yaml:3:17: chaos.every: found 1us, expected a duration');
     expect(await run('--duration', '1000h', '--scenario', file('mine.yaml', head))).toBe(2);
@@ -97,7 +97,7 @@ describe('a scenario that is wrong gets exit code 2, a position, and the nearest
     );
   });
 
-  it('an unknown name', async () => {
+  it('for an unknown scenario name', async () => {
     expect(await run('--scenario', 'chaso')).toBe(2);
     expect(sandbox.stderr).toBe("error: there is no scenario 'chaso': did you mean chaos?\n");
     expect(await run('--scenario', 'tea-time')).toBe(2);
@@ -106,12 +106,12 @@ describe('a scenario that is wrong gets exit code 2, a position, and the nearest
     );
   });
 
-  it.each(['gone.yaml', './gone', 'no/such/file'])('a file that is not there: %s', async (path) => {
+  it.each(['gone.yaml', './gone', 'no/such/file'])('for a missing file: %s', async (path) => {
     expect(await run('--scenario', path)).toBe(2);
     expect(sandbox.stderr).toContain(`error: ${path}: cannot read the scenario: there is no such file`);
   });
 
-  it('an unknown property on the command line', async () => {
+  it('for an unknown property on the command line', async () => {
     expect(await run('--properties', 'lease-sond')).toBe(2);
     expect(sandbox.stderr).toBe(
       "error: --properties: there is no property 'lease-sond': did you mean lease-sound?\n",

@@ -21,18 +21,19 @@ import { isScenarioPath } from './inputs.ts';
  *
  * @throws {CommandError} of kind `scenario`
  */
-export function scenarioNamed(
+export function loadScenario(
   nameOrPath: string,
   form: AnyForm,
   catalogue: ScenarioCatalogue,
   directory: string,
 ): CommonScenario {
   if (isScenarioPath(nameOrPath)) {
-    const text = textOf('scenario', nameOrPath, resolve(directory, nameOrPath));
+    const text = readInputText('scenario', nameOrPath, resolve(directory, nameOrPath));
     const reading = form.read(nameOrPath, text);
     if ('value' in reading) return reading.value;
-    const error = refusal('scenario', nameOrPath, reading.mistakes);
-    // The settings of a system stand at the top of its files, where the system that runs by default does not know them.
+    const error = invalidFileError('scenario', nameOrPath, reading.mistakes);
+    // An unknown top-level key is probably a setting of a user's system, which the built-in system does not
+    // know.
     throw reading.mistakes.some(({ column }) => column === 1)
       ? error.withNote('If this is a scenario of your own system, name its module: system: ./FILE.ts')
       : error;
@@ -48,15 +49,19 @@ export function scenarioNamed(
   throw new CommandError('scenario', `there is no scenario '${nameOrPath}': ${hint}`);
 }
 
-/** @throws {CommandError} of kind `scenario` with all that is wrong with the text of a file */
+/**
+ * Parses the text of a scenario file.
+ *
+ * @throws {CommandError} of kind `scenario`, with all errors of the file
+ */
 export function scenarioIn(file: string, text: string, form: AnyForm): CommonScenario {
   const reading = form.read(file, text);
   if ('value' in reading) return reading.value;
-  throw refusal('scenario', file, reading.mistakes);
+  throw invalidFileError('scenario', file, reading.mistakes);
 }
 
 /**
- * What a node's configuration comes to.
+ * Reads a node's configuration file, and passes its text to `read`.
  *
  * @throws {CommandError} of kind `configuration`
  */
@@ -71,16 +76,16 @@ export function configurationIn<V>(
     environment: Variables,
   ) => Reading<V>,
 ): ReadFile<V> {
-  const text = textOf('configuration', path, resolve(directory, path));
+  const text = readInputText('configuration', path, resolve(directory, path));
   if (configuration === undefined)
     throw new CommandError('usage', 'the nodes of this system have no configuration');
   const reading = read(configuration, path, text, environment);
   if ('value' in reading) return reading;
-  throw refusal('configuration', path, reading.mistakes);
+  throw invalidFileError('configuration', path, reading.mistakes);
 }
 
-/** Why a file is refused: its first mistake, and the others as notes. */
-export function refusal(
+/** Returns the error for an invalid file: its first problem, with the others as notes. */
+export function invalidFileError(
   kind: 'scenario' | 'configuration',
   file: string,
   mistakes: readonly FileMistake[],
@@ -95,10 +100,10 @@ export function refusal(
   });
 }
 
-/** More mistakes than these are one mistake made again and again. */
+/** The maximum number of errors that are shown. More than this are usually repetitions of one error. */
 const MAX_SHOWN = 20;
 
-/** Each mistake on a line of its own. */
+/** Formats each error of a file as one line with its position. */
 export function notesOf(file: string, mistakes: readonly FileMistake[]): string[] {
   const shown = mistakes
     .slice(0, MAX_SHOWN - 1)
@@ -107,8 +112,12 @@ export function notesOf(file: string, mistakes: readonly FileMistake[]): string[
   return more === 0 ? shown : [...shown, `and ${more} more`];
 }
 
-/** @throws {CommandError} if the file cannot be read */
-export function textOf(kind: 'scenario' | 'configuration', shown: string, path: string): string {
+/**
+ * Reads the text of a scenario or configuration file.
+ *
+ * @throws {CommandError} if the file cannot be read
+ */
+export function readInputText(kind: 'scenario' | 'configuration', shown: string, path: string): string {
   try {
     return readInputFile(path, MAX_YAML_BYTES).toString('utf8');
   } catch (error) {

@@ -22,7 +22,7 @@ afterEach(() => {
 
 const summary = (): string => readFileSync(join(sandbox.directory, 'summary.md'), 'utf8');
 
-it('has each failing run and each campaign, after what is there already', async () => {
+it('the GitHub step summary gets each failed run and each campaign, after its existing content', async () => {
   expect(await sandbox.run(backend, '--seed', '1')).toBe(0);
   expect(summary()).toBe('before\n');
   backend.outcome = () => violatedResult;
@@ -37,7 +37,7 @@ it('has each failing run and each campaign, after what is there already', async 
   expect(summary().match(/^### Lockstep$/gm)).toHaveLength(3);
 });
 
-it('takes nothing for Markdown, and costs no result where it cannot be written', () => {
+it('the GitHub step summary escapes Markdown, and a failure to write it does not lose the result', () => {
   addStepSummary(['```', '# no title'], sandbox.host(), []);
   expect(summary()).toContain('````text\n```\n# no title\n````\n');
   const warning = vi.fn();

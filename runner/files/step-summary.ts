@@ -5,7 +5,7 @@ import { reasonOf } from '../host/command-error.ts';
 import type { Host } from '../host/host.ts';
 import { ProtectedFiles } from './inputs.ts';
 
-/** Where GitHub Actions shows text beside the steps of a workflow. */
+/** The environment variable that names the file of a GitHub Actions step summary. */
 const VARIABLE = 'GITHUB_STEP_SUMMARY';
 
 /**
@@ -26,7 +26,7 @@ export function addStepSummary(lines: readonly string[], host: Host, inputs: rea
   }
 }
 
-/** The lines as they are: whatever stands in them, nothing is taken for Markdown. */
+/** Wraps lines in a Markdown code fence that is longer than any run of backticks in them. */
 function markdownOf(lines: readonly string[]): string {
   const text = printable(lines.join('\n'));
   const longest = Math.max(2, ...[...text.matchAll(/`+/g)].map(([ticks]) => ticks.length));

@@ -36,7 +36,7 @@ describe('a scenario’s file names its system', () => {
     cpSync(EXAMPLE, module());
   });
 
-  it('by a path from its folder, an absolute path or a file: URL, with blanks in them', async () => {
+  it('by a relative path, an absolute path or a file: URL, even with spaces in them', async () => {
     for (const system of ['lock.ts', '../lock.ts', module(), pathToFileURL(module()).href]) {
       expect(await named(system)).toBe(0);
       expect(sandbox.stdout).toContain("--scenario 'a folder/mine.yaml'");
@@ -50,13 +50,13 @@ describe('a scenario’s file names its system', () => {
     ['file://elsewhere/lock.ts', 'file://elsewhere/lock.ts is not a local file'],
     ['./lock', 'a folder/lock: there is no such file'],
     ['../a folder', 'a folder: it is a folder'],
-  ])('and %s leads nowhere, which is said with both names', async (system, message) => {
+  ])('and if %s does not exist, the error names both files', async (system, message) => {
     expect(await named(system)).toBe(2);
     expect(sandbox.stderr).toContain(`error: ${message}`);
     expect(sandbox.stderr).toContain(`a folder/mine.yaml names it: system: ${system}`);
   });
 
-  it('and so does --system, whose commands then have the path', async () => {
+  it('and --system accepts the same forms, and prints commands with the resolved path', async () => {
     const failing = ['--system', pathToFileURL(module()).href, '--seed', String(FAILING)];
     expect(await run(...failing, '--no-shrink')).toBe(1);
     expect(sandbox.stdout).toContain(`--system '${module()}'`);

@@ -2,7 +2,10 @@ import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { CommandError, messageOf } from '../host/command-error.ts';
 
-/** Begins the name of a system that ships for searches, which stands where the path of a module does: `lockstep:raft`. */
+/**
+ * The prefix of a built-in system for searches, such as `lockstep:raft`. Such a name can be used wherever a
+ * module's path can.
+ */
 export const SHIPPED = 'lockstep:';
 
 /** Whether what is to be run is named by the path of a module that defines a system, and not by a scenario. */
@@ -11,9 +14,9 @@ export function isSystemPath(nameOrPath: string): boolean {
 }
 
 /**
- * The path that a user has named, which may be written as a `file:` URL.
+ * Converts a module's name as the user gave it, which may be a `file:` URL, to a path.
  *
- * @throws {CommandError} of kind `system` for a URL that leads to no file of this machine
+ * @throws {CommandError} of kind `system` if the URL does not name a local file
  */
 export function pathOfModule(named: string): string {
   if (!/^file:/i.test(named)) return named;
@@ -30,7 +33,10 @@ export function pathFromScenario(scenario: string, named: string): string {
   return isAbsolute(path) || path.startsWith(SHIPPED) ? path : join(dirname(scenario), path);
 }
 
-/** The path of a module as a file in a folder names it. `module`: its path from `directory`. */
+/**
+ * Returns a module's path relative to `folder`, as a file in that folder must name it. `module` is relative
+ * to `directory`.
+ */
 export function pathFrom(folder: string, module: string, directory: string): string {
   if (module.startsWith(SHIPPED)) return module;
   const path = relative(folder, resolve(directory, module)).split(sep).join('/');

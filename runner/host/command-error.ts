@@ -1,19 +1,19 @@
 import type { ErrorDocument, ErrorKind, FileMistake } from '../../reports/index.ts';
 
-/** Where in a file something is wrong; lines and columns count from 1. */
+/** The position of an error in a file. Lines and columns are counted from 1. */
 export interface FilePosition {
   readonly file: string;
   readonly line?: number;
   readonly column?: number;
 }
 
-/** Why the command cannot go on, in one sentence for the person who typed it. */
+/** An error that ends the command, with a one-sentence message for the user. */
 export class CommandError extends Error {
   readonly kind: ErrorKind;
   readonly position: FilePosition | null;
-  /** What else helps: further lines, each a sentence. */
+  /** Further lines that help the user, each a sentence. */
   readonly notes: readonly string[];
-  /** All mistakes of the file, if that is the reason: the notes have the same for people. */
+  /** All errors of an invalid input file, as data. `notes` has them as text. */
   readonly mistakes: readonly FileMistake[];
 
   constructor(
@@ -59,7 +59,7 @@ export class CommandError extends Error {
   }
 }
 
-/** What an unknown error says, without its stack. */
+/** Returns the message of any thrown value, without its stack. */
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
@@ -70,7 +70,7 @@ export function reasonOf(error: unknown): string {
   return /^[A-Z]+: ([^,]*),/.exec(message)?.[1] ?? message;
 }
 
-/** Whatever was thrown, as the error that the command ends with. */
+/** Converts any thrown value to a {@link CommandError}. Unknown errors become internal errors. */
 export function asCommandError(error: unknown): CommandError {
   if (error instanceof CommandError) return error;
   return new CommandError('internal', `internal error in Lockstep: ${messageOf(error)}`, { cause: error });

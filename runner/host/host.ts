@@ -1,15 +1,15 @@
 import type { GateCommand, Seed } from '../../reports/index.ts';
 import type { ProgressListener } from './progress.ts';
 
-/** What a process of the command's own has come to. */
-export interface Launched {
-  /** Null if a signal ended it. */
+/** The exit code and output of a child process that ran the command. */
+export interface ProcessResult {
+  /** The exit code, or null if a signal ended the process. */
   readonly code: number | null;
   readonly stdout: string;
   readonly stderr: string;
 }
 
-/** The digest where the code has none: within a test, which runs the sources as they are. */
+/** The placeholder digest for code that is not bundled, as in a test that runs the sources directly. */
 export const UNKNOWN_CODE = 'unbundled';
 
 /** The machine and the client that the runner works for. The command, the gates and tests each provide one. */
@@ -22,25 +22,25 @@ export interface Host {
   readonly codeDigest: string;
   /** The same digest where {@link Host.codeDigest} is unknown, for shrunk scenarios. It takes time to compute. */
   readonly computeCodeDigest?: () => string;
-  /** Digest of all code of Lockstep, for machines that add up what others have made. */
+  /** A digest of all of Lockstep's code, which machines compare before they share a campaign. */
   readonly programDigest: string;
-  /** The known bug that the code has in it; null for none. */
+  /** The id of the known bug that is patched into the code, or null. */
   readonly mutant: string | null;
-  /** The test that alone can repeat the runs; absent: the command can. */
+  /** The test that must be run to repeat the runs. Absent if the command can repeat them. */
   readonly gate?: GateCommand;
   /** Receives the progress of long operations. */
   readonly progress: ProgressListener;
-  /** Runs the command with these arguments in a process of its own; `interrupt`: what ends it before. */
-  launch(argv: readonly string[], interrupt?: { onPress(action: () => void): void }): Promise<Launched>;
+  /** Runs the command with these arguments in a child process, which `interrupt` can end early. */
+  launch(argv: readonly string[], interrupt?: { onPress(action: () => void): void }): Promise<ProcessResult>;
   /** Starts worker threads that run this same program. Null if all work must be done in the current thread. */
   readonly startThreads: StartThreads | null;
-  /** How many processes can run at once. */
+  /** The number of processors that are available. */
   readonly processors: number;
   /** Real time in milliseconds from an arbitrary start; never goes back. */
   clock(): number;
-  /** A random seed. */
+  /** Returns a random seed. */
   drawSeed(): Seed;
-  /** Lets whatever else the process has to do happen, such as noticing Ctrl-C. */
+  /** Yields to the event loop, so that the process can notice Ctrl-C, for example. */
   yieldNow(): Promise<void>;
   /** Calls `stop` on Ctrl-C, until the function returned is called. */
   onInterrupt(stop: () => void): () => void;

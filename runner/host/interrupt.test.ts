@@ -27,7 +27,7 @@ const SAID = 'interrupted after 1 min 30 s of virtual time and 12,345 events: th
 
 describe('Ctrl-C', () => {
   it.each([[['--seed', '1']], [['--seed', '1', '--trace']], [['replay', 'a/trace.jsonl']]])(
-    'during %j is answered in one line that says how far it was, with exit code 130',
+    'during %j prints one line that says how far the run got, and exits with code 130',
     async (argv) => {
       pressAtYield(2);
       expect(await run(...argv)).toBe(130);
@@ -39,7 +39,7 @@ describe('Ctrl-C', () => {
   );
 
   it.each([[['--seed', '1', '--json']], [['replay', 'a/trace.jsonl', '--json']]])(
-    'during %j is answered with an error document',
+    'during %j prints a JSON error document',
     async (argv) => {
       pressAtYield(2);
       expect(await run(...argv)).toBe(130);
@@ -48,7 +48,7 @@ describe('Ctrl-C', () => {
     },
   );
 
-  it('while a run that failed is repeated for its report does not hide the violation', async () => {
+  it('while a failed run is repeated for its report does not hide the violation', async () => {
     bench.outcome = (seed) => resultOf(seed, true);
     pressAtYield(3);
     expect(await run('--seed', '17')).toBe(130);

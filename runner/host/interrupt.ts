@@ -3,11 +3,11 @@ import { CommandError } from './command-error.ts';
 import type { YieldNow, RunPosition } from './slices.ts';
 import type { Host } from './host.ts';
 
-/** Listens for Ctrl-C while something lasts. */
+/** Tracks whether Ctrl-C was pressed during an operation. */
 export interface Interrupt {
   /** Whether Ctrl-C was pressed. */
   pressed(): boolean;
-  /** Calls `action` as soon as it is pressed; at once if it was. */
+  /** Calls `action` when Ctrl-C is pressed, or at once if it already was. */
   onPress(action: () => void): void;
   /** Lets Ctrl-C be noticed; throws a {@link CommandError} of kind `interrupted` if it was pressed. */
   readonly yieldNow: YieldNow;
@@ -45,7 +45,7 @@ export async function interruptible<T>(host: Host, work: (interrupt: Interrupt) 
   }
 }
 
-/** What is said of a run that was stopped: how far it was. */
+/** Returns the error for an interrupted run, which says how far the run got. */
 export function interruptedAt({ now, events }: RunPosition): CommandError {
   const far = `${duration(now / 1000)} of virtual time and ${count(events)} events`;
   return new CommandError('interrupted', `interrupted after ${far}: there is no verdict`);

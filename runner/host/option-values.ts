@@ -11,18 +11,19 @@ const UNITS: Readonly<Record<string, number>> = {
 };
 
 /**
- * White space and invisible characters: a list that was saved on Windows leaves a carriage return behind its last word.
+ * Matches leading and trailing white space and invisible characters, such as the carriage return in a list
+ * that was saved on Windows.
  */
-const UNSEEN_AROUND = /^[\s\p{Cc}\p{Cf}]+|[\s\p{Cc}\p{Cf}]+$/gu;
+const SURROUNDING_INVISIBLE = /^[\s\p{Cc}\p{Cf}]+|[\s\p{Cc}\p{Cf}]+$/gu;
 
-/** A value without invisible characters around it. */
-export function trimmed(text: string): string {
-  return text.replace(UNSEEN_AROUND, '');
+/** Removes leading and trailing white space and invisible characters. */
+export function trimInvisible(text: string): string {
+  return text.replace(SURROUNDING_INVISIBLE, '');
 }
 
-/** The value of an option that is a length of time. */
+/** Parses a duration option, such as `90s`, into microseconds. */
 export function durationValue(option: string, text: string): Micros {
-  const match = /^(\d+(?:\.\d+)?)([a-zµ]+)$/i.exec(trimmed(text));
+  const match = /^(\d+(?:\.\d+)?)([a-zµ]+)$/i.exec(trimInvisible(text));
   const unit = UNITS[match?.[2] ?? ''];
   const micros = unit === undefined ? NaN : Math.round(Number(match?.[1]) * unit);
   if (Number.isNaN(micros)) {
@@ -37,5 +38,5 @@ export function durationValue(option: string, text: string): Micros {
   return micros;
 }
 
-/** Far below 2^53, where integers of microseconds end. */
+/** The maximum duration, 1,000 hours. It is far below 2^53 microseconds, where integers lose precision. */
 const MAX_DURATION_MICROS = 1000 * 3_600_000_000;

@@ -63,7 +63,10 @@ export function manifestAt(folder: string): ReturnType<typeof manifestIn> {
   return manifestIn(existsSync(file) ? readFileSync(file, 'utf8') : '');
 }
 
-/** The one that the field `packageManager` names, or else the lock file, or else npm. */
+/**
+ * Returns a project's package manager: the one in its `packageManager` field, or else that of its lock file,
+ * or else npm.
+ */
 export function packageManagerOf(folder: string): PackageManager {
   const field: unknown = manifestAt(folder)['packageManager'];
   const [, stated, version] = /^(\w+)@(\d[\w.-]*)/.exec(typeof field === 'string' ? field : '') ?? [];

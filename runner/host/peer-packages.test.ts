@@ -6,14 +6,14 @@ it.each([
   ['arbitraries', ['3.20.0', '4.0.0'], ['2.25.0', '3.3.0', '5.0.1']],
   ['redis', ['5.56.0', '5.100.1', '6.0.0'], ['4.18.2', '5.8.0', '7.0.0']],
   ['postgres', ['6.7.0', '6.10.0'], ['5.81.6', '6.6.9']],
-] as const)('%s works with %j, and refuses %j', (feature, supported, refused) => {
+] as const)('the version check for %s accepts %j, and rejects %j', (feature, supported, refused) => {
   const { name } = PEERS[feature];
   for (const version of supported) expect(() => checkPeer(PEERS[feature], version)).not.toThrow();
   for (const version of refused)
     expect(() => checkPeer(PEERS[feature], version)).toThrow(`found ${name} ${version}`);
 });
 
-it('reads the version of the installed package, and names those that are supported', () => {
+it('reads the version of the installed package, and names the supported versions in its error', () => {
   for (const requirement of Object.values(PEERS)) {
     expect(() => checkPeer(requirement)).not.toThrow();
     expect(() => checkPeer({ ...requirement, min: [0, 1], maxMajor: 1 })).toThrow(

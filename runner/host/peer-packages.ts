@@ -14,7 +14,10 @@ export interface PeerRequirement {
   readonly maxMajor: number;
 }
 
-/** By feature. `.ci/peer-versions.mjs` tests them from the installed package. */
+/**
+ * The supported versions of each optional package, by feature. `.ci/peer-versions.mjs` tests them from the
+ * installed package.
+ */
 export const PEERS = {
   gates: { feature: 'lockstep/vitest', name: 'vitest', min: [2, 1], maxMajor: 5 },
   // noShrink and noBias are functions since 3.20. Version 5 has no synchronous runner.
@@ -24,7 +27,7 @@ export const PEERS = {
 } as const satisfies Record<string, PeerRequirement>;
 
 /**
- * Checks the version of a peer package. One whose version is unknown passes.
+ * Checks the version of a peer package. An unknown version is accepted.
  *
  * @throws {CommandError} of kind `usage` if the version is not supported
  */

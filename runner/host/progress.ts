@@ -2,13 +2,16 @@ import type { CampaignProgress, Seed } from '../../reports/index.ts';
 import type { SearchProgress } from '../../sim/index.ts';
 import type { RunPosition, YieldNow } from './slices.ts';
 
-/** How far work has come. Fields that only campaigns have are described where they are set. */
+/**
+ * The progress of an operation that consists of many parts. Only campaigns set the fields of
+ * {@link CampaignProgress}.
+ */
 export interface WorkDone extends Partial<CampaignProgress> {
   readonly done: number;
   readonly failures: number;
-  /** Since the start of the work. */
+  /** The wall-clock time since the work began, in milliseconds. */
   readonly elapsedMs: number;
-  /** Workers on this and other machines; absent: this command does the work. */
+  /** The number of connected queue workers. Absent if this process does the work itself. */
   readonly workers?: number;
 }
 

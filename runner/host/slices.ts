@@ -1,24 +1,24 @@
 import type { Micros, Sliced } from '../../sim/index.ts';
 
-/** How far a run has come. */
+/** The progress of a run. */
 export interface RunPosition {
   /** Virtual time, in microseconds. */
   readonly now: Micros;
-  /** Events handled. */
+  /** The number of events handled so far. */
   readonly events: number;
-  /** How much of the run that is, from 0 to 1; more where it ends early. Absent: not known. */
+  /** The completed fraction of the run, from 0 to 1, if known. The run may end before it reaches 1. */
   readonly share?: number;
 }
 
-/** Lets whatever else the process has to do happen; throws where the work is not wanted any more. */
-export type YieldNow = (reach: RunPosition) => Promise<void>;
+/** Yields to the event loop and reports a run's progress. It throws if the work should stop. */
+export type YieldNow = (position: RunPosition) => Promise<void>;
 
 /**
  * Executes work in slices, and yields to the event loop between them.
  *
  * @param yieldNow receives what the work has yielded last; throws to stop the work
  */
-export async function inPieces<Result, Known>(
+export async function runSliced<Result, Known>(
   work: Sliced<Result, Known>,
   yieldNow: (known: Known | undefined) => Promise<void>,
 ): Promise<Result> {

@@ -3,9 +3,9 @@ import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { FilePosition } from './command-error.ts';
 
-/** A function on the way of an error, and the place in it. */
-export interface StackPlace {
-  /** Null: it has no name. */
+/** One frame of an error's stack: a function, and a position in its source file. */
+export interface StackLocation {
+  /** The function's name, or null if it is anonymous. */
   readonly name: string | null;
   readonly position: FilePosition;
   /** The absolute path of the file. */
@@ -13,14 +13,17 @@ export interface StackPlace {
 }
 
 /** Finds the user's functions that an error has passed through, the innermost first. */
-export type StackOf = (error: unknown) => readonly StackPlace[];
+export type StackOf = (error: unknown) => readonly StackLocation[];
 
-/** See {@link StackOf}, where stacks name the files themselves, as in a test: without those of packages. */
+/**
+ * A {@link StackOf} for stacks that name the source files directly, as in a test. It omits frames in
+ * packages.
+ */
 export const stackInFiles: StackOf = (error) =>
-  error instanceof Error ? placesInFiles((error.stack ?? '').split('\n')) : [];
+  error instanceof Error ? parseStackLocations((error.stack ?? '').split('\n')) : [];
 
-/** The places that lines of a stack trace name, from the current directory. */
-export function placesInFiles(frames: readonly string[]): readonly StackPlace[] {
+/** Parses the lines of a stack trace into frames, with paths relative to the current directory. */
+export function parseStackLocations(frames: readonly string[]): readonly StackLocation[] {
   return frames.flatMap((frame) => {
     const [, place = '', line, column] = FRAME.exec(frame) ?? [];
     const file = place.startsWith('file:') ? fileURLToPath(place) : place;
@@ -35,10 +38,12 @@ export function functionOf(frame: string): string | null {
   return /^\s*at (?:new )?(?:\w+\.)*([\w$]+) \(/.exec(frame)?.[1] ?? null;
 }
 
-/** A place as editors can follow it: `lock.ts:12:5`. */
+/** Formats a position so that editors can open it, such as `lock.ts:12:5`. */
 export function formatLocation({ file, line, column }: FilePosition): string {
   return [file, line, column].filter((part) => part !== undefined).join(':');
 }
 
-/** A line of a stack trace: the place in parentheses behind a function's name, or alone. */
+/**
+ * Matches the location in a line of a stack trace, either in parentheses after the function's name or alone.
+ */
 const FRAME = /^\s*at (?:(?!\/|file:|[A-Za-z]:[\\/]).*? \()?(.+?)(?:\?[^/\\]*)?:(\d+):(\d+)\)?$/;

@@ -1,23 +1,23 @@
 import type { YieldNow } from './slices.ts';
 
-/** Work is left in the middle, since its time is over. */
+/** Thrown to abandon work whose time limit has passed. */
 export class OutOfTime extends Error {}
 
-/** Lets others have a turn, and ends the work that does so when this time has passed since now. */
-export function limited(clock: () => number, ms: number, yieldNow: YieldNow): YieldNow {
+/** Wraps a `yieldNow` so that it throws {@link OutOfTime} once `ms` milliseconds have passed. */
+export function withTimeLimit(clock: () => number, ms: number, yieldNow: YieldNow): YieldNow {
   const end = clock() + ms;
-  return async (reach) => {
-    await yieldNow(reach);
+  return async (position) => {
+    await yieldNow(position);
     if (clock() >= end) throw new OutOfTime();
   };
 }
 
-/** What the work results in, or `instead` if its time was over before. */
-export async function inTime<Result>(work: () => Promise<Result>, instead: Result): Promise<Result> {
+/** Returns the result of `work`, or `instead` if the work ran out of time. */
+export async function orOnTimeout<Result>(work: () => Promise<Result>, instead: Result): Promise<Result> {
   try {
     return await work();
   } catch (error) {
-    // Thrown within a run of the user's system, it can come back as one of its errors.
+    // If it is thrown inside a run of a user's system, it can come back wrapped as that system's error.
     if (error instanceof OutOfTime || (error as Error).cause instanceof OutOfTime) return instead;
     throw error;
   }

@@ -19,19 +19,19 @@ export function shareDone(work: {
   return Math.min(1, Math.max(total === null ? 0 : done / total, forMs === null ? 0 : elapsedMs / forMs));
 }
 
-/** Failed properties named in the bar; the terminal is not wide. */
+/** The maximum number of failed properties that the progress bar names. */
 const PROPERTIES_NAMED = 2;
 
 /** The part of a plan that the status line shows. */
 export type WorkLabels = Omit<WorkPlan, 'forMs'>;
 
 /**
- * Done, rate, failures and time left, in words; and of campaigns the virtual time, what has failed, and what was seen. Where
- * that is wider than `width`, what matters least is left out.
+ * Formats the status line of an operation: its progress, rate, failures and remaining time, and for a
+ * campaign its virtual time and coverage. The least important parts are omitted to fit `width`.
  */
-export function workStatus(work: WorkDone, share: number, words: WorkLabels, width = Infinity): string {
+export function workStatus(work: WorkDone, share: number, labels: WorkLabels, width = Infinity): string {
   const { done, failures, elapsedMs, workers, virtualMs = 0, failuresBy = [], statesSeen } = work;
-  const { total, what, atMost } = words;
+  const { total, what, atMost } = labels;
   const failed = failures === 0 ? 'no failures' : failures === 1 ? '1 failure' : `${failures} failures`;
   const left = share > 0 ? formatLeft((elapsedMs * (1 - share)) / share) : '';
   const seen = statesSeen === undefined || statesSeen.states === 0 ? '' : formatStates(statesSeen);
@@ -41,7 +41,7 @@ export function workStatus(work: WorkDone, share: number, words: WorkLabels, wid
       { text: `${formatApproximate(done / Math.max(elapsedMs / 1000, 0.001))}/s`, rank: 4 },
       { text: workers === undefined ? '' : formatCount(workers, 'worker'), rank: 3 },
       { text: virtualMs > 0 ? `${duration(virtualMs)} of virtual time` : '', rank: 5 },
-      { text: `${failed}${named(failuresBy)}`, short: failed, rank: 2 },
+      { text: `${failed}${formatFailedProperties(failuresBy)}`, short: failed, rank: 2 },
       { text: seen, rank: 3 },
       { text: left === '' || !atMost ? left : `at most ${left}`, short: left, rank: 0 },
     ],
@@ -49,7 +49,9 @@ export function workStatus(work: WorkDone, share: number, words: WorkLabels, wid
   );
 }
 
-function named(failuresBy: readonly (readonly [property: string, failures: number])[]): string {
+function formatFailedProperties(
+  failuresBy: readonly (readonly [property: string, failures: number])[],
+): string {
   if (failuresBy.length === 0) return '';
   const shown = failuresBy.slice(0, PROPERTIES_NAMED).map(([property, times]) => `${property} ${times}`);
   const more = failuresBy.length - shown.length;

@@ -104,7 +104,7 @@ describe('the test of a kept scenario', () => {
       'lockstep/regressions/NAME.test.mjs',
       "from 'lockstep/node-test'",
     ],
-  ])('imitates %s', (_model, files, path, entry) => {
+  ])('follows the conventions of %s', (_model, files, path, entry) => {
     write(files);
     const { test } = keepScenario(failure, sandbox.directory);
     expect(test.replace(/one-leader-[\da-f]{6}/, 'NAME')).toBe(path);

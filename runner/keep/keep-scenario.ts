@@ -11,7 +11,7 @@ import { SHIPPED, isSystemPath, pathFrom, pathFromScenario } from '../files/syst
 import type { Host } from '../host/host.ts';
 import { isInstalled, packageManagerOf } from '../host/package-manager.ts';
 import { PACKAGE_ROOT } from '../host/package-root.ts';
-import { textOf } from '../files/scenario-loader.ts';
+import { readInputText } from '../files/scenario-loader.ts';
 import { testConventionOf } from './project-tests.ts';
 import type { TestConvention, TestRunner } from './project-tests.ts';
 
@@ -81,7 +81,7 @@ export function keepFixed(
   { directory, progress }: Pick<Host, 'directory' | 'progress'>,
 ): KeptTest | null {
   const isFile = isScenarioPath(scenario) && !isSystemPath(scenario);
-  const text = isFile ? textOf('scenario', scenario, resolve(directory, scenario)) : '';
+  const text = isFile ? readInputText('scenario', scenario, resolve(directory, scenario)) : '';
   const property = parseDocument(text).getIn(['shrunkWith', 'property']);
   if (typeof property === 'string') return keepScenario({ scenario, text, property }, directory);
   progress.notes(['the run passes, so --keep has nothing to store']);

@@ -1,23 +1,23 @@
 import type { MutantFinding } from '../../reports/index.ts';
 import { CommandError } from '../host/command-error.ts';
 import type { Interrupt } from '../host/interrupt.ts';
-import type { Launched, Host } from '../host/host.ts';
+import type { ProcessResult, Host } from '../host/host.ts';
 import { isSystemPath } from '../files/system-path.ts';
 import type { Mutant } from '../backend/mutant-catalogue.ts';
 
-/** Over which seeds bugs are hunted, and where what is written meanwhile goes. */
-export interface Hunt {
+/** The options of a search for known bugs: its seed range, and its output directory. */
+export interface MutantSearch {
   readonly from: number;
   readonly to: number;
   readonly out: string;
-  /** Whether the first failure is made small. */
+  /** Whether the first failure of each bug is shrunk. */
   readonly shrink: boolean;
 }
 
-/** What ends the processes that make the campaigns. */
+/** The interrupt that ends the child processes which run the campaigns. */
 type Stoppable = Pick<Interrupt, 'onPress'>;
 
-/** What is read of the document of a campaign. */
+/** The fields of a campaign's JSON output that this file reads. */
 interface CampaignOutcome {
   readonly hash: string;
   readonly failures: readonly {
@@ -28,31 +28,32 @@ interface CampaignOutcome {
   readonly error?: { readonly message: string };
 }
 
-/** How a known bug fared, and the hash of its campaign. */
-export interface Hunted {
+/** The result for one known bug, and the hash of its campaign. */
+export interface MutantResult {
   readonly finding: MutantFinding;
   readonly hash: string;
 }
 
 /**
- * One campaign over code with the bug in it, in a process of its own, with the properties that it is meant to break.
+ * Runs one campaign with a known bug in a child process, checking the properties that should find it.
  *
- * @throws {CommandError} of kind `internal` if the campaign could not be made
+ * @throws {CommandError} of kind `internal` if the campaign could not run
  */
-export async function hunted(
+export async function searchForMutant(
   mutant: Mutant,
   properties: readonly string[] | null,
-  hunt: Hunt,
+  search: MutantSearch,
   host: Host,
   interrupt: Stoppable,
-): Promise<Hunted> {
+): Promise<MutantResult> {
   const bug = ['--mutant', mutant.id, ...searchOptions(mutant, properties)];
-  const outcome = await campaignOf(bug, hunt, host, interrupt);
-  // What is always checked, that no process crashes, says nothing of the properties that were meant to find it.
+  const outcome = await campaignOf(bug, search, host, interrupt);
+  // `no-crash` is always checked, but its violation says nothing about the properties that should find the
+  // bug.
   const failures = outcome.failures.filter(
     ({ violation }) => properties?.includes(violation.property) ?? true,
   );
-  const runs = hunt.to - hunt.from + 1;
+  const runs = search.to - search.from + 1;
   const [first] = failures;
   const other = first === undefined ? outcome.failures[0] : undefined;
   const finding: MutantFinding = {
@@ -67,7 +68,7 @@ export async function hunted(
             seed: first.seed,
             events: first.events,
             property: first.violation.property,
-            ...(hunt.shrink ? await shrunkOf(first.seed, bug, hunt.out, host, interrupt) : {}),
+            ...(search.shrink ? await shrunkOf(first.seed, bug, search.out, host, interrupt) : {}),
           },
     ...(other !== undefined && {
       miss: { kind: 'other-property', property: other.violation.property, seed: other.seed },
@@ -84,17 +85,17 @@ export function searchOptions({ scenario }: Mutant, properties: readonly string[
   ];
 }
 
-/** The hash of a campaign with these options over the code as it is. */
+/** Returns the hash of a campaign with these options over the unmodified code. */
 export async function hashWithoutBug(
   options: readonly string[],
-  hunt: Hunt,
+  search: MutantSearch,
   host: Host,
   interrupt: Stoppable,
 ): Promise<string> {
-  return (await campaignOf(options, hunt, host, interrupt)).hash;
+  return (await campaignOf(options, search, host, interrupt)).hash;
 }
 
-/** What the failure of a seed is shrunk to; nothing if that leads nowhere. */
+/** Shrinks the failure of a seed and returns its size, or an empty object if shrinking gave no result. */
 async function shrunkOf(
   seed: number,
   bug: readonly string[],
@@ -109,16 +110,16 @@ async function shrunkOf(
 }
 
 /**
- * The seeds among those given with which the code as it is violates something: a bug that is found by these alone is not
- * found at all.
+ * Returns the seeds with which the unmodified code violates a property. A bug that only these seeds find does
+ * not count as found.
  */
-export async function violatedAnyway(
+export async function seedsFailingWithoutBug(
   scenario: string,
-  hunt: Pick<Hunt, 'from' | 'to' | 'out'>,
+  search: Pick<MutantSearch, 'from' | 'to' | 'out'>,
   host: Host,
   interrupt: Stoppable,
 ): Promise<readonly number[]> {
-  const { failures } = await campaignOf(scenarioOption(scenario), hunt, host, interrupt);
+  const { failures } = await campaignOf(scenarioOption(scenario), search, host, interrupt);
   return failures.map(({ seed }) => seed);
 }
 
@@ -129,21 +130,21 @@ export function scenarioOption(scenario: string): readonly string[] {
 
 async function campaignOf(
   what: readonly string[],
-  { from, to, out }: Pick<Hunt, 'from' | 'to' | 'out'>,
+  { from, to, out }: Pick<MutantSearch, 'from' | 'to' | 'out'>,
   host: Host,
   interrupt: Stoppable,
 ): Promise<CampaignOutcome> {
   const range = ['--seeds', `${from}..${to}`];
-  // There are as many campaigns at a time as there are processors for them.
+  // Use one job per campaign, because the campaigns themselves run in parallel.
   const alone = ['--jobs', '1', '--json', '--no-shrink', '--out', out];
   const launched = await host.launch([...what, ...range, ...alone], interrupt);
-  const document = read(launched);
+  const document = parseOutcome(launched);
   if (document !== null && document.error === undefined) return document;
   const why = document?.error?.message ?? launched.stderr.trim();
   throw new CommandError('internal', `the campaign ${what.join(' ')} failed: ${why}`);
 }
 
-function read({ stdout }: Launched): CampaignOutcome | null {
+function parseOutcome({ stdout }: ProcessResult): CampaignOutcome | null {
   try {
     return JSON.parse(stdout) as CampaignOutcome;
   } catch {

@@ -13,7 +13,7 @@ export const EXPORT_FORMATS = ['shiviz', 'perfetto', 'mermaid'] as const;
 /** One of {@link EXPORT_FORMATS}. */
 export type ExportFormat = (typeof EXPORT_FORMATS)[number];
 
-/** What each format is written with, and how the names of its files end. */
+/** The writer and the file extension of each export format. */
 const WRITERS: Readonly<Record<ExportFormat, readonly [write: (run: DecodedRun) => string, ending: string]>> =
   {
     shiviz: [shivizLog, 'shiviz.log'],
@@ -21,8 +21,8 @@ const WRITERS: Readonly<Record<ExportFormat, readonly [write: (run: DecodedRun) 
     mermaid: [mermaidDiagram, 'mmd'],
   };
 
-/** The run of a trace in the format of another tool. */
-export function exported(
+/** Converts the run of a trace to another tool's format. */
+export function formatExport(
   format: ExportFormat,
   { prepared }: OpenTrace,
   { result, recorded }: ShownRun,

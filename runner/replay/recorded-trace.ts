@@ -5,10 +5,10 @@ import { CommandError } from '../host/command-error.ts';
 import { clusterFormatters } from '../built-in/default-system.ts';
 import { expectUneditedHeader } from '../run/replayed-run.ts';
 
-/** The system of traces that were made from recordings. */
+/** The `system` value in the header of a trace that was converted from recordings of real controllers. */
 export const RECORDED = 'recording';
 
-/** What the header of such a trace holds. */
+/** The configuration in the header of a trace that was converted from recordings. */
 export interface RecordedConfiguration {
   readonly system: typeof RECORDED;
   /** The names of the controllers by their numbers. */
@@ -20,7 +20,10 @@ export function isRecordedConfiguration(value: unknown): value is RecordedConfig
   return typeof value === 'object' && value !== null && 'system' in value && value.system === RECORDED;
 }
 
-/** Opens such a trace, which can be shown. What is replayed are the recordings. */
+/**
+ * Opens a trace that was converted from recordings. It can be displayed, but only the recordings themselves
+ * can be replayed.
+ */
 export function openRecordedTrace(trace: Trace, { nodes }: RecordedConfiguration, file: string): OpenTrace {
   expectUneditedHeader(trace, file);
   const { scenario, seed, plan, codeDigest } = trace.header;

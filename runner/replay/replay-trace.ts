@@ -68,7 +68,8 @@ async function replayOpened(
   const { divergence, result } = replayed;
   const sameCode =
     isKnown(trace, host.codeDigest) && trace.codeDigest === host.codeDigest && trace.changed === undefined;
-  // Other code may well take another way; but a header that was edited is no word of any code.
+  // Changed code may legitimately diverge, but never in the header: a difference there means that the file
+  // was edited.
   if (divergence !== null && (sameCode || divergence.line === 1)) throw divergenceError(file, divergence);
 
   const { prepared } = trace;
@@ -131,7 +132,7 @@ function divergenceError(file: string, { line, event, expected, seen }: Divergen
   });
 }
 
-/** What led to a reproduced violation: the run is made a third time, with every event recorded. */
+/** Explains a reproduced violation by repeating the run with every event recorded. */
 async function contextOf(
   file: string,
   { prepared }: OpenTrace,

@@ -25,7 +25,7 @@ afterAll(() => {
   sandbox.remove();
 });
 
-it('a replay of what a script did names the test that repeats it', async () => {
+it("replaying a script's trace names the test that repeats the run", async () => {
   expect(await command(['replay', trace], host, createBackend(host))).toBe(2);
   expect(sandbox.stderr).toContain(
     'this run comes from a script, which reproduces it\n' +
@@ -33,7 +33,7 @@ it('a replay of what a script did names the test that repeats it', async () => {
   );
 });
 
-it('it can be shown without the script, as text and as a page', async () => {
+it("a script's trace can be shown as text and as HTML without the script", async () => {
   expect(await command(['show', trace, '--text'], host, createBackend(host))).toBe(0);
   expect(sandbox.stdout).toContain('logs "listening on 8080"');
   expect(await command(['show', trace], host, createBackend(host))).toBe(0);

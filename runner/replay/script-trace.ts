@@ -5,10 +5,10 @@ import type { OpenTrace, PreparedRun } from '../backend/simulation-backend.ts';
 import { CommandError } from '../host/command-error.ts';
 import { expectUneditedHeader } from '../run/replayed-run.ts';
 
-/** What the header of a trace holds that a failed `simulate` has written. */
+/** The configuration in the header of a trace that a failed `simulate` call wrote. */
 export interface ScriptConfiguration {
   readonly system: 'script';
-  /** The line that asked for the run: `lock.test.ts:12`. Older traces do not have it. */
+  /** The source location of the call, such as `lock.test.ts:12`. Older traces do not have it. */
   readonly place?: string;
 }
 
@@ -17,7 +17,10 @@ export function isScriptConfiguration(value: unknown): value is ScriptConfigurat
   return typeof value === 'object' && value !== null && 'system' in value && value.system === 'script';
 }
 
-/** Opens the trace of a script. It can be shown, but only the script can make the run again: the error says how. */
+/**
+ * Opens the trace of a script. It can be displayed, but an attempt to run it throws an error that says how to
+ * rerun the script.
+ */
 export function openScriptTrace(trace: Trace, { place }: ScriptConfiguration, file: string): OpenTrace {
   expectUneditedHeader(trace, file);
   const { scenario, seed, plan, codeDigest } = trace.header;
@@ -50,7 +53,7 @@ export function openScriptTrace(trace: Trace, { place }: ScriptConfiguration, fi
   return { prepared, codeDigest, isRepeatable: false, replay: refuse };
 }
 
-/** How the script is run again: most are tests of vitest. */
+/** Returns the command that reruns a script, assuming that a test file belongs to vitest. */
 function commandOf(place = 'the one that reported this file'): string {
   const [, test] = /^(.*\.(?:test|spec)\.\w+):\d+$/.exec(place) ?? [];
   return test === undefined ? place : `npx vitest run ${shellQuote(test)}`;

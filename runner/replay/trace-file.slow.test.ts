@@ -45,7 +45,7 @@ describe('a trace of the Raft cluster', () => {
     expect(replayed).toEqual({ ...original, files: { trace: path } });
   });
 
-  it('keeps what options changed', async () => {
+  it('records the changes that options made to the scenario', async () => {
     const changes = ['--nodes', '3', '--properties', 'log-matching,lease-sound', '--scenario', 'partition'];
     const original = await documentOf(...argv, ...changes);
     const replayed = await documentOf('replay', 'out/partition-7/trace.jsonl');
@@ -91,7 +91,7 @@ describe('a trace of the Raft cluster', () => {
     expect(sandbox.stderr).toContain('was edited');
   });
 
-  it('with an edited plan that cannot be is reported at line 1 all the same, exit code 3', async () => {
+  it('with a plan edited to be invalid is still reported at line 1, exit code 3', async () => {
     await run(...argv);
     const fault = '{"at":1,"fault":{"kind":"restart","node":"nobody"}}';
     const header = (lines()[0] ?? '').replace(
@@ -122,7 +122,7 @@ describe('a trace of the Raft cluster', () => {
     }
   });
 
-  it('cut after a whole line misses its footer, exit code 2', async () => {
+  it('cut after a whole line is reported as missing its footer, exit code 2', async () => {
     await run(...argv);
     rewrite(lines().slice(0, 100));
     expect(await run('replay', path)).toBe(2);
@@ -182,13 +182,13 @@ describe('a trace of the Raft cluster', () => {
     expect(sandbox.stderr).toContain(problem);
   });
 
-  it('that an editor has marked as UTF-8 is the same trace', async () => {
+  it('with a byte order mark is read as the same trace', async () => {
     const original = await documentOf(...argv);
     rewrite(lines().with(0, `\u{feff}${lines()[0] ?? ''}`));
     expect((await documentOf('replay', path)).hash).toBe(original.hash);
   });
 
-  it('that asks for a monstrous cluster is refused before anything is built', async () => {
+  it('that asks for a huge cluster is refused before anything is built', async () => {
     await run(...argv);
     rewrite(lines().with(0, (lines()[0] ?? '').replace(/"voters":[0-9]+/, '"voters":1000000000')));
     expect(await run('replay', path)).toBe(2);
@@ -230,7 +230,7 @@ describe('a trace of the Raft cluster', () => {
   });
 });
 
-describe('a file that is no trace gets exit code 2 and says where and why', () => {
+describe('a file that is not a trace gives exit code 2, a position and a reason', () => {
   it.each<[string, string | Uint8Array]>([
     ['an empty file', ''],
     ['empty lines', '\n\n\n'],
@@ -251,20 +251,20 @@ describe('a file that is no trace gets exit code 2 and says where and why', () =
     ['a header without a plan', '{"schema":1,"lockstep":"0.1.0","scenario":"x","seed":1,"codeDigest":"x"}\n'],
     ['a byte order mark and nothing', '\ufeff'],
     ['binary data', Uint8Array.from({ length: 300 }, (_, i) => (i * 37) % 256)],
-  ])('%s', async (_, content) => {
+  ])('for %s', async (_, content) => {
     expect(await run('replay', file('x.jsonl', content))).toBe(2);
     expect(sandbox.stderr).toMatch(/^error: x\.jsonl:\d+:\d+: found .*, expected .*\n$/);
     expect(sandbox.stderr).not.toContain('    at ');
   });
 
-  it('a file that is not there', async () => {
+  it('for a missing file', async () => {
     expect(await run('replay', 'gone.jsonl')).toBe(2);
     expect(sandbox.stderr).toMatch(
       /^error: gone\.jsonl: cannot read the trace: there is no such file \(looked for \/.*gone\.jsonl\)\n$/,
     );
   });
 
-  it('a file that never ends', async () => {
+  it('for an endless file', async () => {
     expect(() => readInputFile('/dev/zero', 5_000_000)).toThrow('it is longer than 5000000 bytes');
     expect(await run('--scenario', '/dev/zero')).toBe(2);
     expect(sandbox.stderr).toBe(
@@ -272,7 +272,7 @@ describe('a file that is no trace gets exit code 2 and says where and why', () =
     );
   });
 
-  it('a directory', async () => {
+  it('for a directory', async () => {
     mkdirSync(join(sandbox.directory, 'folder'));
     expect(await run('replay', 'folder')).toBe(2);
     expect(sandbox.stderr).toBe('error: folder: cannot read the trace: illegal operation on a directory\n');

@@ -14,7 +14,7 @@ export function readTrace(path: string, directory: string): Trace {
   return atOnce(traceInSlices(path, directory));
 }
 
-/** {@link readTrace} in pieces, for a caller who has other things to do meanwhile. */
+/** Reads a trace like {@link readTrace}, but in slices, so that the caller can yield in between. */
 export function* traceInSlices(path: string, directory: string): Sliced<Trace> {
   let text: TraceText;
   try {

@@ -1,16 +1,16 @@
 import { shellQuote } from '../../reports/index.ts';
 import { CommandError } from '../host/command-error.ts';
 
-/** What the header of a trace holds that a gate over drawn values has written: only the test can make its run. */
+/** The configuration in the header of a trace from a fast-check gate. Only its test can repeat the run. */
 export interface TestConfiguration {
   readonly system: 'gate';
-  /** The value from which the run follows. */
+  /** The generated value that determines the run. */
   readonly drawn: unknown;
   /** The command that runs the test alone. Older traces do not have it. */
   readonly command?: string;
 }
 
-/** Whether a header's configuration is that of such a gate. */
+/** Whether a header's configuration is that of a fast-check gate. */
 export function isTestConfiguration(value: unknown): value is TestConfiguration {
   return (
     typeof value === 'object' &&
@@ -21,8 +21,8 @@ export function isTestConfiguration(value: unknown): value is TestConfiguration 
   );
 }
 
-/** Says how the trace of a test is replayed. */
-export function testOnly({ command }: TestConfiguration, file: string): CommandError {
+/** Returns the error that tells the user how to replay a test's trace. */
+export function testOnlyError({ command }: TestConfiguration, file: string): CommandError {
   const run = typeof command === 'string' ? command : 'npx vitest run';
   return new CommandError('trace', 'this run comes from a test, which replays it', {
     position: { file },

@@ -20,29 +20,32 @@ import type { YieldNow } from '../host/slices.ts';
 import { viewerCode } from '../run/viewer-code.ts';
 import { besideTrace } from './beside-trace.ts';
 
-/** Events are handed over in pieces, so that Ctrl-C is noticed in between. */
-const PIECE = 2_000;
+/** The number of events between yields, so that Ctrl-C is noticed. */
+const EVENTS_PER_YIELD = 2_000;
 
-/** A run as a page can show it. */
+/** A run with everything that its HTML report needs. */
 export interface ShownRun {
   readonly result: PagedRun['result'];
   readonly recorded: RecordedRun;
   readonly timeline: FailureTimeline;
-  /** What repeating the run has told of its violation. Absent: it was not repeated. */
+  /** The analysis of the run's violation. Absent if the run was not repeated. */
   readonly known?: ViolationAnalysis;
-  /** What was observed beside the verdict. Absent: it was not repeated. */
+  /** The run's observations beyond its verdict. Absent if the run was not repeated. */
   readonly observed?: Pick<PagedRun, 'findings' | 'account' | 'service' | 'attempts' | 'latency'>;
 }
 
-/** A page that was written. */
+/** An HTML report that was written for a trace. */
 export interface TracePage {
-  /** From the current directory. */
+  /** The report's path, relative to the current directory. */
   readonly path: string;
   /** The command that replays the trace. */
   readonly replay: string;
 }
 
-/** Writes the page of a trace beside it. `curve`: how likely the failure was along the run, if that is known. */
+/**
+ * Writes the HTML report of a trace beside it. `curve` gives the failure rate along the run, if it was
+ * measured.
+ */
 export async function writeTracePage(
   { file, mutant }: TraceRequest,
   { prepared }: OpenTrace,
@@ -68,7 +71,10 @@ export async function writeTracePage(
   return { path, replay };
 }
 
-/** Makes the run of a trace again, for its states; null if it comes out differently, or cannot be made any more. */
+/**
+ * Repeats the run of a trace to record its states. Returns null if the result differs, or if the run is no
+ * longer valid.
+ */
 export async function repeatedRun(
   { footer }: Trace,
   { prepared }: OpenTrace,
@@ -93,11 +99,11 @@ export async function repeatedRun(
 }
 
 /**
- * The same, where nothing can be said without it.
+ * Repeats the run of a trace like {@link repeatedRun}, for commands that cannot do without it.
  *
- * @throws {CommandError} of kind `divergence` if there is none
+ * @throws {CommandError} of kind `divergence` if the run cannot be reproduced
  */
-export async function sameRun(
+export async function expectReproducedRun(
   file: string,
   trace: Trace,
   opened: OpenTrace,
@@ -109,8 +115,8 @@ export async function sameRun(
   throw new CommandError('divergence', message, { position: { file } });
 }
 
-/** The events as the trace has them: without any states. */
-export async function writtenRun(
+/** Builds a run from a trace's events alone, without any states. */
+export async function runFromTraceEvents(
   trace: Trace,
   { prepared }: OpenTrace,
   yieldNow: YieldNow,
@@ -122,7 +128,7 @@ export async function writtenRun(
     timeline.add(event);
     recorder.event(event);
     virtualMicros = event.t;
-    if (event.n % PIECE === 0) await yieldNow({ now: event.t, events: event.n });
+    if (event.n % EVENTS_PER_YIELD === 0) await yieldNow({ now: event.t, events: event.n });
   }
   const { verdict, hash, violation, measures } = trace.footer;
   const result = { verdict, hash, violation, measures, virtualMicros, properties: [], waitingFor: null };

@@ -24,7 +24,7 @@ describe('a run that violates a property', () => {
     bench.outcome = (seed) => resultOf(seed, true);
   });
 
-  it('is run again with its trace, reported, and has exit code 1', async () => {
+  it('is repeated with a trace, is reported, and gives exit code 1', async () => {
     expect(await run('--seed', '17')).toBe(1);
     expect(bench.runs).toEqual([
       { seed: 17, traced: false },
@@ -40,7 +40,7 @@ describe('a run that violates a property', () => {
     await run('--seed', '17', '--verbose');
     const [tables = '', summary = ''] = sandbox.stdout.split(/\n\n(?=VIOLATED)/);
     expect(tables).toContain('Node states at the failure');
-    // The report has the chain of causes, too, which the summary has here.
+    // The report file also has the causal chain, which the summary shows here.
     for (const line of tables.split('\n')) expect(report).toContain(line);
     for (const line of summary.split('\n').slice(6, -4)) expect(report).toContain(line);
   });
@@ -54,7 +54,7 @@ describe('a run that violates a property', () => {
       expect(readFileSync(join(sandbox.directory, file), 'utf8')).toContain('\\u{1b}[31mred');
   });
 
-  it('names the options that make it again', async () => {
+  it('prints the options that repeat it', async () => {
     await run(
       '--seed=-5',
       '--scenario',
@@ -72,7 +72,7 @@ describe('a run that violates a property', () => {
     );
   });
 
-  it('gives files names that every file system can hold', async () => {
+  it('gets file names that are valid on every file system', async () => {
     await run('--seed', '../a b/ü'.repeat(30));
     const [folder] = readdirSync(join(sandbox.directory, 'reports/out'));
     expect(folder).toMatch(/^chaos-\.\.%2Fa%20b%2F%C3%BC[\w.%-]*~[0-9a-f]{8}$/);
@@ -87,7 +87,7 @@ describe('a run that violates a property', () => {
     });
   });
 
-  it('says the verdict and how to replay it, if asked to be quiet', async () => {
+  it('prints only the verdict and the replay command with --quiet', async () => {
     expect(await run('--seed', '17', '--quiet')).toBe(1);
     expect(sandbox.stdout.split('\n')).toEqual([
       'violated  chaos, seed 17  one-leader-per-term: Term 7 has two leaders: ctrl1 and ctrl3.',
@@ -96,13 +96,13 @@ describe('a run that violates a property', () => {
     ]);
   });
 
-  it('says so of a known bug with the bug', async () => {
+  it('includes --mutant in the replay command of a known bug', async () => {
     sandbox.mutant = 'no-noop';
     await run('--seed', '17', '--quiet');
     expect(sandbox.stdout).toMatch(/^npm run sim -- replay \S+ --mutant no-noop$/m);
   });
 
-  it('is a run only once if the trace was wanted anyway', async () => {
+  it('is executed only once if the trace was requested anyway', async () => {
     expect(await run('--seed', '17', '--trace')).toBe(1);
     expect(bench.runs).toEqual([{ seed: 17, traced: true }]);
   });
@@ -116,7 +116,7 @@ describe('a run that violates a property', () => {
     expect(sandbox.stderr).toContain('npm run sim -- --seed 17\n');
   });
 
-  it('has exit code 3 if it comes out differently the second time, and leaves no trace behind', async () => {
+  it('gives exit code 3 and leaves no trace if its repetition differs', async () => {
     bench.outcome = () => resultOf(bench.runs.length, true);
     expect(await run('--seed', '17')).toBe(3);
     expect(sandbox.stderr).toMatch(

@@ -40,49 +40,58 @@ export interface ExecutedRun {
   readonly prepared: PreparedRun;
   readonly report: RunReport;
   readonly observations: Outcome['observations'];
-  /** What clients waited for, up to the planned end of the run. Absent: that is not known. */
+  /** The waits of clients up to the planned end of the run, if known. */
   readonly waits?: Outcome['waits'];
-  /** What led to the violation; null if there was none, or its files were not wanted, or Ctrl-C came before them. */
+  /**
+   * The explanation of the violation. Null if there was none, if its files were not wanted, or if Ctrl-C came
+   * first.
+   */
   readonly context: FailureContext | null;
 }
 
-/** Which run is made, and where its files go. */
+/** The settings for executing one run: which run it is, and where its files go. */
 export interface Execution {
   readonly host: Host;
   readonly scenario: string;
   readonly seed: Seed;
-  /** The options that, beside the seed, make this run again. */
+  /** The options that, together with the seed, repeat this run. */
   readonly rerun: Rerun;
-  /** What no file of the run may replace. */
+  /** The input files that the run's output must not replace. */
   readonly inputs: ProtectedFiles;
   /** Output directory, as given. */
   readonly out: string;
-  /** Where its files go instead of a directory of {@link Execution.out} that is named after scenario and seed. */
+  /**
+   * The directory for the run's files. Default: a subdirectory of {@link Execution.out} named after the
+   * scenario and the seed.
+   */
   readonly directory?: string;
   /** Whether a trace is written even if nothing is violated. */
   readonly trace: boolean;
-  /** Whether a page is written, too, even if nothing is violated; absent: it is not. */
+  /** Whether an HTML report is written even if nothing is violated. Default: false. */
   readonly page?: boolean;
-  /** The page that shows the run that this one was made from by shrinking: this one is added to it. Absent: it gets its own. */
+  /**
+   * For a shrunk run, the path of the original run's HTML report, to which it is added. If absent, the run
+   * gets its own report.
+   */
   readonly joins?: string;
-  /** Where a run that passes departs from this one. Absent: none is known. */
+  /** The point at which the nearest passing run diverges from this one, if one is known. */
   readonly nearestPass?: NearestPass;
-  /** How long it may take to explain a violation. Absent: half a minute. */
+  /** The time limit for analysing a violation, in milliseconds. Default: 30 seconds. */
   readonly explainMs?: number;
   /** Whether the report includes what operators would have seen. */
   readonly watched: boolean;
-  /** Lets Ctrl-C be noticed, while the run lasts. */
+  /** Yields to the event loop during the run, so that Ctrl-C is noticed. */
   readonly yieldNow: YieldNow;
   /** Whether a violation is worth a trace and a report. */
   wantsFiles(violation: Violation): boolean;
 }
 
 /**
- * Executes a run. A run that violates a property is repeated to find what led to the violation: it must come out the
- * same.
+ * Executes a run. A run that violates a property is repeated with a trace to explain the violation, and must
+ * give the same result.
  *
- * @throws {CommandError} of kind `internal` for a fault in Lockstep, `nondeterminism`, `output`, or `interrupted` if
- *   Ctrl-C came before the verdict
+ * @throws {CommandError} of kind `internal` for a bug in Lockstep, `nondeterminism`, `output`, or
+ *   `interrupted` if Ctrl-C came before the verdict
  */
 export async function execute(prepare: () => PreparedRun, execution: Execution): Promise<ExecutedRun> {
   const { host } = execution;
@@ -109,7 +118,7 @@ export async function execute(prepare: () => PreparedRun, execution: Execution):
 }
 
 /**
- * Repeats a run that violated a property, to find what led to the violation: it must come out the same.
+ * Repeats a failed run with a trace, checks that it gives the same result, and writes its files.
  *
  * @throws {CommandError} as {@link execute} does
  */
@@ -195,7 +204,9 @@ async function writeFailureFiles(
   }
 }
 
-/** Writes the page of a run whose states were recorded, or adds it to the page of the run that it was made from. */
+/**
+ * Writes the HTML report of a run whose states were recorded, or adds a shrunk run to the original's report.
+ */
 async function writePage(
   report: RunReport,
   context: FailureContext | null,
@@ -217,18 +228,18 @@ async function writePage(
   return { page };
 }
 
-/** Where a file of the run goes, as a path from the current directory. */
+/** Returns the path of one of the run's files, relative to the current directory. */
 function fileOf(
   { scenario, seed }: Pick<RunReport, 'scenario' | 'seed'>,
   execution: Execution,
   name: string,
 ): string {
   const { out, directory = join(out, runDirectory(scenario, seed)), inputs, host } = execution;
-  const free = inputs.spared(resolve(host.directory, directory, name));
+  const free = inputs.unprotectedPath(resolve(host.directory, directory, name));
   return join(directory, basename(free));
 }
 
-/** The command that makes the same run again. */
+/** Returns the command that repeats a run. */
 export function rerunCommand({ seed, rerun, host }: Pick<Execution, 'seed' | 'rerun' | 'host'>): string {
   return runCommand(seed, host.gate ?? rerun);
 }
@@ -238,7 +249,7 @@ interface TracedRun extends TracedOutcome {
   readonly timeline: FailureTimeline;
 }
 
-/** Makes a run with its trace written; where it was made before, it must come out the same. */
+/** Executes a run and writes its trace. If `before` is given, the result must match it. */
 async function tracedRun(
   prepared: PreparedRun,
   execution: Execution,
@@ -270,7 +281,11 @@ async function tracedRun(
   }
 }
 
-/** @throws {CommandError} of kind `nondeterminism` with the causes if the run came out differently when it was made again */
+/**
+ * Checks that two executions of a run gave the same result.
+ *
+ * @throws {CommandError} of kind `nondeterminism`, with possible causes, if they differ
+ */
 export async function expectSame(
   execution: Pick<Execution, 'scenario' | 'seed' | 'rerun' | 'host'>,
   first: RunResult,
@@ -311,7 +326,7 @@ export async function expectSameWhenReloaded(
   if (alone !== null) await expectSame(execution, first, alone.result, () => alone.causes);
 }
 
-/** Turns whatever the simulator throws into a fault of Lockstep that says how to make it happen again. */
+/** Runs an action, and converts unexpected errors into internal errors that say how to reproduce them. */
 async function guarded<T>(execution: Execution, action: () => Promise<T>): Promise<T> {
   try {
     return await action();

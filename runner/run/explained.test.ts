@@ -3,8 +3,8 @@ import { ReportedEvents } from '../../reports/index.ts';
 import { SECOND, always, createWorld, defineSystem } from '../../sim/index.ts';
 import type { Process, ProcessTypes, SystemRun } from '../../sim/index.ts';
 import type { FailureAnalysis } from '../backend/explained.ts';
-import { limited } from '../host/time-limit.ts';
-import { explained } from './explained.ts';
+import { withTimeLimit } from '../host/time-limit.ts';
+import { analyzeViolation } from './explained.ts';
 
 interface Types extends ProcessTypes {
   readonly State: number;
@@ -16,7 +16,7 @@ const counter: Process<Types> = {
   step: (count) => count + 1,
 };
 
-/** More requests than a run handles without a pause. */
+/** More requests than a run handles between two yields. */
 const MANY = 1_500;
 
 const system = defineSystem({
@@ -28,7 +28,7 @@ const system = defineSystem({
   ],
 });
 
-/** What is found out if each turn of others takes a second. */
+/** Returns the analysis that is reached if each yield takes a second. */
 async function knownWithin(ms: number): Promise<FailureAnalysis> {
   const asked = (node: string, at: number) => ({ at, node, body: 'count' });
   const requests = [...Array.from({ length: MANY }, (_, i) => asked('ann', i + 1)), asked('bob', SECOND)];
@@ -44,15 +44,15 @@ async function knownWithin(ms: number): Promise<FailureAnalysis> {
   if (violation === null) throw new Error('nothing is violated');
   let now = 0;
   const clock = (): number => (now += 1000);
-  return explained(
+  return analyzeViolation(
     run,
     violation,
     { reported, last: null },
-    limited(clock, ms, () => Promise.resolve()),
+    withTimeLimit(clock, ms, () => Promise.resolve()),
   );
 }
 
-it('explains a violation as far as there is time', async () => {
+it('analyses a violation only as far as its time limit allows', async () => {
   expect((await knownWithin(Infinity)).witnesses).toHaveLength(2);
   expect(await knownWithin(0)).toMatchObject({ witnesses: [{}], steps: null, losses: [], next: null });
 });

@@ -3,7 +3,7 @@ import { isShrunk } from '../../sim/index.ts';
 import type { ProcessTypes, SystemRun, TraceEvent, Violation } from '../../sim/index.ts';
 import type { FailureAnalysis } from '../backend/explained.ts';
 import type { YieldNow } from '../host/slices.ts';
-import { OutOfTime, inTime } from '../host/time-limit.ts';
+import { OutOfTime, orOnTimeout } from '../host/time-limit.ts';
 import { neededLosses } from './needed-losses.ts';
 import { neededSteps } from './needed-steps.ts';
 import { nextChange } from './next-change.ts';
@@ -12,35 +12,37 @@ import { witnessesOf } from './witnesses.ts';
 /** What was observed during the traced run. */
 interface Observed<T extends ProcessTypes> {
   readonly reported: ReportedEvents<T>;
-  /** Its last event, or the entry for its missed deadline. */
+  /** The run's last event, or the entry for its missed deadline. */
   readonly last: TraceEvent | null;
   readonly states?: SubsystemStates | null;
 }
 
-/** Explains a violation. What `yieldNow` leaves no time for is not known. */
-export async function explained<T extends ProcessTypes>(
+/** Analyses a violation by repeating its run. The parts for which `yieldNow` leaves no time stay unknown. */
+export async function analyzeViolation<T extends ProcessTypes>(
   run: Pick<SystemRun<T>, 'scenario' | 'spec'>,
   violation: Violation,
   { reported, last, states = null }: Observed<T>,
   yieldNow: YieldNow,
 ): Promise<FailureAnalysis> {
   let isOver = false;
-  const inItsTime: YieldNow = async (reach) => {
-    await yieldNow(reach).catch((error: unknown) => {
+  const yieldOrExpire: YieldNow = async (position) => {
+    await yieldNow(position).catch((error: unknown) => {
       isOver ||= error instanceof OutOfTime;
       throw error;
     });
   };
   const found = <Part>(search: (until: YieldNow) => Promise<Part>, instead: Part): Promise<Part> =>
-    isOver ? Promise.resolve(instead) : inTime(() => search(inItsTime), instead);
+    isOver ? Promise.resolve(instead) : orOnTimeout(() => search(yieldOrExpire), instead);
   const seen = await found((until) => witnessesOf(run, violation, until), []);
   const changeOf = (event: number): string | null => reported.stateChange(event);
   const isSmall = isShrunk(run.scenario);
   // Where the state that the property reads is known, its changes select the steps.
   const isSearched = isSmall && states?.subsystem.state === undefined;
   const needed = isSearched ? await found((until) => neededSteps(run, violation, seen, until), null) : null;
-  const makers = reported.eventsThatSetValuesOf(violation).filter((event) => needed?.includes(event) ?? true);
-  const events = new Set([...seen, ...makers, ...(last?.e === 'deadline' ? [] : [violation.event])]);
+  const setters = reported
+    .eventsThatSetValuesOf(violation)
+    .filter((event) => needed?.includes(event) ?? true);
+  const events = new Set([...seen, ...setters, ...(last?.e === 'deadline' ? [] : [violation.event])]);
   return {
     witnesses: [...events].map((event) => ({ event, change: changeOf(event) })),
     steps: needed === null ? null : { events: needed, changeOf },

@@ -1,10 +1,10 @@
 import type { CampaignTally } from '../../reports/index.ts';
 import type { Violation } from '../../sim/index.ts';
 
-/** For each property, this many failures are written to files; for the others the seed is enough. */
+/** The number of failures of each property whose files are written. For further ones, the seed is enough. */
 const FILES_PER_PROPERTY = 5;
 
-/** In addition, the first failure of each kind, for this many kinds per property. */
+/** The number of failure kinds of each property whose first failure also gets files. */
 const KINDS_PER_PROPERTY = 20;
 
 /** Whether the trace and the report of a campaign's next failure are written. */

@@ -12,7 +12,7 @@ interface Types {
   Note: never;
 }
 
-/** Sends what it is asked for to the database, once, and keeps what it receives. */
+/** Forwards each request to the database once, and stores what it receives. */
 const node: Process<Types> = {
   timers: [],
   start: () => [],
@@ -32,7 +32,7 @@ const system = defineSystem({
   ],
 });
 
-it('are the messages that had to be lost, and not the others that were', async () => {
+it('finds the lost messages that the violation depends on, and no other lost messages', async () => {
   const generated = system.generate(1);
   const network = { latency: [1, 5 * MILLISECOND], loss: 0.5, duplicate: 0, order: 'fifo' } as const;
   const asked = ['visit 1', 'visit 2', 'visit 3', 'order', 'visit 4', 'visit 5', 'payment'];

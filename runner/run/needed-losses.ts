@@ -4,13 +4,17 @@ import type { ProcessTypes, SystemRun, Violation, Watch } from '../../sim/index.
 import type { YieldNow } from '../host/slices.ts';
 import { inSlices } from './run-world.ts';
 
-/** Most losses of a run that are looked at, and most events of all its repetitions together. */
+/**
+ * The maximum number of lost messages that are examined. `MAX_REPEATED` limits the events of all repetitions
+ * together.
+ */
 const MAX_LOSSES = 50;
 const MAX_REPEATED = 200_000;
 
 /**
- * The messages that had to be lost by chance: if they arrive, the run is not violated in the same way, whatever else is lost. Each
- * repetition draws the same delays at the same times. Empty: there are none, or too many to tell.
+ * Finds the randomly lost messages that a violation depends on: if one of them arrives, the run does not fail
+ * in the same way. Each repetition draws the same delays at the same times. Returns an empty list if there
+ * are none, or too many to examine.
  */
 export async function neededLosses<T extends ProcessTypes>(
   run: Pick<SystemRun<T>, 'spec'>,

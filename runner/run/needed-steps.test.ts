@@ -14,7 +14,7 @@ interface Types {
 
 const BLANK = { value: 0, confirmed: 0, beats: 0 };
 
-/** Has two others keep a copy of what it is asked to write, and sends heartbeats. */
+/** Replicates each write to two other nodes, and sends heartbeats. */
 const primary: Process<Types> = {
   timers: ['beat'],
   start(_self, _disk, _incarnation, _now, out) {
@@ -52,7 +52,7 @@ const system = defineSystem({
   ],
 });
 
-it('are those without which no violation comes about, and no heartbeats, however all delays are drawn', async () => {
+it('finds the steps that the violation depends on, and no heartbeats, for any delays', async () => {
   const generated = system.generate(1);
   const network = { latency: [MILLISECOND, 5 * MILLISECOND], loss: 0, duplicate: 0, order: 'fifo' } as const;
   const profile = { ...generated.profile, network, disk: { latency: [SECOND, SECOND] } } as const;

@@ -3,14 +3,17 @@ import type { ProcessTypes, RunSpec, SystemRun, Violation, World } from '../../s
 import type { YieldNow } from '../host/slices.ts';
 import { inSlices } from './run-world.ts';
 
-/** Most events of a run that is repeated so often, and of all its repetitions together: a few seconds at the most. */
+/**
+ * The maximum number of events of a run that is analysed. `MAX_REPEATED` limits the events of all repetitions
+ * together, to a few seconds.
+ */
 const MAX_EVENTS = 5_000;
 const MAX_REPEATED = 1_000_000;
 
 /**
- * The numbers of the events that a violation needs: with no other steps of the nodes, the run is violated at the same time in the
- * same way. `known`: events that have made the nodes what the violation says they are, and belong to it in any case. Null: the run
- * is too long, or has programs, or time alone has shown the violation.
+ * Finds the numbers of the events that a violation depends on: with only these steps, the run fails at the
+ * same time in the same way. The events in `known` are always included. Returns null if the run is too long,
+ * has programs, or failed by a timeout.
  */
 export async function neededSteps<T extends ProcessTypes>(
   run: Pick<SystemRun<T>, 'spec'>,
@@ -21,7 +24,7 @@ export async function neededSteps<T extends ProcessTypes>(
   if (violation.event > MAX_EVENTS) return null;
   const { order, system } = run.spec();
   if (order !== undefined) {
-    // What is left of a given order has no step to spare. The first starts are none of them.
+    // A fixed order is already minimal, so all its steps are needed, except for the initial starts.
     const isOwn = (name: string): boolean => order.find(({ node }) => node === name)?.kind !== 'start';
     const own = system.nodes.filter(({ autostart, name }) => autostart && isOwn(name));
     const starts = Math.min(own.length, violation.event - 1);

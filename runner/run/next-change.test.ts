@@ -8,7 +8,7 @@ it.each([
   ['/late', { kind: 'empty', file: '/late' }, 3],
   ['/early', { kind: 'keep', file: '/early' }, 11],
   ['/never/written', undefined, undefined],
-])('after %s was read too soon, tells what happens to it next', async (file, did, second) => {
+])('shows the next change to %s after it was read too early', async (file, did, second) => {
   const system = defineSystem({
     nodes: { app: program('../../programs/testing/late-writer.ts') },
     properties: [always('true', () => true)],

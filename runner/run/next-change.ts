@@ -5,12 +5,13 @@ import type { ProcessTypes, SystemRun, TraceEvent, Violation } from '../../sim/i
 import type { YieldNow } from '../host/slices.ts';
 import { inSlices } from './run-world.ts';
 
-/** Programs rarely put off longer what they have promised. */
+/** How long the run continues after the violation. Programs rarely defer promised work for longer. */
 const MAX_WAIT = 10 * SECOND;
 
 /**
- * What comes too late, or never: the next change, after a violation, of what its last step has read, such as a file. The run goes on
- * for that as if nothing had been violated. Null: the last step has read nothing that the run has ever changed.
+ * Finds the write that came too late or never: the next change, after a violation, to a resource that its
+ * last step read. The run is continued without properties for that. Returns null if the last step read
+ * nothing that the run ever changed.
  */
 export async function nextChange<T extends ProcessTypes>(
   run: Pick<SystemRun<T>, 'spec'>,

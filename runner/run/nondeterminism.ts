@@ -7,7 +7,7 @@ export function isSameRun(first: RunResult, second: RunResult): boolean {
   return first.hash === second.hash && first.events === second.events && first.verdict === second.verdict;
 }
 
-/** That the same run came out in two ways. `what` is the run, such as `seed 4 of ring`. */
+/** Describes how two executions of the same run differed. `what` names the run, such as `seed 4 of ring`. */
 export function differenceOf(what: string, first: RunResult, second: RunResult): string {
   const summarized = ({ verdict, events, hash, violation }: RunResult): string => {
     // A violation that does not recur leaves no report.

@@ -12,13 +12,16 @@ import type { ProcessTypes, SystemRun, TraceEvent, TraceHeader } from '../../sim
 import type { PreparedRun } from '../backend/simulation-backend.ts';
 import type { Host } from '../host/host.ts';
 import type { YieldNow } from '../host/slices.ts';
-import { limited } from '../host/time-limit.ts';
-import { explained } from './explained.ts';
-import { recorded } from './recorded-run.ts';
+import { withTimeLimit } from '../host/time-limit.ts';
+import { analyzeViolation } from './explained.ts';
+import { runWithTrace } from './recorded-run.ts';
 import { inSlices, runWorld, unguarded, untracedRun } from './run-world.ts';
 import type { Guard } from './run-world.ts';
 
-/** Most runs are explained within a second, but those of servers can take as long each as all of these. */
+/**
+ * The default time limit for analysing a violation. Most analyses take under a second, but a single run with
+ * real servers can take this long.
+ */
 const MAX_EXPLANATION_MS = 30_000;
 
 /** A run of a system, ready to be started. */
@@ -27,7 +30,7 @@ export function preparedRun<T extends ProcessTypes>(
   host: Host,
   guarded: Guard = unguarded,
 ): PreparedRun {
-  const { scenario, seed, plan, properties, words } = run;
+  const { scenario, seed, plan, properties, words: formatters } = run;
   const { nodes } = run.spec().system;
   const members = nodes.filter(({ group }) => group === 'member').length;
   const clientNodes = nodes.filter(
@@ -43,25 +46,25 @@ export function preparedRun<T extends ProcessTypes>(
     clients: run.clients ?? nodes.length - members,
     plan,
     properties,
-    vocabulary: vocabularyOf(words),
+    vocabulary: vocabularyOf(formatters),
     system: { kind: 'built-in' },
     experiments: null,
     run: untracedRun(run, guarded),
     trace: (onLine, onEvent, yieldNow, records = false, explainMs = MAX_EXPLANATION_MS) =>
       guarded(async () => {
         const header = headerOf(run, host);
-        const reported = new ReportedEvents<T>(words);
+        const reported = new ReportedEvents<T>(formatters);
         const states = await subsystemHistory(run, yieldNow);
-        const recorder = records ? new RunRecorder<T>(words, vocabularyOf(words), states) : null;
+        const recorder = records ? new RunRecorder<T>(formatters, vocabularyOf(formatters), states) : null;
         const watches = [reported, states, recorder].flatMap((observer) => observer?.watch ?? []);
         let last: TraceEvent | null = null;
-        const tell = (event: TraceEvent): void => {
+        const emit = (event: TraceEvent): void => {
           const shown = reported.enrich(event);
           recorder?.event(shown);
           onEvent(shown);
           last = shown;
         };
-        const { world, outcome } = await recorded(run.spec(), header, onLine, tell, (spec) =>
+        const { world, outcome } = await runWithTrace(run.spec(), header, onLine, emit, (spec) =>
           runWorld(run, spec, true, yieldNow, ...watches),
         );
         const { violation } = outcome.result;
@@ -69,14 +72,14 @@ export function preparedRun<T extends ProcessTypes>(
           span: run.spec().span,
           subsystem: states?.subsystem,
         });
-        if (deadline !== null) tell(deadline);
-        const inItsTime = limited(() => host.clock(), explainMs, yieldNow);
+        if (deadline !== null) emit(deadline);
+        const yieldWithinLimit = withTimeLimit(() => host.clock(), explainMs, yieldNow);
         return {
           ...outcome,
-          nodeStates: finalNodeStates(world.view, violation, words),
+          nodeStates: finalNodeStates(world.view, violation, formatters),
           ...(violation === null
             ? { witnesses: [], steps: null, losses: [], next: null }
-            : await explained(run, violation, { reported, last, states }, inItsTime)),
+            : await analyzeViolation(run, violation, { reported, last, states }, yieldWithinLimit)),
           ...(recorder === null ? {} : { recorded: recorder.finish() }),
         };
       }),

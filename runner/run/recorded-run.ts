@@ -2,14 +2,14 @@ import { TraceWriter } from '../../sim/index.ts';
 import type { ProcessTypes, RunSpec, TraceEvent, TraceHeader, World } from '../../sim/index.ts';
 import type { Outcome } from '../backend/simulation-backend.ts';
 
-/** A run that is over. */
+/** A finished run: its world, and its outcome. */
 export interface RunMade<T extends ProcessTypes> {
   readonly world: World<T>;
   readonly outcome: Outcome;
 }
 
 /** Executes a run, and passes on every event and every line of its trace, header and footer included. */
-export async function recorded<T extends ProcessTypes>(
+export async function runWithTrace<T extends ProcessTypes>(
   spec: RunSpec<T>,
   header: TraceHeader,
   onLine: (line: string) => void,
@@ -17,7 +17,7 @@ export async function recorded<T extends ProcessTypes>(
   make: (traced: RunSpec<T>) => Promise<RunMade<T>>,
 ): Promise<RunMade<T>> {
   const writer = new TraceWriter(header, onLine);
-  const made = await make({
+  const finished = await make({
     ...spec,
     trace: {
       event(record) {
@@ -26,6 +26,6 @@ export async function recorded<T extends ProcessTypes>(
       },
     },
   });
-  writer.finish(made.outcome.result);
-  return made;
+  writer.finish(finished.outcome.result);
+  return finished;
 }

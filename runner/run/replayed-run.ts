@@ -5,8 +5,8 @@ import { CommandError } from '../host/command-error.ts';
 import type { YieldNow } from '../host/slices.ts';
 import { inSlices } from './run-world.ts';
 
-/** Runs the header of a trace again, and compares each event with its line. */
-export async function replayed<T extends ProcessTypes>(
+/** Repeats the run that a trace's header describes, and compares each event with its line. */
+export async function replayAgainstTrace<T extends ProcessTypes>(
   trace: Trace,
   spec: () => RunSpec<T>,
   yieldNow: YieldNow,
@@ -19,7 +19,7 @@ export async function replayed<T extends ProcessTypes>(
   return { divergence: { ...divergence, event }, result };
 }
 
-/** An edited header may ask for anything, so nothing is made from it. */
+/** Rejects a trace whose header was edited, before anything is built from it. */
 export function expectUneditedHeader({ footer, headerDigest }: Trace, file: string): void {
   if (footer.headerDigest === headerDigest) return;
   throw new CommandError('divergence', 'the header does not match the recorded run', {

@@ -2,7 +2,7 @@ import { DEFAULT_SYSTEM } from '../built-in/default-system.ts';
 import type { RunOptions } from '../backend/run-request.ts';
 import { isSystemPath } from '../files/system-path.ts';
 
-/** The options that, beside a seed, make the same run again. */
+/** Returns the command-line options that, together with a seed, repeat a run. */
 export function rerunOptions(request: RunOptions): string[] {
   const options: string[] = [];
   if (isSystemPath(request.scenario)) options.push('--system', request.scenario);

@@ -6,37 +6,40 @@ import type { Outcome, PreparedRun } from '../backend/simulation-backend.ts';
 import type { RunPosition, YieldNow } from '../host/slices.ts';
 
 /** A run that is executed event by event. */
-interface Steps extends UnsettledRun {
+interface SteppableRun extends UnsettledRun {
   readonly view: RunPosition;
 }
 
 /**
- * Events handled without a pause: hundredths of a second, also where each of them is compared or written to a trace.
+ * The number of events between two yields. They take hundredths of a second, even if each is compared or
+ * written to a trace.
  */
 const SLICE_EVENTS = 1_024;
 
 /**
- * Carries a run out to its end, letting others have a turn now and then, so that Ctrl-C is noticed. `shareOf`: how much of the
- * run it is to have come so far.
+ * Steps a run to its end, yielding regularly so that Ctrl-C is noticed. `shareOf` converts a position to the
+ * completed fraction of the run.
  */
 export async function inSlices(
-  world: Steps,
+  world: SteppableRun,
   yieldNow: YieldNow,
-  shareOf?: (reach: RunPosition) => number,
+  shareOf?: (position: RunPosition) => number,
 ): Promise<void> {
-  const settling = new RunDriver(world);
+  const driver = new RunDriver(world);
   const { hasPrograms = false } = world;
   try {
     for (;;) {
       let left = SLICE_EVENTS;
       for (; left > 0 && !hasPrograms && !world.unsettled; left -= 1) if (!world.step()) return;
-      if ((hasPrograms || world.unsettled) && !(await settling.advance(left))) return;
+      if ((hasPrograms || world.unsettled) && !(await driver.advance(left))) return;
       const { now, events } = world.view;
-      const reach = { now, events };
-      await yieldNow(shareOf === undefined ? reach : { ...reach, share: Math.min(1, shareOf(reach)) });
+      const position = { now, events };
+      await yieldNow(
+        shareOf === undefined ? position : { ...position, share: Math.min(1, shareOf(position)) },
+      );
     }
   } finally {
-    settling.end();
+    driver.end();
   }
 }
 

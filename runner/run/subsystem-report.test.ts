@@ -46,7 +46,10 @@ const subsystem: Subsystem = {
   }),
 };
 
-/** Bob misses a deadline at 4 s, at the very time of a gossip timer. Its clock starts with his first change. */
+/**
+ * Bob misses a deadline at 4 s, at the very time of a gossip timer. The deadline counts from his first state
+ * change.
+ */
 const deadline: PropertyFamily<Types> = {
   name: 'deadline',
   properties: [{ id: 'in-time', sentence: 'Bob warns in time.', requirements: [], kind: 'eventually' }],
@@ -126,7 +129,7 @@ describe('the chain of a missed deadline', () => {
     expect(recorded?.head.values).toContain('clock');
   });
 
-  it('ends there for a system without subsystems too', async () => {
+  it('also ends with the deadline for a system without subsystems', async () => {
     const { chain } = await explain(deadline, ['heartbeat'], 0, {});
     expect(chain.at(-1)).toMatchObject({ node: 'bob', isDeadline: true });
     expect(chain.map(({ node }) => node)).not.toContain('cid');

@@ -3,12 +3,12 @@ import { fileURLToPath } from 'node:url';
 import type { BuildOptions } from 'esbuild';
 import { PACKAGE_ROOT } from '../host/package-root.ts';
 
-/** Where a package has it, as seen from what is compiled file by file. */
+/** The path of the prebuilt viewer in an installed package, relative to the compiled form of this file. */
 const IN_PACKAGE = new URL('../../viewer.js', import.meta.url);
 
 /**
- * The script that shows runs in a browser. The command's bundle has it as a text instead of this file (`dev/bundle/bundle.mjs`); for
- * tests that run the sources, it is made here.
+ * Returns the script of the HTML viewer. The command's bundle replaces this file with the finished text
+ * (`dev/bundle/bundle.mjs`), while tests that run the sources build it here.
  */
 export async function viewerCode(): Promise<string> {
   if (existsSync(IN_PACKAGE)) return readFileSync(IN_PACKAGE, 'utf8');

@@ -27,7 +27,7 @@ const invariant = always<Types['State']>('one client has the lock', (world) => {
   return holders.length < 2 || { nodes: holders, seen: `${holders.join(' and ')} have it` };
 });
 
-/** The same as a monitor that remembers what it has seen. */
+/** The same property, as a monitor that remembers what it has seen. */
 const monitor: PropertyFamily<ProcessTypes> = {
   ...invariant,
   monitor(view, report) {
@@ -47,7 +47,7 @@ it.each([
   ['an invariant', invariant],
   ['a monitor', monitor],
 ])(
-  'of %s, the event that made the first of two nodes what it is, and no heartbeat after it',
+  'for %s, finds the event that put the first of two nodes in its state, and no later heartbeat',
   async (_, property) => {
     const system = defineSystem({ nodes: { ann: client, bob: client, eve: client }, properties: [property] });
     const asked = (at: number, node: string, body: string) => ({ at: at * SECOND, node, body });

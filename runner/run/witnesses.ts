@@ -3,13 +3,17 @@ import type { ProcessTypes, SystemRun, Violation } from '../../sim/index.ts';
 import type { YieldNow } from '../host/slices.ts';
 import { inSlices } from './run-world.ts';
 
-/** A longer run takes too long to repeat so often; the smallest one that fails like it is explained all the same. */
+/**
+ * The maximum number of events of a run that is analysed. A longer run takes too long to repeat, but its
+ * shrunk form is still analysed.
+ */
 const MAX_EVENTS = 100_000;
 
 /**
- * The numbers of the events that a property has to see before the last one, to be violated as it was: of each node that matters the
- * last, and those that made the parts of the last node's state from which the violation follows. The run is repeated for it, with
- * monitors that see a part of it each. Empty for what every run forbids, such as a crash.
+ * Finds the numbers of the earlier events that a property must see to be violated in the same way: the last
+ * relevant event of each node, and those that set the relevant parts of the violating node's state. It
+ * repeats the run with monitors that each see only a part of it. Returns an empty list for a built-in
+ * property, such as `no-crash`.
  */
 export async function witnessesOf<T extends ProcessTypes>(
   run: Pick<SystemRun<T>, 'spec'>,
@@ -39,7 +43,7 @@ export async function witnessesOf<T extends ProcessTypes>(
       new BranchedRun(world, { after: Infinity, seed: '', until: violation.atMicros }),
       yieldNow,
     );
-    // What cannot be seen again cannot be explained like this.
+    // A violation that a fresh monitor does not reproduce cannot be analysed this way.
     if (!whole.isSame) return [];
     makers ??= whole.makers;
     round = search.next(trials.map(({ isSame }) => isSame));

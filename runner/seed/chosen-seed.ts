@@ -3,8 +3,11 @@ import type { RunRequest } from '../backend/run-request.ts';
 import type { OpenScenario } from '../backend/simulation-backend.ts';
 import type { Host } from '../host/host.ts';
 
-/** The seed of a run: the one that was given, otherwise the scenario's own, otherwise a drawn one, which is told. */
-export function chosenSeed(
+/**
+ * Returns the seed of a run: the given one, or else the scenario's own, or else a random one, which is
+ * reported to the user.
+ */
+export function chooseSeed(
   { seed }: Pick<RunRequest, 'seed'>,
   { seeds = [] }: Pick<OpenScenario, 'seeds'>,
   host: Pick<Host, 'drawSeed' | 'progress'>,

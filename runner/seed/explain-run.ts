@@ -8,8 +8,8 @@ import { CommandError } from '../host/command-error.ts';
 import type { Host } from '../host/host.ts';
 import { interruptible } from '../host/interrupt.ts';
 import { readTrace } from '../replay/trace-file.ts';
-import { sameRun, writeTracePage } from '../replay/trace-page.ts';
-import { chosenSeed } from './chosen-seed.ts';
+import { expectReproducedRun, writeTracePage } from '../replay/trace-page.ts';
+import { chooseSeed } from './chosen-seed.ts';
 
 /** Finds the faults that made clients wait in the run of a seed, within `forMs` milliseconds. */
 export function explainSeed(
@@ -20,7 +20,7 @@ export function explainSeed(
 ): Promise<Explanation> {
   const scenario = backend.open(request.scenario, request);
   host.progress.notes(scenario.notes);
-  const seed = chosenSeed(request, scenario, host);
+  const seed = chooseSeed(request, scenario, host);
   return interruptible(host, (interrupt) =>
     explainWithProgress(scenario.prepare(seed, true), forMs, host, interrupt),
   );
@@ -46,7 +46,7 @@ export function explainTrace(
       });
     const explanation = await explainWithProgress(opened.prepared, request.forMs, host, interrupt);
     if (!request.page) return { explanation };
-    const run = await sameRun(file, readTrace(file, host.directory), opened, yieldNow);
+    const run = await expectReproducedRun(file, readTrace(file, host.directory), opened, yieldNow);
     const { path } = await writeTracePage(request, opened, run, host);
     showOnPage(path, explanation, host);
     return { explanation, page: path };

@@ -6,13 +6,13 @@ import { isOwnSeed, recheck } from '../shrink/recheck.ts';
 
 /** The run that gives the verdict. */
 interface RecheckedRun extends ExecutedRun {
-  /** Present if it is not the requested run: the scenario that it is a run of. */
+  /** The varied scenario that this run belongs to. Present only if it is not the requested run. */
   readonly varied?: OpenScenario;
 }
 
 /**
- * If the run `own` is a stale stored failure and has passed, the verdict is that of the first variation that fails.
- * The same command finds that variation again.
+ * If `own` is a passing run of a stale shrunk scenario, reruns it with varied timings and returns the first
+ * variation that fails. The same command always finds the same variation.
  */
 export async function recheckedRun(
   own: ExecutedRun,

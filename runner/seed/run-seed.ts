@@ -24,7 +24,7 @@ import { execute, rerunCommand } from '../run/execute.ts';
 import type { ExecutedRun, Execution } from '../run/execute.ts';
 import { rerunOptions } from '../run/rerun-options.ts';
 import { isToBeShrunk, shrinkFailure } from '../shrink/shrink-failure.ts';
-import { chosenSeed } from './chosen-seed.ts';
+import { chooseSeed } from './chosen-seed.ts';
 import { recheckedRun } from './rechecked-run.ts';
 
 /** A run with its report, and the shrunk run if there is one. */
@@ -53,12 +53,12 @@ export async function runSeed(
 ): Promise<SeedResult> {
   const scenario = backend.open(request.scenario, request);
   host.progress.notes(scenario.notes);
-  // Most runs pass and write nothing: unless files are requested, a read-only folder will do.
+  // Most runs pass and write nothing, so a read-only folder is fine unless files are requested.
   if (request.trace || request.page === true || request.out !== DEFAULT_OUT) {
     expectWritable(resolve(host.directory, request.out));
   }
   const rerun = rerunOptions(request);
-  const seed = chosenSeed(request, scenario, host);
+  const seed = chooseSeed(request, scenario, host);
   host.progress.notes(notesOnSeed(seed, request, scenario, rerun));
   listener.started?.(scenario.name, seed);
 

@@ -39,7 +39,7 @@ function chainOf(page: string, role: string): readonly number[] {
   return decodeRun(new Uint8Array(gunzipSync(fromBase85(data)))).run.chain;
 }
 
-it('the fault that is left is told wherever the shrunk run is reported', async () => {
+it('the remaining fault of a shrunk run appears in every report of that run', async () => {
   const sandbox = new Sandbox();
   const run = (...argv: string[]): Promise<number> => sandbox.run(createBackend(sandbox.host()), ...argv);
   const report = (path: string): string => readFileSync(join(sandbox.directory, path), 'utf8');

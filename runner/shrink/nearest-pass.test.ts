@@ -16,7 +16,7 @@ function without(position: number): RunSpec<RegisterTypes> {
 const compared = (...passing: RunSpec<RegisterTypes>[]): ReturnType<typeof nearestPass> =>
   nearestPass(SPEC, passing, plainVocabulary, () => Promise.resolve());
 
-it('is the run that differs last, at the fault that it does not have', async () => {
+it('the nearest passing run is the one that diverges last, at the fault that it lacks', async () => {
   const nearest = await compared(without(0), without(6), without(3));
   expect(nearest?.event.at).toBe(SPEC.plan.faults[6]?.at);
   expect(nearest?.event.words).toMatch(/^FAULT /);
@@ -24,7 +24,7 @@ it('is the run that differs last, at the fault that it does not have', async () 
   expect(nearest?.instead.words).not.toBe(nearest?.event.words);
 });
 
-it('is no run that never differs, and none that only ends earlier', async () => {
+it('the nearest passing run is neither an identical run nor one that only ends earlier', async () => {
   const shorter = { ...SPEC, span: { ...SPEC.span, recovery: SPEC.span.recovery / 2 } };
   expect(await compared(SPEC, shorter)).toBeNull();
 });

@@ -9,8 +9,8 @@ import { inSlices } from '../run/run-world.ts';
 const MAX_EVENTS = 20_000;
 
 /**
- * Compares a run that fails with some that pass, and finds the one that is the same for the longest time. Null: none of them
- * differs before the failure.
+ * Compares a failing run with passing ones, and returns the divergence of the one that matches it longest.
+ * Returns null if none of them differs before the failure.
  */
 export async function nearestPass<T extends ProcessTypes>(
   failing: RunSpec<T>,

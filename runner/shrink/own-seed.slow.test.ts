@@ -7,7 +7,7 @@ import { Sandbox } from '../../cli/testing/sandbox.ts';
 
 const SHRUNK = './reports/out/tickets-37/scenario.yaml';
 
-it('an older file of programs still fails where it ends before the answer that is wrong', async () => {
+it('an older shrunk scenario of programs still fails although it ends before the wrong response', async () => {
   const sandbox = new Sandbox();
   for (const file of ['server.ts', 'server-system.ts'])
     writeFileSync(join(sandbox.directory, file), releasedText(file));
@@ -23,7 +23,7 @@ it('an older file of programs still fails where it ends before the answer that i
   sandbox.remove();
 });
 
-it('what shrinking has left fails again without any option', async () => {
+it('a shrunk scenario fails again without any option', async () => {
   const sandbox = new Sandbox();
   const backend = createBackend(sandbox.host());
   writeFileSync(join(sandbox.directory, 'tickets.ts'), releasedText('tickets.ts'));
@@ -34,7 +34,7 @@ it('what shrinking has left fails again without any option', async () => {
   expect(sandbox.stdout).toContain(`tickets-shrunk, seed ${seed} `);
   await sandbox.run(backend, '--scenario', SHRUNK, '--seed', '99', '--quiet');
   expect(sandbox.stdout).toContain('tickets-shrunk, seed 99 ');
-  // As the first release has written it.
+  // The scenario as the first release wrote it.
   writeFileSync(join(sandbox.directory, SHRUNK), text.replace(/^seed: .*\n/m, ''));
   await sandbox.run(backend, '--scenario', SHRUNK);
   expect(sandbox.stdout).toContain(`--seeds 1..60 --scenario ${SHRUNK}`);

@@ -32,7 +32,7 @@ async function documentOf(
 const shrunkWith = (simulator: string): string =>
   `${RACE_SCENARIO}shrunkWith: { simulator: ${simulator}, property: no-race }\n`;
 
-describe('a stored failure that needs other times today', () => {
+describe('a stored failure that needs different timings with the current simulator', () => {
   beforeEach(() => {
     write('race.ts', raceSystem(1020, 1400));
   });
@@ -70,7 +70,7 @@ describe('a stored failure that needs other times today', () => {
     ['another seed is asked for', RACE_SCENARIO, ['--seed', '4']],
     ['another duration is asked for', RACE_SCENARIO, ['--duration', '3s']],
     ['its property is not checked', RACE_SCENARIO, ['--properties', 'no-crash']],
-  ])('is not looked for if %s', async (_why, text, options) => {
+  ])('is not searched for if %s', async (_why, text, options) => {
     const document = await documentOf(text, ...options);
     expect(document.verdict).toBe('passed');
     expect(document).not.toHaveProperty('recheck');

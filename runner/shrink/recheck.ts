@@ -6,19 +6,25 @@ import type { YieldNow } from '../host/slices.ts';
 import type { OpenScenario } from '../backend/simulation-backend.ts';
 import type { StaleScenario } from '../backend/simulation-backend.ts';
 
-/** Max runs of a recheck. Their seeds are 1 to this number. */
+/** The maximum number of runs of a recheck. Their seeds are 1 to this number. */
 const MAX_RUNS = 60;
 
-/** Events after which a recheck starts no further run. Not a time, so that the verdict is the same on every machine. */
+/**
+ * The total number of events after which a recheck starts no further run. A time limit would make the verdict
+ * depend on the machine.
+ */
 const MAX_EVENTS = 500_000;
 
-/** By how many percent the intervals of the plan vary, for one seed after the other. */
+/** The percentages by which the plan's intervals vary. Successive seeds cycle through them. */
 const SPREADS = [5, 20, 50];
 
 /** Factor by which the runs last longer: a shrunk scenario ends right after its failure. */
 const PROLONGED = 1.5;
 
-/** What is stale about a scenario; null if it stores no failure, or this simulator wrote it. */
+/**
+ * Returns the property and the simulator digests of a shrunk scenario that another simulator version wrote,
+ * or null for any other scenario.
+ */
 export function stalenessOf(
   scenario: CommonScenario,
   simulatorDigest: () => string,
@@ -30,7 +36,7 @@ export function stalenessOf(
   return { property: stored.property, recordedSimulator: stored.simulator, simulator };
 }
 
-/** The input of a seed in {@link StaleScenario.varied}. */
+/** Varies the times of an input's plan and prolongs its run, for {@link StaleScenario.varied}. */
 export function variedInput(input: SystemInput): SystemInput {
   const spread = SPREADS[(Number(input.seed) - 1) % SPREADS.length] ?? 0;
   return prolonged(retimed(input, input.seed, spread), PROLONGED);
@@ -58,7 +64,7 @@ export async function recheck(
   return { ...stale, runs, reproduced: false };
 }
 
-/** Null if the system refuses the varied plan. */
+/** Runs one seed of the varied scenario. Returns null if the system rejects the varied plan. */
 async function resultOf(varied: OpenScenario, seed: number, yieldNow: YieldNow): Promise<RunResult | null> {
   try {
     return (await varied.prepare(seed, true).run(yieldNow)).result;

@@ -21,7 +21,7 @@ async function searched(fails: (input: SystemInput) => boolean) {
   return { plans, inputs };
 }
 
-it('rules out a plan that is no better in a few runs', async () => {
+it('rejects a plan that is no more robust after only a few runs', async () => {
   const { plans, inputs } = await searched(({ seed }) => Number(seed) < 18);
   expect(plans).toEqual([[SECOND, 17, 17]]);
   // Of the six runs that passed, three would have to fail now.

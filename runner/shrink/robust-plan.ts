@@ -5,24 +5,30 @@ import type { SystemInput } from '../../sim/index.ts';
 /** Seeds that each figure of {@link Robustness} is measured with. */
 const SEEDS = Array.from({ length: 20 }, (_, index) => index + 1);
 
-/** One run of a measurement: with this seed, or with the intervals that it draws. */
-interface Trial {
+/**
+ * One run of a robustness measurement. It uses the seed itself, or if `isRetimed`, the plan's intervals as
+ * that seed varies them.
+ */
+interface RobustnessTrial {
   readonly seed: number;
   readonly isRetimed: boolean;
 }
 
-const TRIALS: readonly Trial[] = SEEDS.flatMap((seed) =>
+const TRIALS: readonly RobustnessTrial[] = SEEDS.flatMap((seed) =>
   [false, true].map((isRetimed) => ({ seed, isRetimed })),
 );
 
-/** Percent by which intervals vary when robustness is measured, and when better ones are looked for. */
+/**
+ * The percentage by which intervals vary when robustness is measured. `SEARCHED_SPREAD` applies when better
+ * intervals are searched for.
+ */
 const MEASURED_SPREAD = 5;
 const SEARCHED_SPREAD = 25;
 
-/** Failures, of the 40 runs of a measurement, from which a plan is left as it is. */
+/** A plan that fails in at least this many of a measurement's 40 runs is left unchanged. */
 const ROBUST = 36;
 
-/** Failures that a plan must gain to replace another one: less may be chance. */
+/** The number of additional failures that a plan needs to replace another. A smaller gain may be chance. */
 const MIN_GAIN = 3;
 
 /** Factors by which the run is prolonged: for a failure that comes later with other seeds, and for one that is up to chance. */
@@ -41,8 +47,8 @@ export interface RobustPlan {
 }
 
 interface MeasuredPlan extends RobustPlan {
-  /** The trials in which it does not fail. */
-  readonly passing: readonly Trial[];
+  /** The trials in which the plan does not fail. */
+  readonly passing: readonly RobustnessTrial[];
 }
 
 /**
@@ -52,20 +58,20 @@ interface MeasuredPlan extends RobustPlan {
  * mean of the failing timings around it lies further inside.
  */
 export async function* robustPlans(start: SystemInput, fails: Fails): AsyncGenerator<RobustPlan> {
-  let best = await measured(start, fails, null);
+  let best = await measurePlan(start, fails, null);
   if (best === null) return;
   yield best;
   for (const factor of PROLONGED) {
     if (failuresOf(best) >= ROBUST) return;
-    const longer: MeasuredPlan | null = await measured(prolonged(start, factor), fails, best);
+    const longer: MeasuredPlan | null = await measurePlan(prolonged(start, factor), fails, best);
     if (longer !== null) yield (best = longer);
   }
   let center = best.input;
   for (let round = 1; round <= MAX_ROUNDS && failuresOf(best) < ROBUST; round += 1) {
-    center = await centered(center, fails, round);
-    const moved: MeasuredPlan | null = await measured(center, fails, best);
+    center = await centerIntervals(center, fails, round);
+    const moved: MeasuredPlan | null = await measurePlan(center, fails, best);
     if (moved !== null) yield (best = moved);
-    // The times are not what the failure depends on.
+    // The failure does not depend on the times, so moving them further cannot help.
     else if (best.robustness.timings + MIN_GAIN > best.robustness.seeds) return;
   }
 }
@@ -74,14 +80,17 @@ function failuresOf({ robustness }: RobustPlan): number {
   return robustness.seeds + robustness.timings;
 }
 
-/** Measures a plan, and gives it a seed that fails. Null as soon as it cannot beat `rival`. */
-async function measured(
+/**
+ * Measures a plan's robustness, and gives it a seed that fails. Returns null as soon as it cannot beat
+ * `rival`.
+ */
+async function measurePlan(
   input: SystemInput,
   fails: Fails,
   rival: MeasuredPlan | null,
 ): Promise<MeasuredPlan | null> {
   const maxPassing = rival === null ? TRIALS.length : rival.passing.length - MIN_GAIN;
-  const passing: Trial[] = [];
+  const passing: RobustnessTrial[] = [];
   // A plan that is no better mostly passes where its rival does, so a few runs rule it out.
   for (const trial of new Set([...(rival?.passing ?? []), ...TRIALS])) {
     const { seed, isRetimed } = trial;
@@ -97,8 +106,8 @@ async function measured(
   return { input: { ...input, seed }, robustness, passing };
 }
 
-/** The input with the mean intervals of those of its variations that fail, rounded for the reader. */
-async function centered(input: SystemInput, fails: Fails, round: number): Promise<SystemInput> {
+/** Returns the input with the mean intervals of its failing variations, rounded for readability. */
+async function centerIntervals(input: SystemInput, fails: Fails, round: number): Promise<SystemInput> {
   const failing: number[][] = [];
   for (const seed of SEEDS) {
     const varied = retimed(input, seed + round * SEEDS.length, SEARCHED_SPREAD);

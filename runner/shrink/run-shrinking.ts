@@ -7,9 +7,13 @@ import { inSlices } from '../run/run-world.ts';
 import { nearestPass } from './nearest-pass.ts';
 import { robustPlans } from './robust-plan.ts';
 
-/** What the search needs to know of its candidates, whatever system they are runs of. */
+/** The operations that shrinking needs on its candidates, for any kind of system. */
 interface Candidates<C, T extends ProcessTypes> {
-  /** @throws {SpecError} if there is no such run */
+  /**
+   * Builds a candidate's run.
+   *
+   * @throws {SpecError} if the candidate is not a valid run
+   */
   specOf(candidate: C): RunSpec<T>;
   /** Whether a violation is of the same kind as the one that the search began with. */
   isSame(violation: Violation): boolean;
@@ -18,23 +22,30 @@ interface Candidates<C, T extends ProcessTypes> {
   fileOf(candidate: C): string | null;
   runOf(candidate: C): PreparedRun;
   inputOf(candidate: C): SystemInput;
-  /** The candidate with the seed, the plan and the span of an input. Absent: its times stay as they are. */
+  /**
+   * Returns the candidate with the seed, plan and span of an input. If absent, the candidate's times are
+   * never moved.
+   */
   withPlanOf?(candidate: C, input: SystemInput): C;
 }
 
-/** How many of the candidates that passed are kept: the last ones are the nearest to the smallest run. */
+/** The number of passing candidates that are kept. The latest ones are the closest to the smallest run. */
 const PASSED_KEPT = 20;
 
 /** The search for a smaller run that fails in the same way. */
 export class RunShrinking<C, T extends ProcessTypes> implements ShrinkSearch {
   private readonly start: C;
   private readonly candidates: Candidates<C, T>;
-  /** Null until the run has been shown to fail although nothing but its file is left of it. */
+  /** The shrinker. It is null until the original failure has been reproduced from its scenario alone. */
   private shrinker: Shrinker<C, Violation> | null = null;
-  private hopeless = false;
-  /** What has replaced the result of the shrinker; null until its robustness is known. */
+  private isUnreproducible = false;
+  /**
+   * The more robust variant that replaces the shrinker's result, or null until robustness has been measured.
+   */
   private robust: (Failing<C, Violation> & { readonly robustness: Robustness }) | null = null;
-  /** The smallest failure for which {@link RunShrinking.best} was made, and what it is as a run. */
+  /**
+   * A cache for {@link RunShrinking.best}: the failure that it was last computed for, and the resulting run.
+   */
   private bestRun: { readonly of: Failing<C, Violation>; readonly run: ShrunkRun } | null = null;
   /** Whether a failing candidate could be written to a file. */
   private isWritable = false;
@@ -54,7 +65,8 @@ export class RunShrinking<C, T extends ProcessTypes> implements ShrinkSearch {
     const { shrinker } = this;
     if (shrinker === null || !this.isWritable) return null;
     const best = this.robust ?? shrinker.best;
-    // To draw and to print a plan takes as long as many a candidate's run, and it is asked for after each of them.
+    // Generating and printing a plan can take as long as a candidate's run, and this getter is called after
+    // each one.
     if (this.bestRun?.of !== best) {
       const file = this.candidates.fileOf(best.candidate);
       if (file === null) return null;
@@ -68,16 +80,16 @@ export class RunShrinking<C, T extends ProcessTypes> implements ShrinkSearch {
   }
 
   async step(yieldNow: YieldNow): Promise<boolean> {
-    if (this.hopeless) return false;
+    if (this.isUnreproducible) return false;
     if (this.shrinker === null) {
-      const failure = await this.tried(this.start, yieldNow);
-      if (failure === null) this.hopeless = true;
+      const failure = await this.tryCandidate(this.start, yieldNow);
+      if (failure === null) this.isUnreproducible = true;
       else this.shrinker = this.candidates.search({ candidate: this.start, failure });
       return failure !== null;
     }
     const { next } = this.shrinker;
     if (next === null) return false;
-    this.shrinker.tell(await this.tried(next, yieldNow));
+    this.shrinker.tell(await this.tryCandidate(next, yieldNow));
     return true;
   }
 
@@ -95,12 +107,12 @@ export class RunShrinking<C, T extends ProcessTypes> implements ShrinkSearch {
     };
     for await (const { input, robustness } of robustPlans(start, fails)) {
       const candidate = this.robust === null ? shrunk.candidate : candidateOf(input);
-      const failure = this.robust === null ? shrunk.failure : await this.tried(candidate, yieldNow);
+      const failure = this.robust === null ? shrunk.failure : await this.tryCandidate(candidate, yieldNow);
       if (failure === null) break;
       this.robust = { candidate, failure, robustness };
     }
     if (this.robust === null || this.robust.candidate === shrunk.candidate) return;
-    // The runs that passed have the old times: they would differ from this one in that alone.
+    // The passing runs so far have the old times, so they would differ from this one in that alone.
     this.passed.length = 0;
     for (const input of withoutOneItem(candidates.inputOf(this.robust.candidate))) {
       const candidate = candidateOf(input);
@@ -117,10 +129,11 @@ export class RunShrinking<C, T extends ProcessTypes> implements ShrinkSearch {
   }
 
   /**
-   * How a candidate fails; null if it does not, or otherwise, or could not be written to a file. The last is no matter before
-   * one has been found that could: the requests of a busy run fill more than a file may hold, until it has been cut short.
+   * Runs a candidate and returns its violation. Returns null if it passes, fails differently, or cannot be
+   * written as a file. The last condition applies only once some candidate could be written, because a busy
+   * run has too many requests for a file until it is shortened.
    */
-  private async tried(candidate: C, yieldNow: YieldNow): Promise<Violation | null> {
+  private async tryCandidate(candidate: C, yieldNow: YieldNow): Promise<Violation | null> {
     const failure = await this.violationOf(candidate, yieldNow);
     if (failure === null && this.passed.push(candidate) > PASSED_KEPT) this.passed.shift();
     if (failure === null || failure === undefined || !this.candidates.isSame(failure)) return null;
@@ -130,7 +143,10 @@ export class RunShrinking<C, T extends ProcessTypes> implements ShrinkSearch {
     return failure;
   }
 
-  /** The violation of a candidate's run; null if there is none, undefined if there is no such run. */
+  /**
+   * Returns the violation of a candidate's run: null if it passes, and undefined if the candidate is not a
+   * valid run.
+   */
   private async violationOf(candidate: C, yieldNow: YieldNow): Promise<Violation | null | undefined> {
     try {
       const world = createWorld(this.candidates.specOf(candidate));
@@ -143,7 +159,7 @@ export class RunShrinking<C, T extends ProcessTypes> implements ShrinkSearch {
   }
 }
 
-/** The input without one of its last faults or requests. */
+/** Returns variants of the input, each without one of its last faults or requests. */
 function withoutOneItem(input: SystemInput): SystemInput[] {
   const { plan } = input;
   const last = (items: readonly unknown[]): number[] => [...items.keys()].slice(-PASSED_KEPT / 2);

@@ -23,7 +23,7 @@ const run = (...argv: string[]): Promise<number> => sandbox.run(bench, ...argv);
 const document = (): unknown => JSON.parse(sandbox.stdout);
 
 describe('a run that fails', () => {
-  it('is made small, with what is left in files beside its trace', async () => {
+  it("is shrunk, and the shrunk run's files are written beside its trace", async () => {
     expect(await run('--seed', '7')).toBe(1);
     expect(sandbox.stdout).toMatch(
       /\nShrunk to .* in 20 runs, .*\n(?: .*\n)* .* ctrl3 .*receives vote-response/,
@@ -36,7 +36,7 @@ describe('a run that fails', () => {
     expect(sandbox.stdout).toContain('npm run sim -- replay reports/out/chaos-7/shrunk/trace.jsonl');
   });
 
-  it('tells programs how small it is, and where the files are', async () => {
+  it('reports the shrunk size and the paths of the files in JSON', async () => {
     expect(await run('--seed', '7', '--json')).toBe(1);
     const { plan, shrunk } = runDocumentSchema.parse(document());
     expect(plan.shrunkFaults).toBe(shrunk?.faults);
@@ -56,7 +56,7 @@ describe('a run that fails', () => {
     ]);
   });
 
-  it('is left as it is with --no-shrink, and where nothing comes of it', async () => {
+  it('is left unshrunk with --no-shrink, and if shrinking finds nothing', async () => {
     expect(await run('--seed', '7', '--no-shrink')).toBe(1);
     expect(sandbox.stdout).not.toContain('Shrunk');
     bench.shrinks = 0;
@@ -64,7 +64,7 @@ describe('a run that fails', () => {
     expect(runDocumentSchema.parse(document()).shrunk).toBeUndefined();
   });
 
-  it('is not made smaller again if it is what shrinking has left, but for who asks for that', async () => {
+  it('is not shrunk again if it is already a shrunk scenario, unless that is requested', async () => {
     const shrunk = ['--scenario', './chaos-shrunk', '--seed', '7'];
     expect(await run(...shrunk)).toBe(1);
     expect(sandbox.stdout).toContain(
@@ -84,7 +84,7 @@ describe('a run that fails', () => {
     }
   });
 
-  it('is given no more time than there is: the best so far counts', async () => {
+  it('stops shrinking at the time limit, and keeps the best result so far', async () => {
     sandbox.tickMs = 100;
     expect(await run('--seed', '7', '--json', '--shrink-for', '2s')).toBe(1);
     const { shrunk } = runDocumentSchema.parse(document());
@@ -92,7 +92,7 @@ describe('a run that fails', () => {
     expect(shrunk?.runs).toBeLessThan(20);
   });
 
-  it('is searched no further after Ctrl-C: the best so far counts, and so does the verdict', async () => {
+  it('stops shrinking on Ctrl-C, and keeps the best result so far and the verdict', async () => {
     let yields = 0;
     sandbox.onYield = () => {
       if ((yields += 1) === 12) sandbox.pressCtrlC();
@@ -105,7 +105,7 @@ describe('a run that fails', () => {
 });
 
 describe('a campaign', () => {
-  it('makes the first failure of each kind small', async () => {
+  it('shrinks the first failure of each kind', async () => {
     bench.outcome = (seed) => {
       const result = resultOf(seed, Number(seed) > 1);
       if (result.violation === null || seed !== 4) return result;
@@ -125,7 +125,7 @@ describe('a campaign', () => {
     );
   });
 
-  it('makes ten kinds small at most', async () => {
+  it('shrinks at most ten kinds of failure', async () => {
     bench.outcome = (seed) => {
       const result = resultOf(seed, true);
       if (result.violation === null) return result;
@@ -141,7 +141,7 @@ describe('a campaign', () => {
     ]);
   });
 
-  it('is reported although what it was shrunk to could not be written', async () => {
+  it('is reported even if a shrunk run could not be written', async () => {
     bench.outcome = (seed) => resultOf(seed, seed === 2);
     const directory = join(sandbox.directory, 'reports/out/chaos-2');
     sandbox.onYield = () => {
@@ -154,7 +154,7 @@ describe('a campaign', () => {
     expect(sandbox.stderr).toContain('reports/out/chaos-2');
   });
 
-  it('makes nothing small that Ctrl-C has ended', async () => {
+  it('shrinks nothing after Ctrl-C', async () => {
     sandbox.tickMs = 100;
     bench.outcome = (seed) => resultOf(seed, seed === 1);
     sandbox.onYield = () => {

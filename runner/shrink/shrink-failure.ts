@@ -16,8 +16,8 @@ import { smallestRun } from './smallest-run.ts';
 import type { FailedRun } from './smallest-run.ts';
 
 /**
- * Whether a failure of a scenario is to be made smaller. What shrinking has left is run to see the failure, so that is only done
- * for who asks for it.
+ * Whether a failure of this scenario should be shrunk. A scenario that is already shrunk is usually run just
+ * to see the failure, so it is shrunk again only on request.
  */
 export function isToBeShrunk(
   { shrinkMs, shrinksAgain = false }: Pick<RunOptions, 'shrinkMs' | 'shrinksAgain'>,
@@ -49,17 +49,20 @@ export async function shrinkFailure(
   return writeShrunk(found.smallest, () => Promise.resolve(found.prepared), { name, seed }, options, host);
 }
 
-/** The directory of the files that a failure has, as a path from the current one. */
+/** Returns the directory of a failure's files, relative to the current directory. */
 export function shrunkDirectory(scenario: string, seed: Seed, { out }: Pick<RunOptions, 'out'>): string {
   return join(out, runDirectory(scenario, seed));
 }
 
-/** Its seed is seldom that of the failure: a command with neither is not mistaken for one that makes another run. */
+/**
+ * Matches a scenario that stores its seed. That seed is rarely the original failure's, so its command omits
+ * `--seed` to avoid confusing the two.
+ */
 const HOLDS_SEED = /^seed:/m;
 
 /**
- * Writes the smallest run that was found: its scenario file, its trace and its report. `preparedOf`: the run that its file
- * describes. `original`: the run that it was made from.
+ * Writes the scenario file, trace and report of a shrunk run. `preparedOf` returns the run that the file
+ * describes, and `original` identifies the run that was shrunk.
  */
 export async function writeShrunk(
   smallest: SmallestRun,
@@ -72,13 +75,13 @@ export async function writeShrunk(
   const absolute = resolve(host.directory, directory);
   const inputs = new ProtectedFiles(inputsOfRun(options), host.directory);
   setAside(absolute, inputs, ['scenario.yaml', 'shrunk']);
-  const file = join(directory, basename(inputs.spared(join(absolute, 'scenario.yaml'))));
+  const file = join(directory, basename(inputs.unprotectedPath(join(absolute, 'scenario.yaml'))));
   writeFileWhole(resolve(host.directory, file), smallest.text);
   const bug = options.mutant === null ? [] : ['--mutant', options.mutant];
   const rerun = ['--scenario', file, ...bug];
   const { seed, nearestPass, ending, realMs } = smallest;
   const prepared = await preparedOf(file);
-  // Who has pressed Ctrl-C waits for the end.
+  // After Ctrl-C the user is waiting for the command to end, so skip the analysis.
   const explainMs = ending === 'interrupted' ? 0 : Math.max(0, options.shrinkMs - realMs);
   const progress = host.progress.explanation(explainMs);
   const { report, context } = await execute(() => prepared, {

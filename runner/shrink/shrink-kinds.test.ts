@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { CampaignFailure } from '../../reports/index.ts';
 import { sampleViolation } from '../../reports/testing/sample.ts';
-import { SoonestFailures } from './shrink-kinds.ts';
+import { ShortestFailures } from './shrink-kinds.ts';
 
 const failure = (seed: number, message: string, events: number): CampaignFailure => ({
   seed,
@@ -12,10 +12,10 @@ const failure = (seed: number, message: string, events: number): CampaignFailure
   files: {},
 });
 
-it('shrinks of each kind the failure that came after the fewest events, whatever came in which part', () => {
+it('shrinks the failure with the fewest events of each kind, however the failures are split into parts', () => {
   const first = [failure(2, '4 of 3 chairs are sold', 900), failure(3, 'an order is lost', 50)];
   const next = [failure(5, '2 of 1 chairs are sold', 300), failure(6, '7 of 5 chairs are sold', 300)];
-  const seeds = ({ all }: SoonestFailures): unknown[] => all.map(({ seed }) => seed);
-  expect(seeds(new SoonestFailures([...first, ...next]))).toEqual([5, 3]);
-  expect(seeds(new SoonestFailures(next, new SoonestFailures(first)))).toEqual([5, 3]);
+  const seeds = ({ all }: ShortestFailures): unknown[] => all.map(({ seed }) => seed);
+  expect(seeds(new ShortestFailures([...first, ...next]))).toEqual([5, 3]);
+  expect(seeds(new ShortestFailures(next, new ShortestFailures(first)))).toEqual([5, 3]);
 });

@@ -6,14 +6,20 @@ import type { Host } from '../host/host.ts';
 import type { Interrupt } from '../host/interrupt.ts';
 import { isToBeShrunk, shrinkFailure } from './shrink-failure.ts';
 
-/** Kinds of failure that are shrunk, a minute for each. For another one, run its seed. */
+/**
+ * The maximum number of failure kinds that a campaign shrinks, at up to a minute each. To shrink another one,
+ * run its seed.
+ */
 const KINDS_SHRUNK = 10;
 
-/** The failures to be shrunk: of each kind the one that came after the fewest events, since it mostly needs least. */
-export class SoonestFailures {
+/**
+ * Selects the failures to shrink: of each kind, the one with the fewest events, since it usually shrinks
+ * furthest.
+ */
+export class ShortestFailures {
   private readonly chosen: ReadonlyMap<string, CampaignFailure>;
 
-  constructor(failures: readonly CampaignFailure[], before?: SoonestFailures) {
+  constructor(failures: readonly CampaignFailure[], before?: ShortestFailures) {
     const chosen = new Map(before?.chosen);
     for (const failure of failures) {
       const kind = signatureOf(failure.violation);
@@ -34,8 +40,8 @@ export class SoonestFailures {
 }
 
 /**
- * The campaign, with the soonest failure of each kind made small, up to {@link KINDS_SHRUNK}. Nothing is done where it was
- * asked not to, and nothing more once Ctrl-C has been pressed.
+ * Returns the summary with the shortest failure of each kind shrunk, for up to {@link KINDS_SHRUNK} kinds. It
+ * does nothing if shrinking is disabled, and stops on Ctrl-C.
  */
 export async function withShrunkKinds(
   summary: CampaignSummary,
@@ -45,7 +51,7 @@ export async function withShrunkKinds(
   interrupt: Pick<Interrupt, 'pressed'>,
 ): Promise<CampaignSummary> {
   if (!isToBeShrunk(options, scenario)) return summary;
-  const soonest = new SoonestFailures(summary.failures);
+  const soonest = new ShortestFailures(summary.failures);
   const failures: CampaignFailure[] = [];
   for (const failure of summary.failures) {
     const { seed, violation } = failure;

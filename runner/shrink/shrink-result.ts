@@ -1,6 +1,6 @@
 import type { ShrunkReport } from '../../reports/index.ts';
 
-/** The smallest run that was found to fail as another one did, as plain data: its scenario's text gives it again. */
+/** The result of shrinking as plain data. The text of its scenario reproduces the run. */
 export type SmallestRun = Pick<
   ShrunkReport,
   | 'seed'

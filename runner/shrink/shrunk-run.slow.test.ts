@@ -9,7 +9,7 @@ const LAUNCHER = fileURLToPath(new URL('../../cli/launch.mjs', import.meta.url))
 const BUG = ['--mutant', 'vote-twice-same-term'];
 
 it(
-  'what is left of a known bug is a scenario that violates the same, and a trace that replays',
+  'a known bug shrinks to a scenario that violates the same property, and to a trace that replays',
   { timeout: 120_000 },
   () => {
     const sandbox = new Sandbox();

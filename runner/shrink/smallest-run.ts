@@ -5,33 +5,33 @@ import type { OpenScenario, PreparedRun, ShrinkSearch } from '../backend/simulat
 import type { Host } from '../host/host.ts';
 import type { Interrupt } from '../host/interrupt.ts';
 import type { YieldNow } from '../host/slices.ts';
-import { OutOfTime, inTime, limited } from '../host/time-limit.ts';
+import { OutOfTime, orOnTimeout, withTimeLimit } from '../host/time-limit.ts';
 import type { SmallestRun } from './shrink-result.ts';
 
-/** A run that failed, to be made smaller. */
+/** A failed run that is to be shrunk. */
 export interface FailedRun {
   readonly prepared: PreparedRun;
   readonly violation: Violation;
 }
 
 /**
- * The shares of the time after which the search ends, the search for robust timings, and the comparison with runs that pass. The
- * rest is for the explanation.
+ * The fractions of the time limit at which shrinking, the search for robust timings, and the comparison with
+ * passing runs end. The rest is for analysing the violation.
  */
-const SEARCHED = 0.75;
-const MADE_ROBUST = 0.85;
-const COMPARED = 0.9;
+const SHRINK_END = 0.75;
+const ROBUSTNESS_END = 0.85;
+const COMPARISON_END = 0.9;
 
-/** Which failure is made smaller. */
+/** The scenario of a failure that is shrunk, and the directory for the result. */
 interface ShrunkFrom {
   readonly scenario: OpenScenario;
-  /** Where the file of the smallest run will be, as an absolute path. */
+  /** The absolute path of the directory that will hold the shrunk scenario. */
   readonly directory: string;
 }
 
 /**
- * Looks for the smallest run that fails as this one does, within the time that the options allow. Ctrl-C ends the search and keeps
- * the smallest so far. Null if the run cannot be written as a scenario file.
+ * Shrinks a failed run within the options' time limit. Ctrl-C ends the search and keeps the smallest run so
+ * far. Returns null if the run cannot be written as a scenario file.
  */
 export async function smallestRun(
   { prepared, violation }: FailedRun,
@@ -43,20 +43,22 @@ export async function smallestRun(
   const shrinking = scenario.shrink(prepared.seed, violation, directory);
   const start = host.clock();
   const elapsed = (): number => host.clock() - start;
-  const ending = await searched(shrinking, options, host, interrupt, elapsed);
+  const ending = await shrinkUntilDone(shrinking, options, host, interrupt, elapsed);
   const yieldNow: YieldNow = async () => {
     await host.yieldNow();
-    if (interrupt.pressed() || elapsed() >= MADE_ROBUST * options.shrinkMs) throw new OutOfTime();
+    if (interrupt.pressed() || elapsed() >= ROBUSTNESS_END * options.shrinkMs) throw new OutOfTime();
   };
-  await inTime(() => shrinking.makeRobust(yieldNow), undefined);
+  await orOnTimeout(() => shrinking.makeRobust(yieldNow), undefined);
   const { best } = shrinking;
   if (best === null) return null;
-  const comparing = limited(
+  const comparing = withTimeLimit(
     () => host.clock(),
-    COMPARED * options.shrinkMs - elapsed(),
+    COMPARISON_END * options.shrinkMs - elapsed(),
     () => host.yieldNow(),
   );
-  const nearestPass = interrupt.pressed() ? null : await inTime(() => shrinking.nearestPass(comparing), null);
+  const nearestPass = interrupt.pressed()
+    ? null
+    : await orOnTimeout(() => shrinking.nearestPass(comparing), null);
   const realMs = elapsed();
   const smallest: SmallestRun = {
     seed: best.prepared.seed,
@@ -73,7 +75,7 @@ export async function smallestRun(
   return { smallest, prepared: best.prepared };
 }
 
-async function searched(
+async function shrinkUntilDone(
   shrinking: ShrinkSearch,
   options: Pick<RunOptions, 'shrinkMs'>,
   host: Host,
@@ -81,7 +83,7 @@ async function searched(
   elapsed: () => number,
 ): Promise<ShrunkReport['ending']> {
   const progress = host.progress.shrinking(options.shrinkMs);
-  const over = (): boolean => pressed() || elapsed() >= SEARCHED * options.shrinkMs;
+  const over = (): boolean => pressed() || elapsed() >= SHRINK_END * options.shrinkMs;
   const yieldNow: YieldNow = async () => {
     const prepared = shrinking.best?.prepared;
     const best =

@@ -40,7 +40,7 @@ describe('the default scenario', () => {
     { nodes: 9 },
     { durationMicros: MINUTE },
     { properties: ['converges-in-3s', 'vote-sound', 'no-crash'] },
-  ])('runs as it is with %j', (changes) => {
+  ])('runs unchanged with %j', (changes) => {
     expect(open('chaos', changes).notes).toEqual([]);
     expect(planOf('chaos', changes)).toEqual(planOf(DEFAULT_FILE, changes));
   });
@@ -50,7 +50,7 @@ describe('the default scenario', () => {
     { nodes: 26 },
     { durationMicros: 59 * SECOND },
     { properties: ['vote-sound', 'figure-eight'] },
-  ])('runs the mixture under its own name, and says so, with %j', (changes) => {
+  ])('is replaced by the fallback scenario under the same name, with a note, for %j', (changes) => {
     expect(open('chaos', changes)).toMatchObject({
       name: 'chaos',
       notes: [expect.stringContaining('the default'), expect.stringContaining('scenario swarm')],
@@ -77,7 +77,7 @@ describe('the default scenario', () => {
     expect(sandbox.stdout).toMatch(/– status convergence +not exercised/);
   });
 
-  it('runs the scenario that finds a known bug, or the mixture where the options do not fit that', () => {
+  it("is replaced by a known bug's scenario, or by the fallback if the options do not fit that one", () => {
     sandbox.mutant = 'join-not-reserved';
     expect(open('chaos').name).toBe('chaos');
     expect(planOf('chaos')).toEqual(planOf('two-clusters-one-node'));

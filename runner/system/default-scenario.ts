@@ -1,21 +1,22 @@
 import type { CommonScenario, ScenarioChoices } from '../../sim/index.ts';
 import { DEFAULT_SYSTEM } from '../built-in/default-system.ts';
 import type { Mutant } from '../backend/mutant-catalogue.ts';
-import { scenarioNamed } from '../files/scenario-loader.ts';
+import { loadScenario } from '../files/scenario-loader.ts';
 
-/** A scenario, and what the user has to know about its choice. */
+/** The scenario that was chosen to run, with notes that explain the choice to the user. */
 export interface ChosenScenario {
   readonly scenario: CommonScenario;
-  /** The name of the scenario that runs under that of the default; absent: the default itself runs. */
+  /** The name of the scenario that runs in place of the default. Absent if the default itself runs. */
   readonly substitute?: string;
   readonly notes: readonly string[];
 }
 
 /**
- * What runs under the name of the default scenario. With a known bug, that is the scenario that finds it; with options that
- * the default has no room for, a mixture that takes any. The name stays, because scripts find the output by it.
+ * Chooses the scenario that runs under the default's name. With a known bug, that is the scenario that finds
+ * the bug. With options that the default does not support, it is a fallback that accepts any. The name stays,
+ * because scripts find the output by it.
  *
- * @param root the directory from which known bugs name scenario files
+ * @param root the directory to which the scenario paths of known bugs are relative
  */
 export function defaultScenario(
   choices: ScenarioChoices,
@@ -24,7 +25,7 @@ export function defaultScenario(
 ): ChosenScenario {
   const { form, catalogue, fallback, obstacleToDefault } = DEFAULT_SYSTEM;
   const { standard: name } = catalogue;
-  const read = (nameOrPath: string): CommonScenario => scenarioNamed(nameOrPath, form, catalogue, root);
+  const read = (nameOrPath: string): CommonScenario => loadScenario(nameOrPath, form, catalogue, root);
   const instead = (other: CommonScenario, reason: string): ChosenScenario => ({
     scenario: { ...other, name },
     substitute: other.name,

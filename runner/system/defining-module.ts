@@ -4,11 +4,11 @@ import type { DefinedSystem } from '../../sim/index.ts';
 import { CommandError } from '../host/command-error.ts';
 import { loadSystem } from './load-system.ts';
 import type { LoadedSystem } from '../backend/loaded-system.ts';
-import { placesInFiles } from '../host/stack-places.ts';
+import { parseStackLocations } from '../host/stack-places.ts';
 
 /**
- * Finds the module that exports a system by default, for a system that a test has imported. `isSame` says whether the
- * system of a module is that one. Null if no module exports it: then the command cannot load it either.
+ * Finds the module whose default export is a system that a test has imported. `isSame` tells whether a loaded
+ * system is that one. Returns null if no module exports it, in which case the command cannot load it either.
  */
 export async function definingModule(
   { definedAt = '' }: DefinedSystem,
@@ -16,9 +16,9 @@ export async function definingModule(
   isSame: (loaded: LoadedSystem) => boolean | Promise<boolean>,
 ): Promise<LoadedSystem | null> {
   // The first line is the message, the second the function that defines systems.
-  const callers = placesInFiles(definedAt.split('\n').slice(2));
+  const callers = parseStackLocations(definedAt.split('\n').slice(2));
   for (const file of new Set(callers.map(({ position }) => resolve(position.file)))) {
-    // A test, or a module that only helps to define systems. To bundle it would take seconds, with all that a test imports.
+    // Skip a test or a helper module. Bundling it with all its imports would take seconds.
     if (!EXPORTS_DEFAULT.test(readFileSync(file, 'utf8'))) continue;
     const path = relative(directory, file).split(sep).join('/');
     try {
@@ -26,7 +26,7 @@ export async function definingModule(
       if (await isSame(loaded)) return loaded;
     } catch (error) {
       if (!(error instanceof CommandError)) throw error;
-      // What it exports is no system: the next caller may be the one.
+      // This module's export is not a system, but the next caller's may be.
     }
   }
   return null;

@@ -9,7 +9,7 @@ import { createBackend } from '../create-backend.ts';
 const EXAMPLE = fileURLToPath(new URL('../../examples/leader-online.ts', import.meta.url));
 const PROPERTY = 'no-controller-lists-its-leader-as-offline';
 
-/** The module's path is quoted, and longer than the word that replaces it. */
+/** The module's path is quoted, and is longer than the name that replaces it. */
 const JOINS = `name: joins
 summary: a controller joins, and crashes later
 system: './leader-online.ts' # the example

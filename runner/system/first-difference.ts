@@ -8,7 +8,7 @@ import { inSlices } from '../run/run-world.ts';
 /** A message or a note of a node. */
 interface Output {
   readonly from: string;
-  /** Null for a note. */
+  /** The receiver, or null for a note. */
   readonly to: string | null;
   readonly payload: unknown;
 }
@@ -25,7 +25,7 @@ const SERVER_READS_MACHINE =
 const PROGRAM_READS_MACHINE =
   'Both runs were the same until then. Look for a native addon that does more than compute, or a mock that keeps data in a module-level variable.';
 
-/** Executes a run of programs twice more, and says where the two first differ. */
+/** Executes a run of programs twice more, and describes where the two executions first differ. */
 export async function causesOfDifference(spec: () => RunSpec<ProcessTypes>): Promise<readonly string[]> {
   const [first, second] = [await outputsOf(spec()), await outputsOf(spec())];
   // A violation ends one of the runs early.
@@ -61,7 +61,10 @@ async function outputsOf(spec: RunSpec<ProcessTypes>): Promise<readonly Output[]
   return outputs;
 }
 
-/** For data from a server: the last data that its client has sent on that connection. */
+/**
+ * Returns the request that a server's response belongs to: the last data that the client sent on that
+ * connection.
+ */
 function requestBefore({ payload: response }: Output, earlier: readonly Output[]): Output | undefined {
   if (!isSegment(response) || response.kind !== 'data' || response.to !== 'client') return undefined;
   return earlier.findLast(

@@ -6,13 +6,16 @@ type Callable = (...values: unknown[]) => unknown;
 const LATER = 3_661_001;
 
 const later = (time: unknown): unknown => Number(time) + LATER;
-const asItIs = (value: unknown): unknown => value;
+const unchanged = (value: unknown): unknown => value;
 
-const CLOCK = "Use the 'now' argument of start and step.";
-const CHANCE = 'For a random time, set a timer with a range; for an id, use the incarnation.';
-const DELAY = "Use a timer of the process: 'out.setTimer'.";
+const CLOCK_HINT = "Use the 'now' argument of start and step.";
+const RANDOM_HINT = 'For a random time, set a timer with a range; for an id, use the incarnation.';
+const TIMER_HINT = "Use a timer of the process: 'out.setTimer'.";
 
-/** Clocks, random numbers and delays, by the object that has them. `Date` is seen to separately. */
+/**
+ * The clocks, random sources and timers that a pure process must not call, each with its owner and a hint.
+ * `Date` is handled separately.
+ */
 const SOURCES: readonly (readonly [
   name: string,
   owner: object,
@@ -20,29 +23,29 @@ const SOURCES: readonly (readonly [
   remedy: string,
   resultOf: (value: unknown) => unknown,
 ])[] = [
-  ['Math.random', Math, 'random', CHANCE, asItIs],
-  ['performance.now', performance, 'now', CLOCK, later],
-  ['crypto.randomUUID', crypto, 'randomUUID', CHANCE, asItIs],
-  ['crypto.getRandomValues', crypto, 'getRandomValues', CHANCE, asItIs],
-  ['setTimeout', globalThis, 'setTimeout', DELAY, asItIs],
-  ['setInterval', globalThis, 'setInterval', DELAY, asItIs],
-  ['setImmediate', globalThis, 'setImmediate', DELAY, asItIs],
+  ['Math.random', Math, 'random', RANDOM_HINT, unchanged],
+  ['performance.now', performance, 'now', CLOCK_HINT, later],
+  ['crypto.randomUUID', crypto, 'randomUUID', RANDOM_HINT, unchanged],
+  ['crypto.getRandomValues', crypto, 'getRandomValues', RANDOM_HINT, unchanged],
+  ['setTimeout', globalThis, 'setTimeout', TIMER_HINT, unchanged],
+  ['setInterval', globalThis, 'setInterval', TIMER_HINT, unchanged],
+  ['setImmediate', globalThis, 'setImmediate', TIMER_HINT, unchanged],
 ];
 
 /**
- * Calls a synchronous function with a shifted clock, and reports its calls of clocks and random numbers. Whatever
- * depends on them comes out differently than before.
+ * Calls a synchronous function with a shifted clock, and reports its calls of clocks and random numbers. Any
+ * result that depends on them then differs from an earlier call.
  */
-export function withImpureCalls<R>(action: () => R, called: (call: ImpureCall) => void): R {
+export function withImpureCalls<R>(action: () => R, onCall: (call: ImpureCall) => void): R {
   const restore = [
-    replaced(globalThis, 'Date', dateLater(called)),
+    replaceProperty(globalThis, 'Date', dateLater(onCall)),
     ...SOURCES.map(([name, owner, key, hint, resultOf]) => {
       const real = Reflect.get(owner, key) as Callable;
       const replacement = (...values: unknown[]): unknown => {
-        called({ name, remedy: hint, at: errorOf(name, replacement) });
+        onCall({ name, remedy: hint, at: errorOf(name, replacement) });
         return resultOf(Reflect.apply(real, owner, values));
       };
-      return replaced(owner, key, replacement);
+      return replaceProperty(owner, key, replacement);
     }),
   ];
   try {
@@ -52,17 +55,17 @@ export function withImpureCalls<R>(action: () => R, called: (call: ImpureCall) =
   }
 }
 
-function dateLater(called: (call: ImpureCall) => void): DateConstructor {
+function dateLater(onCall: (call: ImpureCall) => void): DateConstructor {
   const real = Date;
   const report = (name: string, callee: Callable): number => {
-    called({ name, remedy: CLOCK, at: errorOf(name, callee) });
+    onCall({ name, remedy: CLOCK_HINT, at: errorOf(name, callee) });
     return real.now() + LATER;
   };
   const now = (): number => report('Date.now', now);
   const apply = (): string => new real(report('Date', apply)).toString();
-  const construct = (_target: unknown, values: unknown[], made: Callable): Date => {
+  const construct = (_target: unknown, values: unknown[], newTarget: Callable): Date => {
     const given = values.length > 0 ? values : [report('new Date', construct as Callable)];
-    return Reflect.construct(real, given, made) as Date;
+    return Reflect.construct(real, given, newTarget) as Date;
   };
   const get = (_target: unknown, key: string | symbol): unknown =>
     key === 'now' ? now : (Reflect.get(real, key) as unknown);
@@ -76,8 +79,8 @@ function errorOf(name: string, callee: Callable): Error {
   return error;
 }
 
-/** Puts a value in the place of another one. Returns what puts that back. */
-function replaced(owner: object, key: string, value: unknown): () => void {
+/** Replaces a property of an object, and returns a function that restores it. */
+function replaceProperty(owner: object, key: string, value: unknown): () => void {
   const own = Object.getOwnPropertyDescriptor(owner, key);
   Object.defineProperty(owner, key, { value, configurable: true, writable: true });
   return () => {

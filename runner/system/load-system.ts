@@ -17,16 +17,19 @@ import { DEFAULT_SYSTEM } from '../built-in/default-system.ts';
 import { expectMutants } from '../backend/expect-mutants.ts';
 import { Release } from '../upgrade/release.ts';
 import type { UpgradeFrom } from '../upgrade/release.ts';
-import { upgradedNodes } from '../upgrade/upgraded-nodes.ts';
+import { describeUpgradedNodes } from '../upgrade/upgraded-nodes.ts';
 import { bugsOf } from './own-files.ts';
-import { ModulePlaces } from './module-places.ts';
+import { ModuleSourceMap } from './module-places.ts';
 import { MODULE_META, metaOf, moduleMeta } from './module-meta.ts';
-import { RecordedInputs } from './recorded-inputs.ts';
+import { InputRecorder } from './recorded-inputs.ts';
 import { stackInFiles } from '../host/stack-places.ts';
 import { SHIPPED } from '../files/system-path.ts';
 import type { LoadedSystem } from '../backend/loaded-system.ts';
 
-/** What a module gets when it imports Lockstep: the very code that runs it, so that there is one of everything. */
+/**
+ * The modules that a user's system gets when it imports Lockstep. They are the running code itself, so that
+ * no class or constant exists twice.
+ */
 const PROVIDED: ReadonlyMap<string, unknown> = new Map<string, unknown>([
   ['lockstep', lockstep],
   ['lockstep/raft', raft],
@@ -34,11 +37,13 @@ const PROVIDED: ReadonlyMap<string, unknown> = new Map<string, unknown>([
 ]);
 
 /**
- * Loads the system that a module of TypeScript or JavaScript exports by default. It is bundled in memory: nothing is
- * written, and the packages that it imports are found from where it is. `mutant`: the id of a known bug that it is to have.
- * `from`: the release that its programs begin with. `prepare`: loads its programs.
+ * Loads the system that a TypeScript or JavaScript module exports by default. The module is bundled in
+ * memory, and its packages are resolved from its own folder.
  *
- * @throws {CommandError} of kind `system` with the place in the user's code
+ * @param mutant the id of a known bug to patch in
+ * @param from the release that the programs start with
+ * @param prepare loads the system's programs
+ * @throws {CommandError} of kind `system`, with the position in the user's code
  */
 export async function loadSystem(
   path: string,
@@ -49,14 +54,14 @@ export async function loadSystem(
 ): Promise<LoadedSystem> {
   if (path.startsWith(SHIPPED)) return shippedSystem(path);
   const file = resolve(directory, path);
-  if (!existsSync(file)) throw fault(`there is no such file (looked for ${file})`, { file: path });
+  if (!existsSync(file)) throw systemError(`there is no such file (looked for ${file})`, { file: path });
   if (statSync(file).isDirectory())
-    throw fault('it is a folder: name the file of the module', { file: path });
-  const changed = mutant === null ? new Map<string, string>() : await withBug(path, directory, mutant);
+    throw systemError('it is a folder: name the file of the module', { file: path });
+  const changed = mutant === null ? new Map<string, string>() : await patchedFiles(path, directory, mutant);
   const { code, map } = await bundledModule(file, path, changed);
-  const places = new ModulePlaces({ file, path, map });
-  const inputs = new RecordedInputs(directory, (at) => places.isOwnCode(at));
-  const load = (): Exported => exported(code, { file, path, places, inputs });
+  const places = new ModuleSourceMap({ file, path, map });
+  const inputs = new InputRecorder(directory, (at) => places.isOwnCode(at));
+  const load = (): ModuleExports => evaluateModule(code, { file, path, places, inputs });
   const { system, flow } = load();
   const release = from === undefined ? undefined : await Release.of(from, dirname(file));
   const folderOf: FolderOf = (error) => {
@@ -66,38 +71,44 @@ export async function loadSystem(
   const programs = await prepare(system, folderOf, release).catch((error: unknown) => {
     if (!(error instanceof ProgramError)) throw error;
     const { message, position } = error;
-    if (position === null) throw fault(message, { file: path });
-    throw fault(message, { ...position, file: relative(directory, position.file) });
+    if (position === null) throw systemError(message, { file: path });
+    throw systemError(message, { ...position, file: relative(directory, position.file) });
   });
   return {
     path,
     name: parse(file).name,
     digest: createHash('sha256').update(code).update(programs).digest('hex').slice(0, 16),
     system,
-    ...(release && { upgrade: { commit: release.commit.id, note: upgradedNodes(system, release) } }),
+    ...(release && { upgrade: { commit: release.commit.id, note: describeUpgradedNodes(system, release) } }),
     ...(flow !== undefined && { flow }),
     reload: () => load().system,
     inputs: () => inputs.all,
     stackOf(error) {
       const own = places.stackOf(error);
-      // The stacks of programs name the files themselves.
+      // The stacks of programs name their source files directly.
       return own.length > 0 || system.programs === undefined ? own : stackInFiles(error);
     },
   };
 }
 
-/** A known bug of such a system is in this program. */
+/**
+ * Returns a built-in system for searches, such as `lockstep:raft`. Its known bugs are bundled into this
+ * program.
+ */
 function shippedSystem(path: string): LoadedSystem {
   const { searched, loaded } = DEFAULT_SYSTEM;
   const name = path.slice(SHIPPED.length);
   const system = searched.get(name)?.();
   if (system !== undefined) return { ...loaded, path, name, system };
   const names = [...searched.keys()].map((each) => `${SHIPPED}${each}`);
-  throw fault(`no such built-in system; available: ${names.join(', ')}`, { file: path });
+  throw systemError(`no such built-in system; available: ${names.join(', ')}`, { file: path });
 }
 
-/** The files of a system that a known bug changes, with the bug in them. Only the system itself says where its bugs are. */
-async function withBug(
+/**
+ * Returns the patched content of the files that a known bug changes. The system is loaded first, because only
+ * it knows where its bugs are.
+ */
+async function patchedFiles(
   path: string,
   directory: string,
   mutant: string,
@@ -109,9 +120,12 @@ async function withBug(
     const source = resolve(directory, dirname(path), file);
     const parts = (changed.get(source) ?? readFileSync(source, 'utf8')).split(find);
     if (parts.length !== 2)
-      throw fault(`the bug ${mutant} does not apply to ${file}: ${parts.length - 1} matches of ${find}`, {
-        file: path,
-      });
+      throw systemError(
+        `the bug ${mutant} does not apply to ${file}: ${parts.length - 1} matches of ${find}`,
+        {
+          file: path,
+        },
+      );
     changed.set(source, parts.join(replace));
   }
   return changed;
@@ -157,9 +171,9 @@ async function bundledModule(
             line: location.line,
             column: location.column + 1,
           };
-    if (!first.text.startsWith('Top-level await')) throw fault(first.text, position);
+    if (!first.text.startsWith('Top-level await')) throw systemError(first.text, position);
     const message = 'a system must load synchronously: it cannot use top-level await';
-    throw fault(message, position).withNote(asNode(file));
+    throw systemError(message, position).withNote(programHint(file));
   }
 }
 
@@ -168,17 +182,17 @@ function placeShown(directory: string, found: string, file: string, path: string
   return absolute === file ? path : absolute;
 }
 
-/** What a module is loaded with. */
-interface Loading {
+/** The paths and helpers with which a bundled module is evaluated. */
+interface ModuleContext {
   readonly file: string;
   readonly path: string;
-  readonly places: ModulePlaces;
-  readonly inputs: RecordedInputs;
+  readonly places: ModuleSourceMap;
+  readonly inputs: InputRecorder;
 }
 
-type Exported = Pick<LoadedSystem, 'system' | 'flow'>;
+type ModuleExports = Pick<LoadedSystem, 'system' | 'flow'>;
 
-function exported(code: string, { file, path, places, inputs }: Loading): Exported {
+function evaluateModule(code: string, { file, path, places, inputs }: ModuleContext): ModuleExports {
   const own = createRequire(file);
   const module: { exports: { readonly default?: unknown; readonly flow?: unknown } } = { exports: {} };
   const provide = (name: string): unknown => {
@@ -189,9 +203,9 @@ function exported(code: string, { file, path, places, inputs }: Loading): Export
     return inputs.moduleFor(name, own(name));
   };
   try {
-    // Modules are strict, whatever they are bundled to: a write to something frozen is an error.
+    // Evaluate in strict mode like an ES module, so that a write to a frozen object throws.
     const names = ['require', 'module', 'exports', 'process', MODULE_META];
-    // The line of a script that names its interpreter becomes a comment.
+    // Turn a shebang line into a comment.
     const evaluate = compileFunction(`'use strict';${code.replace(/^#!/, '//')}`, names, {
       filename: places.script,
     });
@@ -200,8 +214,8 @@ function exported(code: string, { file, path, places, inputs }: Loading): Export
   } catch (error) {
     const position = places.stackOf(error)[0]?.position ?? { file: path };
     const text = messageOf(error);
-    // What is wrong with a definition is said by defineSystem itself.
-    throw fault(
+    // `defineSystem` describes an invalid definition itself.
+    throw systemError(
       text.startsWith('defineSystem: ') ? text : `it throws an error when it is loaded: ${text}`,
       position,
       error,
@@ -211,14 +225,14 @@ function exported(code: string, { file, path, places, inputs }: Loading): Export
   if (isDefinedSystem(system)) return { system, ...(typeof flow === 'function' && { flow: flow as Flow }) };
   const found = system === undefined ? 'it has no default export' : 'its default export is not a system';
   const message = `${found}: write export default defineSystem({ nodes, properties })`;
-  throw fault(message, { file: path }).withNote(asNode(file));
+  throw systemError(message, { file: path }).withNote(programHint(file));
 }
 
-/** What to do with a program that defines no system. */
-function asNode(file: string): string {
+/** Returns the hint for a file that is an ordinary program rather than a system. */
+function programHint(file: string): string {
   return `An ordinary program is tested as a node of a system in another file: nodes: { app: program('./${basename(file)}') }`;
 }
 
-function fault(message: string, position: FilePosition, cause?: unknown): CommandError {
+function systemError(message: string, position: FilePosition, cause?: unknown): CommandError {
   return new CommandError('system', message, { position, cause });
 }

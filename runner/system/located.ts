@@ -2,13 +2,13 @@ import { readFileSync } from 'node:fs';
 import { ImpureProcessError, LocatedError, isSettling, withProcesses } from '../../sim/index.ts';
 import type { Process, ProcessTypes, RunSpec } from '../../sim/index.ts';
 import { formatLocation } from '../host/stack-places.ts';
-import type { StackOf, StackPlace } from '../host/stack-places.ts';
+import type { StackOf, StackLocation } from '../host/stack-places.ts';
 
-/** Functions named in a message, from the one that threw the error. */
+/** The maximum number of stack frames that a message names, starting with the innermost. */
 const MAX_LOCATIONS = 4;
 
-/** The same run, in which an error that a process throws says where that was. */
-export function located<T extends ProcessTypes>(spec: RunSpec<T>, stackOf: StackOf): RunSpec<T> {
+/** Wraps the processes of a run so that their errors include the source location. */
+export function withErrorLocations<T extends ProcessTypes>(spec: RunSpec<T>, stackOf: StackOf): RunSpec<T> {
   const { system } = spec;
   const nodes = system.nodes.map((node) =>
     isSettling(node.process) ? node : withProcesses(node, (process) => locatedProcess(process, stackOf)),
@@ -17,13 +17,13 @@ export function located<T extends ProcessTypes>(spec: RunSpec<T>, stackOf: Stack
 }
 
 function locatedProcess<T extends ProcessTypes>(process: Process<T>, stackOf: StackOf): Process<T> {
-  const withPlace = (error: unknown): unknown => {
+  const withLocation = (error: unknown): unknown => {
     if (!(error instanceof Error) || error instanceof ImpureProcessError) return error;
     const places = stackOf(error).slice(0, MAX_LOCATIONS);
     const [innermost] = places;
     if (innermost === undefined) return error;
     const source = readFileSync(innermost.path, 'utf8');
-    return new LocatedError(places.map(inWords).join(', called by '), error, undefined, source);
+    return new LocatedError(places.map(formatFrame).join(', called by '), error, undefined, source);
   };
   return {
     timers: process.timers,
@@ -31,19 +31,19 @@ function locatedProcess<T extends ProcessTypes>(process: Process<T>, stackOf: St
       try {
         return process.start(...input);
       } catch (error) {
-        throw withPlace(error);
+        throw withLocation(error);
       }
     },
     step(state, input, now, out) {
       try {
         return process.step(state, input, now, out);
       } catch (error) {
-        throw withPlace(error);
+        throw withLocation(error);
       }
     },
   };
 }
 
-function inWords({ name, position }: StackPlace): string {
+function formatFrame({ name, position }: StackLocation): string {
   return name === null ? formatLocation(position) : `${name} (${formatLocation(position)})`;
 }

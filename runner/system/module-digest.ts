@@ -17,7 +17,7 @@ export async function digestOfModule(path: string): Promise<string> {
     platform: 'node',
     format: 'esm',
     packages: 'external',
-    // In a checkout of Lockstep, it means the sources.
+    // In a checkout of Lockstep, this name would resolve to its sources.
     external: ['lockstep', 'lockstep/*'],
     legalComments: 'none',
     logLevel: 'silent',

@@ -18,8 +18,9 @@ const LOADERS: Readonly<Record<string, Loader>> = {
 };
 
 /**
- * Keeps `import.meta.url`, `dirname` and `filename` of the user's modules, which a bundle has no more. Paths are written from the
- * folder of the system, so that the code is the same on all machines. `changed`: the texts of files that are not loaded as they are.
+ * Returns an esbuild plugin that preserves `import.meta.url`, `dirname` and `filename` in the user's modules.
+ * Paths are relative to the system's folder, so that the code is the same on all machines. `changed` has the
+ * replacement content of patched files.
  */
 export function moduleMeta(folder: string, changed: ReadonlyMap<string, string>): Plugin {
   return {
@@ -41,7 +42,7 @@ export function moduleMeta(folder: string, changed: ReadonlyMap<string, string>)
   };
 }
 
-/** What stands for `import.meta` in the modules of a system in this folder. */
+/** Returns the function that replaces `import.meta` in the bundled modules of a system in this folder. */
 export function metaOf(folder: string): (name: string) => Pick<ImportMeta, 'url' | 'dirname' | 'filename'> {
   return (name) => {
     const filename = resolve(folder, name);

@@ -2,7 +2,7 @@ import { SourceMap } from 'node:module';
 import type { SourceMapPayload } from 'node:module';
 import { dirname, resolve } from 'node:path';
 import { functionOf } from '../host/stack-places.ts';
-import type { StackPlace } from '../host/stack-places.ts';
+import type { StackLocation } from '../host/stack-places.ts';
 
 /** A module that was bundled in memory. */
 interface BundledModule {
@@ -14,9 +14,9 @@ interface BundledModule {
   readonly map: string;
 }
 
-/** Finds places of the bundled code in the files that it was made from. */
-export class ModulePlaces {
-  /** What stack traces call the bundled code. */
+/** Maps positions in a system's bundled code back to its source files. */
+export class ModuleSourceMap {
+  /** The file name of the bundled code in stack traces. */
   readonly script: string;
   private readonly module: BundledModule;
   private readonly map: SourceMap;
@@ -28,13 +28,13 @@ export class ModulePlaces {
   }
 
   /** The functions of the module that an error has passed through, the innermost first. */
-  stackOf(error: unknown): readonly StackPlace[] {
+  stackOf(error: unknown): readonly StackLocation[] {
     if (!(error instanceof Error) || error.stack === undefined) return [];
     return error.stack.split('\n').flatMap((frame) => {
       const at = frame.indexOf(this.script);
       if (at < 0) return [];
       const [, line, column] = /^:(\d+):(\d+)/.exec(frame.slice(at + this.script.length)) ?? [];
-      return [{ name: functionOf(frame), ...this.placeOf(Number(line), Number(column)) }];
+      return [{ name: functionOf(frame), ...this.locationOf(Number(line), Number(column)) }];
     });
   }
 
@@ -44,7 +44,7 @@ export class ModulePlaces {
     return innermost !== undefined && !/[\\/]node_modules[\\/]/.test(innermost.position.file);
   }
 
-  private placeOf(line: number, column: number): Pick<StackPlace, 'position' | 'path'> {
+  private locationOf(line: number, column: number): Pick<StackLocation, 'position' | 'path'> {
     const { file, path } = this.module;
     const found = this.map.findEntry(line - 1, column - 1);
     if (!('originalSource' in found)) return { position: { file: path }, path: file };

@@ -6,7 +6,7 @@ import { campaignDocumentSchema, runDocumentSchema } from '../../reports/testing
 import { createBackend } from '../create-backend.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
 
-/** A desk, and two who ask it and go on waiting if they hear nothing. */
+/** A desk, and two clients that send it requests and wait indefinitely for a response. */
 const DESK = `import { always, defineSystem } from 'lockstep';
 const desk = { timers: [], start: () => null, step: (state, input, _now, out) => {
   if (input.kind === 'request') out.respond(input.id, input.body);
@@ -53,13 +53,13 @@ const run = (...argv: string[]): Promise<number> => {
   return sandbox.run(createBackend(sandbox.host()), ...argv);
 };
 
-/** Runs a scenario with these lines more. */
+/** Runs a scenario with these additional lines. */
 const scenario = (of: keyof typeof FILES, lines: string, ...argv: string[]): Promise<number> => {
   writeFileSync(join(sandbox.directory, 'it.yaml'), `${FILES[of]}${lines}\n`);
   return run('--scenario', './it.yaml', '--seed', '1', ...argv);
 };
 
-/** What is asked of a desk that is down is lost; while it only pauses, it waits. */
+/** A request to a crashed desk is lost, while a request to a paused one waits. */
 const DOWN = { system: 'crash: desk, for: 8s', cluster: 'crash: ctrl1, for: 8s' };
 const PAUSED = { system: 'pause: { node: desk, for: 8s }', cluster: DOWN.cluster };
 
@@ -68,7 +68,7 @@ describe.each(['system', 'cluster'] as const)('the scenario of a %s', (of) => {
     ['served', '95 %', '40 %', DOWN],
     ['outage', '5s', '19s', PAUSED],
     ['p99', '1.5s', '15s', PAUSED],
-  ])('keeps clients to its promise of %s', async (key, missed, kept, faults) => {
+  ])('enforces its objective for %s', async (key, missed, kept, faults) => {
     const promising = (what: string): string =>
       `faults: [{ at: 12s, ${faults[of]} }]\nobjectives: { ${key}: ${what} }`;
     expect(await scenario(of, promising(kept), '--json')).toBe(0);
@@ -82,7 +82,7 @@ describe.each(['system', 'cluster'] as const)('the scenario of a %s', (of) => {
     expect(await run('replay', files.trace ?? '')).toBe(1);
     expect(sandbox.stdout).toMatch(/^Reproduced: every event/);
 
-    // Who is not served has asked, after one who was.
+    // The unserved client sent its request after one that was served.
     const text = readFileSync(join(sandbox.directory, shrunk?.scenario ?? ''), 'utf8');
     const smallest = parse(text) as Record<string, readonly unknown[]>;
     expect(smallest).toMatchObject({
@@ -95,7 +95,7 @@ describe.each(['system', 'cluster'] as const)('the scenario of a %s', (of) => {
     expect(await run('--scenario', shrunk?.scenario ?? '', '--no-shrink')).toBe(1);
   });
 
-  it('says what is wrong with a promise', async () => {
+  it('reports an invalid objective', async () => {
     expect(await scenario(of, 'objectives: { served: 99, outage: 10, p98: 1s }')).toBe(2);
     expect(sandbox.stderr).toContain(
       'objectives.served: found 99, expected a share such as 99%, 99.5 % or 0.995; did you mean 99%?',
@@ -108,7 +108,7 @@ describe.each(['system', 'cluster'] as const)('the scenario of a %s', (of) => {
 });
 
 describe('the objectives of a system', () => {
-  it('hold for what a seed generates, and where a scenario says nothing else', async () => {
+  it('apply to generated runs, and to scenarios that do not override them', async () => {
     expect(await run('list', 'properties', '--system', './desk.js', '--quiet')).toBe(0);
     expect(sandbox.stdout).toMatch(/all-is-well\n[^]*objective-served\nobjective-outage\n$/);
     const down = `faults: [{ at: 12s, ${DOWN.system} }]\n`;
@@ -120,7 +120,7 @@ describe('the objectives of a system', () => {
     expect(sandbox.stdout).not.toContain('objective-');
   });
 
-  it('are missed where nobody is ever asked, as whatever has shown nothing', async () => {
+  it('count as not exercised if no client ever sends a request', async () => {
     const never = DESK.replace(
       'ann: visitor, bob: visitor',
       'ann: { ...visitor, autostart: false }, bob: { ...visitor, autostart: false }',

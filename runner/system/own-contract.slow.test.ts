@@ -24,21 +24,21 @@ afterEach(() => {
 
 const run = (...argv: string[]): Promise<number> => sandbox.run(createBackend(sandbox.host()), ...argv);
 
-/** Writes a scenario beside the one that there is. */
+/** Writes another scenario beside the existing one. */
 function scenario(change: (text: string) => string): string {
   const text = readFileSync(join(sandbox.directory, 'scenarios/five.yaml'), 'utf8');
   writeFileSync(join(sandbox.directory, 'scenarios/other.yaml'), change(text));
   return 'scenarios/other.yaml';
 }
 
-/** What a page holds of the run that was found. */
+/** Returns the data of the original run that an HTML report embeds. */
 function dataOf(page: string): string {
   const [, packed = ''] = /<script type="text\/plain" data-run="found">(.*?)<\/script>/s.exec(page) ?? [];
   return gunzipSync(fromBase85(packed)).toString();
 }
 
 describe('a cluster of the user’s own', () => {
-  it('has keys of its own in its scenario files, which are checked', async () => {
+  it('has its own keys in scenario files, which are validated', async () => {
     expect(await run('--scenario', 'scenarios/five.yaml', '--seed', '1', '--json')).toBe(0);
     const { nodes, plan } = runDocumentSchema.parse(JSON.parse(sandbox.stdout));
     expect(nodes).toBe(5);
@@ -55,7 +55,7 @@ describe('a cluster of the user’s own', () => {
     );
   });
 
-  it('has its nodes in faults of the file, however many they are', async () => {
+  it('accepts faults on any of its nodes, whatever their number', async () => {
     const fault = 'faults: [{ at: 1s, crash: node5, for: 1s }]\n';
     const five = scenario((text) => text.replace('generate: [faults]\n', fault));
     expect(await run('--scenario', five, '--seed', '1')).toBe(0);
@@ -64,7 +64,7 @@ describe('a cluster of the user’s own', () => {
     expect(sandbox.stderr).toContain('found node5, expected one of node1, node2, node3');
   });
 
-  it('tells what it finds in a run, whatever the verdict is', async () => {
+  it('reports its findings about a run, whatever the verdict is', async () => {
     const calm = scenario((text) => text.replace('500ms', '500ms..600ms').replace('loss: 5%', 'loss: 100%'));
     expect(await run('--scenario', calm, '--seed', '1')).toBe(0);
     expect(sandbox.stdout).toMatch(/warnings +no leader for 70\.0 s\n +→ Make the nodes less patient\./);
@@ -97,7 +97,7 @@ describe('a cluster of the user’s own', () => {
     expect(sandbox.stderr).toContain(`bugs/vote-not-saved.json: scenario: ${named} ${why}`);
   });
 
-  it('is pointed to by a scenario file that does not name it', async () => {
+  it('is suggested in the error for a scenario file that does not name it', async () => {
     expect(
       await run(
         '--scenario',
@@ -130,7 +130,7 @@ describe('a cluster of the user’s own', () => {
     expect(await run('replay', trace)).toBe(0);
   });
 
-  it('has its bugs hunted by campaigns of their own', async () => {
+  it('has its known bugs searched for in separate campaigns', async () => {
     const asked: (readonly string[])[] = [];
     sandbox.launched = (argv) => {
       asked.push(argv);

@@ -3,7 +3,7 @@ import { dirname, join, resolve } from 'node:path';
 import type { AnyForm, CatalogueEntry } from '../../sim/index.ts';
 import { CommandError, reasonOf } from '../host/command-error.ts';
 import type { Mutant } from '../backend/mutant-catalogue.ts';
-import { scenarioIn, textOf } from '../files/scenario-loader.ts';
+import { scenarioIn, readInputText } from '../files/scenario-loader.ts';
 import type { LoadedSystem } from '../backend/loaded-system.ts';
 import { isSystemPath } from '../files/system-path.ts';
 import { moduleNamedIn } from './system-scenario.ts';
@@ -21,12 +21,12 @@ export function scenariosOf(
     .filter((name) => /\.ya?ml$/.test(name))
     .map((name) => {
       const id = join(folder, name);
-      const { summary } = scenarioIn(id, textOf('scenario', id, resolve(directory, id)), form);
+      const { summary } = scenarioIn(id, readInputText('scenario', id, resolve(directory, id)), form);
       return { id, summary, requirements: [] };
     });
 }
 
-/** A known bug as its file has it. */
+/** A known bug as its JSON file states it. */
 type StatedBug = Omit<Mutant, 'scenario'> & { readonly scenario?: unknown };
 
 /**
@@ -54,7 +54,8 @@ export function bugsOf(loaded: LoadedSystem, directory: string): ReadonlyMap<str
 }
 
 /**
- * The same, each with what it is hunted with. One that names no scenario is hunted with whatever seeds generate.
+ * Returns a system's known bugs, each with the scenario that should find it. A bug that names no scenario
+ * uses generated runs.
  *
  * @throws {CommandError} of kind `system` if a bug names a scenario that cannot run the system
  */
@@ -75,7 +76,7 @@ export function mutantsOf(loaded: LoadedSystem, directory: string): readonly Mut
     } catch (error) {
       throw refusal(`${scenario} cannot be read: ${reasonOf(error)}`);
     }
-    // It would be run with the clusters that ship, which do not have this bug.
+    // Such a scenario would run the built-in cluster, which does not have this bug.
     if (!isSystemPath(scenario) && moduleNamedIn(text) === null)
       throw refusal(`${scenario} names no module as its system`);
     return { ...bug, scenario };

@@ -40,14 +40,14 @@ describe('a system that generates and simplifies its own inputs', () => {
     expect(await run('--scenario', shrunk?.scenario ?? '', ...again)).toBe(1);
   });
 
-  it('is refused with the place of its definition if the seed does not decide', async () => {
+  it('is rejected with the position of its definition if its input does not follow from the seed', async () => {
     expect(await account(['random.int(1, 100)', 'Math.random()'], '--seed', '1')).toBe(2);
     expect(sandbox.stderr).toMatch(
       /^error: \.\/account\.ts:\d+:16: defineSystem: generate returns two inputs for the same seed: requests\[0\]\.body\.withdraw is 0\.\d+, then 0\.\d+; use only the random source/,
     );
   });
 
-  it('is refused if it reads a clock, which may show the same twice', async () => {
+  it('is rejected if its generator reads a clock, even if two readings are equal', async () => {
     const clock = 'Math.floor(Date.now() / 3_600_000)';
     expect(await account(['random.int(1, 100)', clock], '--seed', '1')).toBe(3);
     expect(sandbox.stderr).toMatch(
@@ -56,7 +56,7 @@ describe('a system that generates and simplifies its own inputs', () => {
     expect(await account(['random.int(1, 100)', `${clock} % 3`], '--seeds', '1..3', '--jobs', '1')).toBe(3);
   });
 
-  it('names what is wrong with an input that only some seeds have', async () => {
+  it('reports an invalid input that only some seeds generate', async () => {
     const late = ["node: 'account'", "node: random.int(1, 2000) === 7 ? 'bank' : 'account'"] as const;
     expect(await account(late, '--seeds', '1..500', '--jobs', '1')).toBe(2);
     expect(sandbox.stderr).toMatch(
@@ -64,7 +64,7 @@ describe('a system that generates and simplifies its own inputs', () => {
     );
   });
 
-  it('names what is wrong with a candidate, after the verdict', async () => {
+  it('reports an invalid shrinking candidate after the verdict', async () => {
     expect(await account(['body: { withdraw }', 'body: { withdraw: NaN }'], '--seed', '1')).toBe(2);
     expect(sandbox.stdout).toContain('VIOLATED  the-account-is-never-overdrawn');
     expect(sandbox.stderr).toMatch(

@@ -2,12 +2,13 @@ import type { ImpureCall, Micros, SystemInput } from '../../sim/index.ts';
 import { CommandError, messageOf } from '../host/command-error.ts';
 import { withImpureCalls } from './impure-calls.ts';
 import type { LoadedSystem } from '../backend/loaded-system.ts';
-import { blame } from './blame.ts';
+import { attributeError } from './blame.ts';
 
 /**
- * What a seed generates for a user's system. `quick`: without looking for clocks and random numbers in its own generator.
+ * Generates the input of a user's system for a seed. With `quick`, it does not check the generator for clocks
+ * and random numbers.
  *
- * @throws {CommandError} if its own generator is wrong
+ * @throws {CommandError} if the system's generator is faulty
  */
 export function generatedInput(
   loaded: LoadedSystem,
@@ -15,7 +16,7 @@ export function generatedInput(
   chaos: Micros | undefined,
   quick: boolean,
 ): SystemInput {
-  const generate = (): SystemInput => ofUser(loaded, () => loaded.system.generate(seed, chaos));
+  const generate = (): SystemInput => callUserCode(loaded, () => loaded.system.generate(seed, chaos));
   if (quick) return generate();
   const calls: ImpureCall[] = [];
   const input = withImpureCalls(generate, (call) => calls.push(call));
@@ -27,25 +28,28 @@ export function generatedInput(
 }
 
 /**
- * What a user's system proposes instead of an input, one by one: the search may end before the list does.
+ * Yields the simpler inputs that a user's system proposes, lazily, because shrinking may end before the list
+ * does.
  *
- * @throws {CommandError} if that is wrong
+ * @throws {CommandError} if the system's `simplify` is faulty
  */
 export function* simplerInputs(loaded: LoadedSystem, input: SystemInput): Generator<SystemInput> {
   const candidates = loaded.system.simplify(input)[Symbol.iterator]();
   for (;;) {
-    const next = ofUser(loaded, () => candidates.next());
+    const next = callUserCode(loaded, () => candidates.next());
     if (next.done === true) return;
     yield next.value;
   }
 }
 
-/** Carries out a function of the user's: whatever is wrong with it is no fault in Lockstep. */
-export function ofUser<R>(loaded: LoadedSystem, action: () => R): R {
+/**
+ * Calls a function of the user's, and reports any error as an error of the system rather than of Lockstep.
+ */
+export function callUserCode<R>(loaded: LoadedSystem, action: () => R): R {
   try {
     return action();
   } catch (error) {
-    const known = blame(loaded, error);
+    const known = attributeError(loaded, error);
     if (known instanceof CommandError) throw known;
     throw new CommandError('system', messageOf(error), { position: { file: loaded.path }, cause: error });
   }

@@ -23,7 +23,7 @@ import type {
   Violation,
 } from '../../sim/index.ts';
 import type { LoadedSystem } from '../backend/loaded-system.ts';
-import { generatedInput, ofUser, simplerInputs } from './own-inputs.ts';
+import { generatedInput, callUserCode, simplerInputs } from './own-inputs.ts';
 import { pathFrom } from '../files/system-path.ts';
 import {
   inputOf,
@@ -35,13 +35,16 @@ import {
 import type { SystemScenario } from './system-scenario.ts';
 import { PROGRAMS_RESTART } from '../../programs/properties/programs-restart.ts';
 
-/** The form of scenarios that say what every system's can, and what its own keys come to. `directory`: where paths start from. */
+/**
+ * Returns the scenario form of an ordinary user's system: the keys that every system has, plus its own
+ * settings. Paths are relative to `directory`.
+ */
 export function plainForm(
   loaded: LoadedSystem,
   directory: string,
 ): ScenarioForm<SystemScenario, SystemInput, SystemInput> {
   const { system, path } = loaded;
-  // What they are required for is known of the clusters that ship.
+  // Requirement ids only apply to the built-in clusters.
   const everywhere = BUILT_IN.map((info) => ({ ...info, requirements: [] }));
   const promises = new Set(objectiveProperties().map(({ id }) => id));
   const properties = (objectives: Objectives = {}): readonly PropertyInfo[] => {
@@ -62,7 +65,7 @@ export function plainForm(
     plainest,
     read(file, text) {
       const names = { system, properties: properties().map(({ id }) => id) };
-      const scenario = ofUser(loaded, () => parseSystemScenario(file, text, names));
+      const scenario = callUserCode(loaded, () => parseSystemScenario(file, text, names));
       return 'problems' in scenario ? { mistakes: mistakesOf(scenario.problems) } : { value: scenario };
     },
     complaintAbout(scenario, { nodes, properties: chosen }) {
@@ -78,13 +81,14 @@ export function plainForm(
     propertiesIn: ({ objectives }) => properties(objectives),
     required(scenario) {
       const notRequired = new Set([...BUILT_IN.map(({ id }) => id), ASSERTIONS_HOLD, PROGRAMS_RESTART]);
-      // A scenario that asks for nothing cannot ask in vain.
+      // A scenario without requests cannot exercise their delivery.
       const { requests = [], generate = [] } = scenario;
       if (scenario !== plainest && requests.length === 0 && !generate.includes('requests'))
         notRequired.add(REQUESTS_DELIVERED);
-      // One that lists its faults may well stop half-way.
+      // A scenario that lists its faults may deliberately stop a deployment halfway.
       if (scenario !== plainest && !generate.includes('faults')) notRequired.add(DEPLOYMENT_COMPLETES);
-      // Of a system of one's own every property is there for a reason: one that was never exercised has shown nothing.
+      // Every property of a user's system is there for a reason, so a campaign that never exercises one is
+      // vacuous.
       return this.propertiesOf(scenario)
         .map(({ id }) => id)
         .filter((id) => !notRequired.has(id));
@@ -93,7 +97,7 @@ export function plainForm(
       const chaos = durationMicros ?? undefined;
       if (scenario === plainest) return generatedInput(loaded, seed, chaos, quick);
       const lasting = chaos === undefined ? scenario : { ...scenario, duration: [chaos, chaos] as const };
-      return ofUser(loaded, () => inputOf(lasting, seed, system));
+      return callUserCode(loaded, () => inputOf(lasting, seed, system));
     },
     reduce(scenario, input, violation, folder, simulator) {
       const title = {
@@ -152,24 +156,24 @@ export function plainForm(
 /** Distinguishes traces of users' systems from those of the built-in clusters. */
 export const MODULE = 'module';
 
-/** What the header of a trace holds of a user's system, beside what every header has. */
+/** The configuration in the header of a trace of a user's system. */
 export interface SystemConfiguration {
   readonly system: typeof MODULE;
   /** Path of the module, from the directory in which the command was given. */
   readonly module: string;
   readonly moduleDigest: string;
-  /** The commit that its programs begin with. Absent: they begin with the working tree. */
+  /** The commit whose code the programs start with. If absent, they start with the working tree. */
   readonly upgradeFrom?: string;
   readonly profile: SystemInput['profile'];
   readonly span: SystemInput['span'];
   readonly selected: readonly string[] | null;
-  /** Absent: the system has no keys of its own. */
+  /** The values of the system's own settings, if it has any. */
   readonly settings?: NonNullable<SystemInput['settings']>;
-  /** Absent: the seed decides the order of events. */
+  /** The fixed order of events. If absent, the seed decides the order. */
   readonly order?: EventOrder;
-  /** What the load was generated from. Absent: it is not calibrated. */
+  /** The calibration that the load was generated from, if any. */
   readonly calibration?: NonNullable<SystemInput['calibration']>;
-  /** Absent: clients are promised nothing. */
+  /** The service-level objectives, if there are any. */
   readonly objectives?: Objectives;
 }
 

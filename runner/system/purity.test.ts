@@ -22,7 +22,7 @@ const HEAD = `import { always, defineSystem } from 'lockstep';
 const holds = always('all is well', () => true);
 `;
 
-/** A system whose only node is asked something, and handles a timer. `step`: what it does then. */
+/** A system whose only node gets a request and handles a timer. `step` is the code that it then runs. */
 function working(step: string, before = ''): void {
   const node = `{
   timers: ['work'],
@@ -39,7 +39,7 @@ function working(step: string, before = ''): void {
 const ONE_RUN = ['--seed', '1'];
 const CAMPAIGN = ['--seeds', '1..9', '--jobs', '1'];
 
-describe.each([[ONE_RUN], [CAMPAIGN]])('%j names the place where a process is not pure', (argv) => {
+describe.each([[ONE_RUN], [CAMPAIGN]])('%j names the source location of an impure process', (argv) => {
   it.each([
     ['Math.random()', 'Math.random'],
     ['Date.now()', 'Date.now'],
@@ -48,7 +48,7 @@ describe.each([[ONE_RUN], [CAMPAIGN]])('%j names the place where a process is no
     ['performance.now()', 'performance.now'],
     ['crypto.randomUUID()', 'crypto.randomUUID'],
     ['setTimeout(() => {}, 1)', 'setTimeout'],
-  ])('%s, whatever becomes of it', async (call, name) => {
+  ])('that calls %s, whatever it does with the result', async (call, name) => {
     working(call);
     expect(await run('--system', 'my.ts', ...argv)).toBe(3);
     expect(sandbox.stderr).toMatch(/^error: my\.ts:8:\d+: a calls /);
@@ -57,7 +57,7 @@ describe.each([[ONE_RUN], [CAMPAIGN]])('%j names the place where a process is no
     );
   });
 
-  it('a change in place', async () => {
+  it('that changes a value in place', async () => {
     working('state.list.push(1);');
     expect(await run('--system', 'my.ts', ...argv)).toBe(2);
     expect(sandbox.stderr).toMatch(
@@ -66,24 +66,27 @@ describe.each([[ONE_RUN], [CAMPAIGN]])('%j names the place where a process is no
   });
 });
 
-it.each([1, 2])('a campaign finds what a process keeps outside its state with %i jobs', async (size) => {
-  working('if (input.kind === "timer" && (times += 1) > 1) out.send(0, times);', 'let times = 0;');
-  const scenarioOf = async (): Promise<OpenScenario> => {
-    const bench = await createBackend(sandbox.host()).backendFor('./my.ts', null);
-    return bench.open('./my.ts', { nodes: null, durationMicros: null, config: null, properties: null });
-  };
-  const own = await scenarioOf();
-  // Another thread loads the module for itself.
-  const others = size === 1 ? own : await scenarioOf();
-  const { result, observations } = await others.prepare(1, true).run(noInterrupt);
-  const made = { seed: 1, result, observations, faults: 0, skipped: 0, realMs: 1 };
-  const check = new RepeatCheck(own, [], sandbox.host());
-  const pool = { size, runs: () => Promise.reject(new Error('this thread makes the run itself')) };
-  await expect(check.take(made, pool)).rejects.toThrow('seed 1 of my gave a different result');
-});
+it.each([1, 2])(
+  'a campaign with %i jobs detects data that a process keeps outside its state',
+  async (size) => {
+    working('if (input.kind === "timer" && (times += 1) > 1) out.send(0, times);', 'let times = 0;');
+    const scenarioOf = async (): Promise<OpenScenario> => {
+      const bench = await createBackend(sandbox.host()).backendFor('./my.ts', null);
+      return bench.open('./my.ts', { nodes: null, durationMicros: null, config: null, properties: null });
+    };
+    const own = await scenarioOf();
+    // Another thread loads the module for itself.
+    const others = size === 1 ? own : await scenarioOf();
+    const { result, observations } = await others.prepare(1, true).run(noInterrupt);
+    const made = { seed: 1, result, observations, faults: 0, skipped: 0, realMs: 1 };
+    const check = new RepeatCheck(own, [], sandbox.host());
+    const pool = { size, runs: () => Promise.reject(new Error('this thread makes the run itself')) };
+    await expect(check.take(made, pool)).rejects.toThrow('seed 1 of my gave a different result');
+  },
+);
 
 it.each([[ONE_RUN], [CAMPAIGN]])(
-  '%j names the functions that an error of a process has passed',
+  '%j names the stack frames of an error that a process throws',
   async (argv) => {
     working('nameOf(undefined);', 'function nameOf(node) { return node.name; }');
     expect(await run('--system', 'my.ts', ...argv, '--no-shrink', '--verbose')).toBe(1);
@@ -93,7 +96,7 @@ it.each([[ONE_RUN], [CAMPAIGN]])(
   },
 );
 
-it('a campaign finds what a property keeps from run to run', async () => {
+it('a campaign detects data that a property keeps between runs', async () => {
   const remembers = `
 const seen = new Set();
 const once = {
@@ -117,7 +120,7 @@ const once = {
   expect(sandbox.stderr).toContain('a property or a process keeps data in a module-level variable');
 });
 
-it('a campaign finds the same where the nodes run programs', async () => {
+it('a campaign detects data that a property keeps between runs of programs', async () => {
   writeFileSync(join(sandbox.directory, 'idle.js'), 'setInterval(() => {}, 1000);');
   const code = `import { always, defineSystem, program } from 'lockstep';
 let latest = 0;
@@ -134,7 +137,7 @@ export default defineSystem({ nodes: { a: program('./idle.js') }, faults: [], pr
   expect(sandbox.stderr).toContain('only the first run differed');
 });
 
-it('says why a property cannot change a state', async () => {
+it('explains that a property must not change a state', async () => {
   const sorts = `always('sorted', (world) => world.state('a')?.list.sort().length !== 3)`;
   working('', `const sorted = ${sorts};`);
   const file = join(sandbox.directory, 'my.ts');

@@ -5,18 +5,26 @@ import type { ExternalInputs } from '../backend/external-inputs.ts';
 
 type Callable = (...values: unknown[]) => unknown;
 
-/** The functions by which a module can read files while it is loaded, and what people call the result. */
+/**
+ * The functions with which a module can read files while it loads, each with the description of its result.
+ */
 const READERS = { readFileSync: 'the file', readdirSync: 'the folder', existsSync: 'the presence of' };
 
-/** Records the environment variables and files that the code of a system reads: with others, the same seed is another run. */
-export class RecordedInputs {
-  /** What the code has as `process`. */
+/**
+ * Records the environment variables and files that a system's code reads. With different values, the same
+ * seed gives a different run.
+ */
+export class InputRecorder {
+  /** The proxy that the system's code sees as `process`. */
   readonly process: NodeJS.Process;
   private readonly digests = new Map<string, string | null>();
   private readonly directory: string;
   private readonly isOwnCode: (at: Error) => boolean;
 
-  /** `isOwnCode`: whether the user's own code made the call, and no package. What packages read differs from machine to machine. */
+  /**
+   * `isOwnCode` tells whether a call came from the user's own code. Reads by packages are ignored, because
+   * they differ between machines.
+   */
   constructor(directory: string, isOwnCode: (at: Error) => boolean) {
     this.directory = directory;
     this.isOwnCode = isOwnCode;
@@ -40,7 +48,7 @@ export class RecordedInputs {
     return Object.fromEntries([...this.digests].filter((each): each is [string, string] => each[1] !== null));
   }
 
-  /** A module of Node as the code has it; another module as it is. */
+  /** Returns the recording proxy for `process` or `fs`, and any other module unchanged. */
   moduleFor(name: string, module: unknown): unknown {
     const plain = name.replace(/^node:/, '');
     if (plain === 'process') return this.process;
@@ -69,7 +77,10 @@ export class RecordedInputs {
     });
   }
 
-  /** The path from the current directory, which is another one on each machine; null: it is none. */
+  /**
+   * Returns a path relative to the current directory, so that it is the same on every machine. Returns null
+   * if the argument is not a path.
+   */
   private nameOf(path: unknown): string | null {
     if (typeof path !== 'string' && !(path instanceof URL) && !Buffer.isBuffer(path)) return null;
     const file = path instanceof URL ? fileURLToPath(path) : path.toString();

@@ -7,7 +7,7 @@ import type { RepeatedRun } from '../backend/simulation-backend.ts';
 import { formatLocation } from '../host/stack-places.ts';
 import type { StackOf } from '../host/stack-places.ts';
 
-/** Makes a run again as if it were another time of the day. */
+/** Repeats a run with the real clock shifted, and reports the impure calls that it makes. */
 export function repeatLater<T extends ProcessTypes>(spec: () => RunSpec<T>, stackOf: StackOf): RepeatedRun {
   const calls = new Map<string, ImpureCall>();
   const result = withImpureCalls(
@@ -27,12 +27,12 @@ export function repeatLater<T extends ProcessTypes>(spec: () => RunSpec<T>, stac
 const OTHER_CAUSE =
   'It reads no clock and draws no random number: a process keeps data outside its state, or a property outside its monitor.';
 
-/** The same run, which ends with an {@link ImpureProcessError} where a process is not pure. */
+/** Wraps a run so that an impure process ends it with an {@link ImpureProcessError}. */
 export function strictRun<T extends ProcessTypes>(spec: RunSpec<T>): RunSpec<T> {
   return strictly(spec, withImpureCalls);
 }
 
-/** What the command says of such an error. */
+/** Converts an {@link ImpureProcessError} to the command's error, with its source position. */
 export function faultOf({ kind, message, cause }: ImpureProcessError, stackOf: StackOf): CommandError {
   if (cause instanceof ConfigurationError) return new CommandError('system', message, { cause });
   const [place] = stackOf(cause);

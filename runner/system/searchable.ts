@@ -6,28 +6,32 @@ import { pathFrom } from '../files/system-path.ts';
 import { CommandError } from '../host/command-error.ts';
 import type { Host } from '../host/host.ts';
 import { inSlices } from '../run/run-world.ts';
-import { blame, blamed } from './blame.ts';
+import { attributeError, withUserErrors } from './blame.ts';
 import { withImpureCalls } from './impure-calls.ts';
 import type { LoadedSystem } from '../backend/loaded-system.ts';
 import { specOf, systemRun } from './system-run.ts';
 import { inputOf, printSystemScenario, scenarioOf } from './system-scenario.ts';
 import type { SystemScenario } from './system-scenario.ts';
 
-/** What a scenario has settled. */
-interface Searched {
+/** The seed, input and properties that a scenario fixes for a search. */
+interface SearchedRun {
   readonly name: string;
   readonly seed: Seed;
   readonly input: SystemInput;
   readonly properties: readonly PropertyInfo[];
 }
 
-/** Those that every run has, and that a search checks or cannot violate. */
+/** The built-in properties of every run, which a search either checks or cannot violate. */
 const EVERYWHERE = ['no-crash', 'no-storm', 'requests-delivered'];
 
-/** @throws {CommandError} of kind `usage` if the system cannot be searched */
+/**
+ * Prepares a system for a search of every order.
+ *
+ * @throws {CommandError} of kind `usage` if the system cannot be searched
+ */
 export function searchableOf(
   loaded: LoadedSystem,
-  { name, seed, input, properties }: Searched,
+  { name, seed, input, properties }: SearchedRun,
   host: Host,
 ): SearchableSystem {
   const { system } = loaded;
@@ -48,15 +52,15 @@ export function searchableOf(
     try {
       return work();
     } catch (error) {
-      throw error instanceof SearchError ? faultOf(error, loaded.path) : blame(loaded, error);
+      throw error instanceof SearchError ? faultOf(error, loaded.path) : attributeError(loaded, error);
     }
   };
   return {
     subject: { ...whole, invariants },
     unchecked: properties.filter(({ id }) => !ids.includes(id) && !EVERYWHERE.includes(id)),
-    guarded: (work) => guarded(() => pure(work, loaded)),
+    guarded: (work) => guarded(() => expectPure(work, loaded)),
     watchRun: (watch, yieldNow) =>
-      blamed(loaded, async () => {
+      withUserErrors(loaded, async () => {
         const spec = specOf(loaded, { input, selected: null });
         await inSlices(createWorld({ ...spec, families: [], watch: [watch] }), yieldNow);
       }),
@@ -85,8 +89,11 @@ export function searchableOf(
   };
 }
 
-/** Each step is taken once, so one that reads a real clock or draws a number would never be seen to differ. */
-function pure<R>(work: () => R, { stackOf }: LoadedSystem): R {
+/**
+ * Runs `work`, and throws if it reads a real clock or a random number. A search takes each step only once, so
+ * it would never see such a step differ.
+ */
+function expectPure<R>(work: () => R, { stackOf }: LoadedSystem): R {
   let fault: CommandError | null = null;
   const result = withImpureCalls(work, ({ name, remedy: hint, at }) => {
     const position = stackOf(at)[0]?.position;

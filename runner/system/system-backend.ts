@@ -9,8 +9,8 @@ import { searchableOf } from './searchable.ts';
 import type { Host } from '../host/host.ts';
 import { isScenarioPath } from '../files/inputs.ts';
 import { expectBundledWith } from '../backend/expect-mutants.ts';
-import { expectUneditedHeader, replayed } from '../run/replayed-run.ts';
-import { scenarioIn, textOf } from '../files/scenario-loader.ts';
+import { expectUneditedHeader, replayAgainstTrace } from '../run/replayed-run.ts';
+import { scenarioIn, readInputText } from '../files/scenario-loader.ts';
 import { stalenessOf, variedInput } from '../shrink/recheck.ts';
 import { RunShrinking } from '../shrink/run-shrinking.ts';
 import type {
@@ -24,25 +24,25 @@ import type { LoadedSystem } from '../backend/loaded-system.ts';
 import { mutantsOf, scenariosOf } from './own-files.ts';
 import { isSystemPath, pathFromScenario } from '../files/system-path.ts';
 import { formOf, observerOf, specOf, systemRun } from './system-run.ts';
-import { blamed } from './blame.ts';
+import { withUserErrors } from './blame.ts';
 import type { RunRecipe } from './system-run.ts';
 import { moduleNamedIn, releaseNamedIn } from './system-scenario.ts';
 import { substituteOf } from '../../reports/index.ts';
 
-/** A system, and what is to be run of it. */
+/** A loaded system, and the scenario to run with it. */
 interface OpenedSystem {
   readonly loaded: LoadedSystem;
-  /** Null: whatever a seed generates. */
+  /** The scenario, or null if each seed generates everything. */
   readonly scenario: CommonScenario | null;
-  /** The scenario that ran under that name instead; absent: none. */
+  /** The name of the scenario that runs in place of the requested one, if any. */
   readonly substitute?: string;
 }
 
 /**
- * The backend for a system of the user's own, if a module is named that defines one, or a scenario's file that names such a
- * module; otherwise the one for the clusters that ship.
+ * Returns a backend for a user's system if the path is its module, or a scenario file that names its module.
+ * Otherwise returns the built-in backend.
  *
- * @throws {CommandError} if the module or the scenario is wrong
+ * @throws {CommandError} if the module or the scenario is invalid
  */
 export async function backendFor(
   nameOrPath: string,
@@ -81,7 +81,7 @@ async function openedSystem(
     loadSystem(path, host.directory, mutant, ref === undefined ? undefined : { ref, host });
   if (isSystemPath(nameOrPath)) return { loaded: await load(nameOrPath, upgradeFrom), scenario: null };
   if (!isScenarioPath(nameOrPath)) return null;
-  const text = textOf('scenario', nameOrPath, resolve(host.directory, nameOrPath));
+  const text = readInputText('scenario', nameOrPath, resolve(host.directory, nameOrPath));
   const module = moduleNamedIn(text);
   if (module === null) return null;
   try {
@@ -115,14 +115,14 @@ export function openSystem(
   const statedInput = (seed: number | string, quick?: boolean): SystemInput =>
     form.inputOf(scenario, seed, changes, quick);
   const simulator = host.computeCodeDigest ?? ((): string => host.codeDigest);
-  const said =
+  const content =
     loaded.isShipped === true
       ? JSON.stringify(scenario, asFirstReleased('duration'))
       : JSON.stringify([loaded.digest, stated], asFirstReleased('duration', 'loss', 'duplicate', 'drift'));
   const opened = (inputOf: typeof statedInput): OpenScenario => ({
     name,
     ...substituteOf(named),
-    digest: createHash('sha256').update(said).digest('hex').slice(0, 16),
+    digest: createHash('sha256').update(content).digest('hex').slice(0, 16),
     inputs: () => loaded.inputs?.() ?? {},
     ...(loaded.upgrade && { notes: [loaded.upgrade.note] }),
     properties,
@@ -138,7 +138,7 @@ export function openSystem(
     searchable: (seed) => searchableOf(loaded, { name, seed, input: inputOf(seed, true), properties }, host),
     shrink(seed, violation, directory) {
       const reduction = form.reduce(scenario, inputOf(seed), violation, directory, simulator());
-      // It is held to the one property that was violated: a smaller run need not keep all others.
+      // Only the violated property is checked, because a smaller run need not satisfy all others.
       const only = [violation.property];
       const recipeOf = (candidate: unknown): RunRecipe => {
         const input = reduction.inputOf(candidate);
@@ -177,16 +177,21 @@ function checkedOf(all: readonly PropertyInfo[], ids: readonly string[] | null):
   return ids === null ? all : selectProperties(all, [...ids, ...always]);
 }
 
-/** Writes a range of one value as the single value that it was in the first release: its records are to fit. */
+/**
+ * Returns a JSON replacer that writes a one-value range as that value. The first release did so, and the
+ * digests in its records must still match.
+ */
 function asFirstReleased(...keys: readonly string[]): (key: string, value: unknown) => unknown {
   return (key, value) =>
     keys.includes(key) && Array.isArray(value) && value[0] === value[1] ? (value[0] as unknown) : value;
 }
 
 /**
- * Opens the trace of a system. `opened`: what is known of its code beside that.
+ * Opens the trace of a system. `opened` says which known bug the system has, and whether its code has
+ * changed.
  *
- * @throws {CommandError} of kind `trace` if no run can follow from it, `divergence` if its header was edited
+ * @throws {CommandError} of kind `trace` if the header describes no valid run, or `divergence` if it was
+ *   edited
  */
 export function openSystemTrace(
   trace: Trace,
@@ -210,8 +215,8 @@ export function openSystemTrace(
       const observer = observerOf(loaded.system, chosen.input, true);
       const { watches: watch } = observer;
       const spec = (): ReturnType<typeof specOf> => ({ ...specOf(loaded, chosen), watch });
-      const made = await blamed(loaded, () => replayed(trace, spec, yieldNow));
-      return { ...made, ...observer.findings(made.result) };
+      const outcome = await withUserErrors(loaded, () => replayAgainstTrace(trace, spec, yieldNow));
+      return { ...outcome, ...observer.findings(outcome.result) };
     },
   };
 }

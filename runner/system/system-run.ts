@@ -28,35 +28,35 @@ import type { Experiments, PreparedRun, ProcessSystem, RepeatedRun } from '../ba
 import type { Host } from '../host/host.ts';
 import { preparedRun } from '../run/prepared-run.ts';
 import { inSlices } from '../run/run-world.ts';
-import { blame, blamed } from './blame.ts';
+import { attributeError, withUserErrors } from './blame.ts';
 import { extendingForm } from './extending-form.ts';
 import { causesOfDifference } from './first-difference.ts';
 import type { LoadedSystem } from '../backend/loaded-system.ts';
-import { located } from './located.ts';
+import { withErrorLocations } from './located.ts';
 import { plainForm } from './plain-form.ts';
 import { repeatLater, strictRun } from './repeat-later.ts';
 
-/** What a run of a system is made from, beside the system. */
+/** Everything besides the system that determines a run. */
 export interface RunRecipe extends ChosenInput<SystemInput> {
-  /** What the run is called. */
+  /** The name of the run's scenario. */
   readonly scenario: string;
-  /** The scenario that ran under that name instead; absent: none. */
+  /** The name of the scenario that runs in place of the requested one, if any. */
   readonly substitute?: string;
-  /** What is checked. */
+  /** The properties to check. */
   readonly properties: readonly PropertyInfo[];
 }
 
 const LEFT_BEHIND =
   'The module was loaded again in between: a property or a process keeps data in a module-level variable between runs. Keep the history of a monitor in local variables of its monitor function.';
 
-/** What the scenarios of a system say. */
+/** Returns the form that reads and writes a system's scenario files. */
 export function formOf(loaded: LoadedSystem, { directory }: Pick<Host, 'directory'>): AnyForm {
   const { form } = loaded.system;
   if (form === undefined) return plainForm(loaded, directory);
   return form.extendsSystem === undefined ? form : extendingForm(form, form.extendsSystem, loaded, directory);
 }
 
-/** A run of a system, ready to be started. `quick`: without holding a user's processes to being pure, which takes time. */
+/** Prepares a run of a system. With `quick`, it skips the slow check that a user's processes are pure. */
 export function systemRun(loaded: LoadedSystem, recipe: RunRecipe, host: Host, quick = false): PreparedRun {
   const { scenario, input, properties } = recipe;
   const { system } = loaded;
@@ -74,11 +74,11 @@ export function systemRun(loaded: LoadedSystem, recipe: RunRecipe, host: Host, q
   };
   const experiments = experimentsOf(loaded, recipe);
   if (loaded.isShipped === true) {
-    // Nothing in it remembers a run.
+    // The spec of a built-in system keeps no state between runs, so it can be reused.
     const spec = specOf(loaded, recipe);
     return { ...preparedRun({ ...run, spec: () => spec }, host), experiments };
   }
-  const prepared = { ...preparedRun(run, host, (action) => blamed(loaded, action)), experiments };
+  const prepared = { ...preparedRun(run, host, (action) => withUserErrors(loaded, action)), experiments };
   // Programs read clocks and random numbers, and get those of the simulation.
   if (system.programs !== undefined)
     return {
@@ -88,9 +88,9 @@ export function systemRun(loaded: LoadedSystem, recipe: RunRecipe, host: Host, q
         causesOfDifference: () => causesOfDifference(() => specOf(loaded, recipe)),
       },
     };
-  // To hold processes to being pure takes time, and has been done when the run was found.
+  // Branches skip the slow purity check, which the original run has already passed.
   const quickRun = { ...run, spec: () => specOf(loaded, recipe) };
-  const quickly = preparedRun(quickRun, host, (action) => blamed(loaded, action));
+  const quickly = preparedRun(quickRun, host, (action) => withUserErrors(loaded, action));
   return {
     ...prepared,
     runBranch: (branch, violation, yieldNow) => quickly.runBranch(branch, violation, yieldNow),
@@ -104,7 +104,7 @@ function processSystem(loaded: LoadedSystem, recipe: RunRecipe): ProcessSystem {
     try {
       return repeat();
     } catch (error) {
-      throw blame(loaded, error);
+      throw attributeError(loaded, error);
     }
   };
   return {
@@ -128,7 +128,7 @@ function experimentsOf(loaded: LoadedSystem, recipe: RunRecipe): Experiments {
     terms,
     names: () => specOf(loaded, { input: recipe.input, selected: null }).system.nodes.map(({ name }) => name),
     make: ({ input, branch }, yieldNow) =>
-      blamed(loaded, async () => {
+      withUserErrors(loaded, async () => {
         const spec = specOf(loaded, { input, selected: null });
         const watch = new TrialWatch(input, terms, spec.system, branch === null);
         const world = createWorld({ ...spec, families: [], watch: watch.watches });
@@ -138,7 +138,10 @@ function experimentsOf(loaded: LoadedSystem, recipe: RunRecipe): Experiments {
   };
 }
 
-/** Finds what a report has beside the verdict: of clients, of programs, and what the system itself looks for. */
+/**
+ * Returns the observer that collects a report's findings about clients and programs, and the system's own
+ * findings.
+ */
 export function observerOf(
   system: DefinedSystem,
   input: SystemInput,
@@ -165,7 +168,10 @@ export function observerOf(
   };
 }
 
-/** Steps of a given order that could not happen: after a change of the code, a run may pass only because of that. */
+/**
+ * Returns a finding for the steps of a fixed order that could not happen. After a code change, a run may pass
+ * only because of them.
+ */
 function skippedIn({ skippedSteps }: RunResult): readonly Finding[] {
   if (skippedSteps === undefined) return [];
   const text = `These steps could not happen: ${skippedSteps.join(', ')}.`;
@@ -174,8 +180,8 @@ function skippedIn({ skippedSteps }: RunResult): readonly Finding[] {
 }
 
 /**
- * The run as the world takes it: made anew each time, for a system remembers what it has seen of a run. `quick`: see
- * {@link systemRun}.
+ * Builds the spec of a run. Each run needs a new one, because a system's monitors keep state. For `quick`,
+ * see {@link systemRun}.
  */
 export function specOf(
   { system, stackOf, isShipped }: LoadedSystem,
@@ -183,9 +189,9 @@ export function specOf(
   quick = true,
 ): RunSpec<ProcessTypes> {
   const spec = system.build(input, true);
-  const own = isShipped === true ? spec : located(quick ? spec : strictRun(spec), stackOf);
+  const own = isShipped === true ? spec : withErrorLocations(quick ? spec : strictRun(spec), stackOf);
   if (selected === null) return own;
-  // A scenario may name properties that say nothing of what its seed has generated.
+  // A scenario may name properties that do not apply to the nodes that its seed has generated.
   const known = new Set(
     [BUILT_IN, ...spec.families.map(({ properties }) => properties)].flat().map(({ id }) => id),
   );

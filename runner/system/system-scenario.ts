@@ -52,7 +52,7 @@ const DOCUMENT = { noun: 'scenario', expected: 'a scenario: at least name, summa
 const line = text('one line of text', '\\S.*', 300);
 const anyNode = nodeShape('node', '.{1,60}', 'the name of a node');
 
-/** Whatever JSON can say: only the system knows what it means. */
+/** The schema of a request body, which can be any JSON value. Only the system knows its meaning. */
 const anything: Schema<Plain> = {
   expected: 'the body of the request',
   read: (node) => node.toJSON() as Plain,
@@ -131,43 +131,46 @@ const FIELDS = [
 /** A scenario for a system of the user's own, as its file states it. */
 export type SystemScenario = ValueOf<ReturnType<typeof record<typeof FIELDS>>>;
 
-/** The file of a scenario for a system with keys of its own. */
-function shapeWith(settings: Settings): Schema<SystemScenario> {
+/** Returns the schema of a scenario file, extended by a system's own settings. */
+function schemaWith(settings: Settings): Schema<SystemScenario> {
   const own = Object.entries(settings).map(([name, setting]) => settingField(name, setting));
   return record(DOCUMENT.expected, [...FIELDS, ...own]);
 }
 
-/** What a file for a system may say. */
+/** The system and the property ids that a scenario file may refer to. */
 interface SystemNames {
   readonly system: DefinedSystem;
-  /** Ids of the properties that there are beside the objectives. */
+  /** The ids of the system's properties, apart from the objectives. */
   readonly properties: readonly string[];
 }
 
-/** The module that a scenario's text names as its system; null if it names none: then it is for a cluster that ships. */
+/**
+ * Returns the module that a scenario's text names as its system, or null if the scenario is for a built-in
+ * cluster.
+ */
 export function moduleNamedIn(content: string): string | null {
   const source = readYaml('', content, DOCUMENT);
   const named: unknown = 'root' in source && isMap(source.root) ? source.root.get('system') : null;
-  // The clusters that ship have plain names, so whatever has a folder in it was meant as a path.
+  // The built-in clusters have plain names, so anything with a slash was meant as a path.
   return typeof named === 'string' && (isSystemPath(named) || /[/\\]/.test(named)) ? named : null;
 }
 
-/** The release from which a scenario's text has its system upgraded: that has to be known before the system is loaded. */
+/** Returns the `upgradeFrom` value of a scenario's text, which is needed before the system can be loaded. */
 export function releaseNamedIn(content: string): string | undefined {
   const source = readYaml('', content, DOCUMENT);
   const named = 'root' in source && isMap(source.root) ? source.root.get('upgradeFrom', true) : null;
   return (isScalar(named) ? writtenText(named) : null) ?? undefined;
 }
 
-/** Reads such a file, or finds everything that is wrong with it. */
+/** Parses the scenario file of a user's system, or returns all its problems. */
 export function parseSystemScenario(
   file: string,
   content: string,
   names: SystemNames,
 ): SystemScenario | { readonly problems: readonly Problem[] } {
   const { system, properties } = names;
-  const shape = shapeWith(system.settings ?? {});
-  return readScenario(file, content, DOCUMENT, shape, (scenario, { root }, top) => {
+  const schema = schemaWith(system.settings ?? {});
+  return readScenario(file, content, DOCUMENT, schema, (scenario, { root }, top) => {
     const { references } = top;
     const idle = scenario?.steps === undefined ? undefined : BESIDE_STEPS.find((key) => key in scenario);
     if (idle !== undefined)
@@ -184,34 +187,35 @@ export function parseSystemScenario(
 
 /** Writes a scenario as a file that is read as the same scenario. */
 export function printSystemScenario(scenario: SystemScenario, { settings = {} }: DefinedSystem): string {
-  return formatYaml(shapeWith(settings).print(scenario));
+  return formatYaml(schemaWith(settings).print(scenario));
 }
 
-/** What a scenario says for the keys that only this system has. */
+/** Returns a scenario's values for the system's own settings. */
 function statedIn(scenario: SystemScenario, { settings = {} }: DefinedSystem): StatedSettings {
-  const said: Readonly<Record<string, unknown>> = scenario;
-  return Object.fromEntries(Object.entries(said).filter(([key]) => key in settings)) as StatedSettings;
+  const fields: Readonly<Record<string, unknown>> = scenario;
+  return Object.fromEntries(Object.entries(fields).filter(([key]) => key in settings)) as StatedSettings;
 }
 
-/** All nodes that a run of the scenario can have: of a range of numbers, the greatest counts. */
+/** Returns all nodes that a run of the scenario can have, taking the maximum of each range. */
 function nodesOf(system: DefinedSystem, scenario: SystemScenario): readonly string[] {
   if (system.nodesOf === undefined) return system.nodes;
-  const most = Object.entries(statedIn(scenario, system)).map(([key, value]) => {
+  const maxima = Object.entries(statedIn(scenario, system)).map(([key, value]) => {
     return [key, typeof value === 'object' ? ([value[1], value[1]] as const) : value] as const;
   });
-  return system.nodesOf(system.generate(0, undefined, Object.fromEntries(most)));
+  return system.nodesOf(system.generate(0, undefined, Object.fromEntries(maxima)));
 }
 
-/** What clients are promised in the runs of a scenario. */
+/** Returns the service-level objectives that apply to a scenario's runs. */
 export function objectivesIn(scenario: SystemScenario, system: DefinedSystem): Objectives | undefined {
   return objectivesOf(system.objectives, scenario.objectives, scenario.properties);
 }
 
 /**
- * A shrunk file ends at the very moment of its failure. One without a seed is from a release in which the file operations of
- * programs took no time, so the same failure comes later now.
+ * Returns the extra duration for an old shrunk scenario of programs. Such a file ends at the moment of its
+ * failure. If it has no seed, it comes from a release in which file operations took no time, so the failure
+ * now comes later.
  */
-function leewayOf({ name, seed }: SystemScenario, { programs }: DefinedSystem): number {
+function extraDurationOf({ name, seed }: SystemScenario, { programs }: DefinedSystem): number {
   return programs !== undefined && seed === undefined && isShrunk(name) ? SECOND : 0;
 }
 
@@ -225,7 +229,7 @@ export function inputOf(scenario: SystemScenario, seed: Seed, system: DefinedSys
   const chaos = drawn('duration', scenario.duration) || SCENARIO_DEFAULTS.duration;
   const objectives = objectivesIn(scenario, system);
   const isGenerated = generate.length > 0 || system.settings !== undefined;
-  // A file keeps its plan when the service gets faster or slower.
+  // Ignore the calibration, so that a file keeps its plan when the service gets faster or slower.
   const generator = system.service?.uncalibrated ?? system;
   const generated = isGenerated ? generator.generate(seed, chaos, statedIn(scenario, system)) : null;
   const from = <P>(part: (typeof GENERATED)[number], of: (input: SystemInput) => P): P | null =>
@@ -251,17 +255,17 @@ export function inputOf(scenario: SystemScenario, seed: Seed, system: DefinedSys
       },
     },
     plan: {
-      faults: inOrder(
+      faults: mergeByTime(
         faults,
         from('faults', ({ plan }) => plan.faults),
       ),
-      requests: inOrder(
+      requests: mergeByTime(
         requests,
         from('requests', ({ plan }) => plan.requests),
       ),
     },
     span: {
-      chaos: chaos + leewayOf(scenario, system),
+      chaos: chaos + extraDurationOf(scenario, system),
       recovery: scenario.recovery ?? SCENARIO_DEFAULTS.recovery,
     },
     ...(scenario.steps !== undefined && { order: scenario.steps }),
@@ -270,7 +274,7 @@ export function inputOf(scenario: SystemScenario, seed: Seed, system: DefinedSys
   };
 }
 
-function inOrder<A extends { readonly at: number }>(
+function mergeByTime<A extends { readonly at: number }>(
   stated: readonly A[],
   generated: readonly A[] | null,
 ): readonly A[] {
@@ -278,11 +282,11 @@ function inOrder<A extends { readonly at: number }>(
 }
 
 /** A range of one value. */
-function alone(value: number): Range {
+function singleValueRange(value: number): Range {
   return [value, value];
 }
 
-/** The scenario that gives an input, with its seed; defaults are left out. */
+/** Converts an input to the scenario that reproduces it, with its seed and without default values. */
 export function scenarioOf(
   title: Pick<SystemScenario, 'name' | 'summary' | 'system' | 'upgradeFrom' | 'properties' | 'shrunkWith'>,
   { seed, profile, plan, span, settings = {}, objectives, order }: SystemInput,
@@ -302,13 +306,13 @@ export function scenarioOf(
     network: {
       latency: network.latency,
       ...(network.clientLatency === undefined ? {} : { clientLatency: network.clientLatency }),
-      ...(network.loss === 0 ? {} : { loss: alone(network.loss) }),
-      ...(network.duplicate === 0 ? {} : { duplicate: alone(network.duplicate) }),
+      ...(network.loss === 0 ? {} : { loss: singleValueRange(network.loss) }),
+      ...(network.duplicate === 0 ? {} : { duplicate: singleValueRange(network.duplicate) }),
       ...(network.order === 'any' ? {} : { order: network.order }),
     },
     disk: { latency: disk.latency },
-    ...(clocks.driftPpm === 0 ? {} : { clocks: { drift: alone(clocks.driftPpm) } }),
-    duration: alone(span.chaos),
+    ...(clocks.driftPpm === 0 ? {} : { clocks: { drift: singleValueRange(clocks.driftPpm) } }),
+    duration: singleValueRange(span.chaos),
     recovery: span.recovery,
     ...(plan.faults.length === 0 ? {} : { faults: plan.faults }),
     ...(plan.requests.length === 0

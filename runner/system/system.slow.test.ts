@@ -45,7 +45,7 @@ describe('a system of the user’s own', () => {
     );
   });
 
-  it('is reported in its own words, and plainly where it has none', async () => {
+  it('is reported with its own formatters, or generically if it has none', async () => {
     const words = `words: {
       message: (message) => (message.kind === 'granted' ? 'the lock is yours' : undefined),
       state: ({ lease }) => (lease === undefined ? undefined : { 'lent to': lease?.client ?? 'nobody' }),
@@ -68,11 +68,11 @@ describe('a system of the user’s own', () => {
       /keeper +starts, disk blank\n.* keeper +receives request [^]*from\s+client\d[^]*is now\s+lent\n/,
     );
     expect(sandbox.stdout).toMatch(/Node +Status +State +Lease.*\n +keeper +running +lent +\{/);
-    // The trace has what happened, and no words.
+    // The trace has the raw events, without formatted text.
     expect(text(`reports/out/lock-${FAILING}/trace.jsonl`)).not.toContain('becomes');
   });
 
-  it('writes a trace that replays, and whose replay tells of changed code', async () => {
+  it('writes a trace that replays, and whose replay reports changed code', async () => {
     expect(await lock('--seed', '1', '--trace')).toBe(0);
     expect(await run('replay', 'reports/out/lock-1/trace.jsonl')).toBe(0);
     expect(sandbox.stdout).toMatch(/^Reproduced: every event/);
@@ -102,7 +102,7 @@ describe('a system of the user’s own', () => {
     expect(await run('--scenario', file, ...again)).toBe(0);
   });
 
-  it('has campaigns with JUnit XML, a bound in time, and a way to go on', async () => {
+  it('supports campaigns with JUnit XML, a time limit and --resume', async () => {
     expect(await lock('--seeds', '1..12', '--jobs', '1', '--no-shrink', '--junit', 'r.xml', '--json')).toBe(
       1,
     );
@@ -135,7 +135,7 @@ describe('a system of the user’s own', () => {
     expect(sandbox.stdout).toMatch(/^PASSED {2}lock: \d+ runs?/);
   });
 
-  it('comes to the same with one thread and with two', { timeout: 120_000 }, () => {
+  it('gives the same result with one thread and with two', { timeout: 120_000 }, () => {
     const hashes = ['1', '2'].map((jobs) => {
       const argv = ['--system', './lock.ts', '--seeds', '1..40', '--jobs', jobs, '--no-shrink', '--json'];
       const options = { cwd: sandbox.directory, encoding: 'utf8' } as const;
@@ -150,7 +150,7 @@ describe('a system of the user’s own', () => {
 
   it('lists its properties', async () => {
     expect(await run('list', 'properties', '--system', './lock.ts')).toBe(0);
-    // What the clusters that ship are required to do is no matter here.
+    // The requirement ids of the built-in clusters do not apply here.
     expect(sandbox.stdout).not.toMatch(/ For\b| C2\b/);
     expect(await run('list', 'properties', '--system', './lock.ts', '--quiet')).toBe(0);
     expect(sandbox.stdout).toBe(`no-crash\nno-storm\n${PROPERTY}\n`);
@@ -163,7 +163,7 @@ describe('a system of the user’s own', () => {
     expect(sandbox.stderr).toContain("there is no property 'at-most-one-client'");
   });
 
-  it('is not for options about the clusters that ship', async () => {
+  it('rejects options that only apply to the built-in clusters', async () => {
     for (const option of [
       ['--nodes', '3'],
       ['--config', 'x.yaml'],
@@ -187,7 +187,7 @@ const idle = { timers: [], start: () => ({}), step: (state: object) => state };
 const holds = always('all is well', () => true);
 `;
 
-describe('a module that is wrong gets one sentence with the place', () => {
+describe('an invalid module gives a one-sentence error with its position', () => {
   it.each<[string, string]>([
     ['export const lock = 1;', 'my.ts: it has no default export: write export default defineSystem('],
     ['export default { nodes: {} };', 'my.ts: its default export is not a system: '],
@@ -220,24 +220,24 @@ describe('a module that is wrong gets one sentence with the place', () => {
       "export default defineSystem({ nodes: { a: idle }, properties: [always('x', () => {})] });",
       "my.ts:4:64: it throws an error during a run: always('x', …) must return true, false, { seen: '…' } or null, and returned nothing",
     ],
-  ])('%s', async (code, sentence) => {
+  ])('for %s', async (code, sentence) => {
     writeFileSync(join(sandbox.directory, 'my.ts'), HEAD + code);
     expect(await run('--system', 'my.ts', '--seed', '1')).toBe(2);
     const [first, ...notes] = sandbox.stderr.trimEnd().split('\n');
     expect(first).toContain(`error: ${sentence}`);
-    // What defines no system may be the program that was to be tested.
+    // A file that defines no system may be the program that the user wanted to test.
     const mayBeProgram = /default export|load synchronously/.test(sentence);
     expect(notes).toEqual(mayBeProgram ? [expect.stringContaining("program('./my.ts')")] : []);
     expect(sandbox.stdout).toBe('');
   });
 
-  it('names a file that is not there', async () => {
+  it('for a missing file', async () => {
     expect(await run('--system', 'gone.ts', '--json')).toBe(2);
     expect(JSON.parse(sandbox.stdout)).toMatchObject({ error: { kind: 'system', file: 'gone.ts' } });
   });
 });
 
-it('a campaign whose requests never arrive has shown nothing, and says so', async () => {
+it('a campaign whose requests never arrive is reported as vacuous', async () => {
   const nodes = '{ a: idle, b: { process: idle, autostart: false } }';
   const code = `export default defineSystem({ nodes: ${nodes}, requests: { b: ['hello'] }, faults: ['crash'], properties: [holds] });`;
   writeFileSync(join(sandbox.directory, 'my.ts'), HEAD + code);
@@ -250,12 +250,12 @@ it('a campaign whose requests never arrive has shown nothing, and says so', asyn
     (HEAD + code).replace('autostart: false', 'autostart: true'),
   );
   expect(await run('--system', 'my.ts', '--seeds', '1..3', '--jobs', '1')).toBe(0);
-  // A scenario that asks for nothing does not ask in vain.
+  // A scenario without requests is not required to deliver any.
   writeFileSync(join(sandbox.directory, 'quiet.yaml'), 'name: quiet\nsummary: s\nsystem: ./my.ts\n');
   expect(await run('--scenario', 'quiet.yaml', '--seeds', '1..3', '--jobs', '1')).toBe(0);
 });
 
-it('a scenario’s file for such a system is checked with lines and columns', async () => {
+it("errors in the scenario file of a user's system are reported with line and column", async () => {
   mkdirSync(join(sandbox.directory, 'cases'));
   const lines = [
     'name: mine',
@@ -271,7 +271,7 @@ it('a scenario’s file for such a system is checked with lines and columns', as
   );
 });
 
-it('a scenario’s file can crash a node after a message of the system’s own', async () => {
+it("a scenario file can crash a node after one of the system's own messages", async () => {
   const crash = '  - { at: 0s, crash: client1, for: 1s, afterSend: { message: ask, n: 2 } }';
   const scenario = ['name: mine', 'summary: a crash', 'system: ./lock.ts', 'faults:', crash, 'duration: 10s'];
   writeFileSync(join(sandbox.directory, 'mine.yaml'), `${scenario.join('\n')}\n`);
@@ -279,7 +279,7 @@ it('a scenario’s file can crash a node after a message of the system’s own',
   expect(sandbox.stdout).toContain('nodes    1 crash, 1 restart');
 });
 
-it('the system of the documentation has the bug that is documented', async () => {
+it('the example system in the documentation has the documented bug', async () => {
   const page = readFileSync(join(ROOT, 'docs/systems.md'), 'utf8');
   writeFileSync(join(sandbox.directory, 'ring.ts'), block('ring.ts', page));
   const campaign = ['--system', './ring.ts', '--seeds', '1..100', '--jobs', '1', '--no-shrink', '--quiet'];

@@ -2,18 +2,20 @@ import type { ErrorKind, FileMistake } from '../../reports/index.ts';
 import type { FilePosition } from '../host/command-error.ts';
 import { CommandError } from '../host/command-error.ts';
 
-/** An error of the command as plain data: what crosses from one thread to another forgets its class. */
+/**
+ * A {@link CommandError} as plain data, because an error loses its class when it is copied between threads.
+ */
 export interface SerializedError {
   readonly kind: ErrorKind;
   readonly message: string;
   readonly position: FilePosition | null;
   readonly notes: readonly string[];
   readonly mistakes: readonly FileMistake[];
-  /** Where in the code it happened. */
+  /** The stack trace of the error's cause, if it has one. */
   readonly stack: string | null;
 }
 
-/** The error as it goes across. */
+/** Converts an error to plain data that can be sent to another thread. */
 export function serializeError({
   kind,
   message,
@@ -26,7 +28,7 @@ export function serializeError({
   return { kind, message, position, notes, mistakes, stack };
 }
 
-/** The error as it was. */
+/** Restores an error from its plain data. */
 export function deserializeError({
   kind,
   message,

@@ -1,5 +1,5 @@
 import type { SimulationBackend } from '../backend/simulation-backend.ts';
-import { allReceived, takeOver } from '../files/input-pipe.ts';
+import { allReceived, adoptReceived } from '../files/input-pipe.ts';
 import { CommandError, asCommandError, messageOf } from '../host/command-error.ts';
 import type { Host, StartThreads, ThreadOptions } from '../host/host.ts';
 import { deserializeError, serializeError } from './serialized-error.ts';
@@ -90,7 +90,7 @@ export function serveTasks(
 ): (task: unknown) => Promise<ThreadResponse<unknown>> {
   const job = jobs.find((each) => each.name === name);
   if (job === undefined) throw new Error(`this program has no job '${name}'`);
-  takeOver(received);
+  adoptReceived(received);
   const isStopped = (): boolean => Atomics.load(stop, 0) !== 0;
   let started: Promise<(task: never) => unknown> | undefined;
   return async (task) => {

@@ -34,7 +34,7 @@ export async function installAndBuild(
     }
     throw upgradeError(`${release} needs ${manager.name}, which is not in PATH`);
   };
-  // In production, the build tools would be left out.
+  // With NODE_ENV=production, the build tools would not be installed.
   if ([...LOCK_FILES.keys()].some((lock) => existsSync(join(folder, lock))))
     await execute(manager.install, `the dependencies of ${release} cannot be installed`, {
       NODE_ENV: 'development',
@@ -55,7 +55,10 @@ function commandsOf({ name, version }: PackageManager): readonly (readonly strin
     : [[name], ['corepack', name]];
 }
 
-/** Returns the last lines of the output if the command fails. */
+/**
+ * Runs a command, and resolves to `succeeded`, to `not found`, or to the last lines of its output if it
+ * fails.
+ */
 function run(
   [program = '', ...args]: readonly string[],
   cwd: string,

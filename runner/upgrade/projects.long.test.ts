@@ -14,7 +14,7 @@ beforeEach(() => {
 });
 afterEach(() => project.remove());
 
-/** Packs a version of the package `field`, which has the name of the field. Returns the dependency on it. */
+/** Packs a version of the package `field`, which exports the field's name. Returns the dependency on it. */
 function packed(version: string, name: string, from = '.'): object {
   project.write({
     '../field/package.json': { name: 'field', version, type: 'module', main: 'index.js' },
@@ -125,7 +125,7 @@ it('says why the dependencies of a release cannot be installed', async () => {
   expect(project.stderr).toMatch(/the dependencies of v1 cannot be installed[^]*field-1\.0\.0\.tgz/);
 });
 
-it('begins with the schema of the release, and migrates with the files that are new, in threads too', () => {
+it("starts with the release's schema and applies the new migration files, also in threads", () => {
   const system = `import { defineSystem, migration, postgres, program } from 'lockstep';
 export default defineSystem({
   nodes: {

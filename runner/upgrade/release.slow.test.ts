@@ -16,8 +16,8 @@ const upgrade = (ref: string, ...options: string[]): Promise<number> =>
   project.lockstep('--system', 'project/system.mjs', '--upgrade-from', ref, '--seed', '1', ...options);
 
 describe('--upgrade-from', () => {
-  it('finds new code that forgets old data, with files that hold the commit, and leaves the project alone', async () => {
-    // A shell would make something else of this name.
+  it('finds new code that ignores old data, records the commit in its files, and leaves the project unchanged', async () => {
+    // This name has characters that a shell would interpret.
     const tag = "v1;$(exit)'";
     project.release(tag);
     project.write({
@@ -68,7 +68,7 @@ describe('--upgrade-from', () => {
     expect(await upgrade('v1'), project.stdout + project.stderr).toBe(EXIT.passed);
   });
 
-  it('takes only the nodes that the steps of a deployment name', async () => {
+  it('upgrades only the nodes that the steps of a deployment name', async () => {
     const system = counting('./server.mjs', "other: program('./server.mjs')");
     project.write({ 'system.mjs': system.replace('faults:', "deployment: ['server'], faults:") });
     project.release('v1');
@@ -77,7 +77,7 @@ describe('--upgrade-from', () => {
   });
 });
 
-describe('a release that cannot be had', () => {
+describe('--upgrade-from reports an error if the release', () => {
   async function refusal(ref: string): Promise<string> {
     expect(await upgrade(ref), project.stderr).toBe(EXIT.badInput);
     return project.stderr;
@@ -90,7 +90,7 @@ describe('a release that cannot be had', () => {
     expect(await refusal('')).toContain('it is empty');
   });
 
-  it('is not in a shallow clone', async () => {
+  it('is missing from a shallow clone', async () => {
     project.release('v1');
     project.write({ 'README.md': '' });
     project.release('v2');
@@ -100,7 +100,7 @@ describe('a release that cannot be had', () => {
     expect(await refusal('v1')).toContain('The clone is shallow');
   });
 
-  it('is of a folder without git', async () => {
+  it('belongs to a folder without git', async () => {
     rmSync(join(project.top, '.git'), { recursive: true });
     expect(await refusal('v1')).toContain('not a git repository');
   });
@@ -126,7 +126,7 @@ describe('a release that cannot be had', () => {
     expect(readdirSync(join(project.cache, 'lockstep/releases'))).toEqual([]);
   });
 
-  it('is none of the system that comes with Lockstep', async () => {
+  it('is requested for the built-in system', async () => {
     expect(await project.lockstep('--upgrade-from', 'v1')).toBe(EXIT.badInput);
     expect(project.stderr).toContain('requires your own');
     expect(existsSync(project.cache)).toBe(false);

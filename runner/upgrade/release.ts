@@ -11,7 +11,7 @@ import { installAndBuild } from './install.ts';
 import { commitOf, contentsOf, extract, upgradeError } from './repository.ts';
 import type { Commit } from './repository.ts';
 
-/** The release that `--upgrade-from` names, and the machine on which it is to be had. */
+/** The release that `--upgrade-from` names, and the host that fetches and builds it. */
 export interface UpgradeFrom {
   readonly ref: string;
   readonly host: Pick<Host, 'environment' | 'progress'>;
@@ -19,14 +19,20 @@ export interface UpgradeFrom {
 
 const DEPENDENCIES = ['dependencies', 'devDependencies', 'optionalDependencies', 'workspaces'];
 
-/** An earlier release of the user's project, from its git history. Its copies lie in the user's cache, outside of the project. */
+/**
+ * An earlier release of the user's project, from its git history. Its copies are kept in the user's cache,
+ * outside the project.
+ */
 export class Release implements EarlierRelease {
   readonly ref: string;
   readonly commit: Commit;
-  /** Whether a program has been found in it. */
+  /** Whether at least one of the system's programs was found in the release. */
   hasProgram = false;
   private readonly host: UpgradeFrom['host'];
-  /** By the folder that is installed and built in each; null: none is. */
+  /**
+   * The paths of the release's copies, keyed by the folder that is installed and built in each. The key null
+   * is a copy without a build.
+   */
   private readonly copies = new Map<string | null, Promise<string>>();
 
   private constructor({ ref, host }: UpgradeFrom, commit: Commit) {
@@ -35,7 +41,7 @@ export class Release implements EarlierRelease {
     this.commit = commit;
   }
 
-  /** `folder`: any of the project. */
+  /** Resolves a release in the repository that contains `folder`. */
   static async of(from: UpgradeFrom, folder: string): Promise<Release> {
     return new Release(from, await commitOf(from.ref, folder, from.host.environment));
   }
@@ -45,7 +51,7 @@ export class Release implements EarlierRelease {
     if (path === null) return null;
     const found = join(await this.copy(await this.projectOf(path)), path);
     try {
-      // As for `node`, the ending may be left out.
+      // As with `node`, the file extension may be omitted.
       createRequire(found).resolve(found);
     } catch {
       return null;
@@ -66,7 +72,10 @@ export class Release implements EarlierRelease {
     return path.split(sep)[0] === '..' || isAbsolute(path) ? null : path.split(sep).join('/');
   }
 
-  /** The nearest folder above a file that has a lock file; else one with a package that needs none, or null. */
+  /**
+   * Returns the folder to install for a file: the nearest one with a lock file, or else a package without
+   * dependencies, or null.
+   */
   private async projectOf(path: string): Promise<string | null> {
     const folders = path.split('/').map((_, at, parts) => posix.join(...parts.slice(0, -at - 1)));
     const has = (folder: string, name: string): boolean => this.commit.files.has(posix.join(folder, name));
@@ -92,7 +101,10 @@ export class Release implements EarlierRelease {
     return known;
   }
 
-  /** A copy gets its name when it is complete, so that commands which run at the same time never see half of one. */
+  /**
+   * Returns the cached copy of the release, creating it if necessary. A copy is renamed into place when it is
+   * complete, so that concurrent commands never see a partial one.
+   */
   private async cached(project: string | null): Promise<string> {
     const { environment, progress } = this.host;
     const { XDG_CACHE_HOME: given = '' } = environment;
@@ -124,7 +136,7 @@ export class Release implements EarlierRelease {
   }
 }
 
-/** The path without links, of a file that need not be there. */
+/** Resolves the symbolic links in a path whose file need not exist. */
 function realPathOf(file: string): string {
   return existsSync(file) ? realpathSync(file) : join(realPathOf(dirname(file)), basename(file));
 }

@@ -15,7 +15,7 @@ export interface Commit {
   readonly id: string;
   /** The top folder of the working tree. */
   readonly top: string;
-  /** Its files by their paths from there, with `/`. Submodules are left out. */
+  /** The commit's files by their paths from `top`, with `/` as the separator. Submodules are omitted. */
   readonly files: ReadonlyMap<string, Entry>;
 }
 
@@ -25,20 +25,20 @@ const LINK = '120000';
 const EXECUTABLE = '100755';
 
 /**
- * The commit that a tag, a branch or any other name of git stands for.
+ * Resolves a tag, branch or other git revision to a commit.
  *
- * @throws {CommandError} that says why there is none
+ * @throws {CommandError} with the reason if there is no such commit
  */
 export async function commitOf(ref: string, folder: string, env: Environment): Promise<Commit> {
-  const said = async (...args: string[]): Promise<string> =>
+  const gitText = async (...args: string[]): Promise<string> =>
     (await git(args, folder, env)).toString().replace(/\n$/, '');
-  const top = await said('rev-parse', '--show-toplevel');
-  const id = await said('rev-parse', '--verify', '--end-of-options', `${ref}^{commit}`).catch(async () => {
+  const top = await gitText('rev-parse', '--show-toplevel');
+  const id = await gitText('rev-parse', '--verify', '--end-of-options', `${ref}^{commit}`).catch(async () => {
     const message =
       ref === '' ? 'it is empty, and names no release' : `git has no tag, branch or commit '${ref}'`;
-    const tags = (await said('tag', '--sort=-creatordate')).split('\n').slice(0, 5).join(', ');
+    const tags = (await gitText('tag', '--sort=-creatordate')).split('\n').slice(0, 5).join(', ');
     const notes =
-      (await said('rev-parse', '--is-shallow-repository')) === 'true'
+      (await gitText('rev-parse', '--is-shallow-repository')) === 'true'
         ? ['The clone is shallow: run git fetch --unshallow --tags, or give actions/checkout fetch-depth: 0.']
         : [
             tags === ''
@@ -47,7 +47,7 @@ export async function commitOf(ref: string, folder: string, env: Environment): P
           ];
     throw upgradeError(message, notes);
   });
-  const listed = (await said('ls-tree', '-r', '-z', '--full-tree', id)).split('\0');
+  const listed = (await gitText('ls-tree', '-r', '-z', '--full-tree', id)).split('\0');
   const files = listed.flatMap((line) => {
     const [, mode, object = '', path = ''] = /^(\d+) blob (\w+)\t(.*)$/s.exec(line) ?? [];
     return mode === undefined || path.split('/').includes('..') ? [] : [[path, { mode, object }] as const];
@@ -87,7 +87,7 @@ export async function extract(commit: Commit, folder: string, env: Environment):
   }
 }
 
-/** Why the earlier release cannot be had. */
+/** Returns the error for a release that cannot be obtained. */
 export function upgradeError(message: string, notes: readonly string[] = []): CommandError {
   return new CommandError('system', `--upgrade-from: ${message}`, { notes });
 }
@@ -97,17 +97,19 @@ function git(args: readonly string[], cwd: string, env: Environment, input = '')
     const options = { cwd, env, encoding: 'buffer', maxBuffer: Infinity } as const;
     const { stdin } = execFile('git', args, options, (error, stdout, stderr) => {
       if (error === null) return resolve(stdout);
-      const [said = ''] = stderr
+      const [firstLine = ''] = stderr
         .toString()
         .replace(/^fatal: /, '')
         .split('\n', 1);
       reject(
         upgradeError(
-          error.code === 'ENOENT' ? 'it needs git, which is not in PATH' : `git reports for ${cwd}: ${said}`,
+          error.code === 'ENOENT'
+            ? 'it needs git, which is not in PATH'
+            : `git reports for ${cwd}: ${firstLine}`,
         ),
       );
     });
-    // A git that fails does not read it.
+    // A git process that fails does not read its input.
     stdin?.on('error', () => undefined).end(input);
   });
 }

@@ -4,11 +4,12 @@ import type { Release } from './release.ts';
 import { upgradeError } from './repository.ts';
 
 /**
- * Says which nodes of a loaded system begin with the release, and which programs do not: a file that has moved would go unnoticed.
+ * Returns a note that lists which programs start with the release and which do not. Without it, a moved file
+ * would go unnoticed.
  *
- * @throws {CommandError} if none does
+ * @throws {CommandError} if no program starts with the release
  */
-export function upgradedNodes(system: DefinedSystem, { ref, commit, hasProgram }: Release): string {
+export function describeUpgradedNodes(system: DefinedSystem, { ref, commit, hasProgram }: Release): string {
   if (!hasProgram)
     throw upgradeError(`${ref} has none of the programs that are to be upgraded`, [
       "Each is looked up at its current path. One that has moved needs both: program('./old.ts', { next: './new.ts' })",

@@ -2,7 +2,7 @@ import { COMMAND, withActualCommand, formatCount, duration, shellQuote } from '.
 import { MAX_LINES_BYTES } from '../../../runner/files/input-file.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
 import { interruptible } from '../../../runner/host/interrupt.ts';
-import { inPieces } from '../../../runner/host/slices.ts';
+import { runSliced } from '../../../runner/host/slices.ts';
 import { nearestWord } from '../../../sim/format/yaml/nearest-word.ts';
 import { checkInSlices } from '../../../sim/index.ts';
 import type { LinearizabilityVerdict, Scalar, ScalarState } from '../../../sim/index.ts';
@@ -52,11 +52,11 @@ export async function checkHistory(
       await host.yieldNow();
       if (interrupt.pressed()) throw interruptedCheck(file, known);
     };
-    const reader = await inPieces(historyInSlices(file, host.directory, rules), yieldNow);
+    const reader = await runSliced(historyInSlices(file, host.directory, rules), yieldNow);
     const start = host.clock();
     const options = { initial: reader.initial, ...(steps === null ? {} : { steps }) };
     const checking = checkInSlices(rules.model, reader.events, options);
-    const result = await inPieces(checking, yieldNow);
+    const result = await runSliced(checking, yieldNow);
     return { reader, result, ms: Math.round((host.clock() - start) * 1000) / 1000 };
   });
   const { events, lines } = reader;

@@ -3,7 +3,7 @@ import type { LiveControllerConfig, HostAndPort } from '../../../live/index.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
 import { readController } from '../../../runner/built-in/default-system.ts';
 import type { ControllerFile } from '../../../runner/built-in/default-system.ts';
-import { notesOf, refusal, textOf } from '../../../runner/files/scenario-loader.ts';
+import { notesOf, invalidFileError, readInputText } from '../../../runner/files/scenario-loader.ts';
 import type { CommandHost } from '../../command-host.ts';
 
 /** The API that load balancers ask, and that for all the rest. */
@@ -16,9 +16,9 @@ const FABRIC = 'fabric';
  * @throws {CommandError} of kind `configuration` if it cannot run with that file
  */
 export function readLocation(path: string, { directory, environment }: CommandHost): LiveControllerConfig {
-  const text = textOf('configuration', path, resolve(directory, path));
+  const text = readInputText('configuration', path, resolve(directory, path));
   const reading = readController(path, text, environment);
-  if (!('value' in reading)) throw refusal('configuration', path, reading.mistakes);
+  if (!('value' in reading)) throw invalidFileError('configuration', path, reading.mistakes);
   const { value } = reading;
   const { address, server } = value;
   const { dataDir, identity, listener } = server;

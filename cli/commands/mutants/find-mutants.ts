@@ -16,10 +16,10 @@ import { CommandError } from '../../../runner/host/command-error.ts';
 import { interruptible } from '../../../runner/host/interrupt.ts';
 import {
   hashWithoutBug,
-  hunted,
+  searchForMutant,
   scenarioOption,
   searchOptions,
-  violatedAnyway,
+  seedsFailingWithoutBug,
 } from '../../../runner/mutants/hunt.ts';
 import type { CommandHost } from '../../command-host.ts';
 import { EXIT } from '../../exit-code.ts';
@@ -103,7 +103,7 @@ export async function mutants(
       };
       await inTurns(chosen, jobs, pressed, async (mutant) => {
         const properties = propertiesOf(mutant);
-        const outcome = await unlessPressed(hunted(mutant, properties, hunt, host, interrupt));
+        const outcome = await unlessPressed(searchForMutant(mutant, properties, hunt, host, interrupt));
         if (outcome === null) return;
         const { finding, hash } = outcome;
         findings.set(mutant.id, finding);
@@ -123,7 +123,7 @@ export async function mutants(
       }
       let compared = 0;
       await inTurns([...needed], jobs, pressed, async ([scenario, last]) => {
-        const anyway = violatedAnyway(scenario, { from, to: last, out }, host, interrupt);
+        const anyway = seedsFailingWithoutBug(scenario, { from, to: last, out }, host, interrupt);
         const wrong = await unlessPressed(anyway);
         if (wrong === null) return;
         if (wrong.length > 0) throw unsound(scenario, wrong);

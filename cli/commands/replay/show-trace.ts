@@ -3,10 +3,15 @@ import { openTrace } from '../../../runner/backend/expect-mutants.ts';
 import type { SimulationBackend } from '../../../runner/backend/simulation-backend.ts';
 import { MAX_LINES_BYTES } from '../../../runner/files/input-file.ts';
 import { interruptible } from '../../../runner/host/interrupt.ts';
-import { EXPORT_FORMATS, exported, writeExport } from '../../../runner/replay/export-trace.ts';
+import { EXPORT_FORMATS, formatExport, writeExport } from '../../../runner/replay/export-trace.ts';
 import { isRecordedConfiguration } from '../../../runner/replay/recorded-trace.ts';
 import { readTrace } from '../../../runner/replay/trace-file.ts';
-import { eventsOf, repeatedRun, writeTracePage, writtenRun } from '../../../runner/replay/trace-page.ts';
+import {
+  eventsOf,
+  repeatedRun,
+  writeTracePage,
+  runFromTraceEvents,
+} from '../../../runner/replay/trace-page.ts';
 import type { CommandHost } from '../../command-host.ts';
 import { EXIT } from '../../exit-code.ts';
 import type { ExitCode } from '../../exit-code.ts';
@@ -43,9 +48,9 @@ export async function showTrace(
     const isRecorded = isRecordedConfiguration(trace.header.configuration);
     const isRepeatable = opened.isRepeatable ?? true;
     const again = isRepeatable ? await repeatedRun(trace, opened, yieldNow) : null;
-    const shown = again ?? (await writtenRun(trace, opened, yieldNow));
+    const shown = again ?? (await runFromTraceEvents(trace, opened, yieldNow));
     if (request.format !== undefined) {
-      const text = exported(request.format, opened, shown);
+      const text = formatExport(request.format, opened, shown);
       if (request.text) show.text(text);
       else {
         const path = writeExport(request.format, request.file, text, host);

@@ -8,7 +8,7 @@ import { isScenarioPath } from '../../files/inputs.ts';
 import type { Host } from '../../host/host.ts';
 import type { Interrupt } from '../../host/interrupt.ts';
 import { isToBeShrunk, shrinkFailure, shrunkDirectory, writeShrunk } from '../../shrink/shrink-failure.ts';
-import { SoonestFailures } from '../../shrink/shrink-kinds.ts';
+import { ShortestFailures } from '../../shrink/shrink-kinds.ts';
 import type { SmallestRun } from '../../shrink/shrink-result.ts';
 import type { ShrinkTask } from '../workers/worker-pool.ts';
 import type { QueueServer } from './queue-server.ts';
@@ -44,7 +44,7 @@ export class SharedShrinking {
   private readonly queue: Queue;
   private readonly server: QueueServer;
   private readonly context: ShrinkContext;
-  private soonest: SoonestFailures | undefined;
+  private soonest: ShortestFailures | undefined;
 
   constructor(server: QueueServer, campaign: QueuedCampaign, context: ShrinkContext) {
     this.queue = server.queue(queueOf(campaign));
@@ -59,7 +59,7 @@ export class SharedShrinking {
   async offer(failures: readonly CampaignFailure[]): Promise<readonly CampaignFailure[]> {
     const { request, scenario } = this.context;
     if (!isToBeShrunk(request, scenario)) return [];
-    const soonest = new SoonestFailures(failures, this.soonest);
+    const soonest = new ShortestFailures(failures, this.soonest);
     const chosen = failures.filter((failure) => soonest.has(failure));
     if (chosen.length > 0 && isSameElsewhere(request))
       await this.queue.addBulk(chosen.map((failure) => jobOf(failure, this.context)));

@@ -3,7 +3,7 @@ import type { CampaignFailure, CampaignSummary, Rerun } from '../../../reports/i
 import { addStepSummary } from '../../files/step-summary.ts';
 import type { Host } from '../../host/host.ts';
 import { deservesFiles } from '../../run/failure-files.ts';
-import { SoonestFailures } from '../../shrink/shrink-kinds.ts';
+import { ShortestFailures } from '../../shrink/shrink-kinds.ts';
 import { writeCampaignPage } from '../campaign-page-file.ts';
 import { groupShards } from './gathered-parts.ts';
 import type { GatheredCampaign } from './gathered-parts.ts';
@@ -43,7 +43,7 @@ export function mergeShards(request: MergeRequest, host: Host): readonly MergedC
  * kind, but a single machine shrinks only the one with the fewest events.
  */
 function withSoonestShrunk(summary: CampaignSummary): CampaignSummary {
-  const soonest = new SoonestFailures(summary.failures);
+  const soonest = new ShortestFailures(summary.failures);
   const failures = summary.failures.map((failure) => {
     const { shrunk, ...rest } = failure;
     return shrunk === undefined || soonest.has(failure) ? failure : rest;

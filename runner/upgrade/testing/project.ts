@@ -76,7 +76,10 @@ export class Project extends Sandbox {
   }
 }
 
-/** A server that counts its requests in a file, under the name that `FIELD` gives. `begin`: its first lines, which define that. */
+/**
+ * Returns the source of a server that counts its requests in a file, under the key `FIELD`. `begin` has its
+ * first lines, which define `FIELD`.
+ */
 export function counter(begin: string, saved = 'state[FIELD]'): string {
   return `${begin}
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
@@ -90,7 +93,7 @@ createServer((_request, response) => {
 `;
 }
 
-/** A system with such a server. `more`: further nodes. */
+/** Returns the source of a system that runs a counting server. `more` defines further nodes. */
 export function counting(server: string, more = ''): string {
   return `import { SECOND, always, defineSystem, httpClient, program } from 'lockstep';
 export default defineSystem({
